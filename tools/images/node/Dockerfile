@@ -1,10 +1,11 @@
 # A node of the development cluster: what a small Debian server has, with systemd, plus containerd and the units that Kubernetes' packages bring.
 # kubelet and the other release binaries are mounted from the caches (/opt/kubernetes, /opt/etcd) and cpctl is copied in, so this image rarely changes.
+# keepalived runs only where `tools/dev bench endpoint` configures it.
 FROM debian:bookworm-slim
 RUN apt-get -qq update \
  && DEBIAN_FRONTEND=noninteractive apt-get -qq install -y --no-install-recommends \
       ca-certificates conntrack containerd containernetworking-plugins curl dbus e2fsprogs ethtool iproute2 iptables \
-      iputils-ping jq kmod libssl3 mount nftables openssl procps psmisc runc socat systemd systemd-sysv tzdata util-linux \
+      iputils-ping jq keepalived kmod libssl3 mount nftables openssl procps psmisc runc socat systemd systemd-sysv tzdata util-linux \
  && rm -rf /var/lib/apt/lists/* /var/cache/apt/archives/*.deb \
  && mkdir -p /opt/cni /var/log/journal /var/log/tests && ln -s /usr/lib/cni /opt/cni/bin \
  && for b in kubelet kubectl kubeadm; do ln -s /opt/kubernetes/$b /usr/bin/$b; done \
