@@ -8,6 +8,9 @@ namespace Cpctl.Api.Node;
 /// </summary>
 public static class AtomicFile
 {
+    /// <summary>Bytes; below the size from which .NET collects an array only rarely.</summary>
+    private const int ComparedAtOnce = 64 * 1024;
+
     /// <summary>After this a temporary file left by a killed writer is litter.</summary>
     private static readonly TimeSpan LitterAge = TimeSpan.FromMinutes(10);
 
@@ -149,7 +152,15 @@ public static class AtomicFile
             return false;
 
         using var present = new FileStream(path, FileMode.Open, FileAccess.Read, FileShare.Read);
-        return SHA256.HashData(present).AsSpan().SequenceEqual(SHA256.HashData(source));
+        var (ours, theirs) = (new byte[ComparedAtOnce], new byte[ComparedAtOnce]);
+        while (source.Read(ours) is > 0 and var length)
+        {
+            present.ReadExactly(theirs, 0, length);
+            if (!ours.AsSpan(0, length).SequenceEqual(theirs.AsSpan(0, length)))
+                return false;
+        }
+
+        return true;
     }
 
     private static bool IsSame(string path, ReadOnlySpan<byte> content, UnixFileMode mode)

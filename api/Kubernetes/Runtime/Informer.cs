@@ -83,9 +83,10 @@ public sealed partial class Informer<T> : IController
     /// <summary>One list, if needed, and one watch. Returns why the next should wait; null when it need not.</summary>
     private async Task<string?> ListAndWatchAsync(CancellationToken cancellationToken)
     {
+        var isResumed = _resourceVersion is not null;
         try
         {
-            if (_resourceVersion is null)
+            if (!isResumed)
                 await ListAsync(cancellationToken);
 
             var started = _time.GetTimestamp();
@@ -105,7 +106,9 @@ public sealed partial class Informer<T> : IController
         {
             LogExpired(_logger, _type.Plural, ex.Message);
             _resourceVersion = null;
-            return _failures++ == 0 ? null : ex.Message;
+
+            // An API server that has just started knows no earlier version: that is no failure to back off from.
+            return isResumed || _failures++ == 0 ? null : ex.Message;
         }
         catch (Exception ex)
         {

@@ -123,15 +123,12 @@ internal sealed class ApiServerProof(
     /// <summary>What the present API server does and the new one does not; null when nothing.</summary>
     private async Task<string?> LostAsync(int slot, int present, CancellationToken cancellationToken)
     {
-        foreach (var (what, duty) in Duties)
+        // Together: a new server takes up to a second for the first request of each custom resource.
+        var refusals = await Task.WhenAll(Duties.Select(duty => RefusalAsync(duty.Do, slot, cancellationToken)));
+        foreach (var ((what, duty), refusal) in Duties.Zip(refusals))
         {
-            if (
-                await RefusalAsync(duty, slot, cancellationToken) is { } refusal
-                && await RefusalAsync(duty, present, cancellationToken) is not KubernetesApiException
-            )
-            {
+            if (refusal is not null && await RefusalAsync(duty, present, cancellationToken) is not KubernetesApiException)
                 return $"the API server on {slot} does not let cpctl {what}: {refusal.Message}";
-            }
         }
 
         return null;

@@ -23,12 +23,20 @@ public sealed class InformerFaultTests
     }
 
     [Fact]
-    public async Task Watch_TooOld_ListsAgainAndFindsDeletes()
+    public async Task Watch_TooOld_ListsAgainAtOnceAndFindsDeletes()
     {
         await using var informer = new InformerFixture();
         informer.Server.Put("a", "1");
         informer.Server.Put("b", "1");
-        await informer.StartAsync();
+        var never = TimeSpan.FromDays(1);
+        await informer.StartAsync(
+            new InformerOptions
+            {
+                Namespace = FakeApiServer.Namespace,
+                MinBackoff = never,
+                MaxBackoff = never,
+            }
+        );
         await informer.WatchOpenAsync();
         await informer.ExpectAsync(WatchEventType.Added, "a", "1");
         await informer.ExpectAsync(WatchEventType.Added, "b", "1");
