@@ -1,4 +1,5 @@
 using System.Diagnostics.Metrics;
+using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Kubernetes;
 using Cpctl.Api.Kubernetes.Runtime;
 using Cpctl.Api.Node;
@@ -137,6 +138,7 @@ public sealed class ClusterControllers : IDisposable
                 time,
                 loggers.CreateLogger<ServiceEndpointsController>()
             ),
+            new ServerAnnouncer(caches.Nodes.List, ComponentPorts.ServerAnnouncements, time),
             new ClusterEventPublisher(
                 caches.ControlPlanes,
                 caches.RevisionSecrets,

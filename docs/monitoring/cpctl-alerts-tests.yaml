@@ -245,6 +245,23 @@ tests:
     - {labels: '{alertname="CpctlBackupStale", severity="critical"}', value: 1}
     - {labels: '{alertname="CpctlBackupFails", severity="warning"}', value: 1}
 
+- name: the virtual address moves, and later nobody has it; an API server restarts, and later stays away
+  interval: 1m
+  input_series:
+  - {series: 'cpctl_operator_leader{instance="cp1"}', values: '1x60'}
+  - {series: 'cpctl_virtual_ip_held{instance="cp1"}', values: '1x9 0x50'}
+  - {series: 'cpctl_virtual_ip_held{instance="cp2"}', values: '0x10 1x9 0x40'}
+  - {series: 'cpctl_local_endpoint_server_ready{instance="cp1", server="10.0.0.2:6443"}', values: '1x5 0x5 1x8 0x40'}
+  - {series: 'cpctl_local_endpoint_server_ready{instance="cp1", server="127.0.0.1:6443"}', values: '1x60'}
+  - {series: 'cpctl_local_endpoint_server_ready{instance="cp1", server="10.0.0.10:6443"}', values: '0x60'}
+  promql_expr_test:
+  - {expr: 'count(ALERTS{alertstate="firing"})', eval_time: 10m, exp_samples: []}
+  - expr: 'count by (alertname) (ALERTS{alertstate="firing"})'
+    eval_time: 40m
+    exp_samples:
+    - {labels: '{alertname="CpctlVirtualIPNotHeld"}', value: 1}
+    - {labels: '{alertname="CpctlLocalEndpointNoFailover"}', value: 1}
+
 - name: drills of backups fail, and are overdue
   interval: 1m
   input_series:

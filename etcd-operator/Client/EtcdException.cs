@@ -32,6 +32,9 @@ public sealed class EtcdException : Exception
     /// <summary>etcd's own words when <see cref="Failure"/> is <see cref="EtcdFailure.Refused"/>.</summary>
     public string Reason { get; }
 
+    /// <summary>The database has reached its quota: reads work, writes are refused. ErrGRPCNoSpace of rpctypes/error.go.</summary>
+    public bool IsNoSpace => Reason.EndsWith("database space exceeded", StringComparison.Ordinal);
+
     internal static EtcdException From(Uri endpoint, RpcException error)
     {
         var reason = error.Status.Detail;

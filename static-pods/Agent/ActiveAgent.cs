@@ -230,20 +230,27 @@ internal sealed class ActiveAgent : IDisposable
 
         AddressHolder Holder()
         {
-            var probe = Own(new ApiServerProbe(Path.Combine(paths.PkiDirectory, "ca.crt"), LocalEndpoint.ProbeTimeout));
+            var probe = Own(new ApiServerProbe(Path.Combine(paths.PkiDirectory, "ca.crt"), ServerEligibility.ProbeTimeout));
             var pool = Own(new EtcdMemberPool(EtcdCredentialFiles.Agent(paths), HolderLease.Deadlines));
             return new AddressHolder(
                 node.Name,
                 new AddressSettings(paths).Read,
                 spec => new VirtualAddress(spec, node.Addresses.Split(','), time),
                 new HolderLease(pool, () => memory.State.EtcdEndpoints),
-                token => probe.IsReadyAsync(IPAddress.Loopback.ToString(), token),
+                new ServerEligibility(probe.IsReadyAsync, OtherNodes, time),
                 () => memory.State.IsLeaving,
                 news.Tell,
                 time,
                 logger
             );
         }
+
+        IEnumerable<string> OtherNodes() =>
+            memory
+                .State.EtcdEndpoints.Select(url => new Uri(url))
+                .Where(url => !url.IsLoopback)
+                .Select(url => url.IdnHost)
+                .Except([node.Ip], StringComparer.Ordinal);
 
         IReadOnlyList<string> Capabilities() => AgentCapabilities.OnNode(endpoint.IsOpen);
 

@@ -143,11 +143,17 @@ internal static partial class AgentLog
     [LoggerMessage(4045, LogLevel.Information, "this node released the virtual address {Address}: {Reason}")]
     public static partial void VirtualIPReleased(ILogger logger, string address, string reason);
 
-    [LoggerMessage(4046, LogLevel.Warning, "this node can't take the virtual address: {Reason}")]
+    [LoggerMessage(4046, LogLevel.Warning, "the virtual address has a problem: {Reason}")]
     public static partial void VirtualIPProblem(ILogger logger, string reason);
 
     [LoggerMessage(4047, LogLevel.Warning, "another node takes the virtual address only after some seconds: {Reason}")]
     public static partial void VirtualIPNotFreed(ILogger logger, string reason);
+
+    [LoggerMessage(4060, LogLevel.Information, "no known API server answers; the local endpoint uses {Server}, which announced itself")]
+    public static partial void ServerAnnounced(ILogger logger, string server);
+
+    [LoggerMessage(4061, LogLevel.Warning, "no known API server answers, and announcements of others can't be received: {Reason}")]
+    public static partial void AnnouncementsNotReceived(ILogger logger, string reason);
 
     [LoggerMessage(4090, LogLevel.Warning, "the journal can't be written: {Reason}")]
     public static partial void NotJournaled(ILogger logger, string reason);

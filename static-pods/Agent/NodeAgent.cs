@@ -27,11 +27,12 @@ public static class NodeAgent
 
         using var probe = new ApiServerProbe(Path.Combine(options.Paths.PkiDirectory, "ca.crt"), LocalEndpoint.ProbeTimeout);
         var servers = new ServersFile(options.Paths);
+        var discovery = new ServerDiscovery(ComponentPorts.ServerAnnouncements, probe.IsReadyAsync, options.Time, logger);
         // Not asked again: a kubelet that runs must hear that its pods are gone.
         var hasLeft = RememberedNode.HasLeft(options.Paths);
         using var endpoint = new LocalEndpoint(
             ComponentPorts.LocalEndpoint,
-            () => hasLeft ? [] : ServerList.Complete(servers.Read(), node),
+            () => hasLeft ? [] : ServerList.Complete(discovery.AddTo(servers.Read()), node),
             probe.IsReadyAsync,
             options.Time,
             logger
@@ -40,7 +41,12 @@ public static class NodeAgent
         // Before anything that tells others whether it is there.
         endpoint.Open();
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        Task[] all = [endpoint.RunAsync(stop.Token), LookAfterAsync(options, endpoint, logger, stop.Token)];
+        Task[] all =
+        [
+            endpoint.RunAsync(stop.Token),
+            discovery.RunAsync(() => node.Role == NodeRole.Worker && !hasLeft && !endpoint.Servers.Any(known => known.IsIn), stop.Token),
+            LookAfterAsync(options, endpoint, logger, stop.Token),
+        ];
         try
         {
             await await Task.WhenAny(all);

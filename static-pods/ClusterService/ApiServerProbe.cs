@@ -6,61 +6,81 @@ using Cpctl.Api.Kubernetes.Access;
 namespace Cpctl.StaticPods.ClusterService;
 
 /// <summary>
-/// Asks API servers at their nodes' addresses whether they are ready. Every question has a connection of its own: one that is kept would
-/// stay with a server that drains while its successor is ready behind the same address.
+/// Asks API servers whether they are ready. It keeps connections, because a handshake costs both sides more than the answer. A kept
+/// connection may lead to a server that drains while its successor is ready behind the same address, so only a new one can say no.
 /// </summary>
 public sealed class ApiServerProbe : IDisposable
 {
-    private static readonly TimeSpan UsualPatience = TimeSpan.FromSeconds(2);
+    /// <summary>Only an API server has a certificate for it; kubelets have theirs from the same authority.</summary>
+    private const string ServiceName = "kubernetes.default.svc";
+
+    private static readonly TimeSpan DefaultTimeout = TimeSpan.FromSeconds(2);
+
+    /// <summary>A server that takes no new connections is noticed after this time.</summary>
+    private static readonly TimeSpan ConnectionLifetime = TimeSpan.FromSeconds(30);
 
     private readonly string _authorityFile;
-    private readonly HttpClient _http;
+    private readonly HttpClient _keeping;
+    private readonly HttpClient _connecting;
 
     /// <param name="authorityFile">The cluster's authorities, PEM; read again for every connection, as they are rotated.</param>
-    /// <param name="patience">For connecting and for the answer together; two seconds when null.</param>
-    public ApiServerProbe(string authorityFile, TimeSpan? patience = null)
+    /// <param name="timeout">For connecting and for the answer together; two seconds when null.</param>
+    public ApiServerProbe(string authorityFile, TimeSpan? timeout = null)
     {
         _authorityFile = authorityFile;
-        _http = new HttpClient(
-            new SocketsHttpHandler
-            {
-                PooledConnectionLifetime = TimeSpan.Zero,
-                ConnectTimeout = patience ?? UsualPatience,
-                SslOptions = new SslClientAuthenticationOptions { RemoteCertificateValidationCallback = IsTrusted },
-            }
-        )
-        {
-            Timeout = patience ?? UsualPatience,
-        };
+        _keeping = Client(ConnectionLifetime, timeout ?? DefaultTimeout);
+        _connecting = Client(TimeSpan.Zero, timeout ?? DefaultTimeout);
     }
 
+    /// <summary>The API server of the node that has an address.</summary>
+    public static Uri At(string ip) => new UriBuilder(Uri.UriSchemeHttps, ip, ComponentPorts.ApiServer).Uri;
+
     /// <summary>False also when nothing answers.</summary>
-    public Task<bool> IsReadyAsync(string ip, CancellationToken cancellationToken)
-    {
-        var host = ip.Contains(':', StringComparison.Ordinal) ? $"[{ip}]" : ip;
-        return IsReadyAsync(new Uri($"https://{host}:{ComponentPorts.ApiServer}"), cancellationToken);
-    }
+    public Task<bool> IsReadyAsync(string ip, CancellationToken cancellationToken) => IsReadyAsync(At(ip), cancellationToken);
 
     /// <inheritdoc cref="IsReadyAsync(string, CancellationToken)"/>
     public async Task<bool> IsReadyAsync(Uri server, CancellationToken cancellationToken)
     {
+        using var deadline = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+        deadline.CancelAfter(_keeping.Timeout);
+        var isReady = await AskAsync(_keeping, server, deadline.Token) || await AskAsync(_connecting, server, deadline.Token);
+        cancellationToken.ThrowIfCancellationRequested();
+        return isReady;
+    }
+
+    public void Dispose()
+    {
+        _keeping.Dispose();
+        _connecting.Dispose();
+    }
+
+    private static async Task<bool> AskAsync(HttpClient client, Uri server, CancellationToken cancellationToken)
+    {
         try
         {
-            using var response = await _http.GetAsync(
-                new Uri(server, "/readyz"),
-                HttpCompletionOption.ResponseHeadersRead,
-                cancellationToken
-            );
+            using var request = new HttpRequestMessage(HttpMethod.Get, new Uri(server, "/readyz")) { Headers = { Host = ServiceName } };
+            using var response = await client.SendAsync(request, HttpCompletionOption.ResponseHeadersRead, cancellationToken);
             return response.IsSuccessStatusCode;
         }
-        catch (Exception e)
-            when (e is HttpRequestException || (e is OperationCanceledException && !cancellationToken.IsCancellationRequested))
+        catch (Exception e) when (e is HttpRequestException or OperationCanceledException)
         {
             return false;
         }
     }
 
-    public void Dispose() => _http.Dispose();
+    private HttpClient Client(TimeSpan connectionLifetime, TimeSpan timeout) =>
+        new(
+            new SocketsHttpHandler
+            {
+                UseProxy = false,
+                PooledConnectionLifetime = connectionLifetime,
+                ConnectTimeout = timeout,
+                SslOptions = new SslClientAuthenticationOptions { RemoteCertificateValidationCallback = IsTrusted },
+            }
+        )
+        {
+            Timeout = timeout,
+        };
 
     private bool IsTrusted(object sender, X509Certificate? certificate, X509Chain? presented, SslPolicyErrors errors)
     {

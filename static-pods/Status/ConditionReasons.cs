@@ -21,6 +21,7 @@ public static class ConditionReasons
     public const string NodeSilent = "NodeSilent";
     public const string SignersMissing = "SignersMissing";
     public const string KmsPluginNotReady = "KmsPluginNotReady";
+    public const string VirtualIPProblem = "VirtualIPProblem";
     public const string StrayManifest = "StrayManifest";
     public const string ClockDiffers = "ClockDiffers";
     public const string ComponentNotReady = "ComponentNotReady";

@@ -49,6 +49,7 @@ internal static class NodeRules
             .. KmsPlugins(inputs),
             .. StrayManifests(inputs),
             .. UnreadyComponents(inputs, cause),
+            .. VirtualAddress(inputs),
         ];
 
     private static IEnumerable<(string, string)> FailedRevisions(StatusInputs inputs) =>
@@ -111,6 +112,15 @@ internal static class NodeRules
             ConditionReasons.ComponentNotReady,
             $"{component.Name} on {node.Name} is not ready{(component.Message is { Length: > 0 } message ? $": {message}" : "")}{LeaseLoss.Note(component.Name, cause)}"
         );
+
+    /// <summary>Not of a node in a rollout: its agent gets the right to ask the network only when it is replaced.</summary>
+    private static IEnumerable<(string, string)> VirtualAddress(StatusInputs inputs) =>
+        from node in inputs.Rollout
+        where node.Reachable && !node.IsNew && !node.IsBusy
+        let problem = inputs.Nodes.First(other => other.Metadata.Name == node.Name).Status?.VirtualIP?.Problem
+        where problem is not null
+        group node.Name by problem into same
+        select (ConditionReasons.VirtualIPProblem, $"the virtual address has a problem on {string.Join(", ", same)}: {same.Key}");
 
     /// <summary>Those that the node should have renewed, or that nobody renews.</summary>
     internal static IEnumerable<(string Reason, string Message)> Certificates(StatusInputs inputs) =>

@@ -124,6 +124,7 @@ public static class StatusAssessment
                 : member.IsLearner ? "learner"
                 : member.IsLeader ? "leader"
                 : "voter",
+            HasVirtualIP = status.VirtualIP?.Held,
             Components = status.Components,
             SoonestCertificateExpiry = status.Certificates.Count == 0 ? null : status.Certificates.Min(certificate => certificate.NotAfter),
             AgentVersion = status.AgentVersion,

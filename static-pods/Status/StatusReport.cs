@@ -75,6 +75,9 @@ public sealed record NodeSummary
     /// <summary>voter, learner, or null for none.</summary>
     public string? Etcd { get; init; }
 
+    /// <summary>Whether it had the virtual address at its last heartbeat; null without one.</summary>
+    public bool? HasVirtualIP { get; init; }
+
     public IReadOnlyList<ComponentStatus> Components { get; init; } = [];
 
     public DateTimeOffset? SoonestCertificateExpiry { get; init; }

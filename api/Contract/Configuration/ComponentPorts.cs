@@ -29,6 +29,9 @@ public static class ComponentPorts
     /// <summary>Leads to a ready API server, on every node: cpctl's agent listens.</summary>
     public const int LocalEndpoint = 7443;
 
+    /// <summary>UDP, on a worker that reaches no API server: the operator announces one.</summary>
+    public const int ServerAnnouncements = 7443;
+
     /// <summary>cpctl's agent: health and metrics.</summary>
     public const int Agent = 10290;
 

@@ -25,6 +25,8 @@ internal static class StatusTable
             output.WriteLine($"  - {new IndentedText(problem, 4)}");
         if (report.SoonestCertificateExpiry is { } expiry)
             output.WriteLine($"soonest certificate expiry: {ReadableTime.Minutes(expiry)}");
+        if (report.Nodes.Where(node => node.HasVirtualIP == true).MaxBy(node => node.LastHeartbeat) is { } holder)
+            output.WriteLine($"virtual address: on {holder.Name}");
         if (report.Rotation is { } rotation)
             output.WriteLine($"rotation: {RotationPreconditions.Text(rotation)}");
         WriteConditions(output, report);

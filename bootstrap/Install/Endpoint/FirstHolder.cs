@@ -10,6 +10,7 @@ namespace Cpctl.Bootstrap.Install.Endpoint;
 public sealed class FirstHolder : IAsyncDisposable
 {
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan Lifetime = 3 * Interval;
 
     private readonly CancellationTokenSource _stop = new();
     private readonly Task _holding;
@@ -66,7 +67,7 @@ public sealed class FirstHolder : IAsyncDisposable
             try
             {
                 if (problem is null)
-                    address.Renew();
+                    address.Renew(Lifetime);
             }
             catch (IOException e)
             {

@@ -3,6 +3,7 @@ using System.Text;
 using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Node;
+using Cpctl.StaticPods.ClusterService;
 
 namespace Cpctl.StaticPods.Agent.Endpoint;
 
@@ -25,7 +26,7 @@ internal static class ServerList
             .SelectMany(member => member.ClientURLs.Take(1))
             .Select(url => Uri.TryCreate(url, UriKind.Absolute, out var client) ? client : null)
             .OfType<Uri>()
-            .Select(client => new UriBuilder("https", client.Host, ComponentPorts.ApiServer).Uri)
+            .Select(client => ApiServerProbe.At(client.Host))
             .OrderBy(server => Rank(node.Name, server), StringComparer.Ordinal)
             .ToList();
         return servers.Count == 0 ? [] : [.. servers.Append(Shared(controlPlane.Spec.ControlPlaneEndpoint ?? node.Endpoint)).Distinct()];

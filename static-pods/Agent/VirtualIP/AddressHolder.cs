@@ -12,7 +12,7 @@ namespace Cpctl.StaticPods.Agent.VirtualIP;
 /// <param name="wanted">spec.virtualIP; null for none.</param>
 /// <param name="open">The address on this machine.</param>
 /// <param name="lease">What the nodes share.</param>
-/// <param name="isReady">Asks the node's own API server; answers in less than a second.</param>
+/// <param name="server">The node's own API server.</param>
 /// <param name="isLeaving">The node leaves its cluster.</param>
 /// <param name="tell">Takes an event of this node.</param>
 /// <param name="time">Clock.</param>
@@ -22,7 +22,7 @@ internal sealed class AddressHolder(
     Func<VirtualIPSpec?> wanted,
     Func<VirtualIPSpec, IVirtualAddress> open,
     IHolderLease lease,
-    Func<CancellationToken, Task<bool>> isReady,
+    ServerEligibility server,
     Func<bool> isLeaving,
     Action<EventText> tell,
     TimeProvider time,
@@ -35,8 +35,11 @@ internal sealed class AddressHolder(
         "1 if the node has the virtual address of spec.virtualIP, 0 if another node should have it."
     );
 
-    /// <summary>Between two looks of a node that waits for the address, or waits for etcd.</summary>
-    private static readonly TimeSpan Watching = TimeSpan.FromMilliseconds(500);
+    /// <summary>Between two turns.</summary>
+    private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(250);
+
+    /// <summary>An election in etcd or the restart of a member is over sooner, and is no problem to report.</summary>
+    private static readonly TimeSpan FailureTolerance = TimeSpan.FromSeconds(10);
 
     /// <summary>Without a virtual address, and after a problem that a person has to correct.</summary>
     private static readonly TimeSpan Idle = TimeSpan.FromSeconds(5);
@@ -45,16 +48,17 @@ internal sealed class AddressHolder(
     private static readonly TimeSpan FreeingLimit = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan BetweenTries = TimeSpan.FromMilliseconds(50);
 
-    /// <summary>The first renewals announce the address again, for frames get lost; later ones once a minute.</summary>
+    /// <summary>The first renewals announce the address again, for frames get lost; later, every tenth does, and checks for conflicts.</summary>
     private const int FirstAnnouncements = 5;
-    private const int BetweenAnnouncements = 60;
+    private const int BetweenAnnouncements = 10;
 
     private VirtualIPSpec? _spec;
     private IVirtualAddress? _address;
-    private DebouncedReadiness _readiness;
     private HolderRecord? _record;
     private long _recordSince;
-    private long? _renewed;
+    private (long At, TimeSpan Lifetime)? _renewed;
+    private long? _failingSince;
+    private Task<string?>? _conflictProbe;
     private int _renewals;
     private string? _problem;
 
@@ -63,7 +67,9 @@ internal sealed class AddressHolder(
     /// <summary>For the node's status; null without a virtual address.</summary>
     public VirtualIPStatus? Status { get; private set; }
 
-    private bool HasAddress => _renewed is { } at && time.GetElapsedTime(at) < VirtualAddress.Lifetime;
+    private bool HasAddress => _renewed is var (at, lifetime) && time.GetElapsedTime(at) < lifetime;
+
+    private bool IsRenewalDue => _renewed is not var (at, _) || time.GetElapsedTime(at) > Election.Renewal - (Interval / 2);
 
     public async Task RunAsync(CancellationToken cancellationToken)
     {
@@ -83,13 +89,16 @@ internal sealed class AddressHolder(
         try
         {
             await FollowAsync(cancellationToken);
-            return _address is null ? Idle : await ActAsync(_address, cancellationToken);
+            var pause = _address is null ? Idle : await ActAsync(_address, cancellationToken);
+            _failingSince = null;
+            return pause;
         }
         catch (Exception e) when (e is EtcdException or IOException or InvalidDataException or UnauthorizedAccessException)
         {
-            // It passes, or the kernel removes the address and another node takes it: that is worth an Event.
-            Status = new VirtualIPStatus { Held = HasAddress, Problem = e.Message };
-            return Watching;
+            // It passes, or the kernel removes the address and another node takes it.
+            _failingSince ??= time.GetTimestamp();
+            Report(_problem ?? (time.GetElapsedTime(_failingSince.Value) >= FailureTolerance ? e.Message : null));
+            return Interval;
         }
     }
 
@@ -119,7 +128,11 @@ internal sealed class AddressHolder(
     {
         try
         {
-            if (_record is not { } record || record.Holder != node || await lease.WriteAsync(record, null, cancellationToken) is not null)
+            if (
+                _record is not { } record
+                || record.Holder != node
+                || await lease.WriteAsync(record.For(null), cancellationToken) is not null
+            )
                 return true;
 
             // A renewal that was given up may have been written all the same.
@@ -144,53 +157,67 @@ internal sealed class AddressHolder(
         _spec = spec;
         _address = spec is null ? null : open(spec);
         Status = spec is null ? null : new VirtualIPStatus();
-        _problem = null;
+        (_problem, _record) = (null, null);
     }
 
     private async Task<TimeSpan> ActAsync(IVirtualAddress address, CancellationToken cancellationToken)
     {
-        var ready = isReady(cancellationToken);
-        var record = await lease.ReadAsync(cancellationToken);
-        if (record != _record)
-            (_record, _recordSince) = (record, time.GetTimestamp());
-        _readiness = _readiness.After(await ready);
-
         var obstacle =
             isLeaving() ? "the node leaves the cluster"
-            : _readiness.IsReady != true ? "its API server is not ready"
-            : HasAddress && !address.IsConnected ? "its network interface is down"
+            : !await server.PollAsync(cancellationToken) ? "its API server is not ready"
+            : HasAddress && IsRenewalDue && !address.IsConnected ? "its network interface is down"
             : null;
+        if (obstacle is null && !IsRenewalDue)
+            return Interval;
+
+        var record = await lease.ReadAsync(cancellationToken);
+        var isHandedOver = record.Holder is null && _record?.Holder is not null;
+        Remember(record);
         switch (Election.Next(node, record, time.GetElapsedTime(_recordSince), obstacle is null, HasAddress))
         {
             case ElectionStep.Take:
-                return await TakeAsync(address, record, cancellationToken);
+                return await TakeAsync(address, record, isHandedOver, cancellationToken);
             case ElectionStep.Renew:
-                if (!await RenewAsync(address, record, cancellationToken))
-                    return TimeSpan.Zero;
-
-                // In doubt its API server is asked again soon.
-                return _readiness.Contradictions > 0 ? Watching : Election.Renewal;
+                await RenewAsync(address, record, cancellationToken);
+                break;
             case ElectionStep.Release:
                 await ReleaseAsync(address, record, obstacle ?? "another node has taken it", cancellationToken);
-                return Watching;
+                break;
+            case ElectionStep.Challenge:
+                Remember(await lease.WriteAsync(record with { IsChallenged = true }, cancellationToken) ?? record);
+                break;
             default:
                 Report(null);
-                return Watching;
+                break;
         }
+
+        return Interval;
     }
 
-    private async Task<TimeSpan> TakeAsync(IVirtualAddress address, HolderRecord record, CancellationToken cancellationToken)
+    private void Remember(HolderRecord record)
     {
-        if (await address.FindProblemAsync(cancellationToken) is { } problem)
+        if (record != _record)
+            (_record, _recordSince) = (record, time.GetTimestamp());
+    }
+
+    /// <param name="isHandedOver">Another node had it a moment ago: clients need not wait until the network is asked.</param>
+    private async Task<TimeSpan> TakeAsync(
+        IVirtualAddress address,
+        HolderRecord record,
+        bool isHandedOver,
+        CancellationToken cancellationToken
+    )
+    {
+        if ((address.Locate() ?? (isHandedOver ? null : await address.FindConflictAsync(cancellationToken))) is { } problem)
         {
             // Another node was faster: the network knows it by its announcement.
             if (await lease.ReadAsync(cancellationToken) != record)
-                return Watching;
+                return Interval;
             Report(problem);
             return Idle;
         }
 
-        _renewals = 0;
+        (_renewals, _conflictProbe) = (0, null);
         if (await RenewAsync(address, record, cancellationToken) && record.Holder != node)
         {
             var before = record.Holder is { } other ? $", which {other} had before" : "";
@@ -198,30 +225,55 @@ internal sealed class AddressHolder(
             tell(EventText.Normal(EventReasons.VirtualIPTaken, $"this node has the virtual address {_spec.Address} now{before}"));
         }
 
-        return Election.Renewal;
+        return Interval;
     }
 
     /// <returns>Whether this node has the address now.</returns>
     private async Task<bool> RenewAsync(IVirtualAddress address, HolderRecord record, CancellationToken cancellationToken)
     {
         var start = time.GetTimestamp();
-        var written = await lease.WriteAsync(record, node, cancellationToken);
-        if (written is null || time.GetElapsedTime(start) > Election.Punctual)
+        var confirmed = await ConfirmAsync(record, cancellationToken);
+        var lifetime = Election.Lifetime(time.GetElapsedTime(start));
+        if (confirmed is null || lifetime <= TimeSpan.Zero)
             return false;
 
-        address.Renew();
-        if (time.GetElapsedTime(start) > Election.Punctual)
+        address.Renew(lifetime);
+        if (time.GetElapsedTime(start) + lifetime > Election.Term)
         {
             // This process stood still before the kernel heard of it: another node may have the address.
             Drop(address);
             return false;
         }
 
-        (_record, _recordSince, _renewed) = (written, start, start);
-        if (_renewals++ <= FirstAnnouncements || _renewals % BetweenAnnouncements == 0)
-            address.Announce();
-        Report(null);
+        Remember(confirmed);
+        _renewed = (start, time.GetElapsedTime(start) + lifetime);
+        await DefendAsync(address, cancellationToken);
         return true;
+    }
+
+    /// <returns>The record, which names this node; null when somebody has changed it.</returns>
+    private async Task<HolderRecord?> ConfirmAsync(HolderRecord record, CancellationToken cancellationToken)
+    {
+        try
+        {
+            return await lease.WriteAsync(record.For(node), cancellationToken);
+        }
+        catch (EtcdException e) when (e.IsNoSpace && record == record.For(node))
+        {
+            // People need the address to make room. A read is enough: whoever challenges the record later waits for the term to end.
+            return await lease.ReadAsync(cancellationToken) == record ? record : null;
+        }
+    }
+
+    /// <summary>A machine that takes the address later is reported, and the cluster keeps the address (RFC 5227, 2.4 c).</summary>
+    private async Task DefendAsync(IVirtualAddress address, CancellationToken cancellationToken)
+    {
+        Report(_conflictProbe is { IsCompletedSuccessfully: true } ? await _conflictProbe : null);
+        var isTime = _renewals % BetweenAnnouncements == 0;
+        if (_renewals++ <= FirstAnnouncements || isTime)
+            address.Announce();
+        if (isTime)
+            _conflictProbe = address.FindConflictAsync(cancellationToken);
     }
 
     /// <summary>The address goes first: whoever reads the free record takes it.</summary>
@@ -229,7 +281,7 @@ internal sealed class AddressHolder(
     {
         GiveUp(address, why);
         if (record.Holder == node)
-            await lease.WriteAsync(record, null, cancellationToken);
+            await lease.WriteAsync(record.For(null), cancellationToken);
     }
 
     private void GiveUp(IVirtualAddress address, string why)

@@ -11,6 +11,9 @@ internal sealed class HolderLease(EtcdMemberPool pool, Func<IEnumerable<string>>
     /// <summary>Outside the API server's prefix.</summary>
     private const string Key = "cpctl.dev/virtual-ip";
 
+    /// <summary>Follows the holder's name, which has no space.</summary>
+    private const string Challenged = " challenged";
+
     private int _failures;
 
     /// <summary>A renewal that takes longer comes too late.</summary>
@@ -27,17 +30,21 @@ internal sealed class HolderLease(EtcdMemberPool pool, Func<IEnumerable<string>>
         pool.Refresh();
         return AskAsync(async member =>
             await member.GetAsync(Key, cancellationToken) is { } value
-                ? new HolderRecord(value.Value.Length == 0 ? null : Encoding.UTF8.GetString(value.Value.Span), value.ModRevision)
+                ? Parse(Encoding.UTF8.GetString(value.Value.Span), value.ModRevision)
                 : new HolderRecord(null, 0)
         );
     }
 
-    public Task<HolderRecord?> WriteAsync(HolderRecord read, string? holder, CancellationToken cancellationToken) =>
+    public Task<HolderRecord?> WriteAsync(HolderRecord record, CancellationToken cancellationToken) =>
         AskAsync(async member =>
         {
-            var write = await member.PutIfUnchangedAsync(Key, Encoding.UTF8.GetBytes(holder ?? ""), read.Revision, cancellationToken);
-            return write.Succeeded ? new HolderRecord(holder, write.Revision) : null;
+            var value = Encoding.UTF8.GetBytes(record.Holder + (record.IsChallenged ? Challenged : ""));
+            var write = await member.PutIfUnchangedAsync(Key, value, record.Revision, cancellationToken);
+            return write.Succeeded ? record with { Revision = write.Revision } : null;
         });
+
+    private static HolderRecord Parse(string value, long revision) =>
+        new(value.Length == 0 ? null : value.Split(' ')[0], revision, value.EndsWith(Challenged, StringComparison.Ordinal));
 
     private async Task<T> AskAsync<T>(Func<EtcdMember, Task<T>> ask)
     {
@@ -46,7 +53,7 @@ internal sealed class HolderLease(EtcdMemberPool pool, Func<IEnumerable<string>>
         {
             return await ask(pool.At(endpoints[_failures % endpoints.Length]));
         }
-        catch (EtcdException)
+        catch (EtcdException e) when (!e.IsNoSpace)
         {
             _failures++;
             throw;

@@ -9,10 +9,9 @@ internal interface IHolderLease
     Task<HolderRecord> ReadAsync(CancellationToken cancellationToken);
 
     /// <summary>Writes the record unless somebody has written it since it was read.</summary>
-    /// <param name="read">What was read.</param>
-    /// <param name="holder">Who has the address from now on; null for nobody.</param>
+    /// <param name="record">What it is to be, with the revision that was read.</param>
     /// <param name="cancellationToken">Ends it.</param>
     /// <returns>Null when somebody was faster.</returns>
     /// <exception cref="EtcdException">As in <see cref="ReadAsync"/>. The record may have been written all the same.</exception>
-    Task<HolderRecord?> WriteAsync(HolderRecord read, string? holder, CancellationToken cancellationToken);
+    Task<HolderRecord?> WriteAsync(HolderRecord record, CancellationToken cancellationToken);
 }

@@ -6,15 +6,18 @@ internal interface IVirtualAddress
     /// <summary>False while the interface that has it is down.</summary>
     bool IsConnected { get; }
 
-    /// <summary>Looks whether this machine may take it: asks the network, which takes half a second.</summary>
-    /// <returns>Why not; null when it may.</returns>
-    Task<string?> FindProblemAsync(CancellationToken cancellationToken);
+    /// <summary>Finds the interface for it.</summary>
+    /// <returns>Why this machine has none; null when it has.</returns>
+    string? Locate();
 
-    /// <summary>
-    /// Adds it, or lets it live on for <see cref="VirtualAddress.Lifetime"/>. To be called after <see cref="FindProblemAsync"/> found none.
-    /// </summary>
+    /// <summary>Asks the network whether another machine has it, which takes half a second. To be called after <see cref="Locate"/>.</summary>
+    /// <returns>Who has it; null when nobody does.</returns>
+    Task<string?> FindConflictAsync(CancellationToken cancellationToken);
+
+    /// <summary>Adds it, or lets it live on. To be called after <see cref="Locate"/>.</summary>
+    /// <param name="lifetime">Whole seconds, after which the kernel removes it, whatever becomes of the process.</param>
     /// <exception cref="IOException">The kernel refused.</exception>
-    void Renew();
+    void Renew(TimeSpan lifetime);
 
     /// <summary>Tells the network that it is here now. What can't be sent is left out: this is called again and again.</summary>
     void Announce();

@@ -13,9 +13,6 @@ namespace Cpctl.StaticPods.Agent.VirtualIP;
 /// <param name="time">Clock.</param>
 public sealed class VirtualAddress(VirtualIPSpec spec, IReadOnlyCollection<string> node, TimeProvider time) : IVirtualAddress
 {
-    /// <summary>After a renewal the kernel keeps the address for so long, whatever becomes of the process.</summary>
-    internal static readonly TimeSpan Lifetime = TimeSpan.FromSeconds(3);
-
     private IReadOnlyList<ExpiringAddress> _addresses = [];
 
     public bool IsConnected
@@ -27,7 +24,11 @@ public sealed class VirtualAddress(VirtualIPSpec spec, IReadOnlyCollection<strin
         }
     }
 
-    public async Task<string?> FindProblemAsync(CancellationToken cancellationToken)
+    /// <summary>Why this machine may not take it; null when it may.</summary>
+    public async Task<string?> FindProblemAsync(CancellationToken cancellationToken) =>
+        Locate() ?? await FindConflictAsync(cancellationToken);
+
+    public string? Locate()
     {
         var links = NetworkLink.All;
         var addresses = new List<ExpiringAddress>();
@@ -41,16 +42,21 @@ public sealed class VirtualAddress(VirtualIPSpec spec, IReadOnlyCollection<strin
             addresses.Add(new ExpiringAddress(address, link, time));
         }
 
-        var own = links.Select(link => link.Mac).ToList();
-        var problems = await Task.WhenAll(addresses.Select(address => FindOwnerAsync(address, own, cancellationToken)));
         _addresses = addresses;
+        return null;
+    }
+
+    public async Task<string?> FindConflictAsync(CancellationToken cancellationToken)
+    {
+        var own = NetworkLink.All.Select(link => link.Mac).ToList();
+        var problems = await Task.WhenAll(_addresses.Select(address => FindOwnerAsync(address, own, cancellationToken)));
         return problems.FirstOrDefault(problem => problem is not null);
     }
 
-    public void Renew()
+    public void Renew(TimeSpan lifetime)
     {
         foreach (var address in _addresses)
-            address.Renew(Lifetime);
+            address.Renew(lifetime);
     }
 
     public void Announce()

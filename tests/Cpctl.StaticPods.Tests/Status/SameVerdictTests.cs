@@ -22,6 +22,7 @@ public sealed class SameVerdictTests
         ["the cluster's keys on cp1"] = node => node.Signers = new NodeSignersStatus { Problem = "signers.json is missing" },
         ["the KMS plugin at unix:///kms.sock on cp1"] = node =>
             node.KmsPlugins = [new KmsPluginStatus { Endpoint = "unix:///kms.sock", Problem = "it does not answer" }],
+        ["the virtual address has a problem on cp1"] = node => node.VirtualIP = new VirtualIPStatus { Problem = "another machine has it" },
         ["etcd.yaml.bak on cp1"] = node => node.StrayManifests = ["etcd.yaml.bak"],
         ["certificate etcd/server on cp1 expired"] = node => node.Certificates = [Certificate(Now.AddSeconds(-1))],
         ["certificate etcd/server on cp1 should have been renewed"] = node => node.Certificates = [Certificate(Now.AddMinutes(20))],

@@ -6,17 +6,25 @@ namespace Cpctl.StaticPods.Tests.Agent.VirtualIP;
 [Trait("Category", "Unit")]
 public sealed class AddressHolderTests
 {
-    private static readonly TimeSpan Tick = TimeSpan.FromMilliseconds(100);
+    private static readonly TimeSpan Tick = TimeSpan.FromMilliseconds(125);
 
     private readonly FakeTimeProvider _time = new();
+    private readonly SharedRecord _etcd = new();
     private readonly SimulatedHolder[] _nodes;
 
     public AddressHolderTests()
     {
         // Turns go on where the simulation lets them, not on another thread.
         SynchronizationContext.SetSynchronizationContext(null);
-        var etcd = new SharedRecord();
-        _nodes = [.. new[] { "cp1", "cp2", "cp3" }.Select(name => new SimulatedHolder(name, etcd, _time))];
+        _nodes =
+        [
+            .. new[] { "cp1", "cp2", "cp3" }.Select(name => new SimulatedHolder(
+                name,
+                _etcd,
+                () => _nodes!.Any(node => node.HasReadyServer),
+                _time
+            )),
+        ];
     }
 
     [Fact]
@@ -33,10 +41,10 @@ public sealed class AddressHolderTests
     }
 
     [Theory]
-    [InlineData(nameof(SimulatedHolder.HasReadyServer), 3)]
-    [InlineData(nameof(SimulatedHolder.IsConnected), 3)]
-    [InlineData(nameof(SimulatedHolder.IsCutOff), 9)]
-    [InlineData(nameof(SimulatedHolder.StandsStill), 9)]
+    [InlineData(nameof(SimulatedHolder.HasReadyServer), 2)]
+    [InlineData(nameof(SimulatedHolder.IsConnected), 2)]
+    [InlineData(nameof(SimulatedHolder.IsCutOff), 8)]
+    [InlineData(nameof(SimulatedHolder.StandsStill), 8)]
     public void Run_HolderFails_AnotherHasTheAddressInTime(string fault, int seconds)
     {
         Pass(TimeSpan.FromSeconds(5));
@@ -80,6 +88,64 @@ public sealed class AddressHolderTests
     }
 
     [Fact]
+    public void Run_AnotherMachineTakesTheAddressLater_TheHolderKeepsItAndSaysSoOnce()
+    {
+        Pass(TimeSpan.FromSeconds(5));
+        var holder = Holder!;
+
+        holder.Problem = "another machine has 10.0.0.10: its MAC address is 02:00:00:00:00:01";
+        Keeps(holder, TimeSpan.FromMinutes(1));
+
+        Assert.Equal(holder.Problem, holder.Status!.Problem);
+        Assert.Single(holder.Events, told => told.Reason == EventReasons.VirtualIPProblem);
+        holder.Problem = null;
+        Keeps(holder, TimeSpan.FromSeconds(15));
+        Assert.Null(holder.Status!.Problem);
+    }
+
+    [Fact]
+    public void Run_EtcdIsFullAndGetsRoomAgain_TheHolderKeepsTheAddress()
+    {
+        Pass(TimeSpan.FromSeconds(5));
+        var holder = Holder!;
+
+        _etcd.IsFull = true;
+        Keeps(holder, TimeSpan.FromMinutes(1));
+        _etcd.IsFull = false;
+        Keeps(holder, TimeSpan.FromMinutes(1));
+
+        Assert.All(_nodes, node => Assert.Null(node.Status!.Problem));
+    }
+
+    [Fact]
+    public void Run_NoApiServerIsReady_TheHolderKeepsTheAddressUntilOneIs()
+    {
+        Pass(TimeSpan.FromSeconds(5));
+        var holder = Holder!;
+        foreach (var node in _nodes)
+            node.HasReadyServer = false;
+
+        Keeps(holder, TimeSpan.FromMinutes(1));
+
+        var recovered = _nodes.Last(node => node != holder);
+        recovered.HasReadyServer = true;
+        Pass(TimeSpan.FromSeconds(3));
+        Assert.Same(recovered, Holder);
+    }
+
+    [Theory]
+    [InlineData(5, false)]
+    [InlineData(15, true)]
+    public void Run_EtcdDoesNotAnswer_IsAProblemOnlyWhenItLasts(int seconds, bool isReported)
+    {
+        _nodes[0].IsCutOff = true;
+
+        Pass(TimeSpan.FromSeconds(seconds));
+
+        Assert.Equal(isReported, _nodes[0].Status!.Problem is not null);
+    }
+
+    [Fact]
     public void Run_SpecHasNoAddressAnyMore_NobodyHasIt()
     {
         Pass(TimeSpan.FromSeconds(5));
@@ -101,9 +167,11 @@ public sealed class AddressHolderTests
         for (var i = 0; i < 5000; i++)
         {
             Fail(_nodes[random.Next(_nodes.Length)], faults[random.Next(faults.Length)], random.Next(3) == 0);
+            _etcd.IsFull ^= random.Next(_etcd.IsFull ? 3 : 10) == 0;
             Pass(Tick * random.Next(1, 60));
         }
 
+        _etcd.IsFull = false;
         foreach (var node in _nodes)
         {
             foreach (var fault in faults)
@@ -115,6 +183,15 @@ public sealed class AddressHolderTests
     }
 
     private SimulatedHolder? Holder => _nodes.SingleOrDefault(node => node.HasAddress);
+
+    private void Keeps(SimulatedHolder holder, TimeSpan duration)
+    {
+        for (var passed = TimeSpan.Zero; passed < duration; passed += Tick)
+        {
+            Pass(Tick);
+            Assert.Same(holder, Holder);
+        }
+    }
 
     private void Pass(TimeSpan duration)
     {
@@ -134,7 +211,7 @@ public sealed class AddressHolderTests
         else if (fault == nameof(SimulatedHolder.IsCutOff))
             node.IsCutOff = isFailing;
         else if (fault == nameof(SimulatedHolder.IsConnected))
-            (node.IsConnected, node.Problem) = (!isFailing, isFailing ? "10.0.0.10 is outside this machine's networks" : null);
+            node.IsConnected = !isFailing;
         else
             node.StandsStill = isFailing;
     }

@@ -9,8 +9,9 @@ public sealed class ElectionTests
     // holder, unchanged for seconds, fit, has the address
     [InlineData(null, 0, true, false, nameof(ElectionStep.Take))]
     [InlineData(null, 0, false, false, nameof(ElectionStep.Wait))]
-    [InlineData("cp2", 6.9, true, false, nameof(ElectionStep.Wait))]
-    [InlineData("cp2", 7, true, false, nameof(ElectionStep.Take))]
+    [InlineData("cp2", 1.4, true, false, nameof(ElectionStep.Wait))]
+    [InlineData("cp2", 1.5, true, false, nameof(ElectionStep.Challenge))]
+    [InlineData("cp2", 60, true, false, nameof(ElectionStep.Challenge))]
     [InlineData("cp2", 7, false, false, nameof(ElectionStep.Wait))]
     [InlineData("cp1", 0, true, true, nameof(ElectionStep.Renew))]
     [InlineData("cp1", 0, true, false, nameof(ElectionStep.Take))]
@@ -24,22 +25,45 @@ public sealed class ElectionTests
             Election.Next("cp1", new HolderRecord(holder, 7), TimeSpan.FromSeconds(unchangedFor), isFit, hasAddress).ToString()
         );
 
-    [Fact]
-    public void TakeOver_ComesAfterTheAddressIsGone() =>
-        Assert.True(Election.TakeOver > Election.Punctual + VirtualAddress.Lifetime + Election.KernelDelay);
-
     [Theory]
-    [InlineData("+", true)]
-    [InlineData("-", false)]
-    [InlineData("+-", true)]
-    [InlineData("+--", false)]
-    [InlineData("+-+-", true)]
-    [InlineData("-++", false)]
-    [InlineData("-+++", true)]
-    [InlineData("-++-++", false)]
-    public void Fitness_ChangesWhenAnswersLast(string answers, bool expected) =>
+    [InlineData("cp2", 5.2, false, nameof(ElectionStep.Wait))]
+    [InlineData("cp2", 5.25, false, nameof(ElectionStep.Take))]
+    [InlineData("cp1", 0, true, nameof(ElectionStep.Renew))]
+    public void Next_OfCp1_RecordIsChallenged(string holder, double unchangedFor, bool hasAddress, string expected) =>
         Assert.Equal(
             expected,
-            answers.Aggregate(default(DebouncedReadiness), (readiness, answer) => readiness.After(answer == '+')).IsReady
+            Election
+                .Next("cp1", new HolderRecord(holder, 7, IsChallenged: true), TimeSpan.FromSeconds(unchangedFor), true, hasAddress)
+                .ToString()
+        );
+
+    [Theory]
+    [InlineData(0, 3)]
+    [InlineData(0.75, 3)]
+    [InlineData(0.8, 2)]
+    [InlineData(2.7, 1)]
+    [InlineData(2.8, 0)]
+    public void Lifetime_EndsWithinTheTerm(double elapsed, int expected) =>
+        Assert.Equal(TimeSpan.FromSeconds(expected), Election.Lifetime(TimeSpan.FromSeconds(elapsed)));
+
+    [Theory]
+    [InlineData("+", 250, true)]
+    [InlineData("-", 250, false)]
+    [InlineData("+-", 5000, true)]
+    [InlineData("+--", 750, false)]
+    [InlineData("+---", 250, true)]
+    [InlineData("+----", 250, false)]
+    [InlineData("+-+-", 750, true)]
+    [InlineData("-+++", 250, false)]
+    [InlineData("-++++", 250, true)]
+    [InlineData("-+++-+++", 250, false)]
+    public void Readiness_ChangesWhenAnswersLast(string answers, int milliseconds, bool expected) =>
+        Assert.Equal(
+            expected,
+            answers
+                .Aggregate(default(DebouncedReadiness), (readiness, answer) =>
+                    readiness.After(answer == '+', TimeSpan.FromMilliseconds(milliseconds))
+                )
+                .IsReady
         );
 }

@@ -1,3 +1,4 @@
+using Cpctl.Etcd.Client;
 using Cpctl.StaticPods.Agent.VirtualIP;
 
 namespace Cpctl.StaticPods.Tests.Agent.VirtualIP;
@@ -7,6 +8,13 @@ internal sealed class SharedRecord
 {
     public HolderRecord Record { get; private set; } = new(null, 0);
 
-    public HolderRecord? Write(HolderRecord read, string? holder) =>
-        read.Revision == Record.Revision ? Record = new HolderRecord(holder, Record.Revision + 1) : null;
+    /// <summary>The database has reached its quota.</summary>
+    public bool IsFull { get; set; }
+
+    public HolderRecord? Write(HolderRecord record)
+    {
+        if (IsFull)
+            throw new EtcdException(EtcdFailure.Refused, new Uri(EtcdUrls.Local), "etcdserver: mvcc: database space exceeded");
+        return record.Revision == Record.Revision ? Record = record with { Revision = Record.Revision + 1 } : null;
+    }
 }

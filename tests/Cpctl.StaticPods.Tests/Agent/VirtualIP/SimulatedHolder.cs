@@ -18,7 +18,7 @@ internal sealed class SimulatedHolder : IVirtualAddress, IHolderLease
     private Task<TimeSpan>? _turn;
     private TaskCompletionSource? _standstill;
 
-    public SimulatedHolder(string name, SharedRecord etcd, FakeTimeProvider time)
+    public SimulatedHolder(string name, SharedRecord etcd, Func<bool> isAnyServerReady, FakeTimeProvider time)
     {
         (Name, _etcd, _time) = (name, etcd, time);
         _holder = new AddressHolder(
@@ -26,7 +26,11 @@ internal sealed class SimulatedHolder : IVirtualAddress, IHolderLease
             () => Spec,
             _ => this,
             this,
-            _ => Task.FromResult(HasReadyServer),
+            new ServerEligibility(
+                (address, _) => Task.FromResult(address == "other" ? isAnyServerReady() : HasReadyServer),
+                () => ["other"],
+                time
+            ),
             () => false,
             Events.Add,
             time,
@@ -82,9 +86,11 @@ internal sealed class SimulatedHolder : IVirtualAddress, IHolderLease
 
     public Task EndAsync() => _holder.LetGoAsync();
 
-    public Task<string?> FindProblemAsync(CancellationToken cancellationToken) => Task.FromResult(Problem);
+    public string? Locate() => IsConnected ? null : "10.0.0.10 is outside this machine's networks";
 
-    public void Renew() => _until = _time.GetUtcNow() + VirtualAddress.Lifetime + Election.KernelDelay;
+    public Task<string?> FindConflictAsync(CancellationToken cancellationToken) => Task.FromResult(Problem);
+
+    public void Renew(TimeSpan lifetime) => _until = _time.GetUtcNow() + lifetime + Election.KernelDelay;
 
     public void Announce() { }
 
@@ -96,10 +102,10 @@ internal sealed class SimulatedHolder : IVirtualAddress, IHolderLease
         return _etcd.Record;
     }
 
-    public async Task<HolderRecord?> WriteAsync(HolderRecord read, string? holder, CancellationToken cancellationToken)
+    public async Task<HolderRecord?> WriteAsync(HolderRecord record, CancellationToken cancellationToken)
     {
         await StandAsync();
-        var written = _etcd.Write(read, holder);
+        var written = _etcd.Write(record);
         await StandAsync();
         return written;
     }

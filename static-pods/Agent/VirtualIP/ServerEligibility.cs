@@ -1,0 +1,52 @@
+using System.Net;
+
+namespace Cpctl.StaticPods.Agent.VirtualIP;
+
+/// <summary>
+/// Whether the node's API server may have the virtual address: when it is ready, or no other one is. When all are slow, or lack their KMS
+/// plugin, people need the address to correct that.
+/// </summary>
+/// <param name="isReady">Asks the API server at an address; answers within <see cref="ProbeTimeout"/>.</param>
+/// <param name="others">The addresses of the other control-plane nodes.</param>
+/// <param name="time">Clock.</param>
+internal sealed class ServerEligibility(
+    Func<string, CancellationToken, Task<bool>> isReady,
+    Func<IEnumerable<string>> others,
+    TimeProvider time
+)
+{
+    /// <summary>Two of these and a hand-over take less than two seconds.</summary>
+    public static readonly TimeSpan ProbeTimeout = TimeSpan.FromMilliseconds(650);
+
+    private DebouncedReadiness _readiness;
+    private Task<bool>? _probe;
+    private long _probeStart;
+
+    /// <summary>Takes up the last probe if it has ended, and begins the next. It never waits: a slow server must not delay renewals.</summary>
+    public async ValueTask<bool> PollAsync(CancellationToken cancellationToken)
+    {
+        if (_probe is { IsCompleted: true } ended)
+        {
+            _probe = null;
+            _readiness = _readiness.After(await ended, time.GetElapsedTime(_probeStart));
+        }
+
+        if (_probe is null)
+            (_probeStart, _probe) = (time.GetTimestamp(), ProbeAsync(cancellationToken));
+        return _readiness.IsReady == true;
+    }
+
+    private async Task<bool> ProbeAsync(CancellationToken cancellationToken)
+    {
+        if (await isReady(IPAddress.Loopback.ToString(), cancellationToken))
+            return true;
+
+        await foreach (var other in Task.WhenEach(others().Select(address => isReady(address, cancellationToken))))
+        {
+            if (await other)
+                return false;
+        }
+
+        return true;
+    }
+}
