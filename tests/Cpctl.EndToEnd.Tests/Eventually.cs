@@ -3,13 +3,12 @@ namespace Cpctl.EndToEnd.Tests;
 /// <summary>Waits on a condition of a real cluster.</summary>
 internal static class Eventually
 {
-    private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(500);
+    private static readonly TimeSpan Interval = TimeSpan.FromSeconds(1);
 
     /// <summary>Asks again until <paramref name="problem"/> gives null, or fails with the last problem it gave.</summary>
     public static async Task HoldsAsync(string what, TimeSpan limit, Func<Task<string?>> problem)
     {
         var started = TimeProvider.System.GetTimestamp();
-        using var timer = new PeriodicTimer(Interval);
         while (true)
         {
             var last = await AskAsync(problem);
@@ -17,7 +16,9 @@ internal static class Eventually
                 return;
             if (TimeProvider.System.GetElapsedTime(started) > limit)
                 Assert.Fail($"{what}: not within {limit.TotalSeconds} s; last: {last}");
-            await timer.WaitForNextTickAsync(TestContext.Current.CancellationToken);
+
+            // A pause, not a period: on a busy machine, questions that follow each other at once delay what they wait for.
+            await Task.Delay(Interval, TimeProvider.System, TestContext.Current.CancellationToken);
         }
     }
 

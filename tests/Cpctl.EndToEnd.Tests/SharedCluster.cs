@@ -1,3 +1,4 @@
+using System.Text.Json.Nodes;
 using Cpctl.DevCluster;
 using Cpctl.DevCluster.Clusters;
 using Cpctl.DevCluster.Images;
@@ -124,7 +125,9 @@ public sealed class SharedCluster : IAsyncLifetime, ICollectionFixture<SharedClu
         foreach (var name in _isSingle ? ["cp1"] : new[] { "cp1", "cp2", "cp3" })
             added.Add(await _cluster.AddNodeAsync(name, _toolchain));
         Nodes = added;
-        await Installer.BootstrapAsync(Nodes[0]);
+
+        // The tests roll many revisions out, and would wait five seconds for each on each node.
+        await Installer.BootstrapAsync(Nodes[0], file => file["spec"]!["rollout"] = new JsonObject { ["minReadySeconds"] = 1 });
         await Installer.JoinAsync(Nodes[0], Nodes.Skip(1));
     }
 

@@ -82,7 +82,7 @@ public sealed class LoadBalancer(ClusterSettings settings)
               option httpchk
               http-check send meth GET uri /readyz ver HTTP/1.1 hdr Host localhost
               http-check expect status 200
-              default-server check check-ssl verify none inter 500ms fastinter 200ms downinter 500ms fall 2 rise 1
+              default-server check check-ssl verify none inter 1s fastinter 200ms downinter 500ms fall 2 rise 1
 
             """
         );

@@ -14,7 +14,6 @@ public static class KubeletSettings
         {
             ["oomScoreAdj"] = 0,
             ["failSwapOn"] = false,
-            ["fileCheckFrequency"] = "1s",
             // The mirror pod of a static pod that started before its node was registered waits for the next sync: a minute by default.
             ["syncFrequency"] = "10s",
             // The container engine's DNS server is on loopback. Pods here need no names; said explicitly, preflight has nothing to warn of.
