@@ -45,6 +45,26 @@ public sealed class FreshNodes : IAsyncLifetime, ICollectionFixture<FreshNodes>
 
     public Task RemoveAsync(Node node) => _cluster.RemoveNodeAsync(node.Name, TestContext.Current.CancellationToken);
 
+    /// <summary>Runs a test on new nodes, keeps their evidence, and removes them.</summary>
+    public async Task WithNodesAsync(string[] names, Func<Node[], Task> test)
+    {
+        var added = new List<Node>();
+        try
+        {
+            foreach (var name in names)
+                added.Add(await AddAsync(name));
+            await test([.. added]);
+        }
+        finally
+        {
+            foreach (var node in added)
+            {
+                await Evidence.KeepAsync(node);
+                await RemoveAsync(node);
+            }
+        }
+    }
+
     /// <summary>HOST:PORT of the load balancer.</summary>
     public string Endpoint => _cluster.LoadBalancer.Address + ":6443";
 

@@ -69,7 +69,8 @@ public sealed class ExpiringAddress(IPAddress address, NetworkLink link, TimePro
         socket.Send(LinkFrames.Announcement(link.Mac, address));
     }
 
-    private Socket Open()
+    /// <summary>For the frames of the interface that concern addresses of this family.</summary>
+    internal Socket Open()
     {
         var protocol = LinkFrames.ProtocolOf(address);
         var socket = new Socket(AddressFamily.Packet, SocketType.Raw, (ProtocolType)(ushort)IPAddress.HostToNetworkOrder((short)protocol));

@@ -34,14 +34,14 @@ public sealed class RandomInterventionsTests(SharedCluster cluster)
     [Fact]
     public async Task Interventions_InRandomOrder_CostNoDataAndTheStatusTellsTheTruth()
     {
-        var seed = FromEnvironment("CPCTL_FAULT_SEED", Environment.TickCount);
-        var count = FromEnvironment("CPCTL_FAULT_ROUNDS", 200);
+        var seed = FaultSettings.Seed;
+        var count = FaultSettings.Rounds;
         var only = Environment.GetEnvironmentVariable("CPCTL_FAULT_ONLY") ?? "";
         var catalogue = InterventionCatalogue.All.Where(one => one.Name.Contains(only, StringComparison.Ordinal)).ToArray();
         Log.Progress.Say($"{count} times one of {catalogue.Length} interventions, seed {seed}");
         await ControlPlaneHealth.IsWholeAsync(cluster.Nodes);
         var random = new Random(seed);
-        var order = new InterventionOrder(catalogue, FromEnvironment("CPCTL_FAULT_AT_ONCE", 6), random);
+        var order = new InterventionOrder(catalogue, FaultSettings.AtOnce, random);
         foreach (var rounds in order.Rounds(count).Chunk(RoundsOfALoad))
         {
             try
@@ -119,7 +119,4 @@ public sealed class RandomInterventionsTests(SharedCluster cluster)
             )
         );
     }
-
-    private static int FromEnvironment(string name, int otherwise) =>
-        Environment.GetEnvironmentVariable(name) is { Length: > 0 } text ? int.Parse(text, CultureInfo.InvariantCulture) : otherwise;
 }

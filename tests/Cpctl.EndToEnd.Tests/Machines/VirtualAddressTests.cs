@@ -1,107 +1,135 @@
-using System.Globalization;
+using System.Text.Json.Nodes;
+using Cpctl.DevCluster.Failover;
 using Cpctl.DevCluster.Installation;
+using Cpctl.DevCluster.Load;
 using Cpctl.DevCluster.Nodes;
+using Cpctl.EndToEnd.Tests.Faults;
+using Cpctl.EndToEnd.Tests.Members;
 
 namespace Cpctl.EndToEnd.Tests.Machines;
 
 /// <summary>
-/// Three machines and nothing else: they are installed by an address that none of them owns. <see cref="FirstInstall.KillResumeTests"/> has
-/// one machine with such an address.
+/// Machines and nothing else: they are installed by an address that none of them owns. <see cref="FirstInstall.KillResumeTests"/> has one
+/// machine with such an address, and `tools/dev bench endpoint` measures each fault.
 /// </summary>
 [Collection(FreshNodes.Collection)]
 [Trait("Category", "Soak")]
 public sealed class VirtualAddressTests(FreshNodes nodes)
 {
-    /// <summary>Others wait 7 s before they take the address.</summary>
-    private static readonly TimeSpan Limit = TimeSpan.FromSeconds(15);
+    private static readonly TimeSpan Limit = TimeSpan.FromMinutes(3);
 
-    /// <summary>Twenty times a second, the time while the node has the address. All nodes have the clock of this machine.</summary>
-    private const string Recorder =
-        "nohup sh -c 'while :; do ip -4 -o addr show to {0} | grep -q . && date +%s%N; sleep 0.05; done' > /root/held 2> /dev/null &";
+    /// <summary>Faults end before, during and after a take-over.</summary>
+    private static readonly TimeSpan LongestFault = TimeSpan.FromSeconds(10);
 
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
+    private Installer Installer => nodes.VirtualAddressInstaller;
+
+    private string Address => Installer.VirtualAddress!;
+
     [Fact]
-    public async Task Holder_StandsStillThenAnotherLosesItsPower_ApiAnswersAndNeverTwoHoldersAreThere()
-    {
-        var installer = nodes.VirtualAddressInstaller;
-        var address = installer.VirtualAddress!;
-        var all = new List<Node>();
-        try
+    public Task Faults_InRandomOrder_NeverTwoNodesAnswerForTheAddress() => nodes.WithNodesAsync(["vip1", "vip2", "vip3"], async all =>
         {
-            foreach (var name in new[] { "vip1", "vip2", "vip3" })
-                all.Add(await nodes.AddAsync(name));
-            await installer.BootstrapAsync(all[0], cancellationToken: Cancellation);
-            await installer.JoinAsync(all[0], all[1..], cancellationToken: Cancellation);
-            await ControlPlaneHealth.IsWholeAsync(all);
-            foreach (var node in all)
-                await node.BashAsync(string.Format(CultureInfo.InvariantCulture, Recorder, address));
-
-            var first = await HolderAsync(all, address);
-            await first.BashAsync("pkill -STOP -f '^/usr/bin/[c]pctl agent'");
-            var others = all.Where(node => node != first).ToList();
-            var second = await HolderAsync(others, address);
-            await AnswersAsync(others.Single(node => node != second), address);
-            await first.BashAsync("pkill -CONT -f '^/usr/bin/[c]pctl agent'");
-            await ControlPlaneHealth.IsWholeAsync(all);
-            Assert.Equal([first.Name, second.Name], await HoldersInOrderAsync(all));
-
-            await second.KillAsync(Cancellation);
-
-            var left = all.Where(node => node != second).ToList();
-            var third = await HolderAsync(left, address);
-            await AnswersAsync(left.Single(node => node != third), address);
-        }
-        finally
-        {
-            foreach (var node in all)
+            await Installer.BootstrapAsync(all[0], cancellationToken: Cancellation);
+            await Installer.JoinAsync(all[0], all[1..], cancellationToken: Cancellation);
+            var options = new LoadOptions
             {
-                await Evidence.KeepAsync(node);
-                await nodes.RemoveAsync(node);
+                EtcdWritesPerSecond = 10,
+                EtcdWriters = 2,
+                ApiRequestsPerSecond = 1,
+            };
+            await using var load = await ClusterLoad.StartAsync(all, Address, options, Cancellation);
+            await using var monitor = new AddressMonitor(Address);
+            var random = new Random(FaultSettings.Seed);
+            Log.Progress.Say($"{FaultSettings.Rounds} faults, seed {FaultSettings.Seed}");
+
+            for (var done = 0; done < FaultSettings.Rounds; )
+            {
+                // The holder, and half of the time another node as well.
+                var holder = await HolderAsync(all);
+                var victims = all.Where(node => node != holder).OrderBy(_ => random.Next()).Take(random.Next(2)).Prepend(holder);
+                var faults = await Task.WhenAll(victims.Select(victim => FailAsync(victim, all, random)));
+                done += faults.Length;
+                Log.Progress.Say($"{done}: {string.Join(", ", faults)}; {monitor.Moves} moves");
+                Assert.Equal(0, monitor.Conflicts);
             }
-        }
+
+            await ControlPlaneHealth.IsWholeAsync(all);
+            var report = await load.StopAsync(TimeSpan.Zero, Cancellation);
+            Log.Progress.Say(
+                $"{monitor.Answered} ARP requests answered by one node, {monitor.Conflicts} by two; {report.Acknowledged} writes"
+            );
+            NothingIsLost.In(report);
+            Assert.Equal(0, monitor.Conflicts);
+            Assert.NotEqual(0, monitor.Moves);
+        });
+
+    [Fact]
+    public Task Address_OfAnotherNetworkMachineOrCluster_IsRefusedOrReported() => nodes.WithNodesAsync(["vip4", "stranger"], async all =>
+        {
+            var (node, stranger) = (all[0], all[1]);
+            await IsRefusedAsync(node, "192.0.2.7", "192.0.2.7 is outside this machine's networks");
+            await IsRefusedAsync(node, stranger.Address, await MacAsync(stranger));
+            await Installer.BootstrapAsync(node, cancellationToken: Cancellation);
+            await IsRefusedAsync(stranger, Address, await MacAsync(node));
+
+            await using var monitor = new AddressMonitor(Address);
+            await stranger.BashAsync($"ip addr add {Address}/32 dev eth0");
+            await StatusSaysAsync(node, $"another machine has {Address}: its MAC address is {await MacAsync(stranger)}");
+            Assert.NotEqual(0, monitor.Conflicts);
+
+            await stranger.BashAsync($"ip addr del {Address}/32 dev eth0");
+            await StatusSaysAsync(node, "health: healthy");
+            await StatusSaysAsync(node, $"virtual address: on {node.Name}");
+        });
+
+    [Fact]
+    public Task Etcd_StaysFull_TheAddressStaysToo() => nodes.WithNodesAsync(["vip5"], async all =>
+        {
+            await Installer.BootstrapAsync(all[0], file => file["spec"]!["etcd"]!["quotaBackendBytes"] = FullNode.Quota, Cancellation);
+
+            await FullNode.StaysFullAsync(all[0]);
+
+            Assert.Equal(all, await AddressHolders.OfAsync(Address, all, Cancellation));
+        });
+
+    /// <summary>One in sixteen ends processes: the kubelet waits longer each time before it starts them again.</summary>
+    private static async Task<string> FailAsync(Node victim, Node[] all, Random random)
+    {
+        var faults = random.Next(16) == 0 ? NodeFault.Restarting : NodeFault.Passing;
+        var (fault, duration) = (faults[random.Next(faults.Count)], LongestFault * random.NextDouble());
+        Node[] others = [.. all.Except([victim])];
+        await fault.BeginAsync(victim, others);
+        await Task.Delay(duration, TimeProvider.System, Cancellation);
+        await fault.EndAsync(victim, others);
+        return $"{victim.Name} {fault.Name} {duration.TotalSeconds:0.0} s";
     }
 
-    private static async Task<Node> HolderAsync(IReadOnlyList<Node> among, string address)
+    private async Task<Node> HolderAsync(Node[] all)
     {
-        Node? holder = null;
+        IReadOnlyList<Node> holders = [];
         await Eventually.HoldsAsync("a node has the virtual address", Limit, async () =>
-        {
-            foreach (var node in among)
-            {
-                if ((await node.BashAsync($"ip -4 -o addr show to {address}")).Length > 0)
-                    holder = node;
-            }
-
-            return holder is null ? "none has it" : null;
-        });
-        return holder!;
+            (holders = await AddressHolders.OfAsync(Address, all, Cancellation)).Count == 0 ? "none has it" : null
+        );
+        return holders[0];
     }
 
-    private static Task AnswersAsync(Node asked, string address) =>
-        Eventually.HoldsAsync("the API answers at the virtual address", Limit, async () =>
-        {
-            var answer = await asked.BashAsync($"curl -sk --max-time 2 https://{address}:6443/readyz || true");
-            return answer.Trim() == "ok" ? null : answer;
-        });
-
-    /// <summary>A node that had the address at the same time as another stands here more than once.</summary>
-    private static async Task<IReadOnlyList<string>> HoldersInOrderAsync(IReadOnlyList<Node> nodes)
+    private async Task IsRefusedAsync(Node node, string address, string reason)
     {
-        var seen = new List<(long Time, string Node)>();
-        foreach (var node in nodes)
-        {
-            var times = (await node.BashAsync("cat /root/held")).Split('\n', StringSplitOptions.RemoveEmptyEntries);
-            seen.AddRange(times.Select(time => (long.Parse(time, CultureInfo.InvariantCulture), node.Name)));
-        }
-
-        var order = new List<string>();
-        foreach (var (_, node) in seen.Order())
-        {
-            if (order.LastOrDefault() != node)
-                order.Add(node);
-        }
-
-        return order;
+        await nodes.WriteConfigurationAsync(node, $"{address}:6443", file =>
+            file["spec"]!["virtualIP"] = new JsonObject { ["address"] = address }
+        );
+        var result = await node.CpctlAsync("bootstrap", "--config", ControlPlaneFile.Path);
+        Log.Progress.Say(result.Error);
+        Assert.Equal(3, result.ExitCode);
+        Assert.Contains(reason, result.Error, StringComparison.Ordinal);
+        Assert.False(await InstalledNodes.IsInstalledAsync(node, Cancellation));
     }
+
+    private static async Task<string> MacAsync(Node node) => (await node.BashAsync("cat /sys/class/net/eth0/address")).Trim();
+
+    private static Task StatusSaysAsync(Node node, string text) =>
+        Eventually.HoldsAsync($"the status says {text}", Limit, async () =>
+            (await node.CpctlAsync("status")).Output is var status && status.Contains(text, StringComparison.Ordinal) ? null : status
+        );
 }

@@ -1,3 +1,4 @@
+using System.Globalization;
 using Cpctl.DevCluster.Nodes;
 
 namespace Cpctl.EndToEnd.Tests.Members;
@@ -6,6 +7,9 @@ namespace Cpctl.EndToEnd.Tests.Members;
 internal static class FullNode
 {
     public const int Quota = 64 * 1024 * 1024;
+
+    /// <summary>Another key with each write.</summary>
+    public const string Needed = "/full/$i-$RANDOM";
 
     public static async Task WithFullNodeAsync(this FreshNodes nodes, string name, string key, Func<Node, Task> checks)
     {
@@ -45,4 +49,20 @@ internal static class FullNode
             done
             """
         );
+
+    /// <summary>
+    /// Rewritten without holes the database has a little room again, and the alarm goes: until there is none left, and the operator cannot
+    /// renew its lease.
+    /// </summary>
+    public static Task StaysFullAsync(Node node) =>
+        Eventually.HoldsAsync("the database to be full for so long that the operator's lease runs out", TimeSpan.FromMinutes(6), async () =>
+        {
+            if (!(await node.BashAsync("cpctl etcd alarms || true")).Contains("NoSpace", StringComparison.Ordinal))
+                await FillAsync(node, Needed);
+            var renewed = DateTimeOffset.Parse(
+                await node.KubectlAsync("get lease -n cpctl-system operator -o jsonpath={.spec.renewTime}"),
+                CultureInfo.InvariantCulture
+            );
+            return TimeProvider.System.GetUtcNow() - renewed > TimeSpan.FromMinutes(1) ? null : $"it was renewed at {renewed:HH:mm:ss}";
+        });
 }

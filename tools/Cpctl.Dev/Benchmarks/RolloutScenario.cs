@@ -21,12 +21,12 @@ internal sealed record RolloutScenario(
     /// <summary>How long clients are watched after etcd was stopped by hand: it is back within seconds.</summary>
     private static readonly TimeSpan Aftermath = TimeSpan.FromSeconds(20);
 
-    private static RolloutScenario ApiServerSetting { get; } =
+    public static RolloutScenario ApiServerSetting { get; } =
         Setting("api-server", "API server: eventTTL", "apiServer", "eventTTL", spec =>
             (string?)spec["apiServer"]?["eventTTL"] == "2h" ? "1h" : "2h"
         );
 
-    private static RolloutScenario EtcdSetting { get; } =
+    public static RolloutScenario EtcdSetting { get; } =
         Setting("etcd", "etcd: snapshotCount, leadership moved first", "etcd", "snapshotCount", spec =>
             (int?)spec["etcd"]?["snapshotCount"] == 20000 ? 10000 : 20000
         );

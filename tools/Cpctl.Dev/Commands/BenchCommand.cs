@@ -11,6 +11,7 @@ internal static class BenchCommand
         var command = new Command("bench", "Measure.");
         command.Add(CreateBootstrap());
         command.Add(CreateRollout());
+        command.Add(CreateEndpoint());
         command.Add(CreateReconcile());
         command.Add(CreateReplace());
         command.Add(CreateBackup());
@@ -20,7 +21,7 @@ internal static class BenchCommand
 
     private static Command CreateBootstrap()
     {
-        var version = new Option<string?>("--version") { Description = "Kubernetes version." };
+        var version = Version();
         var nodes = new Option<int[]>("--nodes")
         {
             Description = "Sizes of clusters to measure.",
@@ -51,7 +52,7 @@ internal static class BenchCommand
 
     private static Command CreateRollout()
     {
-        var version = new Option<string?>("--version") { Description = "Kubernetes version." };
+        var version = Version();
         var nodes = new Option<int[]>("--nodes")
         {
             Description = "Sizes of clusters to measure.",
@@ -101,6 +102,34 @@ internal static class BenchCommand
         return command;
     }
 
+    private static Command CreateEndpoint()
+    {
+        var version = Version();
+        string[] names = [.. Benchmarks.EndpointBenchmark.Faults.Select(fault => fault.Name)];
+        var faults = new Option<string[]>("--fault")
+        {
+            Description = "What to measure.",
+            DefaultValueFactory = _ => names,
+            AllowMultipleArgumentsPerToken = true,
+        };
+        faults.AcceptOnlyFromAmong(names);
+        var command = new Command(
+            "endpoint",
+            "Faults of a node, as clients of the virtual address, of keepalived and of a local endpoint notice them."
+        )
+        {
+            version,
+            faults,
+        };
+        command.SetAction(
+            (parsed, cancellationToken) =>
+                new Benchmarks.EndpointBenchmark(parsed.GetValue(version), parsed.GetValue(faults)!, new Progress(Console.Out)).RunAsync(
+                    cancellationToken
+                )
+        );
+        return command;
+    }
+
     private static Command CreateReconcile()
     {
         var objects = new Option<int[]>("--objects")
@@ -127,7 +156,7 @@ internal static class BenchCommand
 
     private static Command CreateReplace()
     {
-        var version = new Option<string?>("--version") { Description = "Kubernetes version." };
+        var version = Version();
         var writes = new Option<int>("--writes") { Description = "Writes per second through etcd.", DefaultValueFactory = _ => 500 };
         var command = new Command(
             "replace",
@@ -150,7 +179,7 @@ internal static class BenchCommand
 
     private static Command CreateBackup()
     {
-        var version = new Option<string?>("--version") { Description = "Kubernetes version." };
+        var version = Version();
         var sizes = Sizes();
         var rounds = Rounds();
         var writes = new Option<int>("--writes")
@@ -180,7 +209,7 @@ internal static class BenchCommand
 
     private static Command CreateRestore()
     {
-        var version = new Option<string?>("--version") { Description = "Kubernetes version." };
+        var version = Version();
         var sizes = Sizes();
         var rounds = Rounds();
         var command = new Command(
@@ -203,6 +232,8 @@ internal static class BenchCommand
         );
         return command;
     }
+
+    private static Option<string?> Version() => new("--version") { Description = "Kubernetes version." };
 
     private static Option<int[]> Sizes() =>
         new("--sizes")

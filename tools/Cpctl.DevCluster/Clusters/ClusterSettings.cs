@@ -54,6 +54,9 @@ public sealed record ClusterSettings(string Name, string Prefix, string SubnetPr
     /// <summary>Free for spec.virtualIP.</summary>
     public string VirtualAddress => SubnetPrefix + ".7";
 
+    /// <summary>Free for a virtual address that is not cpctl's.</summary>
+    public string SecondVirtualAddress => SubnetPrefix + ".6";
+
     internal string RegistryAddress => SubnetPrefix + ".8";
 
     internal NodeDisks DisksOf(string node) => new(Path.Combine(DisksFolder, node));

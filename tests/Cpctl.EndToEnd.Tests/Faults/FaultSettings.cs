@@ -1,0 +1,16 @@
+using System.Globalization;
+
+namespace Cpctl.EndToEnd.Tests.Faults;
+
+/// <summary>What the environment says to tests with random faults: see docs/development.md.</summary>
+internal static class FaultSettings
+{
+    public static int Seed { get; } = Number("CPCTL_FAULT_SEED", Environment.TickCount);
+
+    public static int Rounds => Number("CPCTL_FAULT_ROUNDS", 200);
+
+    public static int AtOnce => Number("CPCTL_FAULT_AT_ONCE", 6);
+
+    private static int Number(string name, int otherwise) =>
+        Environment.GetEnvironmentVariable(name) is { Length: > 0 } text ? int.Parse(text, CultureInfo.InvariantCulture) : otherwise;
+}

@@ -1,0 +1,82 @@
+using System.Net;
+using System.Net.NetworkInformation;
+using System.Net.Sockets;
+using Cpctl.Api.Node.Links;
+
+namespace Cpctl.DevCluster.Failover;
+
+/// <summary>
+/// Asks the nodes' network twenty times a second who has an IPv4 address, and counts the ARP replies by MAC address. It trusts nothing that
+/// a node says of itself.
+/// </summary>
+public sealed class AddressMonitor : IAsyncDisposable
+{
+    /// <summary>Of an Ethernet frame with ARP: the low byte of the operation, which is 2 in a reply (RFC 826).</summary>
+    private const int OperationOffset = 21;
+    private const byte Reply = 2;
+
+    /// <summary>Of the same frame: the address of the machine that asked.</summary>
+    private const int TargetOffset = 38;
+
+    private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(50);
+
+    private readonly PeriodicTimer _timer = new(Interval);
+    private readonly Task _asking;
+
+    /// <summary>Begins at once.</summary>
+    public AddressMonitor(string address) => _asking = AskAsync(IPAddress.Parse(address));
+
+    /// <summary>Requests that exactly one machine answered.</summary>
+    public int Answered { get; private set; }
+
+    /// <summary>Requests that several machines answered.</summary>
+    public int Conflicts { get; private set; }
+
+    /// <summary>How often another machine answered than before.</summary>
+    public int Moves { get; private set; }
+
+    public async ValueTask DisposeAsync()
+    {
+        _timer.Dispose();
+        await _asking;
+    }
+
+    private async Task AskAsync(IPAddress address)
+    {
+        var (link, problem) = NetworkLink.Choose(address, null, NetworkLink.All);
+        using var socket = new ExpiringAddress(address, link ?? throw new InvalidOperationException(problem), TimeProvider.System).Open();
+        PhysicalAddress? last = null;
+        while (true)
+        {
+            socket.Send(LinkFrames.Probe(link.Mac, address));
+            if (!await _timer.WaitForNextTickAsync())
+                return;
+
+            var owners = Owners(socket, address);
+            Conflicts += owners.Count > 1 ? 1 : 0;
+            if (owners is [var only])
+            {
+                Answered++;
+                Moves += last?.Equals(only) == false ? 1 : 0;
+                last = only;
+            }
+        }
+    }
+
+    private static List<PhysicalAddress> Owners(Socket socket, IPAddress address)
+    {
+        var owners = new HashSet<PhysicalAddress>();
+        var frame = new byte[128];
+        while (socket.Available > 0)
+        {
+            var length = socket.Receive(frame);
+
+            // Replies to a probe name no asker: those to this machine's kernel belong to other moments.
+            var isForProbe = !frame.AsSpan(TargetOffset, 4).ContainsAnyExcept((byte)0);
+            if (frame[OperationOffset] == Reply && isForProbe && LinkFrames.OwnerIn(frame.AsSpan(0, length), address) is { } owner)
+                owners.Add(owner);
+        }
+
+        return [.. owners];
+    }
+}
