@@ -16,9 +16,12 @@ internal static class EtcdChannel
         if (!string.Equals(endpoint.Scheme, Uri.UriSchemeHttps, StringComparison.Ordinal))
             throw new ArgumentException($"etcd is spoken to by https only, not {endpoint}", nameof(endpoint));
 
+        // The rest of the time is for TLS.
+        var connector = new MemberConnector(timeouts.Connect * 0.75);
         var handler = new SocketsHttpHandler
         {
             SslOptions = credentials.ToClientOptions(),
+            ConnectCallback = (context, cancellationToken) => connector.ConnectAsync(context.DnsEndPoint, cancellationToken),
             ConnectTimeout = timeouts.Connect,
             UseProxy = false,
             AllowAutoRedirect = false,

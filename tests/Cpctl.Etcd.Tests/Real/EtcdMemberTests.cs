@@ -115,6 +115,42 @@ public sealed class EtcdMemberTests
     }
 
     [Fact]
+    public async Task Call_MemberListensAgain_ConnectsWithoutABackOff()
+    {
+        await using var cluster = await TestCluster.CreateAsync("testing");
+        var member = cluster.Client("cp1");
+        await Assert.ThrowsAsync<EtcdException>(() => member.StatusAsync(Cancellation));
+        using var returned = new TcpListener(IPAddress.Parse(member.Endpoint.Host), member.Endpoint.Port);
+        returned.Start();
+
+        await Assert.ThrowsAsync<EtcdException>(() => member.StatusAsync(Cancellation));
+
+        Assert.True(returned.Pending());
+    }
+
+    [Fact]
+    public async Task Call_MachineDropsConnectionRequests_UnreachableEachTime()
+    {
+        await using var cluster = await TestCluster.CreateAsync("testing");
+
+        // The kernel drops requests while the backlog is full.
+        using var full = new TcpListener(IPAddress.Loopback, 0);
+        full.Start(backlog: 0);
+        using var waiting = new TcpClient();
+        await waiting.ConnectAsync((IPEndPoint)full.LocalEndpoint, Cancellation);
+        using var pool = new EtcdMemberPool(
+            cluster.Certificates.Client,
+            new EtcdTimeouts { Connect = TimeSpan.FromSeconds(8), Read = TimeSpan.FromMinutes(1) }
+        );
+
+        for (var call = 0; call < 3; call++)
+        {
+            var error = await Assert.ThrowsAsync<EtcdException>(() => pool.At($"https://{full.LocalEndpoint}").StatusAsync(Cancellation));
+            Assert.Equal((EtcdFailure.Unreachable, "Connection timed out"), (error.Failure, error.Reason));
+        }
+    }
+
+    [Fact]
     public async Task Call_ServerNeverAnswers_EndsWithinItsDeadline()
     {
         await using var cluster = await TestCluster.CreateAsync("testing");

@@ -1,0 +1,60 @@
+using System.Net;
+using System.Net.Sockets;
+
+namespace Cpctl.Etcd.Client;
+
+/// <summary>
+/// Connects to a member whenever a call needs it. gRPC's own way fails calls for up to two minutes after the member is back, because it
+/// backs off between attempts.
+/// </summary>
+/// <param name="timeout">Of one attempt.</param>
+internal sealed class MemberConnector(TimeSpan timeout)
+{
+    /// <summary>How long a call waits for a machine that did not answer last time: one that is off must not slow every observation.</summary>
+    private static readonly TimeSpan ShortWait = TimeSpan.FromMilliseconds(100);
+
+    private volatile SocketError _last;
+
+    /// <exception cref="SocketException">No connection.</exception>
+    public async ValueTask<Stream> ConnectAsync(DnsEndPoint member, CancellationToken cancellationToken)
+    {
+        var isSilent = _last is SocketError.TimedOut or SocketError.HostUnreachable;
+        var attempt = AttemptAsync(member);
+        try
+        {
+            return await attempt.WaitAsync(isSilent ? ShortWait : Timeout.InfiniteTimeSpan, TimeProvider.System, cancellationToken);
+        }
+        catch (Exception e) when (e is TimeoutException or OperationCanceledException)
+        {
+            // The attempt goes on: a distant machine answers later than the short wait, and the next call then waits for it.
+            _ = DiscardAsync(attempt);
+            throw new SocketException((int)SocketError.TimedOut);
+        }
+    }
+
+    private static async Task DiscardAsync(Task<NetworkStream> attempt)
+    {
+        await ((Task)attempt).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        if (attempt.IsCompletedSuccessfully)
+            await (await attempt).DisposeAsync();
+    }
+
+    private async Task<NetworkStream> AttemptAsync(DnsEndPoint member)
+    {
+        using var deadline = new CancellationTokenSource(timeout, TimeProvider.System);
+        var socket = new Socket(SocketType.Stream, ProtocolType.Tcp) { NoDelay = true };
+        try
+        {
+            await socket.ConnectAsync(member, deadline.Token);
+            _last = SocketError.Success;
+            return new NetworkStream(socket, ownsSocket: true);
+        }
+        catch (Exception e) when (e is SocketException or OperationCanceledException)
+        {
+            socket.Dispose();
+            var failure = e as SocketException ?? new SocketException((int)SocketError.TimedOut);
+            _last = failure.SocketErrorCode;
+            throw failure;
+        }
+    }
+}
