@@ -1,3 +1,4 @@
+using System.Text.Json.Nodes;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Kubernetes;
 using Cpctl.Api.Kubernetes.Runtime;
@@ -7,6 +8,7 @@ using Cpctl.Etcd.Client;
 using Cpctl.Pki.Signers;
 using Cpctl.Recovery.Destinations;
 using Cpctl.Recovery.Drills;
+using Cpctl.Recovery.Status;
 using Cpctl.StaticPods.Agent;
 using Microsoft.Extensions.Logging;
 
@@ -29,7 +31,6 @@ public sealed partial class BackupAgent : IController, IDisposable
     private readonly NodePaths _paths;
     private readonly TimeProvider _time;
     private readonly string _version;
-    private readonly BackupStatusWriter _status;
     private readonly BundleDrill _drill;
     private readonly ILogger _logger;
     private readonly Informer<EtcdBackup> _backups;
@@ -54,8 +55,7 @@ public sealed partial class BackupAgent : IController, IDisposable
     {
         (_context, _reaches, _paths, _time, _version) = (context, reaches, paths, time, version);
         _logger = loggers.CreateLogger<BackupAgent>();
-        _status = new BackupStatusWriter(context.Client, context.Node.Name, time);
-        _drill = new BundleDrill(new Drill(paths, context.Node, cri, time, loggers.CreateLogger<Drill>()), _status, _logger);
+        _drill = new BundleDrill(new Drill(paths, context.Node, cri, time, loggers.CreateLogger<Drill>()), ReportDrillAsync, _logger);
         _backups = new Informer<EtcdBackup>(
             context.Client,
             ResourceTypes.EtcdBackups,
@@ -92,7 +92,7 @@ public sealed partial class BackupAgent : IController, IDisposable
         )
         {
             if (await CurrentAsync(lost, cancellationToken, BackupPhases.Drilling) is not null)
-                await _status.DrilledAsync(lost.Metadata.Name!, passed: false, "the agent was stopped during the drill", cancellationToken);
+                await ReportDrillAsync(lost.Metadata.Name!, passed: false, "the agent was stopped during the drill", cancellationToken);
         }
 
         var given = _backups
@@ -126,62 +126,65 @@ public sealed partial class BackupAgent : IController, IDisposable
     private async Task CarryOutAsync(EtcdBackup backup, CancellationToken cancellationToken)
     {
         var name = backup.Metadata.Name!;
-        await _status.BegunAsync(name, cancellationToken);
+        await ReportAsync(name, BackupStatusPatch.Phase(BackupPhases.Running), cancellationToken);
         LogBegun(_logger, name);
         using var pool = new EtcdMemberPool(EtcdCredentialFiles.Agent(_paths));
         var work = new NodeBackup(_paths, _context.Node, pool, _time, _version);
         try
         {
-            using var settings = await BackupSettings.OfAsync(
-                _context.ControlPlane?.Spec.Backup,
-                _context.Client,
-                _time,
-                cancellationToken
-            );
+            var spec = _context.ControlPlane?.Spec.Backup ?? throw new InvalidDataException("spec.backup of the ControlPlane is not set");
+            var recipients = NodeBackup.RecipientsOf(spec);
+            using var store = new BundleStore(await ConfiguredDestination.OpenAsync(spec.Destination, _context.Client, _time, cancellationToken));
             var endpoints = (_context.ControlPlane?.Status?.Etcd?.Members ?? [])
                 .SelectMany(member => member.ClientURLs)
                 .Append(EtcdUrls.Client(_context.Node.Ip))
                 .Distinct()
                 .ToList();
-            var made = await work.MakeAsync(settings, endpoints, backup.Status!.StartedAt ?? _time.GetUtcNow(), cancellationToken);
+            var made = await work.MakeAsync(store, recipients, endpoints, backup.Status!.StartedAt ?? _time.GetUtcNow(), cancellationToken);
             LogMade(_logger, name, made.Record.File, made.Record.SizeBytes, made.Record.Revision);
-            await _status.VerifiedAsync(name, made.Record, settings.Store.Location, backup.Spec.Drill, cancellationToken);
+            await ReportAsync(name, BackupStatusPatch.Verified(made.Record, store.Location, backup.Spec.Drill), cancellationToken);
             if (backup.Spec.Drill)
-                await _drill.RunAsync(name, settings.Store, made, cancellationToken);
-            await PruneAsync(settings, made.Record, cancellationToken);
+                await _drill.RunAsync(name, store, made, cancellationToken);
+            await PruneAsync(store, spec.Retention, made.Record, cancellationToken);
         }
         catch (Exception e) when (BackupFailure.Why(e) is { } why && !cancellationToken.IsCancellationRequested)
         {
             LogFailed(_logger, name, why);
-            await _status.FailedAsync(name, why, cancellationToken);
+            await ReportAsync(name, BackupStatusPatch.Failed(why, _time.GetUtcNow()), cancellationToken);
         }
     }
 
     /// <summary>A failure here costs room, not the backup.</summary>
-    private async Task PruneAsync(BackupSettings settings, BundleRecord made, CancellationToken cancellationToken)
+    private async Task PruneAsync(BundleStore store, BackupRetention retention, BundleRecord made, CancellationToken cancellationToken)
     {
         try
         {
             if (SignerSet.TryLoad(_paths) is not { } signers)
                 return;
-            var gone = (await NodeBackup.PruneAsync(settings, made, signers, cancellationToken)).ToHashSet(StringComparer.Ordinal);
+            var gone = (await NodeBackup.PruneAsync(store, retention, made, signers, cancellationToken)).ToHashSet(StringComparer.Ordinal);
             foreach (
                 var backup in _backups
                     .List()
                     .Where(backup => backup.Status is { Phase: BackupPhases.Succeeded, File: { } file } && gone.Contains(file))
             )
             {
-                await _status.PrunedAsync(backup.Metadata.Name!, cancellationToken);
+                await ReportAsync(backup.Metadata.Name!, BackupStatusPatch.Phase(BackupPhases.Pruned), cancellationToken);
             }
 
             if (gone.Count > 0)
-                LogPruned(_logger, settings.Store.Location, string.Join(", ", gone.Order(StringComparer.Ordinal)));
+                LogPruned(_logger, store.Location, string.Join(", ", gone.Order(StringComparer.Ordinal)));
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
-            LogNotPruned(_logger, settings.Store.Location, e.Message);
+            LogNotPruned(_logger, store.Location, e.Message);
         }
     }
+
+    private Task ReportDrillAsync(string backup, bool passed, string message, CancellationToken cancellationToken) =>
+        ReportAsync(backup, BackupStatusPatch.Drilled(_context.Node.Name, passed, message, _time.GetUtcNow()), cancellationToken);
+
+    private async Task ReportAsync(string backup, JsonObject status, CancellationToken cancellationToken) =>
+        await BackupStatusPatch.WriteAsync(_context.Client, backup, status, seen: null, cancellationToken);
 
     [LoggerMessage(5010, LogLevel.Information, "Backup {Name} started.")]
     private static partial void LogBegun(ILogger logger, string name);

@@ -7,7 +7,7 @@ using Microsoft.Extensions.Logging;
 namespace Cpctl.Recovery.Agents;
 
 /// <summary>Restores a bundle that this node has just made, for a trial.</summary>
-internal sealed partial class BundleDrill(Drill drill, BackupStatusWriter status, ILogger logger)
+internal sealed partial class BundleDrill(Drill drill, ReportDrill reportAsync, ILogger logger)
 {
     /// <summary>The bundle as it is at its destination, by the key it was made with: neither is left of what made it.</summary>
     public async Task RunAsync(string backup, BundleStore store, MadeBundle made, CancellationToken cancellationToken)
@@ -17,12 +17,12 @@ internal sealed partial class BundleDrill(Drill drill, BackupStatusWriter status
         {
             var report = await drill.RunAsync(store, made.Record, made.FileKey, _ => { }, cancellationToken);
             LogPassed(logger, backup, report.Text);
-            await status.DrilledAsync(backup, passed: true, report.Text, cancellationToken);
+            await reportAsync(backup, passed: true, report.Text, cancellationToken);
         }
         catch (Exception e) when (BackupFailure.Why(e) is { } why && !cancellationToken.IsCancellationRequested)
         {
             LogFailed(logger, backup, why);
-            await status.DrilledAsync(backup, passed: false, why, cancellationToken);
+            await reportAsync(backup, passed: false, why, cancellationToken);
         }
     }
 
@@ -56,3 +56,6 @@ internal sealed partial class BundleDrill(Drill drill, BackupStatusWriter status
     [LoggerMessage(5020, LogLevel.Warning, "The leftovers of an interrupted drill could not be removed: {Why}.")]
     private static partial void LogNotCleared(ILogger logger, string why);
 }
+
+/// <summary>Writes the result of a drill into the status of its EtcdBackup.</summary>
+internal delegate Task ReportDrill(string backup, bool passed, string message, CancellationToken cancellationToken);

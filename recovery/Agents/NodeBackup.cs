@@ -1,7 +1,9 @@
+using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Node;
 using Cpctl.Etcd.Client;
 using Cpctl.Etcd.Membership;
 using Cpctl.Pki.Signers;
+using Cpctl.Recovery.Age;
 using Cpctl.Recovery.Creation;
 using Cpctl.Recovery.Destinations;
 
@@ -14,7 +16,22 @@ internal sealed class NodeBackup(NodePaths paths, NodeIdentity node, EtcdMemberP
 {
     private string Outgoing => Path.Combine(paths.BackupDirectory, "outgoing");
 
-    /// <param name="settings">Where it goes and who opens it.</param>
+    /// <returns>None for backups that are not encrypted.</returns>
+    /// <exception cref="InvalidDataException">One is invalid, or there are none and plaintext is not set.</exception>
+    public static IReadOnlyList<AgeRecipient> RecipientsOf(BackupSpec spec)
+    {
+        if (spec.Recipients.Count == 0 && !spec.Plaintext)
+            throw new InvalidDataException("spec.backup has no recipients, and plaintext is not set");
+        return
+        [
+            .. spec.Recipients.Select(text =>
+                AgeRecipient.TryParse(text) ?? throw new InvalidDataException($"{text} is not a valid recipient: it has a wrong character")
+            ),
+        ];
+    }
+
+    /// <param name="store">Where it goes.</param>
+    /// <param name="recipients">Whose keys open it.</param>
     /// <param name="endpoints">Where members may answer.</param>
     /// <param name="began">When it was given to this node, by the operator's clock: what is made bears this time.</param>
     /// <param name="cancellationToken">Ends it; nothing of it is left here, and no record there.</param>
@@ -22,7 +39,7 @@ internal sealed class NodeBackup(NodePaths paths, NodeIdentity node, EtcdMemberP
     /// <exception cref="EtcdException">No member sent its data.</exception>
     /// <exception cref="IOException">It can't be written here or there.</exception>
     public async Task<MadeBundle> MakeAsync(
-        BackupSettings settings,
+        BundleStore store, IReadOnlyList<AgeRecipient> recipients,
         IReadOnlyCollection<string> endpoints,
         DateTimeOffset began,
         CancellationToken cancellationToken
@@ -34,21 +51,21 @@ internal sealed class NodeBackup(NodePaths paths, NodeIdentity node, EtcdMemberP
             var view = await new ClusterObserver(pool).ObserveAsync(endpoints, cancellationToken);
             var source = SnapshotSource.Choose(view, node.Name)
                 ?? throw new IOException($"no etcd voter answers: {view.Problem ?? "none could be reached"}");
-            var isEncrypted = settings.Recipients.Count > 0;
-            var name = await FreeNameAsync(settings.Store, began, isEncrypted, cancellationToken);
+            var isEncrypted = recipients.Count > 0;
+            var name = await FreeNameAsync(store, began, isEncrypted, cancellationToken);
             var file = Path.Combine(Outgoing, name);
             NodeDirectory.Ensure(Outgoing, FileModes.SecretDirectory);
-            var request = new BackupRequest(file, settings.Recipients, view, source, pool.At(source.Info.ClientUrl!).SnapshotAsync)
+            var request = new BackupRequest(file, recipients, view, source, pool.At(source.Info.ClientUrl!).SnapshotAsync)
             {
                 Began = began,
-                CopiedTo = settings.Store.LocalDirectory,
+                CopiedTo = store.LocalDirectory,
             };
             var made = await new BackupMaker(paths, time, cpctlVersion).MakeAsync(request, cancellationToken);
             var signers = SignerSet.TryLoad(paths)
                 ?? throw new IOException($"{paths.SignersFile} is missing: the backup's record can't be signed");
-            var watch = settings.Store.LocalDirectory is { } directory ? BackupDiskSpace.Watch(directory, paths, FileSystemSpace.Of) : null;
+            var watch = store.LocalDirectory is { } directory ? BackupDiskSpace.Watch(directory, paths, FileSystemSpace.Of) : null;
             return new MadeBundle(
-                await settings.Store.AddAsync(file, name, made.Manifest, isEncrypted, signers, time, cancellationToken, watch),
+                await store.AddAsync(file, name, made.Manifest, isEncrypted, signers, time, cancellationToken, watch),
                 request.FileKey
             );
         }
@@ -67,18 +84,18 @@ internal sealed class NodeBackup(NodePaths paths, NodeIdentity node, EtcdMemberP
     /// <returns>The names of those that went.</returns>
     /// <exception cref="IOException">The destination can't be read or written.</exception>
     public static async Task<IReadOnlyList<string>> PruneAsync(
-        BackupSettings settings,
+        BundleStore store, BackupRetention retention,
         BundleRecord made,
         SignerSet signers,
         CancellationToken cancellationToken
     )
     {
-        var own = (await settings.Store.ListAsync(cancellationToken)).Where(bundle =>
+        var own = (await store.ListAsync(cancellationToken)).Where(bundle =>
             bundle.Record is { } record && record.IsOfTheSameEtcd(made)
         );
-        var gone = RetentionPlan.Remove(own, signers, settings.Retention, made.CreatedAt);
+        var gone = RetentionPlan.Remove(own, signers, retention, made.CreatedAt);
         foreach (var bundle in gone)
-            await settings.Store.RemoveAsync(bundle, cancellationToken);
+            await store.RemoveAsync(bundle, cancellationToken);
         return [.. gone.Select(bundle => bundle.Name)];
     }
 
@@ -100,3 +117,8 @@ internal sealed class NodeBackup(NodePaths paths, NodeIdentity node, EtcdMemberP
             Directory.Delete(Outgoing, recursive: true);
     }
 }
+
+/// <summary>A bundle that this process has just made.</summary>
+/// <param name="Record">What lies beside it at its destination.</param>
+/// <param name="FileKey">Its own key, known only here and to its recipients: what a drill opens it with.</param>
+internal sealed record MadeBundle(BundleRecord Record, byte[] FileKey);

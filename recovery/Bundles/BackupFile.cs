@@ -17,7 +17,7 @@ public static class BackupFile
         var text = head[..file.Read(head, 0)];
         return text.StartsWith("age-encryption.org/"u8) ? BackupKind.EncryptedBundle
             : text.StartsWith("-----BEGIN AGE ENCRYPTED FILE-----"u8) ? BackupKind.Armored
-            : text.Length == head.Length && text[TarMagicAt..].SequenceEqual(magic) ? BackupKind.ForeignBundle
+            : text.Length == head.Length && text[TarMagicAt..].SequenceEqual(magic) ? BackupKind.PlaintextBundle
             : BackupKind.Snapshot;
     }
 
@@ -30,29 +30,11 @@ public static class BackupFile
         IReadOnlyCollection<AgeIdentity> identities,
         CancellationToken cancellationToken
     ) =>
-        ReadBundleAsync(
+        BundleReader.ReadFileAsync(
             path,
             KindOf(path) == BackupKind.EncryptedBundle ? stanzas => AgeHeader.Unwrap(stanzas, identities) : null,
             cancellationToken
         );
-
-    /// <param name="unwrap">Gives the file key; null for a bundle in the clear.</param>
-    /// <param name="inspected">What was found in the very snapshot that was put into it; null when it is to be inspected.</param>
-    internal static async Task<BundleReport> ReadBundleAsync(
-        string path,
-        Func<IReadOnlyList<AgeStanza>, byte[]?>? unwrap,
-        CancellationToken cancellationToken,
-        DatabaseReport? inspected = null
-    )
-    {
-        using var file = new FileBytes(path);
-        if (unwrap is null)
-            return await new BundleReader(file, file, inspected).ReadAsync(cancellationToken);
-
-        using var payload = AgePayload.Open(file, unwrap);
-        using var beside = payload.Again();
-        return await new BundleReader(payload, beside, inspected).ReadAsync(cancellationToken);
-    }
 }
 
 /// <summary>What a file says it is, by its first bytes.</summary>
@@ -65,7 +47,7 @@ public enum BackupKind
     EncryptedBundle,
 
     /// <summary>A bundle in the clear.</summary>
-    ForeignBundle,
+    PlaintextBundle,
 
     /// <summary>age's text form, which cpctl does not write.</summary>
     Armored,

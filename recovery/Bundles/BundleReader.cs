@@ -39,6 +39,25 @@ internal sealed class BundleReader(IByteSource bundle, IByteSource? beside = nul
     /// <summary>The revision of the node that made it, as bytes; known once it has been read, null when there is none in it.</summary>
     public byte[]? Revision { get; private set; }
 
+    /// <summary>Reads the bundle in a file; fails as <see cref="ReadAsync"/> does.</summary>
+    /// <param name="unwrap">Gives the file key; null for a bundle in the clear.</param>
+    /// <param name="inspected">What was found in the very snapshot that was put into it; null when it is to be inspected.</param>
+    public static async Task<BundleReport> ReadFileAsync(
+        string path,
+        Func<IReadOnlyList<AgeStanza>, byte[]?>? unwrap,
+        CancellationToken cancellationToken,
+        DatabaseReport? inspected = null
+    )
+    {
+        using var file = new FileBytes(path);
+        if (unwrap is null)
+            return await new BundleReader(file, file, inspected).ReadAsync(cancellationToken);
+
+        using var payload = AgePayload.Open(file, unwrap);
+        using var beside = payload.Again();
+        return await new BundleReader(payload, beside, inspected).ReadAsync(cancellationToken);
+    }
+
     /// <exception cref="BundleException">It is no bundle, or one of a newer format.</exception>
     /// <exception cref="AgeException">It is damaged below the archive.</exception>
     /// <exception cref="IOException">It can't be read.</exception>
@@ -237,4 +256,15 @@ internal sealed class BundleReader(IByteSource bundle, IByteSource? beside = nul
             return null;
         }
     }
+}
+
+/// <summary>What reading a whole bundle found.</summary>
+/// <param name="Problems">What is not as the manifest says; empty for a good bundle.</param>
+/// <param name="Snapshot">Null when there is none that could be read.</param>
+public sealed record BundleReport(BundleManifest Manifest, IReadOnlyList<string> Problems, SnapshotReport? Snapshot)
+{
+    /// <summary>Null when its signers can't be read.</summary>
+    public BundleOrigin? Origin { get; init; }
+
+    public bool IsGood => Problems.Count == 0 && Snapshot is { IsIntact: true };
 }

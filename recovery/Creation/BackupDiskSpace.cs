@@ -6,12 +6,14 @@ namespace Cpctl.Recovery.Creation;
 
 /// <summary>
 /// Whether a backup has room. On the disk of etcd's data, or of cpctl's state, a reserve stays free: etcd stops when it finds the disk
-/// full. Pure.
+/// full.
 /// </summary>
 internal static class BackupDiskSpace
 {
     /// <summary>What a person can do without it.</summary>
     public const string Remedy = "Free space (`cpctl archive prune`, `cpctl backup prune`), or create the backup on another node.";
+
+    internal const int BytesBetweenChecks = 4 << 20;
 
     /// <param name="demands">Which directory gets how many bytes.</param>
     /// <param name="node">The directories that the node itself runs on.</param>
@@ -65,18 +67,24 @@ internal static class BackupDiskSpace
             );
     }
 
-    /// <summary>A look for <see cref="DiskSpaceWatchingStream"/>.</summary>
-    public static Action Watch(string directory, NodePaths paths, Func<string, FileSystemSpace> spaceOf) =>
-        () =>
+    /// <summary>For one <see cref="ObservedStream"/>: checks the reserve at its first bytes, and then at intervals.</summary>
+    /// <returns>An observer that throws <see cref="CpctlException"/>, refused (3), when the reserve is gone.</returns>
+    public static Action<ReadOnlySpan<byte>> Watch(string directory, NodePaths paths, Func<string, FileSystemSpace> spaceOf)
+    {
+        long since = BytesBetweenChecks;
+        return bytes =>
         {
-            if (Short(directory, [paths.EtcdDataDirectory, paths.StateDirectory], spaceOf) is { } missing)
+            if (since >= BytesBetweenChecks)
             {
-                throw new CpctlException(
-                    ExitCode.Refused,
-                    "the backup was stopped because the disk ran short of space",
-                    missing,
-                    $"The incomplete file was removed. {Remedy}"
-                );
+                if (Short(directory, [paths.EtcdDataDirectory, paths.StateDirectory], spaceOf) is { } missing)
+                    throw Stopped(missing);
+                since = 0;
             }
+
+            since += bytes.Length;
         };
+    }
+
+    private static CpctlException Stopped(string missing) =>
+        new(ExitCode.Refused, "the backup was stopped because the disk ran short of space", missing, $"The incomplete file was removed. {Remedy}");
 }

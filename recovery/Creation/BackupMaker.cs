@@ -95,8 +95,8 @@ internal sealed class BackupMaker(NodePaths paths, TimeProvider time, string cpc
         using var hasher = new SnapshotHasher();
         await using (var file = new FileStream(snapshot, options))
         await using (var early = new WritebackStream(file))
-        await using (var watched = new DiskSpaceWatchingStream(early, BackupDiskSpace.Watch(paths.BackupDirectory, paths, SpaceOf)))
-        await using (var output = new HashingStream(watched, hasher))
+        await using (var watched = new ObservedStream(early, BackupDiskSpace.Watch(paths.BackupDirectory, paths, SpaceOf)))
+        await using (var output = new ObservedStream(watched, hasher.Add))
             await request.Fetch(output, cancellationToken);
 
         return hasher.Finish();
@@ -163,7 +163,7 @@ internal sealed class BackupMaker(NodePaths paths, TimeProvider time, string cpc
             FileModes.Secret,
             async file =>
             {
-                await using var output = new DiskSpaceWatchingStream(
+                await using var output = new ObservedStream(
                     file,
                     BackupDiskSpace.Watch(Path.GetDirectoryName(Path.GetFullPath(request.Output))!, paths, SpaceOf)
                 );
@@ -180,7 +180,7 @@ internal sealed class BackupMaker(NodePaths paths, TimeProvider time, string cpc
             async temporary =>
             {
                 // Nobody here has a recipient's key; who has just made the file's own key can read it back with that.
-                written = await BackupFile.ReadBundleAsync(
+                written = await BundleReader.ReadFileAsync(
                     temporary,
                     request.Recipients.Count == 0 ? null : _ => request.FileKey,
                     cancellationToken,

@@ -64,7 +64,7 @@ public sealed class BundleStore(IBackupDestination destination) : IDisposable
         SignerSet signers,
         TimeProvider time,
         CancellationToken cancellationToken,
-        Action? watch = null
+        Action<ReadOnlySpan<byte>>? watch = null
     )
     {
         var (size, hash) = await DescribeAsync(file, cancellationToken);
@@ -72,7 +72,7 @@ public sealed class BundleStore(IBackupDestination destination) : IDisposable
         {
             await destination.StoreAsync(
                 name,
-                watch is null || LocalDirectory is null ? content : new DiskSpaceWatchingStream(content, watch),
+                watch is null || LocalDirectory is null ? content : new ObservedStream(content, watch),
                 cancellationToken
             );
         }

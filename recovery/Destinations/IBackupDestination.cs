@@ -27,3 +27,6 @@ public interface IBackupDestination : IDisposable
     /// <summary>Nothing happens when it is not there.</summary>
     Task DeleteAsync(string name, CancellationToken cancellationToken);
 }
+
+/// <summary>A file at a destination.</summary>
+public sealed record StoredFile(string Name, long SizeBytes);

@@ -2,12 +2,32 @@ using System.Text.Json.Nodes;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Contract.Text;
 using Cpctl.Api.Kubernetes;
+using Cpctl.Recovery.Destinations;
 
 namespace Cpctl.Recovery.Status;
 
 /// <summary>What every writer of an EtcdBackup's status writes: the operator, the node's agent, and a person's drill.</summary>
 internal static class BackupStatusPatch
 {
+    public static JsonObject Phase(string phase) => new() { ["phase"] = phase };
+
+    /// <summary>The start time stays as the operator wrote it: the node's clock may differ.</summary>
+    /// <param name="isDrilled">A drill of it follows.</param>
+    public static JsonObject Verified(BundleRecord record, string location, bool isDrilled) =>
+        new()
+        {
+                ["phase"] = isDrilled ? BackupPhases.Drilling : BackupPhases.Succeeded,
+                ["file"] = record.File,
+                ["location"] = location,
+                ["revision"] = record.Revision,
+                ["hash"] = record.Hash,
+                ["totalKeys"] = record.TotalKeys,
+                ["sizeBytes"] = record.SizeBytes,
+                ["sha256"] = record.Sha256,
+                ["verified"] = true,
+                ["completedAt"] = Rfc3339.Seconds(record.VerifiedAt),
+        };
+
     public static JsonObject Failed(string why, DateTimeOffset now) =>
         new()
         {

@@ -4,6 +4,7 @@ using Cpctl.Pki.Signers;
 using Cpctl.Recovery.Agents;
 using Cpctl.Recovery.Bundles;
 using Cpctl.Recovery.Destinations;
+using Cpctl.Recovery.Status;
 using Microsoft.Extensions.Time.Testing;
 
 namespace Cpctl.Recovery.Tests.Agents;
@@ -77,13 +78,7 @@ public sealed class NodeBackupTests : IDisposable
         );
         var ahead = await AddAsync(24, "aa", epoch: 1);
 
-        await new BackupStatusWriter(api, "cp2", new FakeTimeProvider(Midnight.AddDays(1))).VerifiedAsync(
-            "one",
-            ahead,
-            "there",
-            isDrilled: false,
-            Cancellation
-        );
+        await BackupStatusPatch.WriteAsync(api, "one", BackupStatusPatch.Verified(ahead, "there", isDrilled: false), seen: null, Cancellation);
 
         Assert.Equal(
             (Midnight, true),
@@ -96,16 +91,7 @@ public sealed class NodeBackupTests : IDisposable
 
     private Task<IReadOnlyList<string>> PruneAsync(BundleRecord made) =>
         NodeBackup.PruneAsync(
-            new BackupSettings(
-                _store,
-                [],
-                new BackupRetention
-                {
-                    Last = 1,
-                    Daily = 0,
-                    Weekly = 0,
-                }
-            ),
+_store, new BackupRetention { Last = 1, Daily = 0, Weekly = 0 },
             made,
             Signers,
             Cancellation

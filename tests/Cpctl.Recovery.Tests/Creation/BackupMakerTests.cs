@@ -103,7 +103,7 @@ public sealed class BackupMakerTests : IDisposable
 
     [Theory]
     [InlineData(1)]
-    [InlineData(DiskSpaceWatchingStream.Part + 1)]
+    [InlineData(BackupDiskSpace.BytesBetweenChecks + 1)]
     public async Task Make_DiskFillsWhileTheSnapshotComes_IsStoppedWithTheNumbersAndLeavesNothing(int before)
     {
         var error = await Assert.ThrowsAsync<CpctlException>(() =>
@@ -112,7 +112,7 @@ public sealed class BackupMakerTests : IDisposable
                 {
                     await output.WriteAsync(new byte[before], cancellationToken);
                     _free = 499_000_000;
-                    for (var written = 0; written <= 2 * DiskSpaceWatchingStream.Part; written += 1 << 20)
+                    for (var written = 0; written <= 2 * BackupDiskSpace.BytesBetweenChecks; written += 1 << 20)
                         await output.WriteAsync(new byte[1 << 20], cancellationToken);
                     Assert.Fail("it was written on");
                 }
@@ -144,7 +144,7 @@ public sealed class BackupMakerTests : IDisposable
     {
         await MakeAsync(Snapshot, encrypted: false);
 
-        Assert.Equal(BackupKind.ForeignBundle, BackupFile.KindOf(Output));
+        Assert.Equal(BackupKind.PlaintextBundle, BackupFile.KindOf(Output));
         Assert.Contains("signers.json", await Tool.RunAsync("tar", "-t", "-f", Output), StringComparison.Ordinal);
     }
 

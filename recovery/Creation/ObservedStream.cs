@@ -1,19 +1,10 @@
 namespace Cpctl.Recovery.Creation;
 
-/// <summary>
-/// Passes everything on, and looks again and again whether there is still room: while a snapshot comes, the database grows and others
-/// write. What is thrown by the look ends the stream's user, who takes away what he has written.
-/// </summary>
+/// <summary>Shows an observer all bytes that pass: before they are written, or after they were read.</summary>
 /// <param name="inner">Read from or written to; stays the caller's.</param>
-/// <param name="look">Throws when there is no room any more.</param>
-internal sealed class DiskSpaceWatchingStream(Stream inner, Action look) : Stream
+/// <param name="observe">What it throws ends the transfer.</param>
+internal sealed class ObservedStream(Stream inner, Action<ReadOnlySpan<byte>> observe) : Stream
 {
-    /// <summary>Bytes between two looks.</summary>
-    internal const int Part = 4 << 20;
-
-    // A first look before the first byte.
-    private long _since = Part;
-
     public override bool CanRead => inner.CanRead;
 
     public override bool CanSeek => false;
@@ -30,17 +21,15 @@ internal sealed class DiskSpaceWatchingStream(Stream inner, Action look) : Strea
 
     public override int Read(byte[] buffer, int offset, int count)
     {
-        Pass(0);
         var read = inner.Read(buffer, offset, count);
-        _since += read;
+        observe(buffer.AsSpan(offset, read));
         return read;
     }
 
     public override async ValueTask<int> ReadAsync(Memory<byte> buffer, CancellationToken cancellationToken = default)
     {
-        Pass(0);
         var read = await inner.ReadAsync(buffer, cancellationToken);
-        _since += read;
+        observe(buffer.Span[..read]);
         return read;
     }
 
@@ -49,13 +38,13 @@ internal sealed class DiskSpaceWatchingStream(Stream inner, Action look) : Strea
 
     public override void Write(byte[] buffer, int offset, int count)
     {
-        Pass(count);
+        observe(buffer.AsSpan(offset, count));
         inner.Write(buffer, offset, count);
     }
 
     public override ValueTask WriteAsync(ReadOnlyMemory<byte> buffer, CancellationToken cancellationToken = default)
     {
-        Pass(buffer.Length);
+        observe(buffer.Span);
         return inner.WriteAsync(buffer, cancellationToken);
     }
 
@@ -69,15 +58,4 @@ internal sealed class DiskSpaceWatchingStream(Stream inner, Action look) : Strea
     public override long Seek(long offset, SeekOrigin origin) => throw new NotSupportedException();
 
     public override void SetLength(long value) => throw new NotSupportedException();
-
-    private void Pass(long bytes)
-    {
-        if (_since >= Part)
-        {
-            look();
-            _since = 0;
-        }
-
-        _since += bytes;
-    }
 }
