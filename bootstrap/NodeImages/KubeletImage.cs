@@ -129,7 +129,7 @@ public static class KubeletImage
     private static async Task<string> VersionAsync(string program, CancellationToken cancellationToken)
     {
         var run = await ProgramRun.RunAsync(Path.GetFullPath(program), ["--version"], cancellationToken);
-        return run.ExitCode == 0 && KubeletVersion.Read(run.Output) is { } version
+        return run.ExitCode == 0 && ReleaseVersion.InKubeletOutput(run.Output) is { } version
             ? version
             : throw new CpctlException(
                 ExitCode.BadInput,

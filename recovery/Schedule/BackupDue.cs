@@ -1,4 +1,5 @@
 using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Contract.Text;
 
 namespace Cpctl.Recovery.Schedule;
 
@@ -26,7 +27,7 @@ internal static class BackupDue
     )
     {
         var next = schedule.Next(now);
-        var missed = lastVerified is { } verified ? schedule.Next(verified) : WholeSecond(now);
+        var missed = lastVerified is { } verified ? schedule.Next(verified) : Rfc3339.WholeSecond(now);
         if (missed is not { } due || due > now)
             return new BackupTiming(null, 0, next);
 
@@ -59,8 +60,6 @@ internal static class BackupDue
     }
 
     private static DateTimeOffset Earlier(DateTimeOffset one, DateTimeOffset? other) => other < one ? other.Value : one;
-
-    private static DateTimeOffset WholeSecond(DateTimeOffset moment) => DateTimeOffset.FromUnixTimeSeconds(moment.ToUnixTimeSeconds());
 }
 
 /// <summary>When to make the next scheduled backup.</summary>

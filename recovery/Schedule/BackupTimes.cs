@@ -1,4 +1,5 @@
 using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Contract.Text;
 
 namespace Cpctl.Recovery.Schedule;
 
@@ -37,13 +38,11 @@ internal static class BackupTimes
 
     /// <summary>Nothing is begun before it is asked for, so this makes a backup rather too old than too new.</summary>
     private static DateTimeOffset Created(EtcdBackup backup, DateTimeOffset now) =>
-        backup.Metadata.CreationTimestamp is { } created && !IsStillToCome(created, now) ? created : WholeSecond(now);
+        backup.Metadata.CreationTimestamp is { } created && !IsStillToCome(created, now) ? created : Rfc3339.WholeSecond(now);
 
     private static DateTimeOffset? Ended(DateTimeOffset? told, DateTimeOffset started, DateTimeOffset now) =>
         told is not { } moment ? null
-        : IsStillToCome(moment, now) ? WholeSecond(now)
+        : IsStillToCome(moment, now) ? Rfc3339.WholeSecond(now)
         : moment < started ? started
         : moment;
-
-    private static DateTimeOffset WholeSecond(DateTimeOffset moment) => DateTimeOffset.FromUnixTimeSeconds(moment.ToUnixTimeSeconds());
 }

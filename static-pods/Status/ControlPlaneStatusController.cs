@@ -2,6 +2,7 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Contract.Text;
 using Cpctl.Api.Kubernetes;
 using Cpctl.Api.Kubernetes.Refusals;
 using Cpctl.Api.Kubernetes.Runtime;
@@ -81,7 +82,7 @@ public sealed partial class ControlPlaneStatusController : ControlPlaneControlle
     private async Task WriteAsync(JsonObject patch, CancellationToken cancellationToken)
     {
         patch["renewedAt"] = JsonSerializer.SerializeToNode(
-            DateTimeOffset.FromUnixTimeSeconds(_time.GetUtcNow().ToUnixTimeSeconds()),
+            Rfc3339.WholeSecond(_time.GetUtcNow()),
             ApiJson.Default.DateTimeOffset
         );
         patch["renewedBy"] = _operatorState.Node;

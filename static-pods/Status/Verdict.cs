@@ -1,4 +1,5 @@
 using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Contract.Text;
 
 namespace Cpctl.StaticPods.Status;
 
@@ -27,6 +28,6 @@ public sealed record Verdict(string Type, string Status, string Reason, string M
             LastTransitionTime =
                 previous?.Status == Status && previous.LastTransitionTime is { } since
                     ? since
-                    : DateTimeOffset.FromUnixTimeSeconds(now.ToUnixTimeSeconds()),
+                    : Rfc3339.WholeSecond(now),
         };
 }

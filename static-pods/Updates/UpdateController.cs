@@ -1,5 +1,6 @@
 using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Contract.Text;
 using Cpctl.Api.Kubernetes;
 using Cpctl.Api.Kubernetes.Runtime;
 using Cpctl.StaticPods.Rendering;
@@ -70,7 +71,7 @@ internal sealed class UpdateController : ControlPlaneController
         var known = Known(controlPlane.Status?.Updates, updates, now);
         var look = await _index.LookAsync(controlPlane, known.Sequence, cancellationToken);
         if (look.Index is { } index)
-            known = known with { Sequence = index.Sequence, LastLookAt = WholeSecond(look.At) };
+            known = known with { Sequence = index.Sequence, LastLookAt = Rfc3339.WholeSecond(look.At) };
         var situation = Situation(controlPlane, known, look, now);
         var next = UpdateDecision.Next(situation with { Refusal = await RefusalAsync(situation, look.At, cancellationToken) });
         if (next.Target is { CompletedAt: null } target && target.SetAt != known.Target?.SetAt)
@@ -91,7 +92,7 @@ internal sealed class UpdateController : ControlPlaneController
             : new UpdatesStatus
             {
                 Source = updates.Source,
-                LastLookAt = WholeSecond(now),
+                LastLookAt = Rfc3339.WholeSecond(now),
                 Target = status?.Target,
                 Previous = status?.Previous,
                 Failed = status?.Failed ?? [],
@@ -133,6 +134,4 @@ internal sealed class UpdateController : ControlPlaneController
         _plan = (release.Name, look, refusal);
         return refusal;
     }
-
-    private static DateTimeOffset WholeSecond(DateTimeOffset moment) => DateTimeOffset.FromUnixTimeSeconds(moment.ToUnixTimeSeconds());
 }

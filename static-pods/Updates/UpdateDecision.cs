@@ -1,4 +1,5 @@
 using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Contract.Text;
 using Cpctl.StaticPods.Status;
 
 namespace Cpctl.StaticPods.Updates;
@@ -73,7 +74,7 @@ internal static class UpdateDecision
             Kubernetes = release.Kubernetes,
             Etcd = kept?.Etcd ?? release.Etcd,
             Images = kept is null ? release.Images : [.. release.Images.Where(image => !IsOfEtcd(image)), .. kept.Images.Where(IsOfEtcd)],
-            SetAt = WholeSecond(situation.Now),
+            SetAt = Rfc3339.WholeSecond(situation.Now),
         };
 
         static bool IsOfEtcd(string image) => image.StartsWith("etcd@", StringComparison.Ordinal);
@@ -95,12 +96,12 @@ internal static class UpdateDecision
                     new()
                     {
                         Name = target.Name,
-                        At = WholeSecond(situation.Now),
+                        At = Rfc3339.WholeSecond(situation.Now),
                         Message = failure,
                     },
                 ],
             },
-            { IsInstalled: true } => status with { Target = target with { CompletedAt = WholeSecond(situation.Now) } },
+            { IsInstalled: true } => status with { Target = target with { CompletedAt = Rfc3339.WholeSecond(situation.Now) } },
             _ => status,
         };
 
@@ -115,6 +116,4 @@ internal static class UpdateDecision
             Etcd = release.Etcd,
             SecurityFixes = release.SecurityFixes,
         };
-
-    private static DateTimeOffset WholeSecond(DateTimeOffset moment) => DateTimeOffset.FromUnixTimeSeconds(moment.ToUnixTimeSeconds());
 }

@@ -10,19 +10,18 @@ internal static class KubeletUpgrade
     /// <param name="node">What its pool has given it tells where its kubelet comes from.</param>
     /// <param name="wanted">The spec with the versions that are asked for.</param>
     /// <returns>As in v1.20.2; null for a kubelet that is the machine's own.</returns>
-    public static string? Next(UpgradeNode node, ControlPlaneSpec wanted)
+    public static string? Next(UpgradeNode node, ControlPlaneSpec wanted) =>
+        NextImage(node, wanted) is { } image && ImageTag.Version(image) is { } version ? $"v{version}" : null;
+
+    private static string? NextImage(UpgradeNode node, ControlPlaneSpec wanted)
     {
-        var given = PoolKubelet.Read(node.PoolSettings)?.Program?.Image;
-        var isNamed = given is not null && !given.StartsWith($"{wanted.ImageRepository}/kubelet:", StringComparison.Ordinal);
-        var image = node.Pool is null
-            ? wanted.Kubelet?.Source is { IsImage: true } source
-                ? Images.Kubelet(wanted, source)
-                : null
-            : isNamed
-                ? given
-                : given is null
-                    ? null
-                    : Images.Kubelet(wanted, new KubeletSourceSpec());
-        return image is not null && ImageTag.Version(image) is { } version ? $"v{version}" : null;
+        if (node.Pool is null)
+            return wanted.Kubelet?.Source is { IsImage: true } source ? Images.Kubelet(wanted, source) : null;
+        if (PoolKubelet.Read(node.PoolSettings)?.Program?.Image is not { } given)
+            return null;
+
+        // The default image follows spec.version; one that the pool names stays.
+        var isDefault = given.StartsWith($"{wanted.ImageRepository}/kubelet:", StringComparison.Ordinal);
+        return isDefault ? Images.Kubelet(wanted, new KubeletSourceSpec()) : given;
     }
 }

@@ -25,18 +25,7 @@ internal static class ComponentFlagTable
     public static IEnumerable<string> Names(string program, int minor) =>
         All.Where(flag => flag.Program == program && flag.IsIn(minor)).Select(flag => flag.Name);
 
-    private static Dictionary<(string Program, string Name), ComponentFlag> Read()
-    {
-        using var stream = typeof(ComponentFlagTable).Assembly.GetManifestResourceStream(Resource)
-            ?? throw new InvalidOperationException($"{Resource} is not embedded.");
-        using var reader = new StreamReader(stream);
-        return reader
-            .ReadToEnd()
-            .Split('\n', StringSplitOptions.RemoveEmptyEntries)
-            .Where(line => line[0] != '#')
-            .Select(line => Parse(line.Split(' ')))
-            .ToDictionary(flag => (flag.Program, flag.Name));
-    }
+    private static Dictionary<(string Program, string Name), ComponentFlag> Read() => EmbeddedTable.Rows(Resource).Select(Parse).ToDictionary(flag => (flag.Program, flag.Name));
 
     private static ComponentFlag Parse(string[] fields) =>
         new(fields[0], fields[1], Minor(fields[2]), fields[3] == "-" ? null : Minor(fields[3]));

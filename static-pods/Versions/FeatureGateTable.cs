@@ -21,18 +21,7 @@ internal static class FeatureGateTable
     /// <summary>Null for a name that none of these releases has.</summary>
     public static FeatureGate? Find(string name) => Gates.Value.GetValueOrDefault(name);
 
-    private static Dictionary<string, FeatureGate> Read()
-    {
-        using var stream = typeof(FeatureGateTable).Assembly.GetManifestResourceStream(Resource)
-            ?? throw new InvalidOperationException($"{Resource} is not embedded.");
-        using var reader = new StreamReader(stream);
-        return reader
-            .ReadToEnd()
-            .Split('\n', StringSplitOptions.RemoveEmptyEntries)
-            .Where(line => line[0] != '#')
-            .Select(line => Parse(line.Split(' ')))
-            .ToDictionary(gate => gate.Name, StringComparer.Ordinal);
-    }
+    private static Dictionary<string, FeatureGate> Read() => EmbeddedTable.Rows(Resource).Select(Parse).ToDictionary(gate => gate.Name, StringComparer.Ordinal);
 
     private static FeatureGate Parse(string[] fields)
     {

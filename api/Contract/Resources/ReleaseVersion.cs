@@ -24,6 +24,10 @@ public sealed partial record ReleaseVersion(int Major, int Minor, int Patch) : I
         static int Number(Group group) => int.Parse(group.ValueSpan, NumberStyles.None, CultureInfo.InvariantCulture);
     }
 
+    /// <summary>The version, with all its suffixes, in what <c>kubelet --version</c> prints: "Kubernetes v1.20.2".</summary>
+    /// <returns>Null for any other output.</returns>
+    public static string? InKubeletOutput(string? output) => output?.Split(' ', 2) is ["Kubernetes", var version] ? version.Trim() : null;
+
     /// <summary>True when this one is of a later minor release, whatever the patches.</summary>
     public bool IsNewerMinorThan(ReleaseVersion other) => (Major, Minor).CompareTo((other.Major, other.Minor)) > 0;
 

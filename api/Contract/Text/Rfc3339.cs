@@ -14,5 +14,8 @@ public static class Rfc3339
     /// <summary>With exactly six fractional digits, as metav1.MicroTime.</summary>
     public static string Microseconds(DateTimeOffset time) => Text(time, "yyyy-MM-dd'T'HH:mm:ss.ffffff'Z'");
 
+    /// <summary>The time as the API returns it after it was stored: without fractions of a second.</summary>
+    public static DateTimeOffset WholeSecond(DateTimeOffset time) => DateTimeOffset.FromUnixTimeSeconds(time.ToUnixTimeSeconds());
+
     private static string Text(DateTimeOffset time, string format) => time.UtcDateTime.ToString(format, CultureInfo.InvariantCulture);
 }

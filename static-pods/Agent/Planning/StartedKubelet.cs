@@ -8,12 +8,10 @@ namespace Cpctl.StaticPods.Agent.Planning;
 /// <param name="Version">As in v1.20.2; null when the program does not tell.</param>
 internal sealed record StartedKubelet(string Path, string? Version)
 {
-    private const string Prefix = "Kubernetes ";
-
     /// <summary>Of <see cref="Cpctl.Api.Node.NodePaths.KubeletStartedFile"/>; null for another text.</summary>
     public static StartedKubelet? Read(string text) =>
         text.Split('\n') is [{ Length: > 0 } path, var answer, ..]
-            ? new(path, answer.StartsWith(Prefix, StringComparison.Ordinal) ? answer[Prefix.Length..].Trim() : null)
+            ? new(path, ReleaseVersion.InKubeletOutput(answer))
             : null;
 
     /// <summary>The image has another release in it than its tag says, or one that does not run here.</summary>

@@ -1,5 +1,3 @@
-using Cpctl.StaticPods.Rendering;
-
 namespace Cpctl.StaticPods.Rendering.Components;
 
 /// <summary>
