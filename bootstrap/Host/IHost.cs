@@ -69,3 +69,46 @@ public interface IHost
     /// <summary>All that a program writes to stdout when run with these arguments; null when it could not be run or failed.</summary>
     Task<string?> OutputAsync(string program, IReadOnlyList<string> arguments, CancellationToken cancellationToken);
 }
+
+/// <summary>A process seen in /proc, with its argument vector.</summary>
+/// <param name="Unit">The service of systemd that it belongs to, as in kubelet.service; null when it belongs to none.</param>
+public sealed record RunningProcess(int Id, IReadOnlyList<string> Arguments, string? Unit = null)
+{
+    /// <summary>The value of <c>--name=value</c> or <c>--name value</c>, null when the flag is absent.</summary>
+    public string? Flag(string name)
+    {
+        for (var i = 0; i < Arguments.Count; i++)
+        {
+            if (Arguments[i].StartsWith($"--{name}=", StringComparison.Ordinal))
+                return Arguments[i][(name.Length + 3)..];
+            if (Arguments[i] == $"--{name}" && i + 1 < Arguments.Count)
+                return Arguments[i + 1];
+        }
+
+        return null;
+    }
+}
+
+/// <summary>What came of an attempt to connect.</summary>
+public enum Reachability
+{
+    /// <summary>Something accepts connections.</summary>
+    Answers,
+
+    /// <summary>The machine is there, and nothing listens.</summary>
+    Refuses,
+
+    /// <summary>No answer, or a router's: the machine is off, or a firewall is between.</summary>
+    Silent,
+
+    /// <summary>The host name does not resolve.</summary>
+    UnknownName,
+}
+
+/// <summary>
+/// A TCP port somebody listens on; <paramref name="Owner"/> reads "name (pid 12)" and is null when the owner can't be told.
+/// </summary>
+public sealed record ListeningPort(int Port, string? Owner)
+{
+    public bool IsOwnedBy(RunningProcess process) => Owner?.EndsWith($"(pid {process.Id})", StringComparison.Ordinal) == true;
+}

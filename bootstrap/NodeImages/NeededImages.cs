@@ -56,3 +56,9 @@ public sealed class NeededImages(IHost host, ICri cri)
         return new NeededImage(name, ImageName.Digest(name) ?? (known is null ? null : ImageName.Digest(known)), present is not null);
     }
 }
+
+/// <summary>An image without which a control-plane node does not run.</summary>
+/// <param name="Name">As pods name it.</param>
+/// <param name="Digest">Like sha256:5f1e…; null when neither the name nor the node's runtime tells it.</param>
+/// <param name="IsPresent">Whether the node has it; null when its runtime does not answer.</param>
+public sealed record NeededImage(string Name, string? Digest, bool? IsPresent);

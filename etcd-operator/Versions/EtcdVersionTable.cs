@@ -88,3 +88,15 @@ public static class EtcdVersionTable
             : null;
     }
 }
+
+/// <summary>A known fault of a range of etcd releases.</summary>
+/// <param name="MustRefuse">It loses data: cpctl does not run it. Otherwise a warning.</param>
+/// <param name="Text">What it does and where to go, for users.</param>
+public sealed record EtcdVersionProblem(bool MustRefuse, string Text);
+
+/// <summary>Paths of etcd's plain-HTTP metrics listener that answer for its health.</summary>
+/// <param name="Liveness">Fails only when a restart could help: a lost quorum or a full database must not restart etcd.</param>
+/// <param name="Readiness">
+/// Succeeds when the member serves reads through a quorum. From 3.5.19 on a learner is not ready by etcd's own rule.
+/// </param>
+public sealed record EtcdHealthPaths(string Liveness, string Readiness);

@@ -81,3 +81,12 @@ public static class EncryptionFile
 
     private static JsonArray List(JsonNode? node) => node?.AsArray() ?? [];
 }
+
+/// <summary>What <see cref="EncryptionFile"/> found.</summary>
+/// <param name="Keys">In the file's order.</param>
+/// <param name="Problems">What can't be used, a sentence each; nothing may be done unless it is empty.</param>
+public sealed record EncryptionImport(IReadOnlyList<EncryptionKey> Keys, IReadOnlyList<string> Problems)
+{
+    /// <summary>No file was given.</summary>
+    public static EncryptionImport None { get; } = new([], []);
+}

@@ -13,3 +13,9 @@ public sealed record InPlaceArguments(string? File, IReadOnlyList<string> Identi
     /// <summary>Somebody vouches for a bundle of an earlier release.</summary>
     public bool AllowUnsigned { get; init; }
 }
+
+/// <summary>What is to be done.</summary>
+/// <param name="Record">As it was begun, or is to be begun.</param>
+/// <param name="ControlPlane">ControlPlane/cluster as the backup has it stored.</param>
+/// <param name="PresentRevision">Of the running cluster; only of use before it was begun.</param>
+internal sealed record InPlaceOrder(InPlaceRecord Record, byte[] ControlPlane, long PresentRevision);

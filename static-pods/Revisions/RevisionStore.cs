@@ -110,3 +110,8 @@ public sealed class RevisionStore(Informer<Secret> secrets, Func<SignerSet?> sig
 
     private sealed record Entry(Secret Secret, SignerSet? Own, long Number, Revision? Revision, string? Refusal, bool ToSign);
 }
+
+/// <param name="Secret">Under a revision's name.</param>
+/// <param name="Number">In its name.</param>
+/// <param name="Why">It is no revision of an operator of this cluster, as a clause.</param>
+internal sealed record RefusedRevision(Secret Secret, long Number, string Why);

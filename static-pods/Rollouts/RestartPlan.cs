@@ -47,3 +47,8 @@ internal static class RestartPlan
         return node.RestartStopsEtcd && RolloutPlan.MayRestart(state, node) is { IsAllowed: false, Reason: var reason } ? reason : null;
     }
 }
+
+/// <summary>Whose restart is handed out now, or why none is.</summary>
+/// <param name="Node">Null for nobody's.</param>
+/// <param name="Reason">A clause for people.</param>
+internal sealed record RestartDecision(string? Node, string Reason);

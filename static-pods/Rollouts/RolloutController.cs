@@ -4,6 +4,7 @@ using Cpctl.Api.Contract.Text;
 using Cpctl.Api.Kubernetes;
 using Cpctl.Api.Kubernetes.Runtime;
 using Cpctl.Etcd.Client;
+using Cpctl.Etcd.Membership;
 using Cpctl.StaticPods.Rendering;
 using Cpctl.StaticPods.Revisions;
 using Microsoft.Extensions.Logging;
@@ -199,3 +200,6 @@ public sealed partial class RolloutController : ControlPlaneController
     [LoggerMessage(4101, LogLevel.Information, "Rollout: {Reason}")]
     private static partial void LogStep(ILogger logger, string reason);
 }
+
+/// <summary>Asks the etcd members themselves, as <see cref="ClusterObserver.ObserveAsync"/> does.</summary>
+public delegate Task<ClusterView> ObserveEtcd(IReadOnlyCollection<string> endpoints, CancellationToken cancellationToken);

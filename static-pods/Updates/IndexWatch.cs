@@ -58,3 +58,9 @@ internal sealed partial class IndexWatch(Func<UpdatesSpec, CancellationToken, Ta
     [LoggerMessage(4200, LogLevel.Warning, "The index of releases at {Source} can't be used: {Problem}")]
     private static partial void LogUnusable(ILogger logger, string source, string problem);
 }
+
+/// <summary>What a look at the index has given.</summary>
+/// <param name="At">When.</param>
+/// <param name="Index">What may be acted on; null when nothing may.</param>
+/// <param name="Problem">Why not; null when it may.</param>
+internal sealed record IndexLook(DateTimeOffset At, ReleaseIndex? Index, string? Problem);

@@ -41,3 +41,16 @@ public sealed record MetricDefinition(string Name, MetricKind Kind, string Help,
             ? [.. Labels.Zip(labels, (name, value) => KeyValuePair.Create(name, (object?)value))]
             : throw new ArgumentException($"{Name} has {Labels.Count} labels", nameof(labels));
 }
+
+/// <summary>What a metric's value may do between two looks.</summary>
+public enum MetricKind
+{
+    /// <summary>Goes up and down; looked up when somebody asks.</summary>
+    Gauge,
+
+    /// <summary>Only grows, from zero at the start of the process.</summary>
+    Counter,
+
+    /// <summary>Counts how often values fell below each of some bounds.</summary>
+    Histogram,
+}

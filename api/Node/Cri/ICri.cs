@@ -48,3 +48,13 @@ public interface ICri
     /// <summary>How the runtime is configured, as far as it tells.</summary>
     Task<CriSettings> SettingsAsync(CancellationToken cancellationToken);
 }
+
+/// <param name="SizeBytes">As stored on the node.</param>
+public sealed record CriImage(string Id, IReadOnlyList<string> Tags, IReadOnlyList<string> Digests, ulong SizeBytes);
+
+/// <summary>The runtime's own account of itself, e.g. containerd 1.6.20 speaking v1.</summary>
+public sealed record CriVersion(string RuntimeName, string RuntimeVersion, string ApiVersion)
+{
+    /// <summary>containerd before 2.0, which does not tell the kubelet its cgroup driver.</summary>
+    public bool IsContainerd1 => RuntimeName == "containerd" && RuntimeVersion.TrimStart('v').StartsWith("1.", StringComparison.Ordinal);
+}

@@ -13,3 +13,12 @@ internal sealed class PhaseLine(string name)
 
     public TimeSpan Taken { get; set; }
 }
+
+/// <summary>How a phase stands in the live list.</summary>
+internal enum PhaseState
+{
+    Ahead,
+    Running,
+    Done,
+    Failed,
+}

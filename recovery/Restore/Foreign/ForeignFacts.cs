@@ -46,3 +46,16 @@ internal sealed record ForeignFacts(
 
     internal static bool IsControlPlane(IReadOnlyDictionary<string, string> labels) => ControlPlaneLabels.Any(labels.ContainsKey);
 }
+
+/// <summary>A Node of the old cluster.</summary>
+/// <param name="Name">Its name.</param>
+/// <param name="IsControlPlane">By the labels that kubeadm and OpenShift set.</param>
+/// <param name="KubeletVersion">As it reported last; null when it never did.</param>
+internal sealed record ForeignNode(string Name, bool IsControlPlane, string? KubeletVersion);
+
+/// <summary>How much of a snapshot one key of encryption at rest wrote.</summary>
+/// <param name="Prefix">As it stands before each value, "k8s:enc:PROVIDER:v1:KEY:".</param>
+/// <param name="Values">How many.</param>
+/// <param name="IsKeyKnown">A key of that provider and name was given.</param>
+/// <param name="Unreadable">How many of them no given key opens.</param>
+internal sealed record EncryptedUse(string Prefix, int Values, bool IsKeyKnown, int Unreadable);

@@ -23,3 +23,8 @@ internal static class ObjectFields
 
     public static IReadOnlyList<ObjectField> SecretData { get; } = [new("data", 2)];
 }
+
+/// <summary>A field of an object as API servers store it.</summary>
+/// <param name="Name">In JSON.</param>
+/// <param name="Number">In protobuf.</param>
+internal readonly record struct ObjectField(string Name, int Number);
