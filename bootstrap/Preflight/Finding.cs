@@ -22,7 +22,7 @@ public enum FindingLevel
     /// <summary>Shown; the work goes on.</summary>
     Warning,
 
-    /// <summary>The work can't succeed until this is mended: exit code 1.</summary>
+    /// <summary>The work can't succeed until this is corrected: exit code 1.</summary>
     Problem,
 
     /// <summary>The work would destroy or mix up something that exists: exit code 3.</summary>

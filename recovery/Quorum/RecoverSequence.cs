@@ -39,7 +39,7 @@ internal sealed class RecoverSequence(NodeServices services, ICri cri, Situation
         );
         return Result(node, record, journal);
 
-        Task CheckAsync(CancellationToken token) => reader.CheckAsync(record, token);
+        Task CheckAsync(CancellationToken cancellationToken) => reader.CheckAsync(record, cancellationToken);
     }
 
     private string Result(NodeIdentity node, RecoveryRecord record, Journal journal)

@@ -10,7 +10,7 @@ namespace Cpctl.StaticPods.Rendering;
 /// release renders for agents of the old one.
 /// </summary>
 /// <remarks>
-/// Names and not one level: a mend that is taken back to an earlier release brings its own name along, and none of those between. Once no
+/// Names and not one level: a fix that is taken back to an earlier release brings its own name along, and none of those between. Once no
 /// supported release is without one, the name and what is rendered without it go.
 /// </remarks>
 internal static class AgentCapabilities

@@ -1,6 +1,6 @@
 namespace Cpctl.Api.Contract.Resources;
 
-/// <summary>Backups that make themselves.</summary>
+/// <summary>Scheduled backups.</summary>
 public sealed record BackupSpec
 {
     /// <summary>Cron, five fields; null makes backups on request only.</summary>
@@ -86,7 +86,7 @@ public sealed record BackupRetention
     public long MaxTotalBytes { get; set; }
 }
 
-/// <summary>Drills that make themselves.</summary>
+/// <summary>Scheduled drills.</summary>
 public sealed record DrillSpec
 {
     /// <summary>Cron, five fields, by the backups' time zone.</summary>

@@ -58,7 +58,7 @@ internal sealed class TokenProof(
         }
         catch (Exception e) when (IsAnswer(e))
         {
-            // An external signer may be gone for good: the change may be what mends it.
+            // An external signer may be gone for good: the change may be what fixes it.
             return last is not null ? null : $"the present API server issues no token of a service account to compare: {e.Message}";
         }
 

@@ -8,9 +8,9 @@ namespace Cpctl.Cli.Tests.Backup;
 [Trait("Category", "Unit")]
 public sealed class BackupPauseTests : IDisposable
 {
-    private readonly SimulatedRollout _world = new();
+    private readonly SimulatedRollout _simulation = new();
 
-    public void Dispose() => _world.Dispose();
+    public void Dispose() => _simulation.Dispose();
 
     [Theory]
     [InlineData(false, true)]
@@ -22,8 +22,8 @@ public sealed class BackupPauseTests : IDisposable
 
         Assert.Equal(0, await SetAsync(asked));
 
-        Assert.Equal(asked, PauseAnnotation.IsBackupPaused(_world.ControlPlane));
-        Assert.Equal(before == asked ? 0 : 1, _world.Api.Writes.Count);
+        Assert.Equal(asked, PauseAnnotation.IsBackupPaused(_simulation.ControlPlane));
+        Assert.Equal(before == asked ? 0 : 1, _simulation.Api.Writes.Count);
     }
 
     [Fact]
@@ -33,20 +33,20 @@ public sealed class BackupPauseTests : IDisposable
 
         await SetAsync(paused: false, dryRun: true);
 
-        Assert.Empty(_world.Api.Writes);
-        Assert.Contains("/srv/backups", _world.Output.ToString(), StringComparison.Ordinal);
+        Assert.Empty(_simulation.Api.Writes);
+        Assert.Contains("/srv/backups", _simulation.Output.ToString(), StringComparison.Ordinal);
     }
 
     [Fact]
     public async Task Set_NoBackupsConfigured_IsBadInput()
     {
-        _world.Put("AsExpected", "False", "", latest: 1);
+        _simulation.Put("AsExpected", "False", "", latest: 1);
 
         Assert.Equal(ExitCode.BadInput, (await Assert.ThrowsAsync<CpctlException>(() => SetAsync(paused: false))).Code);
     }
 
     private void Put(bool paused) =>
-        _world.Api.Put(
+        _simulation.Api.Put(
             ResourceTypes.ControlPlanes,
             new ControlPlane
             {
@@ -63,5 +63,5 @@ public sealed class BackupPauseTests : IDisposable
         );
 
     private Task<int> SetAsync(bool paused, bool dryRun = false) =>
-        new BackupPauseHandler(_world.Api, _world.Console).SetAsync(paused, dryRun, TestContext.Current.CancellationToken);
+        new BackupPauseHandler(_simulation.Api, _simulation.Console).SetAsync(paused, dryRun, TestContext.Current.CancellationToken);
 }

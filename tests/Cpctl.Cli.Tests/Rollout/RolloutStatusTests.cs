@@ -9,18 +9,18 @@ namespace Cpctl.Cli.Tests.Rollout;
 [Trait("Category", "Unit")]
 public sealed class RolloutStatusTests : IDisposable
 {
-    private readonly SimulatedRollout _world = new();
+    private readonly SimulatedRollout _simulation = new();
 
-    public void Dispose() => _world.Dispose();
+    public void Dispose() => _simulation.Dispose();
 
     [Fact]
     public async Task Show_InTheMiddle_TellsWhereEachNodeIsAndWhy()
     {
-        _world.Put("RollingOut", "True", "1 of 3 nodes run revision 5; cp2 applies revision 5", latest: 5);
-        _world.PutNode("cp1", target: 5, runs: 5);
-        _world.PutNode("cp2", target: 5, runs: 4, message: "kube-apiserver-r5 has not started yet");
-        _world.PutNode("cp3", target: 4, runs: 4);
-        _world.PutNode("w1", target: 0, runs: null, role: NodeRoles.Worker);
+        _simulation.Put("RollingOut", "True", "1 of 3 nodes run revision 5; cp2 applies revision 5", latest: 5);
+        _simulation.PutNode("cp1", target: 5, runs: 5);
+        _simulation.PutNode("cp2", target: 5, runs: 4, message: "kube-apiserver-r5 has not started yet");
+        _simulation.PutNode("cp3", target: 4, runs: 4);
+        _simulation.PutNode("w1", target: 0, runs: null, role: NodeRoles.Worker);
 
         Assert.Equal(0, await ShowAsync());
 
@@ -34,20 +34,20 @@ public sealed class RolloutStatusTests : IDisposable
             cp3    waiting    4          4        waits until the other nodes are done
 
             """,
-            _world.Output.ToString()
+            _simulation.Output.ToString()
         );
     }
 
     [Fact]
     public async Task Show_RevisionFailed_GivesTheReasonAndExitsWith1()
     {
-        _world.Put("RevisionFailed", "False", "revision 5 failed on cp1", latest: 5);
-        _world.PutNode("cp1", target: 5, runs: 4, failed: 5);
+        _simulation.Put("RevisionFailed", "False", "revision 5 failed on cp1", latest: 5);
+        _simulation.PutNode("cp1", target: 5, runs: 4, failed: 5);
 
         Assert.Equal(1, await ShowAsync(OutputFormat.Json));
 
-        Assert.Equal("failed", (string?)_world.Json["phase"]);
-        Assert.Contains("unknown flag", (string?)_world.Json["nodes"]![0]!["why"], StringComparison.Ordinal);
+        Assert.Equal("failed", (string?)_simulation.Json["phase"]);
+        Assert.Contains("unknown flag", (string?)_simulation.Json["nodes"]![0]!["why"], StringComparison.Ordinal);
     }
 
     [Theory]
@@ -59,62 +59,62 @@ public sealed class RolloutStatusTests : IDisposable
     [InlineData("RevisionPending", "True", 1, "pending")]
     public async Task Show_Condition_IsThePhase(string reason, string status, long generation, string expected)
     {
-        _world.Put(reason, status, "so it is", latest: 5, generation: generation);
+        _simulation.Put(reason, status, "so it is", latest: 5, generation: generation);
 
         await ShowAsync(OutputFormat.Json);
 
-        Assert.Equal(expected, (string?)_world.Json["phase"]);
+        Assert.Equal(expected, (string?)_simulation.Json["phase"]);
     }
 
     [Fact]
     public async Task Show_ConditionIsOlderThanWhatANodeIsTold_IsNotComplete()
     {
-        _world.Put("AsExpected", "False", "every node runs revision 5", latest: 5);
-        _world.PutNode("cp1", target: 6, runs: 5);
+        _simulation.Put("AsExpected", "False", "every node runs revision 5", latest: 5);
+        _simulation.PutNode("cp1", target: 6, runs: 5);
 
         await ShowAsync(OutputFormat.Json);
 
-        Assert.Equal("rollingOut", (string?)_world.Json["phase"]);
+        Assert.Equal("rollingOut", (string?)_simulation.Json["phase"]);
     }
 
     [Fact]
     public async Task Show_SilentNode_SaysSinceWhen()
     {
-        _world.Put("RollingOut", "True", "…", latest: 5);
-        _world.PutNode("cp1", target: 4, runs: 4);
-        _world.Time.Advance(TimeSpan.FromMinutes(5));
-        _world.Put("RollingOut", "True", "…", latest: 5);
+        _simulation.Put("RollingOut", "True", "…", latest: 5);
+        _simulation.PutNode("cp1", target: 4, runs: 4);
+        _simulation.Time.Advance(TimeSpan.FromMinutes(5));
+        _simulation.Put("RollingOut", "True", "…", latest: 5);
 
         await ShowAsync(OutputFormat.Json);
 
-        Assert.Equal("silent", (string?)_world.Json["nodes"]![0]!["state"]);
-        Assert.Contains("12:00:00Z", (string?)_world.Json["nodes"]![0]!["why"], StringComparison.Ordinal);
+        Assert.Equal("silent", (string?)_simulation.Json["nodes"]![0]!["state"]);
+        Assert.Contains("12:00:00Z", (string?)_simulation.Json["nodes"]![0]!["why"], StringComparison.Ordinal);
     }
 
     [Fact]
     public async Task Watch_UntilItIsOver_TellsEachStepOnceAndExitsWith0()
     {
-        _world.Put("RollingOut", "True", "0 of 1 nodes run revision 5", latest: 5);
-        _world.PutNode("cp1", target: 5, runs: 4);
-        var watching = new RolloutStatusHandler(_world.Api, _world.Console, _world.Time).WatchAsync(
+        _simulation.Put("RollingOut", "True", "0 of 1 nodes run revision 5", latest: 5);
+        _simulation.PutNode("cp1", target: 5, runs: 4);
+        var watching = new RolloutStatusHandler(_simulation.Api, _simulation.Console, _simulation.Time).WatchAsync(
             OutputFormat.Table,
             null,
             TestContext.Current.CancellationToken
         );
-        _world.Time.Advance(TimeSpan.FromSeconds(1));
-        _world.Time.Advance(TimeSpan.FromSeconds(1));
-        _world.Put("AsExpected", "False", "every node runs revision 5", latest: 5);
-        _world.PutNode("cp1", target: 5, runs: 5);
+        _simulation.Time.Advance(TimeSpan.FromSeconds(1));
+        _simulation.Time.Advance(TimeSpan.FromSeconds(1));
+        _simulation.Put("AsExpected", "False", "every node runs revision 5", latest: 5);
+        _simulation.PutNode("cp1", target: 5, runs: 5);
         while (!watching.IsCompleted)
         {
-            _world.Time.Advance(TimeSpan.FromSeconds(1));
+            _simulation.Time.Advance(TimeSpan.FromSeconds(1));
             await Task.Yield();
         }
 
         Assert.Equal(0, await watching);
         Assert.Equal(
             ["revision 5: rolling out: 0 of 1 nodes run revision 5", "revision 5: complete: every node runs revision 5"],
-            _world.Error.ToString().Split('\n', StringSplitOptions.RemoveEmptyEntries)
+            _simulation.Error.ToString().Split('\n', StringSplitOptions.RemoveEmptyEntries)
         );
     }
 
@@ -123,26 +123,26 @@ public sealed class RolloutStatusTests : IDisposable
     [InlineData("Paused", "paused")]
     public async Task Watch_ItWillNotEnd_ExitsWith1(string reason, string phase)
     {
-        _world.Put(reason, "False", "so it is", latest: 5);
+        _simulation.Put(reason, "False", "so it is", latest: 5);
 
-        var code = await new RolloutStatusHandler(_world.Api, _world.Console, _world.Time).WatchAsync(
+        var code = await new RolloutStatusHandler(_simulation.Api, _simulation.Console, _simulation.Time).WatchAsync(
             OutputFormat.Table,
             null,
             TestContext.Current.CancellationToken
         );
 
         Assert.Equal(1, code);
-        Assert.Contains(phase, _world.Error.ToString(), StringComparison.Ordinal);
+        Assert.Contains(phase, _simulation.Error.ToString(), StringComparison.Ordinal);
     }
 
     [Fact]
     public async Task Watch_TimeIsOver_ExitsWith1()
     {
-        _world.Put("RollingOut", "True", "slow", latest: 5);
+        _simulation.Put("RollingOut", "True", "slow", latest: 5);
 
         Assert.Equal(
             1,
-            await new RolloutStatusHandler(_world.Api, _world.Console, _world.Time).WatchAsync(
+            await new RolloutStatusHandler(_simulation.Api, _simulation.Console, _simulation.Time).WatchAsync(
                 OutputFormat.Table,
                 TimeSpan.Zero,
                 TestContext.Current.CancellationToken
@@ -153,16 +153,16 @@ public sealed class RolloutStatusTests : IDisposable
     [Fact]
     public async Task Show_NobodyRenewsTheStatus_IsStalledAndExitsWith1()
     {
-        _world.Put("AsExpected", "False", "every node runs revision 5", latest: 5);
-        _world.PutNode("cp1", target: 5, runs: 5);
-        _world.Time.Advance(TimeSpan.FromSeconds(20));
+        _simulation.Put("AsExpected", "False", "every node runs revision 5", latest: 5);
+        _simulation.PutNode("cp1", target: 5, runs: 5);
+        _simulation.Time.Advance(TimeSpan.FromSeconds(20));
 
         Assert.Equal(1, await PassAsync(ShowAsync(OutputFormat.Json)));
 
-        Assert.Equal("stalled", (string?)_world.Json["phase"]);
+        Assert.Equal("stalled", (string?)_simulation.Json["phase"]);
         Assert.Contains(
             "no operator works: the status was last renewed at 2026-01-01 12:00:00Z by the operator on cp1",
-            (string?)_world.Json["reason"],
+            (string?)_simulation.Json["reason"],
             StringComparison.Ordinal
         );
     }
@@ -171,10 +171,10 @@ public sealed class RolloutStatusTests : IDisposable
     [Fact]
     public async Task Show_AWebhookRefusesEveryWrite_NamesItAndWhatToDo()
     {
-        _world.Put("AsExpected", "False", "every node runs revision 5", latest: 5);
-        _world.PutNode("cp1", target: 5, runs: 5);
-        _world.Time.Advance(TimeSpan.FromSeconds(20));
-        _world.Api.Refuse = (verb, _) =>
+        _simulation.Put("AsExpected", "False", "every node runs revision 5", latest: 5);
+        _simulation.PutNode("cp1", target: 5, runs: 5);
+        _simulation.Time.Advance(TimeSpan.FromSeconds(20));
+        _simulation.Api.Refuse = (verb, _) =>
             verb is "get" or "list"
                 ? null
                 : new KubernetesApiException(
@@ -185,7 +185,7 @@ public sealed class RolloutStatusTests : IDisposable
 
         Assert.Equal(1, await PassAsync(ShowAsync(OutputFormat.Json)));
 
-        var reason = (string?)_world.Json["reason"];
+        var reason = (string?)_simulation.Json["reason"];
         Assert.Contains(
             "writes are refused: the API server can't call the admission webhook \"all.example.com\"",
             reason,
@@ -198,10 +198,10 @@ public sealed class RolloutStatusTests : IDisposable
     [Fact]
     public async Task Show_NobodyRenewsAndThisUserMayNotWrite_BlamesNoRights()
     {
-        _world.Put("AsExpected", "False", "every node runs revision 5", latest: 5);
-        _world.PutNode("cp1", target: 5, runs: 5);
-        _world.Time.Advance(TimeSpan.FromSeconds(20));
-        _world.Api.Refuse = (verb, _) =>
+        _simulation.Put("AsExpected", "False", "every node runs revision 5", latest: 5);
+        _simulation.PutNode("cp1", target: 5, runs: 5);
+        _simulation.Time.Advance(TimeSpan.FromSeconds(20));
+        _simulation.Api.Refuse = (verb, _) =>
             verb is "get" or "list"
                 ? null
                 : new KubernetesApiException(
@@ -212,7 +212,7 @@ public sealed class RolloutStatusTests : IDisposable
 
         Assert.Equal(1, await PassAsync(ShowAsync(OutputFormat.Json)));
 
-        Assert.DoesNotContain("refused", (string?)_world.Json["reason"], StringComparison.Ordinal);
+        Assert.DoesNotContain("refused", (string?)_simulation.Json["reason"], StringComparison.Ordinal);
     }
 
     /// <summary>The clocks of this machine and of the operator's differ: that says nothing.</summary>
@@ -223,50 +223,50 @@ public sealed class RolloutStatusTests : IDisposable
     {
         PutRenewed(seconds);
         var showing = ShowAsync(OutputFormat.Json);
-        _world.Time.Advance(TimeSpan.FromSeconds(1));
+        _simulation.Time.Advance(TimeSpan.FromSeconds(1));
         PutRenewed(seconds);
 
         Assert.Equal(0, await PassAsync(showing));
-        Assert.Equal("complete", (string?)_world.Json["phase"]);
+        Assert.Equal("complete", (string?)_simulation.Json["phase"]);
     }
 
     [Fact]
     public async Task Watch_CompleteByAnOperatorThatIsGone_EndsOnlyWhenAnotherSaysSo()
     {
-        _world.Put("AsExpected", "False", "every node runs revision 5", latest: 5);
-        _world.PutNode("cp1", target: 5, runs: 5);
-        _world.Time.Advance(TimeSpan.FromMinutes(1));
-        var watching = new RolloutStatusHandler(_world.Api, _world.Console, _world.Time).WatchAsync(
+        _simulation.Put("AsExpected", "False", "every node runs revision 5", latest: 5);
+        _simulation.PutNode("cp1", target: 5, runs: 5);
+        _simulation.Time.Advance(TimeSpan.FromMinutes(1));
+        var watching = new RolloutStatusHandler(_simulation.Api, _simulation.Console, _simulation.Time).WatchAsync(
             OutputFormat.Table,
             null,
             TestContext.Current.CancellationToken
         );
         for (var i = 0; i < 40; i++)
         {
-            _world.Time.Advance(TimeSpan.FromSeconds(1));
+            _simulation.Time.Advance(TimeSpan.FromSeconds(1));
             await Task.Yield();
         }
 
         Assert.False(watching.IsCompleted);
-        Assert.Contains("no operator works", _world.Error.ToString(), StringComparison.Ordinal);
-        _world.Put("AsExpected", "False", "every node runs revision 5", latest: 5);
+        Assert.Contains("no operator works", _simulation.Error.ToString(), StringComparison.Ordinal);
+        _simulation.Put("AsExpected", "False", "every node runs revision 5", latest: 5);
 
         Assert.Equal(0, await PassAsync(watching));
     }
 
     private void PutRenewed(int seconds)
     {
-        _world.Put("AsExpected", "False", "every node runs revision 5", latest: 5);
-        var controlPlane = _world.ControlPlane;
+        _simulation.Put("AsExpected", "False", "every node runs revision 5", latest: 5);
+        var controlPlane = _simulation.ControlPlane;
         controlPlane.Status!.RenewedAt += TimeSpan.FromSeconds(seconds);
-        _world.Api.Put(ResourceTypes.ControlPlanes, controlPlane);
+        _simulation.Api.Put(ResourceTypes.ControlPlanes, controlPlane);
     }
 
     private async Task<int> PassAsync(Task<int> command)
     {
         while (!command.IsCompleted)
         {
-            _world.Time.Advance(TimeSpan.FromSeconds(1));
+            _simulation.Time.Advance(TimeSpan.FromSeconds(1));
             await Task.Yield();
         }
 
@@ -274,5 +274,5 @@ public sealed class RolloutStatusTests : IDisposable
     }
 
     private Task<int> ShowAsync(OutputFormat format = OutputFormat.Table) =>
-        new RolloutStatusHandler(_world.Api, _world.Console, _world.Time).ShowAsync(format, TestContext.Current.CancellationToken);
+        new RolloutStatusHandler(_simulation.Api, _simulation.Console, _simulation.Time).ShowAsync(format, TestContext.Current.CancellationToken);
 }

@@ -6,9 +6,9 @@ namespace Cpctl.Cli.Tests.Rollout;
 [Trait("Category", "Unit")]
 public sealed class RolloutWritesTests : IDisposable
 {
-    private readonly SimulatedRollout _world = new();
+    private readonly SimulatedRollout _simulation = new();
 
-    public void Dispose() => _world.Dispose();
+    public void Dispose() => _simulation.Dispose();
 
     [Theory]
     [InlineData(false, true, true)]
@@ -16,31 +16,31 @@ public sealed class RolloutWritesTests : IDisposable
     [InlineData(true, true, true)]
     public async Task Set_Paused_IsAsAsked(bool before, bool asked, bool after)
     {
-        _world.Put("AsExpected", "False", "", latest: 1, paused: before);
+        _simulation.Put("AsExpected", "False", "", latest: 1, paused: before);
 
         Assert.Equal(0, await PauseAsync(asked));
 
-        Assert.Equal(after, PauseAnnotation.IsRolloutPaused(_world.ControlPlane));
-        Assert.Equal(before == asked ? 0 : 1, _world.Api.Writes.Count);
+        Assert.Equal(after, PauseAnnotation.IsRolloutPaused(_simulation.ControlPlane));
+        Assert.Equal(before == asked ? 0 : 1, _simulation.Api.Writes.Count);
     }
 
     [Fact]
     public async Task Set_DryRun_WritesNothing()
     {
-        _world.Put("AsExpected", "False", "", latest: 1);
+        _simulation.Put("AsExpected", "False", "", latest: 1);
 
         await PauseAsync(paused: true, dryRun: true);
 
-        Assert.Empty(_world.Api.Writes);
-        Assert.Contains("would pause the rollout", _world.Output.ToString(), StringComparison.Ordinal);
+        Assert.Empty(_simulation.Api.Writes);
+        Assert.Contains("would pause the rollout", _simulation.Output.ToString(), StringComparison.Ordinal);
     }
 
     [Fact]
     public async Task Retry_NodesThatGaveUp_AreAskedOnceMore()
     {
-        _world.PutNode("cp1", target: 5, runs: 4, failed: 5);
-        _world.PutNode("cp2", target: 4, runs: 4);
-        _world.PutNode("cp3", target: 5, runs: 5, failed: 3);
+        _simulation.PutNode("cp1", target: 5, runs: 4, failed: 5);
+        _simulation.PutNode("cp2", target: 4, runs: 4);
+        _simulation.PutNode("cp3", target: 5, runs: 5, failed: 3);
 
         Assert.Equal(0, await RetryAsync());
         Assert.Equal(0, await RetryAsync());
@@ -52,39 +52,39 @@ public sealed class RolloutWritesTests : IDisposable
     [Fact]
     public async Task Retry_DryRun_OnlySaysWhatItWouldDo()
     {
-        _world.PutNode("cp1", target: 5, runs: 4, failed: 5);
+        _simulation.PutNode("cp1", target: 5, runs: 4, failed: 5);
 
         await RetryAsync(dryRun: true);
 
-        Assert.Empty(_world.Api.Writes);
-        Assert.Equal("would have cp1 try revision 5 once more\n", _world.Output.ToString());
+        Assert.Empty(_simulation.Api.Writes);
+        Assert.Equal("would have cp1 try revision 5 once more\n", _simulation.Output.ToString());
     }
 
     [Fact]
     public async Task Retry_NothingFailed_IsDoneAlready()
     {
-        _world.PutNode("cp1", target: 5, runs: 5);
+        _simulation.PutNode("cp1", target: 5, runs: 5);
 
         Assert.Equal(0, await RetryAsync());
-        Assert.Contains("nothing to retry", _world.Output.ToString(), StringComparison.Ordinal);
+        Assert.Contains("nothing to retry", _simulation.Output.ToString(), StringComparison.Ordinal);
     }
 
-    private ControlPlaneNode Node(string name) => _world.Api.Get(ResourceTypes.ControlPlaneNodes, null, name);
+    private ControlPlaneNode Node(string name) => _simulation.Api.Get(ResourceTypes.ControlPlaneNodes, null, name);
 
     private Task<int> PauseAsync(bool paused, bool dryRun = false) =>
-        new RolloutChangeHandler(_world.Api, _world.Console, _world.Time).PauseAsync(paused, dryRun, TestContext.Current.CancellationToken);
+        new RolloutChangeHandler(_simulation.Api, _simulation.Console, _simulation.Time).PauseAsync(paused, dryRun, TestContext.Current.CancellationToken);
 
     /// <summary>The agents do not answer: it is waited for them for a while, and no longer.</summary>
     private async Task<int> RetryAsync(bool dryRun = false)
     {
-        _world.Put("RollingOut", "True", "", latest: 5);
-        var retrying = new RolloutChangeHandler(_world.Api, _world.Console, _world.Time).RetryAsync(
+        _simulation.Put("RollingOut", "True", "", latest: 5);
+        var retrying = new RolloutChangeHandler(_simulation.Api, _simulation.Console, _simulation.Time).RetryAsync(
             dryRun,
             TestContext.Current.CancellationToken
         );
         while (!retrying.IsCompleted)
         {
-            _world.Time.Advance(TimeSpan.FromSeconds(1));
+            _simulation.Time.Advance(TimeSpan.FromSeconds(1));
             await Task.Yield();
         }
 

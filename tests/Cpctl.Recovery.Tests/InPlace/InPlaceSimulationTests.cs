@@ -24,14 +24,14 @@ public sealed class InPlaceSimulationTests
             .SampleAsync(
                 async runs =>
                 {
-                    using var world = new SimulatedInPlaceRestore();
+                    using var simulation = new SimulatedInPlaceRestore();
                     foreach (var (isAbort, killedAt) in runs)
                     {
-                        await TryAsync(world, isAbort, new KillingProgress(killedAt));
-                        world.Check();
+                        await TryAsync(simulation, isAbort, new KillingProgress(killedAt));
+                        simulation.Check();
                     }
 
-                    await GetOutAsync(world, endsWithAbort);
+                    await GetOutAsync(simulation, endsWithAbort);
                 },
                 iter: 150
             );
@@ -42,49 +42,49 @@ public sealed class InPlaceSimulationTests
     {
         for (var killedAt = 1; ; killedAt++)
         {
-            using var world = new SimulatedInPlaceRestore();
-            await TryAsync(world, isAbort: false, new KillingProgress(3));
-            await TryAsync(world, isAbort: true, new KillingProgress(killedAt));
-            if (!world.IsBegun)
+            using var simulation = new SimulatedInPlaceRestore();
+            await TryAsync(simulation, isAbort: false, new KillingProgress(3));
+            await TryAsync(simulation, isAbort: true, new KillingProgress(killedAt));
+            if (!simulation.IsBegun)
                 break;
 
-            Assert.Equal(ExitCode.Refused, await TryAsync(world, isAbort: false, new KillingProgress(MoreThanAll)));
-            Assert.Equal(ExitCode.Refused, await TryAsync(world, isAbort: false, new KillingProgress(MoreThanAll)));
-            Assert.Null(await TryAsync(world, isAbort: true, new KillingProgress(MoreThanAll)));
-            Assert.True(world.HasOldData);
-            world.CheckDone();
+            Assert.Equal(ExitCode.Refused, await TryAsync(simulation, isAbort: false, new KillingProgress(MoreThanAll)));
+            Assert.Equal(ExitCode.Refused, await TryAsync(simulation, isAbort: false, new KillingProgress(MoreThanAll)));
+            Assert.Null(await TryAsync(simulation, isAbort: true, new KillingProgress(MoreThanAll)));
+            Assert.True(simulation.HasOldData);
+            simulation.CheckDone();
         }
     }
 
     [Fact]
     public async Task Run_WhatWasBuiltIsGone_NothingGoesAndAbortGetsOut()
     {
-        using var world = new SimulatedInPlaceRestore();
-        await TryAsync(world, isAbort: false, new KillingProgress(3));
-        world.LoseBuilt();
+        using var simulation = new SimulatedInPlaceRestore();
+        await TryAsync(simulation, isAbort: false, new KillingProgress(3));
+        simulation.LoseBuilt();
 
-        Assert.Equal(ExitCode.Failed, await TryAsync(world, isAbort: false, new KillingProgress(MoreThanAll)));
-        Assert.Equal(ExitCode.Failed, await TryAsync(world, isAbort: false, new KillingProgress(MoreThanAll)));
-        Assert.True(world.HasOldData);
-        Assert.Null(await TryAsync(world, isAbort: true, new KillingProgress(MoreThanAll)));
-        world.CheckDone();
+        Assert.Equal(ExitCode.Failed, await TryAsync(simulation, isAbort: false, new KillingProgress(MoreThanAll)));
+        Assert.Equal(ExitCode.Failed, await TryAsync(simulation, isAbort: false, new KillingProgress(MoreThanAll)));
+        Assert.True(simulation.HasOldData);
+        Assert.Null(await TryAsync(simulation, isAbort: true, new KillingProgress(MoreThanAll)));
+        simulation.CheckDone();
     }
 
     /// <summary>As a person does: the command that is wanted, and the other one where it is refused.</summary>
-    private static async Task GetOutAsync(SimulatedInPlaceRestore world, bool abort)
+    private static async Task GetOutAsync(SimulatedInPlaceRestore simulation, bool abort)
     {
-        if (await TryAsync(world, abort, new KillingProgress(MoreThanAll)) is not null)
-            Assert.Null(await TryAsync(world, !abort, new KillingProgress(MoreThanAll)));
-        world.Check();
-        world.CheckDone();
+        if (await TryAsync(simulation, abort, new KillingProgress(MoreThanAll)) is not null)
+            Assert.Null(await TryAsync(simulation, !abort, new KillingProgress(MoreThanAll)));
+        simulation.Check();
+        simulation.CheckDone();
     }
 
     /// <returns>Null when it was done or killed, else how it failed.</returns>
-    private static async Task<ExitCode?> TryAsync(SimulatedInPlaceRestore world, bool isAbort, IPhaseProgress progress)
+    private static async Task<ExitCode?> TryAsync(SimulatedInPlaceRestore simulation, bool isAbort, IPhaseProgress progress)
     {
         try
         {
-            await (isAbort ? world.AbortAsync(progress, Cancellation) : world.RestoreAsync(progress, Cancellation));
+            await (isAbort ? simulation.AbortAsync(progress, Cancellation) : simulation.RestoreAsync(progress, Cancellation));
             return null;
         }
         catch (OperationCanceledException)

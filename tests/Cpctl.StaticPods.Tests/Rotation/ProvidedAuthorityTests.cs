@@ -16,26 +16,26 @@ public sealed class ProvidedAuthorityTests
     [InlineData(RotationName.Cluster, AuthorityKind.Cluster)]
     public async Task Rotate_Brought_EndsWithItAlone(string name, AuthorityKind kind)
     {
-        using var world = await SimulatedRotation.CreateAsync(3);
-        var brought = Make(world, kind);
-        await world.RequestAsync(name, brought);
-        await world.SettleAsync();
+        using var simulation = await SimulatedRotation.CreateAsync(3);
+        var brought = Make(simulation, kind);
+        await simulation.RequestAsync(name, brought);
+        await simulation.SettleAsync();
 
-        Assert.Equal(RotationSteps.Complete, world.Rotation!.Step);
-        Assert.All(world.Nodes, node => Assert.Equal(brought.Fingerprint, Assert.Single(node.Signers[kind].Trusted).Fingerprint));
-        Assert.Null(await world.BroughtAsync());
-        Assert.Contains(name, world.Cluster.ControlPlane.Status!.Rotated!.Keys);
+        Assert.Equal(RotationSteps.Complete, simulation.Rotation!.Step);
+        Assert.All(simulation.Nodes, node => Assert.Equal(brought.Fingerprint, Assert.Single(node.Signers[kind].Trusted).Fingerprint));
+        Assert.Null(await simulation.BroughtAsync());
+        Assert.Contains(name, simulation.Cluster.ControlPlane.Status!.Rotated!.Keys);
     }
 
     [Fact]
     public async Task Request_Brought_KeepsTheKeySealed()
     {
-        using var world = await SimulatedRotation.CreateAsync(3);
-        var brought = Make(world, AuthorityKind.Etcd);
-        await world.RequestAsync(RotationName.Etcd, brought);
+        using var simulation = await SimulatedRotation.CreateAsync(3);
+        var brought = Make(simulation, AuthorityKind.Etcd);
+        await simulation.RequestAsync(RotationName.Etcd, brought);
 
-        var secret = (await world.BroughtAsync())!;
-        Assert.Equal(world.Nodes.Select(node => node.Name), secret.Data!.Keys.Order(StringComparer.Ordinal));
+        var secret = (await simulation.BroughtAsync())!;
+        Assert.Equal(simulation.Nodes.Select(node => node.Name), secret.Data!.Keys.Order(StringComparer.Ordinal));
         var key = Convert.FromBase64String(string.Concat(brought.Key.ToPem().Split('\n').Where(ring => !ring.StartsWith('-'))));
         Assert.All(secret.Data.Values, box => Assert.Equal(-1, box.AsSpan().IndexOf(key.AsSpan(key.Length / 2, 16))));
         Assert.All(secret.Data.Values, box => Assert.Equal(-1, box.AsSpan().IndexOf("PRIVATE KEY"u8)));
@@ -44,31 +44,31 @@ public sealed class ProvidedAuthorityTests
     [Fact]
     public async Task Rotate_OperatorKilledAfterPublishing_GoesOnWithWhatWasBrought()
     {
-        using var world = await SimulatedRotation.CreateAsync(3);
-        var brought = Make(world, AuthorityKind.Etcd);
-        await world.RequestAsync(RotationName.Etcd, brought);
-        await world.RotateAndDieAsync();
-        await world.SettleAsync();
+        using var simulation = await SimulatedRotation.CreateAsync(3);
+        var brought = Make(simulation, AuthorityKind.Etcd);
+        await simulation.RequestAsync(RotationName.Etcd, brought);
+        await simulation.RotateAndDieAsync();
+        await simulation.SettleAsync();
 
-        Assert.Equal(RotationSteps.Complete, world.Rotation!.Step);
-        Assert.All(world.Nodes, node => Assert.Equal(brought.Fingerprint, node.Signers.Etcd.Active.Fingerprint));
-        Assert.Null(await world.BroughtAsync());
+        Assert.Equal(RotationSteps.Complete, simulation.Rotation!.Step);
+        Assert.All(simulation.Nodes, node => Assert.Equal(brought.Fingerprint, node.Signers.Etcd.Active.Fingerprint));
+        Assert.Null(await simulation.BroughtAsync());
     }
 
     [Fact]
     public async Task Rotate_ByScheduleAfterwards_MakesItsOwn()
     {
-        using var world = await SimulatedRotation.CreateAsync(1);
-        var brought = Make(world, AuthorityKind.FrontProxy);
-        await world.RequestAsync(RotationName.FrontProxy, brought);
-        await world.SettleAsync();
-        var controlPlane = world.Cluster.ControlPlane;
+        using var simulation = await SimulatedRotation.CreateAsync(1);
+        var brought = Make(simulation, AuthorityKind.FrontProxy);
+        await simulation.RequestAsync(RotationName.FrontProxy, brought);
+        await simulation.SettleAsync();
+        var controlPlane = simulation.Cluster.ControlPlane;
         controlPlane.Spec.Certificates.RotateEvery = new RotationIntervals { FrontProxy = "24h" };
-        world.Cluster.Kubernetes.Put(ResourceTypes.ControlPlanes, controlPlane);
-        await world.SettleAsync();
+        simulation.Cluster.Kubernetes.Put(ResourceTypes.ControlPlanes, controlPlane);
+        await simulation.SettleAsync();
 
-        Assert.NotEqual(RotationSteps.Refused, world.Rotation!.Step);
-        Assert.NotEqual(brought.Fingerprint, world.Nodes[0].Signers.FrontProxy.Active.Fingerprint);
+        Assert.NotEqual(RotationSteps.Refused, simulation.Rotation!.Step);
+        Assert.NotEqual(brought.Fingerprint, simulation.Nodes[0].Signers.FrontProxy.Active.Fingerprint);
     }
 
     [Theory]
@@ -86,81 +86,81 @@ public sealed class ProvidedAuthorityTests
     [InlineData("of another request", "the provided CA can't be read: it was provided for another request")]
     public async Task Rotate_Unfit_IsRefusedAndNothingChanges(string fault, string expected)
     {
-        using var world = await SimulatedRotation.CreateAsync(3);
+        using var simulation = await SimulatedRotation.CreateAsync(3);
         var brought = fault switch
         {
-            "in use" => world.Initial.Etcd.Active,
-            "another's key" => world.Initial.FrontProxy.Active,
+            "in use" => simulation.Initial.Etcd.Active,
+            "another's key" => simulation.Initial.FrontProxy.Active,
             "expired meanwhile" => Authority.Create(
                 AuthorityKind.Etcd,
                 KeyAlgorithm.EcdsaP256,
                 TimeSpan.FromMinutes(1),
-                world.Cluster.Time
+                simulation.Cluster.Time
             ),
-            _ => Make(world, AuthorityKind.Etcd),
+            _ => Make(simulation, AuthorityKind.Etcd),
         };
-        await world.RequestAsync(RotationName.Etcd, brought);
-        await BreakAsync(world, fault);
-        await world.SettleAsync();
+        await simulation.RequestAsync(RotationName.Etcd, brought);
+        await BreakAsync(simulation, fault);
+        await simulation.SettleAsync();
 
-        Assert.Equal(RotationSteps.Refused, world.Rotation!.Step);
-        Assert.StartsWith(expected, world.Rotation.Waiting, StringComparison.Ordinal);
-        Assert.NotNull(world.Rotation.CompletedAt);
-        Assert.Null(world.Cluster.ControlPlane.Status!.Rotated);
-        Assert.All(world.Nodes, node =>
-            Assert.Equal(world.Initial.Etcd.Active.Fingerprint, Assert.Single(node.Signers.Etcd.Trusted).Fingerprint)
+        Assert.Equal(RotationSteps.Refused, simulation.Rotation!.Step);
+        Assert.StartsWith(expected, simulation.Rotation.Waiting, StringComparison.Ordinal);
+        Assert.NotNull(simulation.Rotation.CompletedAt);
+        Assert.Null(simulation.Cluster.ControlPlane.Status!.Rotated);
+        Assert.All(simulation.Nodes, node =>
+            Assert.Equal(simulation.Initial.Etcd.Active.Fingerprint, Assert.Single(node.Signers.Etcd.Trusted).Fingerprint)
         );
-        Assert.Null(await world.BroughtAsync());
+        Assert.Null(await simulation.BroughtAsync());
 
-        world.Request(RotationName.Etcd);
-        await world.SettleAsync();
-        Assert.Equal(RotationSteps.Complete, world.Rotation.Step);
+        simulation.Request(RotationName.Etcd);
+        await simulation.SettleAsync();
+        Assert.Equal(RotationSteps.Complete, simulation.Rotation.Step);
     }
 
-    private static Authority Make(SimulatedRotation world, AuthorityKind kind) =>
-        Authority.Create(kind, KeyAlgorithm.EcdsaP256, TimeSpan.FromDays(3650), world.Cluster.Time);
+    private static Authority Make(SimulatedRotation simulation, AuthorityKind kind) =>
+        Authority.Create(kind, KeyAlgorithm.EcdsaP256, TimeSpan.FromDays(3650), simulation.Cluster.Time);
 
-    private static async Task BreakAsync(SimulatedRotation world, string fault)
+    private static async Task BreakAsync(SimulatedRotation simulation, string fault)
     {
-        var secret = (await world.BroughtAsync())!;
+        var secret = (await simulation.BroughtAsync())!;
         var boxes = new Dictionary<string, byte[]>(secret.Data!, StringComparer.Ordinal);
         switch (fault)
         {
             case "expired meanwhile":
-                world.Cluster.Time.Advance(TimeSpan.FromMinutes(2));
+                simulation.Cluster.Time.Advance(TimeSpan.FromMinutes(2));
                 break;
             case "gone":
-                await new ProvidedAuthority(world.Cluster.Kubernetes).RemoveAsync(default);
+                await new ProvidedAuthority(simulation.Cluster.Kubernetes).RemoveAsync(default);
                 break;
             case "the leader joined since":
                 boxes.Remove("cp1");
-                world.Cluster.Kubernetes.Put(ResourceTypes.Secrets, secret with { Data = boxes });
+                simulation.Cluster.Kubernetes.Put(ResourceTypes.Secrets, secret with { Data = boxes });
                 break;
             case "altered":
                 boxes["cp1"] = boxes["cp2"];
-                world.Cluster.Kubernetes.Put(ResourceTypes.Secrets, secret with { Data = boxes });
+                simulation.Cluster.Kubernetes.Put(ResourceTypes.Secrets, secret with { Data = boxes });
                 break;
             case "exchanged":
                 // By somebody who can write Secrets and knows the request, but not what it asks for.
-                var request = RotationRequest.Of(world.Cluster.ControlPlane)!;
-                await new ProvidedAuthority(world.Cluster.Kubernetes).PutAsync(request, Make(world, AuthorityKind.Etcd), default);
+                var request = RotationRequest.Of(simulation.Cluster.ControlPlane)!;
+                await new ProvidedAuthority(simulation.Cluster.Kubernetes).PutAsync(request, Make(simulation, AuthorityKind.Etcd), default);
                 break;
             case "of an earlier release":
-                var asked = RotationRequest.Of(world.Cluster.ControlPlane)! with { Fingerprint = "" };
-                await new ProvidedAuthority(world.Cluster.Kubernetes).PutAsync(asked, Make(world, AuthorityKind.Etcd), default);
-                Annotate(world, asked.ToString());
+                var asked = RotationRequest.Of(simulation.Cluster.ControlPlane)! with { Fingerprint = "" };
+                await new ProvidedAuthority(simulation.Cluster.Kubernetes).PutAsync(asked, Make(simulation, AuthorityKind.Etcd), default);
+                Annotate(simulation, asked.ToString());
                 break;
             case "of another request":
-                Annotate(world, "etcd/other/brought/0af1");
+                Annotate(simulation, "etcd/other/brought/0af1");
                 break;
         }
     }
 
-    private static void Annotate(SimulatedRotation world, string request)
+    private static void Annotate(SimulatedRotation simulation, string request)
     {
-        var controlPlane = world.Cluster.ControlPlane;
+        var controlPlane = simulation.Cluster.ControlPlane;
         var annotations = new Dictionary<string, string>(StringComparer.Ordinal) { [ClusterNames.RotateAnnotation] = request };
-        world.Cluster.Kubernetes.Put(
+        simulation.Cluster.Kubernetes.Put(
             ResourceTypes.ControlPlanes,
             controlPlane with
             {

@@ -14,10 +14,10 @@ public sealed class RotationControllerTests
     [Fact]
     public async Task Rotate_NothingAsked_WritesNothing()
     {
-        using var world = await SimulatedRotation.CreateAsync(1);
-        var before = world.Cluster.Kubernetes.Writes.Count;
-        await world.RotateAsync();
-        Assert.Equal(before, world.Cluster.Kubernetes.Writes.Count);
+        using var simulation = await SimulatedRotation.CreateAsync(1);
+        var before = simulation.Cluster.Kubernetes.Writes.Count;
+        await simulation.RotateAsync();
+        Assert.Equal(before, simulation.Cluster.Kubernetes.Writes.Count);
     }
 
     [Theory]
@@ -26,19 +26,19 @@ public sealed class RotationControllerTests
     [InlineData(RotationName.Cluster, AuthorityKind.Cluster)]
     public async Task Rotate_Asked_EndsWithTheNewAuthorityAlone(string name, AuthorityKind kind)
     {
-        using var world = await SimulatedRotation.CreateAsync(3);
-        world.Request(name);
-        await world.SettleAsync();
+        using var simulation = await SimulatedRotation.CreateAsync(3);
+        simulation.Request(name);
+        await simulation.SettleAsync();
 
-        Assert.Equal(RotationSteps.Complete, world.Rotation!.Step);
-        Assert.Null(world.Rotation.Waiting);
-        Assert.NotNull(world.Rotation.CompletedAt);
-        foreach (var node in world.Nodes)
+        Assert.Equal(RotationSteps.Complete, simulation.Rotation!.Step);
+        Assert.Null(simulation.Rotation.Waiting);
+        Assert.NotNull(simulation.Rotation.CompletedAt);
+        foreach (var node in simulation.Nodes)
         {
-            Assert.NotEqual(world.Initial[kind].Active.Fingerprint, node.Signers[kind].Active.Fingerprint);
+            Assert.NotEqual(simulation.Initial[kind].Active.Fingerprint, node.Signers[kind].Active.Fingerprint);
             Assert.Single(node.Signers[kind].Trusted);
             Assert.All(Enum.GetValues<AuthorityKind>().Where(other => other != kind), other =>
-                Assert.Equal(world.Initial[other].Active.Fingerprint, node.Signers[other].Active.Fingerprint)
+                Assert.Equal(simulation.Initial[other].Active.Fingerprint, node.Signers[other].Active.Fingerprint)
             );
         }
     }
@@ -49,14 +49,14 @@ public sealed class RotationControllerTests
     [InlineData(RotationName.Etcd)]
     public async Task Rotate_TheControlPlaneIsMadeAgainAfterwards_NothingIsRotatedAgain(string name)
     {
-        using var world = await SimulatedRotation.CreateAsync(3);
-        world.Request(name);
-        await world.SettleAsync();
-        await world.WorkAsync(rounds: 4);
-        var (before, keys) = (world.Nodes[0].Signers, world.Cluster.ControlPlane.Status!.Keys!);
-        var revisions = world.Cluster.Revisions().Count;
-        var made = world.Cluster.ControlPlane;
-        world.Cluster.Kubernetes.Put(
+        using var simulation = await SimulatedRotation.CreateAsync(3);
+        simulation.Request(name);
+        await simulation.SettleAsync();
+        await simulation.WorkAsync(rounds: 4);
+        var (before, keys) = (simulation.Nodes[0].Signers, simulation.Cluster.ControlPlane.Status!.Keys!);
+        var revisions = simulation.Cluster.Revisions().Count;
+        var made = simulation.Cluster.ControlPlane;
+        simulation.Cluster.Kubernetes.Put(
             ResourceTypes.ControlPlanes,
             made with
             {
@@ -64,44 +64,44 @@ public sealed class RotationControllerTests
                 Status = null,
             }
         );
-        await world.WorkAsync(rounds: 8);
+        await simulation.WorkAsync(rounds: 8);
 
-        Assert.Equal(before.Generation, world.Nodes[0].Signers.Generation);
-        Assert.Equal((RotationSteps.Complete, name), (world.Rotation!.Step, world.Rotation.Name));
-        Assert.Equivalent(keys, world.Cluster.ControlPlane.Status!.Keys, strict: true);
-        Assert.Equal(revisions, world.Cluster.Revisions().Count);
+        Assert.Equal(before.Generation, simulation.Nodes[0].Signers.Generation);
+        Assert.Equal((RotationSteps.Complete, name), (simulation.Rotation!.Step, simulation.Rotation.Name));
+        Assert.Equivalent(keys, simulation.Cluster.ControlPlane.Status!.Keys, strict: true);
+        Assert.Equal(revisions, simulation.Cluster.Revisions().Count);
     }
 
     /// <summary>Somebody saved the ControlPlane to a file after the first rotation, and applies the file after the second.</summary>
     [Fact]
     public async Task Rotate_AnEarlierRequestIsAppliedAgain_NothingIsRotatedAgain()
     {
-        using var world = await SimulatedRotation.CreateAsync(3);
-        world.Request(RotationName.FrontProxy);
-        await world.SettleAsync();
-        var saved = world.Cluster.ControlPlane.Metadata.Annotations;
-        world.Request(RotationName.Etcd);
-        await world.SettleAsync();
-        var before = world.Nodes[0].Signers.Generation;
-        var now = world.Cluster.ControlPlane;
-        world.Cluster.Kubernetes.Put(ResourceTypes.ControlPlanes, now with { Metadata = now.Metadata with { Annotations = saved } });
-        await world.WorkAsync(rounds: 8);
+        using var simulation = await SimulatedRotation.CreateAsync(3);
+        simulation.Request(RotationName.FrontProxy);
+        await simulation.SettleAsync();
+        var saved = simulation.Cluster.ControlPlane.Metadata.Annotations;
+        simulation.Request(RotationName.Etcd);
+        await simulation.SettleAsync();
+        var before = simulation.Nodes[0].Signers.Generation;
+        var now = simulation.Cluster.ControlPlane;
+        simulation.Cluster.Kubernetes.Put(ResourceTypes.ControlPlanes, now with { Metadata = now.Metadata with { Annotations = saved } });
+        await simulation.WorkAsync(rounds: 8);
 
-        Assert.Equal(before, world.Nodes[0].Signers.Generation);
-        Assert.Equal(RotationSteps.Complete, world.Rotation!.Step);
+        Assert.Equal(before, simulation.Nodes[0].Signers.Generation);
+        Assert.Equal(RotationSteps.Complete, simulation.Rotation!.Step);
     }
 
     /// <summary>Under a new name, or in place of a node's own box: the node whose box is gone is waited for then.</summary>
     [Fact]
     public async Task Rotate_SomebodyPatchedInABox_ItGetsNoKey()
     {
-        using var world = await SimulatedRotation.CreateAsync(3);
-        using var intruder = await world.PatchInABoxAsync("cp9");
-        world.Request(RotationName.FrontProxy);
-        await world.SettleAsync();
+        using var simulation = await SimulatedRotation.CreateAsync(3);
+        using var intruder = await simulation.PatchInABoxAsync("cp9");
+        simulation.Request(RotationName.FrontProxy);
+        await simulation.SettleAsync();
 
-        Assert.Equal(RotationSteps.Complete, world.Rotation!.Step);
-        Assert.DoesNotContain((await world.PublishedAsync()).Data!.Values, box =>
+        Assert.Equal(RotationSteps.Complete, simulation.Rotation!.Step);
+        Assert.DoesNotContain((await simulation.PublishedAsync()).Data!.Values, box =>
             SealedBox.RecipientOf(box) == intruder.PublicKey.Fingerprint
         );
     }
@@ -109,63 +109,63 @@ public sealed class RotationControllerTests
     [Fact]
     public async Task Rotate_SomebodyTookTheSignatureAway_NothingIsPublishedAndItIsTold()
     {
-        using var world = await SimulatedRotation.CreateAsync(3);
-        using var intruder = await world.PatchInABoxAsync("cp9");
-        await world.PatchSignersAsync(
+        using var simulation = await SimulatedRotation.CreateAsync(3);
+        using var intruder = await simulation.PatchInABoxAsync("cp9");
+        await simulation.PatchSignersAsync(
             new JsonObject { ["metadata"] = new JsonObject { ["annotations"] = new JsonObject { ["cpctl.dev/signed-boxes"] = null } } }
         );
-        world.Request(RotationName.FrontProxy);
-        await world.SettleAsync();
+        simulation.Request(RotationName.FrontProxy);
+        await simulation.SettleAsync();
 
-        Assert.Null(world.Rotation);
-        Assert.All(world.Nodes, node => Assert.Equal(0, node.Signers.Generation));
-        Assert.Contains("SignersRefused", world.Cluster.Kubernetes.Everything());
+        Assert.Null(simulation.Rotation);
+        Assert.All(simulation.Nodes, node => Assert.Equal(0, node.Signers.Generation));
+        Assert.Contains("SignersRefused", simulation.Cluster.Kubernetes.Everything());
     }
 
     [Fact]
     public async Task Rotate_ClusterOfAnOlderCpctl_IsSignedFirstAndThenTakesNothingElse()
     {
-        using var world = await SimulatedRotation.CreateAsync(3);
-        await world.ForgetSignaturesAsync();
-        await world.WorkAsync(1);
-        Assert.All(world.Nodes, node => Assert.True(node.Signers.IsAuthenticated));
-        Assert.All(world.Nodes, node => Assert.Equal(0, node.Signers.Generation));
+        using var simulation = await SimulatedRotation.CreateAsync(3);
+        await simulation.ForgetSignaturesAsync();
+        await simulation.WorkAsync(1);
+        Assert.All(simulation.Nodes, node => Assert.True(node.Signers.IsAuthenticated));
+        Assert.All(simulation.Nodes, node => Assert.Equal(0, node.Signers.Generation));
 
-        world.Request(RotationName.Cluster);
-        await world.SettleAsync();
+        simulation.Request(RotationName.Cluster);
+        await simulation.SettleAsync();
 
-        Assert.Equal(RotationSteps.Complete, world.Rotation!.Step);
-        Assert.All(world.Nodes, node =>
-            Assert.NotEqual(world.Initial.Cluster.Active.Fingerprint, Assert.Single(node.Signers.Cluster.Trusted).Fingerprint)
+        Assert.Equal(RotationSteps.Complete, simulation.Rotation!.Step);
+        Assert.All(simulation.Nodes, node =>
+            Assert.NotEqual(simulation.Initial.Cluster.Active.Fingerprint, Assert.Single(node.Signers.Cluster.Trusted).Fingerprint)
         );
     }
 
     [Fact]
     public async Task Rotate_ANodeWasEvicted_ReplacesAllThatItKnew()
     {
-        using var world = await SimulatedRotation.CreateAsync(4);
-        var gone = world.Nodes[3];
-        var evicted = new EvictedNodes(world.Cluster.Kubernetes);
+        using var simulation = await SimulatedRotation.CreateAsync(4);
+        var gone = simulation.Nodes[3];
+        var evicted = new EvictedNodes(simulation.Cluster.Kubernetes);
         await evicted.PutAsync(
             new EvictedNode
             {
                 Name = gone.Name,
                 Uid = "u4",
                 Role = NodeRoles.ControlPlane,
-                EvictedAt = world.Cluster.Time.GetUtcNow().AddDays(1),
+                EvictedAt = simulation.Cluster.Time.GetUtcNow().AddDays(1),
                 Generation = 0,
                 Unrotated = EvictionRotations.Of(NodeRoles.ControlPlane),
             },
             TestContext.Current.CancellationToken
         );
         var known = gone.Signers;
-        await world.RemoveAsync(gone);
+        await simulation.RemoveAsync(gone);
         for (var round = 0; round < 12 && (await evicted.ListAsync(TestContext.Current.CancellationToken))[0].Unrotated.Count > 0; round++)
-            await world.SettleAsync();
+            await simulation.SettleAsync();
 
-        await world.WorkAsync(rounds: 4);
+        await simulation.WorkAsync(rounds: 4);
         Assert.Empty(Assert.Single(await evicted.ListAsync(TestContext.Current.CancellationToken)).Unrotated);
-        Assert.All(world.Nodes, node =>
+        Assert.All(simulation.Nodes, node =>
         {
             Assert.All(Enum.GetValues<AuthorityKind>(), kind =>
                 Assert.DoesNotContain(node.Signers[kind].Trusted, authority => authority.Fingerprint == known[kind].Active.Fingerprint)
@@ -174,7 +174,7 @@ public sealed class RotationControllerTests
             Assert.Empty(node.Signers.Encryption.Retired);
             Assert.Empty(node.Signers.ServiceAccounts.RetiredPublicKeys);
         });
-        Assert.DoesNotContain(gone.Name, (await world.PublishedAsync()).Data!.Keys);
+        Assert.DoesNotContain(gone.Name, (await simulation.PublishedAsync()).Data!.Keys);
     }
 
     /// <summary>
@@ -185,30 +185,30 @@ public sealed class RotationControllerTests
     [InlineData(RotationSteps.Reissuing)]
     public async Task Rotate_ANodeWasEvictedAndTheControlPlaneIsReplacedMeanwhile_EachKeyIsRotatedOnce(string step)
     {
-        using var world = await SimulatedRotation.CreateAsync(3);
-        var evicted = new EvictedNodes(world.Cluster.Kubernetes);
+        using var simulation = await SimulatedRotation.CreateAsync(3);
+        var evicted = new EvictedNodes(simulation.Cluster.Kubernetes);
         await evicted.PutAsync(
             new EvictedNode
             {
                 Name = "cp9",
                 Uid = "u9",
                 Role = NodeRoles.ControlPlane,
-                EvictedAt = world.Cluster.Time.GetUtcNow(),
+                EvictedAt = simulation.Cluster.Time.GetUtcNow(),
                 Generation = 0,
                 Unrotated = [RotationName.Cluster, RotationName.Etcd],
             },
             TestContext.Current.CancellationToken
         );
-        for (var round = 0; round < 20 && world.Rotation?.Step != step; round++)
+        for (var round = 0; round < 20 && simulation.Rotation?.Step != step; round++)
         {
-            world.Cluster.Time.Advance(TimeSpan.FromMinutes(10));
-            await world.WorkAsync(rounds: 1);
+            simulation.Cluster.Time.Advance(TimeSpan.FromMinutes(10));
+            await simulation.WorkAsync(rounds: 1);
         }
 
-        Assert.Equal(step, world.Rotation!.Step);
+        Assert.Equal(step, simulation.Rotation!.Step);
 
-        var made = world.Cluster.ControlPlane;
-        world.Cluster.Kubernetes.Put(
+        var made = simulation.Cluster.ControlPlane;
+        simulation.Cluster.Kubernetes.Put(
             ResourceTypes.ControlPlanes,
             made with
             {
@@ -217,147 +217,147 @@ public sealed class RotationControllerTests
             }
         );
         for (var round = 0; round < 6 && (await evicted.ListAsync(TestContext.Current.CancellationToken))[0].Unrotated.Count > 0; round++)
-            await world.SettleAsync();
+            await simulation.SettleAsync();
 
         Assert.Empty(Assert.Single(await evicted.ListAsync(TestContext.Current.CancellationToken)).Unrotated);
         const int MovesOfARotation = 3;
-        Assert.Equal(2 * MovesOfARotation, world.Nodes[0].Signers.Generation);
+        Assert.Equal(2 * MovesOfARotation, simulation.Nodes[0].Signers.Generation);
     }
 
     [Fact]
     public async Task RotateEncryption_Asked_EncryptsEverythingAnewBeforeTheOldKeyGoes()
     {
-        using var world = await SimulatedRotation.CreateAsync(3);
-        world.Use(world.Nodes[0], 1);
-        world.Use(world.Nodes[1], 2);
-        world.Request(RotationName.Encryption);
-        await world.SettleAsync();
+        using var simulation = await SimulatedRotation.CreateAsync(3);
+        simulation.Use(simulation.Nodes[0], 1);
+        simulation.Use(simulation.Nodes[1], 2);
+        simulation.Request(RotationName.Encryption);
+        await simulation.SettleAsync();
 
-        Assert.Equal(RotationSteps.Complete, world.Rotation!.Step);
-        var key = world.Nodes[0].Signers.Encryption;
-        Assert.NotEqual(world.Initial.Encryption.Active.Name, key.Active.Name);
-        Assert.Equal([key.Active.Name], world.Values.EncryptionKeysOf("secrets"));
-        Assert.All(world.Nodes, node => Assert.Equal([key.Active.Name], node.Loaded!.Decrypts));
+        Assert.Equal(RotationSteps.Complete, simulation.Rotation!.Step);
+        var key = simulation.Nodes[0].Signers.Encryption;
+        Assert.NotEqual(simulation.Initial.Encryption.Active.Name, key.Active.Name);
+        Assert.Equal([key.Active.Name], simulation.Values.EncryptionKeysOf("secrets"));
+        Assert.All(simulation.Nodes, node => Assert.Equal([key.Active.Name], node.Loaded!.Decrypts));
     }
 
     /// <summary>At each step in between, every API server reads everything: <see cref="SimulatedRotation.AssertTrust"/>.</summary>
     [Fact]
     public async Task EncryptedResources_ChangedThereAndBack_AreEncryptedAndDecrypted()
     {
-        using var world = await SimulatedRotation.CreateAsync(3);
+        using var simulation = await SimulatedRotation.CreateAsync(3);
         for (var i = 0; i < 5; i++)
-            world.Use(world.Nodes[i % 3], i);
+            simulation.Use(simulation.Nodes[i % 3], i);
 
-        world.Encrypt("configmaps");
+        simulation.Encrypt("configmaps");
         for (var round = 0; round < 12; round++)
         {
-            world.Cluster.Time.Advance(TimeSpan.FromSeconds(20));
-            await world.WorkAsync(rounds: 1);
-            world.Use(world.Nodes[round % 3], round);
+            simulation.Cluster.Time.Advance(TimeSpan.FromSeconds(20));
+            await simulation.WorkAsync(rounds: 1);
+            simulation.Use(simulation.Nodes[round % 3], round);
         }
 
-        var key = world.Nodes[0].Signers.Encryption;
-        Assert.Equal((RotationSteps.Complete, RotationName.Encryption), (world.Rotation!.Step, world.Rotation.Name));
-        Assert.Equal([key.Active.Name], world.Values.EncryptionKeysOf("configmaps"));
-        Assert.Equal([key.Active.Name], world.Values.EncryptionKeysOf("secrets"));
+        var key = simulation.Nodes[0].Signers.Encryption;
+        Assert.Equal((RotationSteps.Complete, RotationName.Encryption), (simulation.Rotation!.Step, simulation.Rotation.Name));
+        Assert.Equal([key.Active.Name], simulation.Values.EncryptionKeysOf("configmaps"));
+        Assert.Equal([key.Active.Name], simulation.Values.EncryptionKeysOf("secrets"));
 
-        world.Encrypt();
-        await world.SettleAsync();
+        simulation.Encrypt();
+        await simulation.SettleAsync();
 
-        Assert.Equal([LoadedKeys.Plain], world.Values.EncryptionKeysOf("configmaps"));
-        Assert.All(world.Nodes, node => Assert.Equal(["secrets"], node.Loaded!.Providers.Keys));
-        var generation = world.Nodes[0].Signers.Generation;
-        await world.WorkAsync(rounds: 3);
-        Assert.Equal(generation, world.Nodes[0].Signers.Generation);
+        Assert.Equal([LoadedKeys.Plain], simulation.Values.EncryptionKeysOf("configmaps"));
+        Assert.All(simulation.Nodes, node => Assert.Equal(["secrets"], node.Loaded!.Providers.Keys));
+        var generation = simulation.Nodes[0].Signers.Generation;
+        await simulation.WorkAsync(rounds: 3);
+        Assert.Equal(generation, simulation.Nodes[0].Signers.Generation);
     }
 
     /// <summary>Agents take keys up without a revision: no API server would start with this list.</summary>
     [Fact]
     public async Task RotateEncryption_TheListOfResourcesIsInvalid_KeepsThoseOfThePresentKey()
     {
-        using var world = await SimulatedRotation.CreateAsync(3);
-        world.Encrypt("secrets", "configmaps");
-        world.Request(RotationName.Encryption);
-        await world.SettleAsync();
+        using var simulation = await SimulatedRotation.CreateAsync(3);
+        simulation.Encrypt("secrets", "configmaps");
+        simulation.Request(RotationName.Encryption);
+        await simulation.SettleAsync();
 
         // The rotation goes on when the spec is valid, for only then there are revisions.
-        Assert.Empty(world.Nodes[0].Signers.Encryption.Next!.Resources);
+        Assert.Empty(simulation.Nodes[0].Signers.Encryption.Next!.Resources);
     }
 
     [Fact]
     public async Task RotateServiceAccount_Asked_WaitsUntilTokensHaveEnded()
     {
-        using var world = await SimulatedRotation.CreateAsync(3);
-        world.Request(RotationName.ServiceAccount);
-        await world.WorkAsync(rounds: 6);
-        Assert.Equal(RotationSteps.Reissuing, world.Rotation!.Step);
-        Assert.Equal("the old key is still needed for tokens until 2026-01-02 13:00:00Z", world.Rotation.Waiting);
+        using var simulation = await SimulatedRotation.CreateAsync(3);
+        simulation.Request(RotationName.ServiceAccount);
+        await simulation.WorkAsync(rounds: 6);
+        Assert.Equal(RotationSteps.Reissuing, simulation.Rotation!.Step);
+        Assert.Equal("the old key is still needed for tokens until 2026-01-02 13:00:00Z", simulation.Rotation.Waiting);
 
-        await world.SettleAsync();
-        Assert.Equal(RotationSteps.Complete, world.Rotation.Step);
-        var key = world.Nodes[0].Signers.ServiceAccounts.Active.PublicKeyPem();
-        Assert.NotEqual(world.Initial.ServiceAccounts.Active.PublicKeyPem(), key);
-        Assert.All(world.Nodes, node => Assert.Equal((key, key), (Assert.Single(node.Loaded!.Accepts), node.Loaded.SignsWith)));
+        await simulation.SettleAsync();
+        Assert.Equal(RotationSteps.Complete, simulation.Rotation.Step);
+        var key = simulation.Nodes[0].Signers.ServiceAccounts.Active.PublicKeyPem();
+        Assert.NotEqual(simulation.Initial.ServiceAccounts.Active.PublicKeyPem(), key);
+        Assert.All(simulation.Nodes, node => Assert.Equal((key, key), (Assert.Single(node.Loaded!.Accepts), node.Loaded.SignsWith)));
     }
 
     [Fact]
     public async Task Rotate_ANodeDoesNotReport_WaitsForItByNameAndGoesOn()
     {
-        using var world = await SimulatedRotation.CreateAsync(3);
-        world.Request(RotationName.Etcd);
+        using var simulation = await SimulatedRotation.CreateAsync(3);
+        simulation.Request(RotationName.Etcd);
         for (var round = 0; round < 5; round++)
         {
-            await world.RotateAsync();
-            await world.Cluster.ReconcileRevisionsAsync();
-            foreach (var node in world.Nodes.Take(2))
+            await simulation.RotateAsync();
+            await simulation.Cluster.ReconcileRevisionsAsync();
+            foreach (var node in simulation.Nodes.Take(2))
             {
-                world.Target(node);
+                simulation.Target(node);
                 await node.ApplyAsync();
                 await node.LookAsync();
             }
         }
 
-        Assert.Equal(RotationSteps.Trusting, world.Rotation!.Step);
-        Assert.Equal("the next key is not accepted yet by cp3", world.Rotation.Waiting);
-        await world.SettleAsync();
-        Assert.Equal(RotationSteps.Complete, world.Rotation.Step);
+        Assert.Equal(RotationSteps.Trusting, simulation.Rotation!.Step);
+        Assert.Equal("the next key is not accepted yet by cp3", simulation.Rotation.Waiting);
+        await simulation.SettleAsync();
+        Assert.Equal(RotationSteps.Complete, simulation.Rotation.Step);
     }
 
     [Fact]
     public async Task Rotate_TheNodeItWaitsForIsRemoved_GoesOn()
     {
-        using var world = await SimulatedRotation.CreateAsync(3);
-        world.Request(RotationName.Etcd);
-        await world.RotateAsync();
-        await world.RemoveAsync(world.Nodes[2]);
-        await world.SettleAsync();
-        Assert.Equal(RotationSteps.Complete, world.Rotation!.Step);
+        using var simulation = await SimulatedRotation.CreateAsync(3);
+        simulation.Request(RotationName.Etcd);
+        await simulation.RotateAsync();
+        await simulation.RemoveAsync(simulation.Nodes[2]);
+        await simulation.SettleAsync();
+        Assert.Equal(RotationSteps.Complete, simulation.Rotation!.Step);
     }
 
     [Fact]
     public async Task Rotate_AnotherAskedMeanwhile_IsDoneAfterwards()
     {
-        using var world = await SimulatedRotation.CreateAsync(1);
-        world.Request(RotationName.Etcd);
-        await world.RotateAndDieAsync();
-        world.Request(RotationName.FrontProxy);
-        await world.SettleAsync();
-        Assert.Equal((RotationName.FrontProxy, RotationSteps.Complete), (world.Rotation!.Name, world.Rotation.Step));
+        using var simulation = await SimulatedRotation.CreateAsync(1);
+        simulation.Request(RotationName.Etcd);
+        await simulation.RotateAndDieAsync();
+        simulation.Request(RotationName.FrontProxy);
+        await simulation.SettleAsync();
+        Assert.Equal((RotationName.FrontProxy, RotationSteps.Complete), (simulation.Rotation!.Name, simulation.Rotation.Step));
         Assert.All([AuthorityKind.Etcd, AuthorityKind.FrontProxy], kind =>
         {
-            Assert.NotEqual(world.Initial[kind].Active.Fingerprint, world.Nodes[0].Signers[kind].Active.Fingerprint);
-            Assert.Single(world.Nodes[0].Signers[kind].Trusted);
+            Assert.NotEqual(simulation.Initial[kind].Active.Fingerprint, simulation.Nodes[0].Signers[kind].Active.Fingerprint);
+            Assert.Single(simulation.Nodes[0].Signers[kind].Trusted);
         });
     }
 
     [Fact]
     public async Task Rotate_Done_TellsNoKeyAnywhere()
     {
-        using var world = await SimulatedRotation.CreateAsync(2);
-        world.Request(RotationName.Etcd);
-        await world.SettleAsync();
-        var told = world.Cluster.Kubernetes.Everything();
-        foreach (var node in world.Nodes)
+        using var simulation = await SimulatedRotation.CreateAsync(2);
+        simulation.Request(RotationName.Etcd);
+        await simulation.SettleAsync();
+        var told = simulation.Cluster.Kubernetes.Everything();
+        foreach (var node in simulation.Nodes)
         {
             foreach (
                 var key in Enum.GetValues<AuthorityKind>()
@@ -376,7 +376,7 @@ public sealed class RotationControllerTests
         Assert.Equal(
             4,
             (
-                await world.Cluster.Kubernetes.ListAsync(ResourceTypes.Events, "default", null, TestContext.Current.CancellationToken)
+                await simulation.Cluster.Kubernetes.ListAsync(ResourceTypes.Events, "default", null, TestContext.Current.CancellationToken)
             ).Items.Count(news => news.Reason?.StartsWith("Rotation", StringComparison.Ordinal) == true)
         );
     }
@@ -391,21 +391,21 @@ public sealed class RotationControllerTests
             .SampleAsync(
                 async events =>
                 {
-                    using var world = await SimulatedRotation.CreateAsync(2);
+                    using var simulation = await SimulatedRotation.CreateAsync(2);
                     foreach (var (what, which) in events)
                     {
-                        await HappenAsync(world, what, world.Nodes[which % world.Nodes.Count], which);
-                        world.AssertTrust();
+                        await HappenAsync(simulation, what, simulation.Nodes[which % simulation.Nodes.Count], which);
+                        simulation.AssertTrust();
                     }
 
-                    if (world.Rotation is null)
-                        world.Request(RotationName.Etcd);
+                    if (simulation.Rotation is null)
+                        simulation.Request(RotationName.Etcd);
 
-                    await world.SettleAsync();
-                    await world.SettleAsync();
-                    Assert.Equal(RotationSteps.Complete, world.Rotation!.Step);
-                    Assert.All(world.Nodes, node => Assert.Equal(world.Nodes[0].Signers.Generation, node.Signers.Generation));
-                    Assert.All(world.Nodes, node =>
+                    await simulation.SettleAsync();
+                    await simulation.SettleAsync();
+                    Assert.Equal(RotationSteps.Complete, simulation.Rotation!.Step);
+                    Assert.All(simulation.Nodes, node => Assert.Equal(simulation.Nodes[0].Signers.Generation, node.Signers.Generation));
+                    Assert.All(simulation.Nodes, node =>
                         Assert.All(node.EtcdTrust.Concat(node.ClusterTrust), bundle => Assert.Single(Certificates(bundle)))
                     );
                 },
@@ -413,24 +413,24 @@ public sealed class RotationControllerTests
                 threads: 1
             );
 
-    private static async Task HappenAsync(SimulatedRotation world, int what, RotatingNode node, int which)
+    private static async Task HappenAsync(SimulatedRotation simulation, int what, RotatingNode node, int which)
     {
         switch (what)
         {
-            case 0 when world.Rotation is null or { CompletedAt: not null }:
-                world.Request(RotationName.All[which % RotationName.All.Count]);
+            case 0 when simulation.Rotation is null or { CompletedAt: not null }:
+                simulation.Request(RotationName.All[which % RotationName.All.Count]);
                 break;
             case 1:
-                await world.RotateAndDieAsync();
+                await simulation.RotateAndDieAsync();
                 break;
             case 2 or 3:
-                await world.RotateAsync();
+                await simulation.RotateAsync();
                 break;
             case 4:
-                await world.Cluster.ReconcileRevisionsAsync();
+                await simulation.Cluster.ReconcileRevisionsAsync();
                 break;
             case 5:
-                world.Target(node);
+                simulation.Target(node);
                 break;
             case 6:
                 await node.ApplyAsync();
@@ -438,20 +438,20 @@ public sealed class RotationControllerTests
             case 7:
                 await node.LookAsync();
                 break;
-            case 8 when world.Nodes.Count < 4:
-                await world.JoinAsync();
+            case 8 when simulation.Nodes.Count < 4:
+                await simulation.JoinAsync();
                 break;
-            case 9 when world.Nodes.Count > 2 && node != world.Nodes[0]:
-                await world.RemoveAsync(node);
+            case 9 when simulation.Nodes.Count > 2 && node != simulation.Nodes[0]:
+                await simulation.RemoveAsync(node);
                 break;
             case 10:
-                world.Use(node, which);
+                simulation.Use(node, which);
                 break;
             case 11:
                 node.RestartApiServer();
                 break;
             case 12:
-                world.Cluster.Time.Advance(TimeSpan.FromHours(13));
+                simulation.Cluster.Time.Advance(TimeSpan.FromHours(13));
                 break;
         }
     }

@@ -14,26 +14,26 @@ public sealed class RotationToKmsTests
     [Fact]
     public async Task Kms_NamedAndRemoved_EncryptsOnceItsPluginAnswersEverywhere()
     {
-        using var world = await SimulatedRotation.CreateAsync(3, "v1.33.0");
-        world.Use(world.Nodes[0], 1);
-        world.Nodes[1].KmsProblem = "it does not answer";
-        await world.Nodes[1].LookAsync();
+        using var simulation = await SimulatedRotation.CreateAsync(3, "v1.33.0");
+        simulation.Use(simulation.Nodes[0], 1);
+        simulation.Nodes[1].KmsProblem = "it does not answer";
+        await simulation.Nodes[1].LookAsync();
 
-        world.EncryptBy(new KmsSpec { Name = "vault", Endpoint = RotatingNode.KmsEndpoint });
-        await world.WorkAsync(rounds: 3);
-        Assert.Null(world.Rotation);
+        simulation.EncryptBy(new KmsSpec { Name = "vault", Endpoint = RotatingNode.KmsEndpoint });
+        await simulation.WorkAsync(rounds: 3);
+        Assert.Null(simulation.Rotation);
 
-        world.Nodes[1].KmsProblem = null;
+        simulation.Nodes[1].KmsProblem = null;
         await RestartingAsync();
-        Assert.Equal(RotationSteps.Complete, world.Rotation!.Step);
-        var key = world.Nodes[0].Signers.Encryption.Active;
+        Assert.Equal(RotationSteps.Complete, simulation.Rotation!.Step);
+        var key = simulation.Nodes[0].Signers.Encryption.Active;
         Assert.StartsWith("vault-", key.Name, StringComparison.Ordinal);
-        Assert.Equal([$"{key.Name}.secrets"], world.Values.EncryptionKeysOf("secrets"));
+        Assert.Equal([$"{key.Name}.secrets"], simulation.Values.EncryptionKeysOf("secrets"));
 
-        world.EncryptBy(null);
+        simulation.EncryptBy(null);
         await RestartingAsync();
-        Assert.Equal([world.Nodes[0].Signers.Encryption.Active.Name], world.Values.EncryptionKeysOf("secrets"));
-        Assert.All(world.Nodes, node =>
+        Assert.Equal([simulation.Nodes[0].Signers.Encryption.Active.Name], simulation.Values.EncryptionKeysOf("secrets"));
+        Assert.All(simulation.Nodes, node =>
         {
             Assert.Empty(node.Loaded!.KmsEndpoints);
             Assert.DoesNotContain("/run/kms", node.ApiServerManifest, StringComparison.Ordinal);
@@ -43,16 +43,16 @@ public sealed class RotationToKmsTests
         {
             for (var round = 0; round < 20; round++)
             {
-                world.Cluster.Time.Advance(TimeSpan.FromSeconds(40));
-                await world.RotateAsync();
-                foreach (var node in world.Nodes)
+                simulation.Cluster.Time.Advance(TimeSpan.FromSeconds(40));
+                await simulation.RotateAsync();
+                foreach (var node in simulation.Nodes)
                 {
                     await node.LookAsync();
                     node.RestartApiServer();
                 }
 
-                world.AssertTrust();
-                await world.WorkAsync(rounds: 1);
+                simulation.AssertTrust();
+                await simulation.WorkAsync(rounds: 1);
             }
         }
     }
@@ -61,34 +61,34 @@ public sealed class RotationToKmsTests
     [Fact]
     public async Task Kms_RemovedAfterItsPluginWasLost_RotatesToAKeyOfTheClusterInstead()
     {
-        using var world = await SimulatedRotation.CreateAsync(1, "v1.33.0");
-        world.Use(world.Nodes[0], 1);
-        world.EncryptBy(new KmsSpec { Name = "vault", Endpoint = RotatingNode.KmsEndpoint });
-        await world.WorkAsync(rounds: 1);
-        foreach (var node in world.Nodes)
+        using var simulation = await SimulatedRotation.CreateAsync(1, "v1.33.0");
+        simulation.Use(simulation.Nodes[0], 1);
+        simulation.EncryptBy(new KmsSpec { Name = "vault", Endpoint = RotatingNode.KmsEndpoint });
+        await simulation.WorkAsync(rounds: 1);
+        foreach (var node in simulation.Nodes)
         {
             node.KmsProblem = "it does not answer";
             await node.LookAsync();
         }
 
-        await world.WorkAsync(rounds: 1);
-        Assert.Equal(RotationSteps.Trusting, world.Rotation!.Step);
-        Assert.Equal([RotatingNode.KmsEndpoint], world.Cluster.ControlPlane.Status!.Keys!.KmsEndpoints);
+        await simulation.WorkAsync(rounds: 1);
+        Assert.Equal(RotationSteps.Trusting, simulation.Rotation!.Step);
+        Assert.Equal([RotatingNode.KmsEndpoint], simulation.Cluster.ControlPlane.Status!.Keys!.KmsEndpoints);
 
-        world.EncryptBy(null);
-        await world.WorkAsync(rounds: 1);
-        Assert.Null(world.Cluster.ControlPlane.Status!.Keys!.KmsEndpoints);
-        Assert.All(world.Nodes, node => Assert.DoesNotContain("/run/kms", node.ApiServerManifest, StringComparison.Ordinal));
+        simulation.EncryptBy(null);
+        await simulation.WorkAsync(rounds: 1);
+        Assert.Null(simulation.Cluster.ControlPlane.Status!.Keys!.KmsEndpoints);
+        Assert.All(simulation.Nodes, node => Assert.DoesNotContain("/run/kms", node.ApiServerManifest, StringComparison.Ordinal));
 
-        for (var round = 0; round < 20 && world.Rotation!.Step != RotationSteps.Complete; round++)
+        for (var round = 0; round < 20 && simulation.Rotation!.Step != RotationSteps.Complete; round++)
         {
-            world.Cluster.Time.Advance(TimeSpan.FromSeconds(40));
-            await world.WorkAsync(rounds: 1);
+            simulation.Cluster.Time.Advance(TimeSpan.FromSeconds(40));
+            await simulation.WorkAsync(rounds: 1);
         }
 
-        Assert.Equal(RotationSteps.Complete, world.Rotation!.Step);
-        var key = world.Nodes[0].Signers.Encryption.Active;
+        Assert.Equal(RotationSteps.Complete, simulation.Rotation!.Step);
+        var key = simulation.Nodes[0].Signers.Encryption.Active;
         Assert.Null(key.Kms);
-        Assert.Equal([key.Name], world.Values.EncryptionKeysOf("secrets"));
+        Assert.Equal([key.Name], simulation.Values.EncryptionKeysOf("secrets"));
     }
 }

@@ -48,20 +48,20 @@ internal sealed class SimulatedRotation : IDisposable
 
     public static async Task<SimulatedRotation> CreateAsync(int nodes, string version = "v1.20.2")
     {
-        var world = new SimulatedRotation(version);
-        world.Initial = SignerSet.Create(PkiSettings.From(world.Cluster.ControlPlane.Spec, RotatingNode.TestEndpoint), world.Cluster.Time);
-        var info = ClusterInfo.Of("kubernetes", RotatingNode.TestEndpoint, world.Initial.Cluster.Bundle, world.Initial.ClusterId);
-        world.Cluster.Kubernetes.Put(ResourceTypes.ConfigMaps, info.Deserialize(ResourceTypes.ConfigMaps.Json)!);
-        await world.Cluster.ReconcileRevisionsAsync();
+        var simulation = new SimulatedRotation(version);
+        simulation.Initial = SignerSet.Create(PkiSettings.From(simulation.Cluster.ControlPlane.Spec, RotatingNode.TestEndpoint), simulation.Cluster.Time);
+        var info = ClusterInfo.Of("kubernetes", RotatingNode.TestEndpoint, simulation.Initial.Cluster.Bundle, simulation.Initial.ClusterId);
+        simulation.Cluster.Kubernetes.Put(ResourceTypes.ConfigMaps, info.Deserialize(ResourceTypes.ConfigMaps.Json)!);
+        await simulation.Cluster.ReconcileRevisionsAsync();
         for (var i = 0; i < nodes; i++)
         {
-            await world.JoinAsync(world.Initial);
-            await world._nodes[^1].ApplyAsync();
+            await simulation.JoinAsync(simulation.Initial);
+            await simulation._nodes[^1].ApplyAsync();
         }
 
-        world.Wrote("/api/v1/namespaces/cpctl-system/secrets/signers");
+        simulation.Wrote("/api/v1/namespaces/cpctl-system/secrets/signers");
 
-        return world;
+        return simulation;
     }
 
     /// <summary>As `cpctl certs rotate` does, when none is under way.</summary>
