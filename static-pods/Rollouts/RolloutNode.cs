@@ -26,6 +26,9 @@ public sealed record RolloutNode
 
     public string? FailureReason { get; init; }
 
+    /// <summary>The image that could not be pulled, if that was the cause.</summary>
+    public string? MissingImage { get; init; }
+
     /// <summary>Every component reports ready.</summary>
     public bool Ready { get; init; }
 
@@ -102,6 +105,7 @@ internal static class NodeReader
             LastGood = status.LastGoodRevision,
             Failed = status.FailedRevision,
             FailureReason = status.FailureReason,
+MissingImage = status.MissingImage,
             Ready = status.Components.Count > 0 && status.Components.All(component => component.Ready),
             KubeletRuns = kubeletRuns,
             IsHeldUp = !kubeletRuns && status.Phase == AgentPhases.Waiting,

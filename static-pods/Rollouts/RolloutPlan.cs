@@ -52,7 +52,7 @@ public static class RolloutPlan
             : new(
                 failed.Name,
                 state.Latest,
-                $"revision {state.Latest} failed on {failed.Name}: {failed.FailureReason ?? "no reason was given"}"
+                $"revision {state.Latest} failed on {failed.Name}: {failed.FailureReason ?? "no reason was given"}", failed.MissingImage
             );
     }
 
@@ -172,5 +172,5 @@ public abstract record RolloutStep(string Reason)
     public sealed record Paused(string Reason) : RolloutStep(Reason);
 
     /// <summary>Nothing until the user acts: the latest revision failed.</summary>
-    public sealed record Stopped(string Node, long Revision, string Reason) : RolloutStep(Reason);
+    public sealed record Stopped(string Node, long Revision, string Reason, string? MissingImage = null) : RolloutStep(Reason);
 }

@@ -1,5 +1,4 @@
 using Cpctl.Api.Contract.Resources;
-using Cpctl.StaticPods.Agent.Planning;
 
 namespace Cpctl.StaticPods.Updates;
 
@@ -41,7 +40,7 @@ internal static class ReleaseChoice
 
     /// <summary>From when on it is tried once more; null for never.</summary>
     public static DateTimeOffset? TriedAgain(FailedRelease failed) =>
-        failed.Message.Contains(ApplyPlan.CannotBePulled, StringComparison.Ordinal) ? failed.At + TryImagesAgain : null;
+        failed.MissingImage is not null ? failed.At + TryImagesAgain : null;
 
     public static bool IsOldEnough(Release release, UpdatesSpec updates, DateTimeOffset now) =>
         release.Published + GoDuration.Parse(updates.SoakDuration) <= now;

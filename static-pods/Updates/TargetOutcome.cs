@@ -6,7 +6,8 @@ namespace Cpctl.StaticPods.Updates;
 /// <summary>What became of the versions that the effective spec has.</summary>
 /// <param name="IsInstalled">Every control-plane node has proved them.</param>
 /// <param name="Failure">Which node gave them up, and why; null while none has.</param>
-internal sealed record TargetOutcome(bool IsInstalled, string? Failure)
+/// <param name="MissingImage">The image that could not be pulled, if that was the cause.</param>
+internal sealed record TargetOutcome(bool IsInstalled, string? Failure, string? MissingImage = null)
 {
     private static readonly TargetOutcome Pending = new(false, null);
 
@@ -24,6 +25,6 @@ internal sealed record TargetOutcome(bool IsInstalled, string? Failure)
         latest is not { } revision
         || (revision.Settings.Version, revision.Settings.EtcdVersion) != (spec.Version, spec.EtcdVersion)
             ? Pending
-        : step is RolloutStep.Stopped stopped && stopped.Revision == revision.Number ? new(false, stopped.Reason)
+        : step is RolloutStep.Stopped stopped && stopped.Revision == revision.Number ? new(false, stopped.Reason, stopped.MissingImage)
         : new(nodes.Count > 0 && nodes.All(node => node.IsCommitted && node.Target == revision.Number), null);
 }

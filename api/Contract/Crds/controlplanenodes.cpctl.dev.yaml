@@ -228,6 +228,9 @@ spec:
               failureReason:
                 type: string
                 description: Why the revision failed, with the container's exit code and last log lines.
+              missingImage:
+                type: string
+                description: Image of a static pod that could not be pulled, if that is why the revision failed.
               phase:
                 type: string
                 description: What the agent is doing.

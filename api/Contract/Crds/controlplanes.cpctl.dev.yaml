@@ -1807,6 +1807,9 @@ spec:
                         message:
                           type: string
                           description: Node and cause.
+                        missingImage:
+                          type: string
+                          description: Image of a static pod that could not be pulled, if that is why the release failed.
   # Stored, and requested by cpctl itself; docs/decisions/api-versions.md says why.
   - name: v1alpha1
     served: true

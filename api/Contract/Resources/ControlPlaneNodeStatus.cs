@@ -15,6 +15,9 @@ public sealed record ControlPlaneNodeStatus
     /// <summary>Why FailedRevision was given up: exit code and last log lines.</summary>
     public string? FailureReason { get; set; }
 
+    /// <summary>The image that could not be pulled, if that was the cause.</summary>
+    public string? MissingImage { get; set; }
+
     public string? Phase { get; set; }
 
     public IReadOnlyList<ComponentStatus> Components { get; set; } = [];

@@ -83,4 +83,7 @@ public sealed record FailedRelease
     public DateTimeOffset? At { get; set; }
 
     public string Message { get; set; } = "";
+
+    /// <summary>The image that could not be pulled, if that was the cause.</summary>
+    public string? MissingImage { get; set; }
 }

@@ -124,7 +124,7 @@ internal sealed class StepExecutor(NodeParts parts, StagedRevisions revisions, E
                 break;
             case ApplyStep.FallBack fallBack:
                 var reason = await failures.DescribeAsync(fallBack, node, cancellationToken);
-                parts.Memory.Update(state => state.FailedWith(fallBack.Revision, reason));
+                parts.Memory.Update(state => state.FailedWith(fallBack.Revision, reason, fallBack.MissingImage));
                 break;
         }
     }

@@ -10,9 +10,6 @@ namespace Cpctl.StaticPods.Agent.Planning;
 /// </summary>
 internal static class ApplyPlan
 {
-    /// <summary>In the reason of a failure that is the registry's, and not the revision's.</summary>
-    internal const string CannotBePulled = "can't be pulled";
-
     public static ApplyStep Next(NodeObservation node)
     {
         // Two of a component would stand in each other's way whatever comes next.
@@ -43,7 +40,11 @@ internal static class ApplyPlan
                 node.Target.Number,
                 null,
                 $"{Lacks(node, image)}: {node.ImageProblem?.Reason ?? "no reason is known"}"
-            );
+            )
+            {
+                // The kubelet's image also counts as missing when it was pulled and contains no kubelet.
+                MissingImage = image == node.Target.KubeletProgram?.Image ? null : image,
+            };
         }
 
         return node.IsRegistryLeftAlone && node.ImageProblem is { } problem && problem.Image == image
@@ -52,7 +53,7 @@ internal static class ApplyPlan
     }
 
     private static string Lacks(NodeObservation node, string image) =>
-        image == node.Target.KubeletProgram?.Image ? $"the kubelet can't be taken out of image {image}" : $"image {image} {CannotBePulled}";
+        image == node.Target.KubeletProgram?.Image ? $"the kubelet can't be taken out of image {image}" : $"image {image} can't be pulled";
 
     /// <summary>
     /// In this order: each is settled before the next is touched. Controller manager and scheduler need nothing of each other, and other

@@ -184,6 +184,9 @@ internal abstract record ApplyStep
     /// <param name="Reason">A clause for people.</param>
     public sealed record FallBack(long Revision, string? Component, string Reason) : ApplyStep
     {
+        /// <summary>The image that could not be pulled, if that was the cause.</summary>
+        public string? MissingImage { get; init; }
+
         public override string Text => $"fall back from revision {Revision}: {Reason}";
     }
 

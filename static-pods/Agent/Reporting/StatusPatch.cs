@@ -13,6 +13,7 @@ internal static class StatusPatch
         "lastGoodRevision",
         "failedRevision",
         "failureReason",
+"missingImage",
         "poolKubeletId",
         "virtualIP",
     ];

@@ -39,6 +39,9 @@ internal sealed record AgentState
     /// <summary>Why it was given up.</summary>
     public string? FailureReason { get; init; }
 
+    /// <summary>The image that could not be pulled, if that was the cause.</summary>
+    public string? MissingImage { get; init; }
+
     /// <summary><see cref="Retry"/> when it was given up.</summary>
     public int? FailedAtRetry { get; init; }
 
@@ -93,7 +96,7 @@ internal sealed record AgentState
     {
         var state =
             revision == LastGood ? this : this with { LastGood = revision, Previous = LastGood, IsUnconfirmed = LastGood is not null };
-        return revision == Desired ? state with { Failed = null, FailureReason = null, FailedAtRetry = null } : state;
+        return revision == Desired ? state with { Failed = null, FailureReason = null, MissingImage = null, FailedAtRetry = null } : state;
     }
 
     /// <summary>Back from the revision that was committed last to the one before, which is good.</summary>
@@ -113,11 +116,12 @@ internal sealed record AgentState
     public AgentState Arrived(long epoch) =>
         Successor is { } successor && epoch >= successor.Epoch ? this with { Successor = null, Epoch = Math.Max(Epoch, epoch) } : this;
 
-    public AgentState FailedWith(long revision, string reason) =>
+    public AgentState FailedWith(long revision, string reason, string? missingImage = null) =>
         this with
         {
             Failed = revision,
             FailureReason = reason,
+MissingImage = missingImage,
             FailedAtRetry = Retry ?? 0,
         };
 

@@ -205,6 +205,7 @@ public sealed class ApplySimulationTests : IDisposable
 
         Assert.Equal(1, _node.State.LastGood);
         Assert.Contains(pod, _node.State.FailureReason, StringComparison.Ordinal);
+        Assert.Null(_node.State.MissingImage);
         Assert.Equal(AgentPhases.Failed, _node.Report!.Node.Status!.Phase);
         Assert.Equal(
             ["cpctl-agent-r1", "cpctl-operator", "etcd-r1", "kube-apiserver-r1", "kube-controller-manager", "kube-scheduler"],

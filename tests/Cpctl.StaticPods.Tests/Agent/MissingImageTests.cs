@@ -37,6 +37,7 @@ public sealed class MissingImageTests : IDisposable
 
         Assert.Contains(Image, _node.State.FailureReason, StringComparison.Ordinal);
         Assert.Contains("the registry does not have it", _node.State.FailureReason, StringComparison.Ordinal);
+        Assert.Equal(Image, _node.Report!.Node.Status!.MissingImage);
         Assert.Equal(before, _node.Node.Alive.Select(pod => pod.Id));
     }
 

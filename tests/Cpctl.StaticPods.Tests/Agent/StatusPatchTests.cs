@@ -29,6 +29,7 @@ public sealed class StatusPatchTests
         Assert.True(status.ContainsKey("failedRevision"));
         Assert.Null(status["failedRevision"]);
         Assert.Null(status["failureReason"]);
+        Assert.True(status.ContainsKey("missingImage"));
         Assert.False(status["etcd"]!["wantsToJoin"]!.GetValue<bool>());
         Assert.True(status["etcd"]!.AsObject().ContainsKey("memberId"));
     }

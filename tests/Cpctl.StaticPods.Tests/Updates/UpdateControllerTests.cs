@@ -35,6 +35,24 @@ public sealed class UpdateControllerTests
     private UpdatesStatus Updates => _cluster.ControlPlane.Status!.Updates!;
 
     [Fact]
+    public async Task Reconcile_NodeCannotPullAnImage_RecordsItWithTheRelease()
+    {
+        await SettleAsync(1);
+        Publish("v1.20.3");
+        await ReconcileAsync();
+        await _cluster.ReconcileRevisionsAsync();
+        _cluster.PutNode("cp1", target: 2, runs: 1, failed: 2);
+        var node = _cluster.Node("cp1");
+        node.Status!.MissingImage = "r.example/etcd:1";
+        _cluster.Kubernetes.Put(ResourceTypes.ControlPlaneNodes, node);
+
+        await _cluster.ReconcileRolloutAsync();
+        await ReconcileAsync();
+
+        Assert.Equal("r.example/etcd:1", Updates.Failed.Single().MissingImage);
+    }
+
+    [Fact]
     public async Task Reconcile_BadReleaseThenAGoodOne_GoesBackAndThenOn()
     {
         await SettleAsync(1);

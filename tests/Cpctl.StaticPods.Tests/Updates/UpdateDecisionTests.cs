@@ -212,12 +212,12 @@ public sealed class UpdateDecisionTests
     }
 
     [Theory]
-    [InlineData(23, "image r.example/etcd:1 can't be pulled: no route to host", false)]
-    [InlineData(25, "image r.example/etcd:1 can't be pulled: no route to host", true)]
-    [InlineData(25, "kube-apiserver: exit code 1", false)]
-    public void Next_ReleaseFailedBefore_IsTriedAgainADayLaterIfItsImageWasMissing(int hours, string why, bool isTried)
+    [InlineData(23, "r.example/etcd:1", false)]
+    [InlineData(25, "r.example/etcd:1", true)]
+    [InlineData(25, null, false)]
+    public void Next_ReleaseFailedBefore_IsTriedAgainADayLaterIfItsImageWasMissing(int hours, string? image, bool isTried)
     {
-        var failed = Failed with { At = Now.AddHours(-hours), Message = $"revision 2 failed on cp1: {why}" };
+        var failed = Failed with { At = Now.AddHours(-hours), MissingImage = image };
 
         var next = UpdateDecision.Next(Situations.Of(Situations.ControlPlane(), new() { Failed = [failed] }));
 
