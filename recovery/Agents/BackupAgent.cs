@@ -134,7 +134,9 @@ public sealed partial class BackupAgent : IController, IDisposable
         {
             var spec = _context.ControlPlane?.Spec.Backup ?? throw new InvalidDataException("spec.backup of the ControlPlane is not set");
             var recipients = NodeBackup.RecipientsOf(spec);
-            using var store = new BundleStore(await ConfiguredDestination.OpenAsync(spec.Destination, _context.Client, _time, cancellationToken));
+            using var store = new BundleStore(
+                await ConfiguredDestination.OpenAsync(spec.Destination, _context.Client, _time, cancellationToken)
+            );
             var endpoints = (_context.ControlPlane?.Status?.Etcd?.Members ?? [])
                 .SelectMany(member => member.ClientURLs)
                 .Append(EtcdUrls.Client(_context.Node.Ip))

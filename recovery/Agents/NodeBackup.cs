@@ -39,7 +39,8 @@ internal sealed class NodeBackup(NodePaths paths, NodeIdentity node, EtcdMemberP
     /// <exception cref="EtcdException">No member sent its data.</exception>
     /// <exception cref="IOException">It can't be written here or there.</exception>
     public async Task<MadeBundle> MakeAsync(
-        BundleStore store, IReadOnlyList<AgeRecipient> recipients,
+        BundleStore store,
+        IReadOnlyList<AgeRecipient> recipients,
         IReadOnlyCollection<string> endpoints,
         DateTimeOffset began,
         CancellationToken cancellationToken
@@ -84,15 +85,14 @@ internal sealed class NodeBackup(NodePaths paths, NodeIdentity node, EtcdMemberP
     /// <returns>The names of those that went.</returns>
     /// <exception cref="IOException">The destination can't be read or written.</exception>
     public static async Task<IReadOnlyList<string>> PruneAsync(
-        BundleStore store, BackupRetention retention,
+        BundleStore store,
+        BackupRetention retention,
         BundleRecord made,
         SignerSet signers,
         CancellationToken cancellationToken
     )
     {
-        var own = (await store.ListAsync(cancellationToken)).Where(bundle =>
-            bundle.Record is { } record && record.IsOfTheSameEtcd(made)
-        );
+        var own = (await store.ListAsync(cancellationToken)).Where(bundle => bundle.Record is { } record && record.IsOfTheSameEtcd(made));
         var gone = RetentionPlan.Remove(own, signers, retention, made.CreatedAt);
         foreach (var bundle in gone)
             await store.RemoveAsync(bundle, cancellationToken);

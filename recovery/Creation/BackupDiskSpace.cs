@@ -86,5 +86,10 @@ internal static class BackupDiskSpace
     }
 
     private static CpctlException Stopped(string missing) =>
-        new(ExitCode.Refused, "the backup was stopped because the disk ran short of space", missing, $"The incomplete file was removed. {Remedy}");
+        new(
+            ExitCode.Refused,
+            "the backup was stopped because the disk ran short of space",
+            missing,
+            $"The incomplete file was removed. {Remedy}"
+        );
 }

@@ -16,16 +16,16 @@ internal static class BackupStatusPatch
     public static JsonObject Verified(BundleRecord record, string location, bool isDrilled) =>
         new()
         {
-                ["phase"] = isDrilled ? BackupPhases.Drilling : BackupPhases.Succeeded,
-                ["file"] = record.File,
-                ["location"] = location,
-                ["revision"] = record.Revision,
-                ["hash"] = record.Hash,
-                ["totalKeys"] = record.TotalKeys,
-                ["sizeBytes"] = record.SizeBytes,
-                ["sha256"] = record.Sha256,
-                ["verified"] = true,
-                ["completedAt"] = Rfc3339.Seconds(record.VerifiedAt),
+            ["phase"] = isDrilled ? BackupPhases.Drilling : BackupPhases.Succeeded,
+            ["file"] = record.File,
+            ["location"] = location,
+            ["revision"] = record.Revision,
+            ["hash"] = record.Hash,
+            ["totalKeys"] = record.TotalKeys,
+            ["sizeBytes"] = record.SizeBytes,
+            ["sha256"] = record.Sha256,
+            ["verified"] = true,
+            ["completedAt"] = Rfc3339.Seconds(record.VerifiedAt),
         };
 
     public static JsonObject Failed(string why, DateTimeOffset now) =>

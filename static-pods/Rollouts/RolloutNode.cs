@@ -105,7 +105,7 @@ internal static class NodeReader
             LastGood = status.LastGoodRevision,
             Failed = status.FailedRevision,
             FailureReason = status.FailureReason,
-MissingImage = status.MissingImage,
+            MissingImage = status.MissingImage,
             Ready = status.Components.Count > 0 && status.Components.All(component => component.Ready),
             KubeletRuns = kubeletRuns,
             IsHeldUp = !kubeletRuns && status.Phase == AgentPhases.Waiting,

@@ -52,7 +52,8 @@ public static class RolloutPlan
             : new(
                 failed.Name,
                 state.Latest,
-                $"revision {state.Latest} failed on {failed.Name}: {failed.FailureReason ?? "no reason was given"}", failed.MissingImage
+                $"revision {state.Latest} failed on {failed.Name}: {failed.FailureReason ?? "no reason was given"}",
+                failed.MissingImage
             );
     }
 

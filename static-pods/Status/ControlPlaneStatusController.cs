@@ -81,10 +81,7 @@ public sealed partial class ControlPlaneStatusController : ControlPlaneControlle
 
     private async Task WriteAsync(JsonObject patch, CancellationToken cancellationToken)
     {
-        patch["renewedAt"] = JsonSerializer.SerializeToNode(
-            Rfc3339.WholeSecond(_time.GetUtcNow()),
-            ApiJson.Default.DateTimeOffset
-        );
+        patch["renewedAt"] = JsonSerializer.SerializeToNode(Rfc3339.WholeSecond(_time.GetUtcNow()), ApiJson.Default.DateTimeOffset);
         patch["renewedBy"] = _operatorState.Node;
         try
         {

@@ -25,9 +25,6 @@ public sealed record Verdict(string Type, string Status, string Reason, string M
             Reason = Reason,
             Message = Message,
             ObservedGeneration = generation,
-            LastTransitionTime =
-                previous?.Status == Status && previous.LastTransitionTime is { } since
-                    ? since
-                    : Rfc3339.WholeSecond(now),
+            LastTransitionTime = previous?.Status == Status && previous.LastTransitionTime is { } since ? since : Rfc3339.WholeSecond(now),
         };
 }

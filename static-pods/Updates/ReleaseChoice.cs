@@ -39,8 +39,7 @@ internal static class ReleaseChoice
         failed.LastOrDefault(one => one.Name == release.Name && (TriedAgain(one) is not { } again || again > now));
 
     /// <summary>From when on it is tried once more; null for never.</summary>
-    public static DateTimeOffset? TriedAgain(FailedRelease failed) =>
-        failed.MissingImage is not null ? failed.At + TryImagesAgain : null;
+    public static DateTimeOffset? TriedAgain(FailedRelease failed) => failed.MissingImage is not null ? failed.At + TryImagesAgain : null;
 
     public static bool IsOldEnough(Release release, UpdatesSpec updates, DateTimeOffset now) =>
         release.Published + GoDuration.Parse(updates.SoakDuration) <= now;

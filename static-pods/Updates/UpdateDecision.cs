@@ -98,7 +98,7 @@ internal static class UpdateDecision
                         Name = target.Name,
                         At = Rfc3339.WholeSecond(situation.Now),
                         Message = failure,
-MissingImage = situation.Outcome.MissingImage,
+                        MissingImage = situation.Outcome.MissingImage,
                     },
                 ],
             },

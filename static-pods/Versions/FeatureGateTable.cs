@@ -21,7 +21,8 @@ internal static class FeatureGateTable
     /// <summary>Null for a name that none of these releases has.</summary>
     public static FeatureGate? Find(string name) => Gates.Value.GetValueOrDefault(name);
 
-    private static Dictionary<string, FeatureGate> Read() => EmbeddedTable.Rows(Resource).Select(Parse).ToDictionary(gate => gate.Name, StringComparer.Ordinal);
+    private static Dictionary<string, FeatureGate> Read() =>
+        EmbeddedTable.Rows(Resource).Select(Parse).ToDictionary(gate => gate.Name, StringComparer.Ordinal);
 
     private static FeatureGate Parse(string[] fields)
     {

@@ -10,9 +10,7 @@ internal sealed record StartedKubelet(string Path, string? Version)
 {
     /// <summary>Of <see cref="Cpctl.Api.Node.NodePaths.KubeletStartedFile"/>; null for another text.</summary>
     public static StartedKubelet? Read(string text) =>
-        text.Split('\n') is [{ Length: > 0 } path, var answer, ..]
-            ? new(path, ReleaseVersion.InKubeletOutput(answer))
-            : null;
+        text.Split('\n') is [{ Length: > 0 } path, var answer, ..] ? new(path, ReleaseVersion.InKubeletOutput(answer)) : null;
 
     /// <summary>The image has another release in it than its tag says, or one that does not run here.</summary>
     /// <returns>A clause; null when it is as it should be, or another program was started.</returns>

@@ -25,7 +25,7 @@ internal static class StatusBuilder
             HighestRevision = state.Highest,
             FailedRevision = state.IsRetrying ? null : state.Failed,
             FailureReason = state.IsRetrying ? null : state.FailureReason,
-MissingImage = state.IsRetrying ? null : state.MissingImage,
+            MissingImage = state.IsRetrying ? null : state.MissingImage,
             Phase = PhaseOf(state, node, step),
             Components = node is null ? [] : [.. node.Target.Pods.Select(pod => Component(node, pod, step)), Kubelet(node)],
 

@@ -13,7 +13,7 @@ internal static class StatusPatch
         "lastGoodRevision",
         "failedRevision",
         "failureReason",
-"missingImage",
+        "missingImage",
         "poolKubeletId",
         "virtualIP",
     ];

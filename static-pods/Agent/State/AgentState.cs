@@ -121,7 +121,7 @@ internal sealed record AgentState
         {
             Failed = revision,
             FailureReason = reason,
-MissingImage = missingImage,
+            MissingImage = missingImage,
             FailedAtRetry = Retry ?? 0,
         };
 

@@ -75,7 +75,11 @@ public sealed class RolloutHistoryTests : IDisposable
         await DiffAsync(2, null, OutputFormat.Json);
 
         Assert.Equal((2, 3), ((int)_simulation.Json["from"]!, (int)_simulation.Json["to"]!));
-        Assert.EndsWith("audit-policy.yaml", (string?)Assert.Single(_simulation.Json["files"]!.AsArray())!["path"], StringComparison.Ordinal);
+        Assert.EndsWith(
+            "audit-policy.yaml",
+            (string?)Assert.Single(_simulation.Json["files"]!.AsArray())!["path"],
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]

@@ -274,5 +274,8 @@ public sealed class RolloutStatusTests : IDisposable
     }
 
     private Task<int> ShowAsync(OutputFormat format = OutputFormat.Table) =>
-        new RolloutStatusHandler(_simulation.Api, _simulation.Console, _simulation.Time).ShowAsync(format, TestContext.Current.CancellationToken);
+        new RolloutStatusHandler(_simulation.Api, _simulation.Console, _simulation.Time).ShowAsync(
+            format,
+            TestContext.Current.CancellationToken
+        );
 }

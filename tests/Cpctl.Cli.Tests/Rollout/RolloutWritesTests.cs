@@ -72,7 +72,11 @@ public sealed class RolloutWritesTests : IDisposable
     private ControlPlaneNode Node(string name) => _simulation.Api.Get(ResourceTypes.ControlPlaneNodes, null, name);
 
     private Task<int> PauseAsync(bool paused, bool dryRun = false) =>
-        new RolloutChangeHandler(_simulation.Api, _simulation.Console, _simulation.Time).PauseAsync(paused, dryRun, TestContext.Current.CancellationToken);
+        new RolloutChangeHandler(_simulation.Api, _simulation.Console, _simulation.Time).PauseAsync(
+            paused,
+            dryRun,
+            TestContext.Current.CancellationToken
+        );
 
     /// <summary>The agents do not answer: it is waited for them for a while, and no longer.</summary>
     private async Task<int> RetryAsync(bool dryRun = false)

@@ -78,7 +78,13 @@ public sealed class NodeBackupTests : IDisposable
         );
         var ahead = await AddAsync(24, "aa", epoch: 1);
 
-        await BackupStatusPatch.WriteAsync(api, "one", BackupStatusPatch.Verified(ahead, "there", isDrilled: false), seen: null, Cancellation);
+        await BackupStatusPatch.WriteAsync(
+            api,
+            "one",
+            BackupStatusPatch.Verified(ahead, "there", isDrilled: false),
+            seen: null,
+            Cancellation
+        );
 
         Assert.Equal(
             (Midnight, true),
@@ -91,7 +97,13 @@ public sealed class NodeBackupTests : IDisposable
 
     private Task<IReadOnlyList<string>> PruneAsync(BundleRecord made) =>
         NodeBackup.PruneAsync(
-_store, new BackupRetention { Last = 1, Daily = 0, Weekly = 0 },
+            _store,
+            new BackupRetention
+            {
+                Last = 1,
+                Daily = 0,
+                Weekly = 0,
+            },
             made,
             Signers,
             Cancellation

@@ -40,7 +40,10 @@ public class SpecFieldTests
 
     [Fact]
     public void Cases_EveryFieldOfTheSpec_HasOne() =>
-        Assert.Equal(Leaves(typeof(ControlPlaneSpec), "").Order(StringComparer.Ordinal), SpecFieldCases.ByField.Keys.Order(StringComparer.Ordinal));
+        Assert.Equal(
+            Leaves(typeof(ControlPlaneSpec), "").Order(StringComparer.Ordinal),
+            SpecFieldCases.ByField.Keys.Order(StringComparer.Ordinal)
+        );
 
     private static IEnumerable<string> Leaves(Type type, string prefix) =>
         type.GetProperties()

@@ -49,7 +49,10 @@ internal sealed class SimulatedRotation : IDisposable
     public static async Task<SimulatedRotation> CreateAsync(int nodes, string version = "v1.20.2")
     {
         var simulation = new SimulatedRotation(version);
-        simulation.Initial = SignerSet.Create(PkiSettings.From(simulation.Cluster.ControlPlane.Spec, RotatingNode.TestEndpoint), simulation.Cluster.Time);
+        simulation.Initial = SignerSet.Create(
+            PkiSettings.From(simulation.Cluster.ControlPlane.Spec, RotatingNode.TestEndpoint),
+            simulation.Cluster.Time
+        );
         var info = ClusterInfo.Of("kubernetes", RotatingNode.TestEndpoint, simulation.Initial.Cluster.Bundle, simulation.Initial.ClusterId);
         simulation.Cluster.Kubernetes.Put(ResourceTypes.ConfigMaps, info.Deserialize(ResourceTypes.ConfigMaps.Json)!);
         await simulation.Cluster.ReconcileRevisionsAsync();
