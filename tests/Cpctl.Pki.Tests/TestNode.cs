@@ -16,7 +16,7 @@ internal sealed class TestNode : IDisposable
 
     internal FakeTimeProvider Time { get; } = new(new DateTimeOffset(2030, 1, 2, 3, 4, 5, TimeSpan.Zero));
 
-    internal NodePaths Paths { get; } = new(TemporaryFolder.Create().FullName);
+    internal NodePaths Paths { get; } = new(TemporaryFolder.CreateInMemory().FullName);
 
     internal PkiSettings Settings { get; set; }
 

@@ -13,27 +13,28 @@ public sealed class ClusterFolderTests : IDisposable
 {
     private static readonly DateTimeOffset Now = TimeProvider.System.GetUtcNow();
     private static readonly PkiSettings Settings = new() { Endpoint = "10.0.0.9:6443" };
+
+    // RSA, as kubeadm makes them. Such keys are slow to generate, so all tests begin with the same ones.
+    private static readonly PrivateKey Tokens = PrivateKey.Create(KeyAlgorithm.Rsa2048);
+    private static readonly (string Name, Authority Authority)[] Authorities =
+    [
+        ("ca", RsaAuthority(AuthorityKind.Cluster)),
+        ("etcd/ca", RsaAuthority(AuthorityKind.Etcd)),
+        ("front-proxy-ca", RsaAuthority(AuthorityKind.FrontProxy)),
+    ];
+
     private readonly string _directory = TemporaryFolder.Create().FullName;
-    private readonly PrivateKey _tokens = PrivateKey.Create(KeyAlgorithm.Rsa2048);
 
     public ClusterFolderTests()
     {
-        foreach (
-            var (kind, name) in new[]
-            {
-                (AuthorityKind.Cluster, "ca"),
-                (AuthorityKind.Etcd, "etcd/ca"),
-                (AuthorityKind.FrontProxy, "front-proxy-ca"),
-            }
-        )
+        foreach (var (name, authority) in Authorities)
         {
-            var authority = Authority.Create(kind, KeyAlgorithm.Rsa2048, TimeSpan.FromDays(30), TimeProvider.System);
             Write($"{name}.crt", authority.CertificatePem);
             Write($"{name}.key", authority.Key.ToPem());
         }
 
-        Write("sa.key", _tokens.ToPem());
-        Write("sa.pub", _tokens.PublicKeyPem());
+        Write("sa.key", Tokens.ToPem());
+        Write("sa.pub", Tokens.PublicKeyPem());
     }
 
     public void Dispose() => Directory.Delete(_directory, recursive: true);
@@ -50,7 +51,7 @@ public sealed class ClusterFolderTests : IDisposable
         Assert.All([("ca.crt", signers.Cluster), ("etcd/ca.crt", signers.Etcd), ("front-proxy-ca.crt", signers.FrontProxy)], pair =>
             Assert.Equal(File.ReadAllText(Path.Combine(_directory, pair.Item1)), pair.Item2.Active.CertificatePem)
         );
-        Assert.Equal(_tokens.PublicKeyPem(), signers.ServiceAccounts.PublicBundle);
+        Assert.Equal(Tokens.PublicKeyPem(), signers.ServiceAccounts.PublicBundle);
         Assert.Equal([signers.Encryption.Active, old], signers.Encryption.All);
         Assert.Equal(EncryptionProvider.Secretbox, signers.Encryption.Active.Provider);
         Assert.Contains(
@@ -109,7 +110,7 @@ public sealed class ClusterFolderTests : IDisposable
     public void Read_OlderKeysOfTokens_AreStillAccepted()
     {
         var older = PrivateKey.Create(KeyAlgorithm.Rsa2048).PublicKeyPem();
-        Write("sa.pub", _tokens.PublicKeyPem() + older);
+        Write("sa.pub", Tokens.PublicKeyPem() + older);
 
         var import = Read();
 
@@ -174,6 +175,9 @@ public sealed class ClusterFolderTests : IDisposable
     }
 
     private ClusterImport Read() => ClusterFolder.Read(_directory, Now);
+
+    private static Authority RsaAuthority(AuthorityKind kind) =>
+        Authority.Create(kind, KeyAlgorithm.Rsa2048, TimeSpan.FromDays(30), TimeProvider.System);
 
     private void Write(string name, string content) => AtomicFile.Write(Path.Combine(_directory, name), content, FileModes.Secret);
 }

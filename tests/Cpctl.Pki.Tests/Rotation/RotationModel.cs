@@ -96,15 +96,22 @@ internal sealed class RotationModel
     }
 
     /// <summary>Who would refuse whom; empty when every pair trusts each other and every stored value can be read.</summary>
-    internal IEnumerable<string> Violations() =>
-        from reader in _nodes.Where(node => node.IsMember)
-        from key in _nodes
-            .Where(node => node.IsMember)
-            .SelectMany(node => node.Shown)
-            .Concat(reader.IsWorker ? [] : _stored)
-            .Distinct(StringComparer.Ordinal)
-        where !reader.Accepts.Contains(key)
-        select $"{reader.Name} does not accept {key} (ring {KeyRing})";
+    internal List<string> Violations()
+    {
+        var members = _nodes.FindAll(node => node.IsMember);
+        var shown = members.SelectMany(node => node.Shown).ToHashSet(StringComparer.Ordinal);
+        List<string> violations = [];
+        foreach (var reader in members)
+        {
+            foreach (var key in reader.IsWorker ? shown : shown.Concat(_stored))
+            {
+                if (!reader.Accepts.Contains(key))
+                    violations.Add($"{reader.Name} does not accept {key} (ring {KeyRing})");
+            }
+        }
+
+        return violations;
+    }
 
     private void Work(ModelNode node)
     {

@@ -28,7 +28,7 @@ internal sealed class RotatingNode : IDisposable
     private readonly Cluster _cluster;
     private readonly NodeIdentity _identity;
     private readonly NodePreparation _preparation;
-    private readonly string _root = TemporaryFolder.Create().FullName;
+    private readonly string _root = TemporaryFolder.CreateInMemory().FullName;
     private readonly Dictionary<string, long> _started = [];
     private readonly Dictionary<string, long> _clusterStarted = [];
     private readonly Dictionary<string, string> _clusterTrust = [];

@@ -9,7 +9,7 @@ namespace Cpctl.StaticPods.Tests.Agent.Simulated;
 /// <summary>A node's real certificates in a folder of their own.</summary>
 internal sealed class CertifiedNode : IDisposable
 {
-    private readonly string _root = TemporaryFolder.Create().FullName;
+    private readonly string _root = TemporaryFolder.CreateInMemory().FullName;
     private readonly PkiSettings _settings = PkiSettings.From(TestSpecs.Spec(), TestSpecs.Node.Endpoint);
 
     public CertifiedNode()
