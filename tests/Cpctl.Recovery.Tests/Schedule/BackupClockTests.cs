@@ -48,7 +48,7 @@ public sealed class BackupClockTests
     [Fact]
     public void Schedule_ClocksADayAheadOrBehind_NeitherStopsNorRepeatsAndReportsTheTruth() =>
         Gen.Select(Gen.UInt, Gen.Int[-1, 1], Gen.Int[-1, 1])
-            .Sample((seed, agent, server) => new ClockWorld(new Random((int)seed), agent, server).Run(), iter: 200);
+            .Sample((seed, agent, server) => new SimulatedSchedule(new Random((int)seed), agent, server).Run(), iter: 200);
 
     private static BackupStatus? Report(BackupHistory history, BackupStatus? before, DateTimeOffset now) =>
         BackupReport.Of(
@@ -81,7 +81,7 @@ public sealed class BackupClockTests
     /// Four days of an hourly schedule; who leads changes now and then, and with it the clock that decides. For some hours no attempt
     /// works.
     /// </summary>
-    private sealed class ClockWorld(Random random, int agentDays, int serverDays)
+    private sealed class SimulatedSchedule(Random random, int agentDays, int serverDays)
     {
         private static readonly TimeSpan Look = TimeSpan.FromMinutes(5);
         private readonly List<EtcdBackup> _backups = [];
@@ -111,7 +111,8 @@ public sealed class BackupClockTests
             var history = new BackupHistory(_backups, now);
             foreach (var (seen, corrected) in history.Corrected)
                 _backups[_backups.IndexOf(seen)] = corrected;
-            if (history.Timing(Hourly, now).Due is not null)
+            var isDue = history.Timing(Hourly, now).Due is not null;
+            if (isDue)
             {
                 var works = _true >= _fails;
                 var backup = Made(
@@ -126,7 +127,8 @@ public sealed class BackupClockTests
                     (_made, _newest) = (_made + 1, _true);
             }
 
-            _status = Report(new BackupHistory(_backups, now), _status, now);
+            var isChanged = isDue || history.Corrected.Count > 0;
+            _status = Report(isChanged ? new BackupHistory(_backups, now) : history, _status, now);
         }
 
         private void Check(DateTimeOffset now)
