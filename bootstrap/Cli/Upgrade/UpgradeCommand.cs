@@ -30,9 +30,9 @@ internal static class UpgradeCommand
             Exit codes: 0 possible, 3 refused (the operator refuses the same versions), 4 the cluster does not answer.
 
             Examples:
-              cpctl upgrade plan --version v1.21.14
-              cpctl upgrade plan --etcd-version 3.5.30 -o json | jq -r '.findings[].text'
-              kubectl patch controlplane cluster --type merge -p '{"spec":{"etcd":{"version":"3.5.30"}}}'
+              cpctl upgrade plan --version v1.36.2
+              cpctl upgrade plan --etcd-version 3.6.11-0 -o json | jq -r '.findings[].text'
+              kubectl patch controlplane cluster --type merge -p '{"spec":{"etcd":{"version":"3.6.11-0"}}}'
             """
         )
         {

@@ -52,7 +52,7 @@ internal sealed class UpgradePlanHandler(CliServices services, string? kubeconfi
                 ExitCode.BadInput,
                 $"\"{version}\" is not a Kubernetes version",
                 "--version has the same format as spec.version",
-                "Use a version such as v1.21.14."
+                "Use a version such as v1.36.2."
             );
         }
         if (etcdVersion is not null && !VersionRules.IsEtcdVersion(etcdVersion))
