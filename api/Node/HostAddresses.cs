@@ -17,22 +17,34 @@ public static class HostAddresses
                 .Select(unicast => unicast.Address),
         ];
 
-    /// <summary>The source address of the default route, or the first that is not loopback; null when there is none. IPv4.</summary>
-    public static IPAddress? Primary
+    /// <summary>The IPv4 address by which others know this machine, else the IPv6 address; null when there is none.</summary>
+    public static IPAddress? Primary => PrimaryOf(AddressFamily.InterNetwork) ?? PrimaryOf(AddressFamily.InterNetworkV6);
+
+    /// <summary>The address of the default route, or the first that is not loopback; null when there is none.</summary>
+    public static IPAddress? PrimaryOf(AddressFamily family)
     {
-        get
+        var present = All.Where(address => address.AddressFamily == family && !IPAddress.IsLoopback(address));
+        if (family == AddressFamily.InterNetwork)
+            return SourceTowards(IPAddress.Parse("192.0.2.1")) ?? present.FirstOrDefault();
+
+        // The kernel prefers a temporary address as the source: it tells only the interface.
+        return (SourceTowards(IPAddress.Parse("2001:db8::1")) ?? present.FirstOrDefault(IpAddressRules.IsUsable)) is { } source
+            ? SecondAddress.Beside(source, family)
+            : null;
+    }
+
+    /// <summary>Connecting a datagram socket sends nothing; it only makes the kernel choose a source. Null without a route.</summary>
+    private static IPAddress? SourceTowards(IPAddress destination)
+    {
+        try
         {
-            // Connecting a datagram socket sends nothing; it only makes the kernel choose the source address of the default route.
-            using var socket = new Socket(AddressFamily.InterNetwork, SocketType.Dgram, ProtocolType.Udp);
-            try
-            {
-                socket.Connect(new IPAddress([192, 0, 2, 1]), 9);
-                return (socket.LocalEndPoint as IPEndPoint)?.Address;
-            }
-            catch (SocketException)
-            {
-                return All.FirstOrDefault(address => address.AddressFamily == AddressFamily.InterNetwork && !IPAddress.IsLoopback(address));
-            }
+            using var socket = new Socket(destination.AddressFamily, SocketType.Dgram, ProtocolType.Udp);
+            socket.Connect(destination, 9);
+            return (socket.LocalEndPoint as IPEndPoint)?.Address;
+        }
+        catch (SocketException)
+        {
+            return null;
         }
     }
 }

@@ -19,12 +19,16 @@ public static class SecondAddress
     private const int Permanent = 0x80;
 
     /// <returns>Null when the interface has none by which others can rely on reaching this machine.</returns>
-    public static IPAddress? Of(IPAddress first)
+    public static IPAddress? Of(IPAddress first) =>
+        Beside(first, first.AddressFamily == AddressFamily.InterNetwork ? AddressFamily.InterNetworkV6 : AddressFamily.InterNetwork);
+
+    /// <summary>The lasting address of a family on the interface that has <paramref name="first"/>; null when there is none.</summary>
+    internal static IPAddress? Beside(IPAddress first, AddressFamily family)
     {
         var nic = NetworkInterface.GetAllNetworkInterfaces().FirstOrDefault(nic => Addresses(nic).Contains(first));
         if (nic is null)
             return null;
-        if (first.AddressFamily == AddressFamily.InterNetwork)
+        if (family == AddressFamily.InterNetworkV6)
             return File.Exists(IPv6Table) ? ChooseIPv6(File.ReadLines(IPv6Table), nic.Name) : null;
         return Addresses(nic)
             .FirstOrDefault(address => address.AddressFamily == AddressFamily.InterNetwork && IpAddressRules.IsUsable(address));

@@ -50,7 +50,7 @@ internal sealed class AddressWatch(
             _said = false;
         if (!_first.Lasts(own, present))
             return present.Contains(own) ? WithOtherSecond(own, present) : null;
-        if (AddressRule.Successor(own, present, await TowardsClusterAsync(cancellationToken)) is { } successor)
+        if (AddressRule.Successor(own, present, await TowardsClusterAsync(own, cancellationToken)) is { } successor)
         {
             var keepsSecond = !IPAddress.TryParse(node.SecondIp, out var second) || present.Contains(second);
             return node with
@@ -78,7 +78,7 @@ internal sealed class AddressWatch(
             : null;
 
     /// <summary>A cluster of one has nobody else to reach: its endpoint has to do, if that is not the address that is gone.</summary>
-    private async Task<IReadOnlyList<IPAddress>> TowardsClusterAsync(CancellationToken cancellationToken)
+    private async Task<IReadOnlyList<IPAddress>> TowardsClusterAsync(IPAddress own, CancellationToken cancellationToken)
     {
         var members = others()
             .Select(url => new Uri(url))
@@ -93,7 +93,7 @@ internal sealed class AddressWatch(
             endpoint.IdnHost != node.Ip
             && await ClusterRoute.TowardsAsync([new DnsEndPoint(endpoint.IdnHost, endpoint.Port)], time, cancellationToken)
                 is { Count: > 0 };
-        return answers && HostAddresses.Primary is { } primary ? [primary] : [];
+        return answers && HostAddresses.PrimaryOf(own.AddressFamily) is { } primary ? [primary] : [];
     }
 
     private bool TakeOver(NodeIdentity moved)

@@ -127,11 +127,13 @@ public sealed class ControlPlaneRulesTests
     }
 
     [Theory]
-    [InlineData("10.244.0.0/16", "fd00::1", true)]
+    [InlineData("10.244.0.0/16", "fd00::1", false)]
+    [InlineData("fd00:1::/56", "192.168.1.10", false)]
+    [InlineData("fd00:1::/56", "fd00::1", true)]
     [InlineData("10.244.0.0/16,fd00:1::/56", "192.168.1.10", true)]
     [InlineData("10.244.0.0/16,fd00:1::/56", "fd00::1", false)]
     [InlineData("fd00:1::/56,10.244.0.0/16", "192.168.1.10", false)]
-    public void CheckNodeAddressFamily_DualStack_IsThatOfTheFirstRange(string pods, string address, bool isRight)
+    public void CheckNodeAddressFamily_OneFamilyOrBoth_IsThatOfTheFirstRange(string pods, string address, bool isRight)
     {
         var spec = Old with { Networking = new NetworkingSpec { PodSubnet = pods } };
 

@@ -86,24 +86,27 @@ internal static class AddressFamilyRules
     }
 
     /// <summary>
-    /// With dual stack, other nodes know a node by its address of the first family: that is the one that certificates and etcd's URLs name.
+    /// Other nodes know a node by its address of the first family: that is the one that certificates and etcd's URLs name.
     /// </summary>
     public static IEnumerable<ConfigProblem> CheckNodeAddress(ControlPlaneSpec spec, IPAddress address)
     {
-        if (
-            Subnets.IsDualStack(spec.Networking)
-            && Families(spec.Networking.PodSubnet) is [var first, ..]
-            && first != address.AddressFamily
-        )
-        {
-            var name = first == AddressFamily.InterNetwork ? "IPv4" : "IPv6";
-            yield return new ConfigProblem(
+        if (Families(spec.Networking.PodSubnet) is not [var first, ..] || first == address.AddressFamily)
+            yield break;
+
+        var (name, other) = first == AddressFamily.InterNetwork ? ("IPv4", "IPv6") : ("IPv6", "IPv4");
+        yield return Subnets.IsDualStack(spec.Networking)
+            ? new ConfigProblem(
                 PodField,
                 $"begins with an {name} range, and the first address of this node is {address}",
                 "nodes reach each other in the first family",
                 $"Specify the {name} address first: --node-ip A,B."
+            )
+            : new ConfigProblem(
+                PodField,
+                $"is an {name} range, and the address of this node is {address}",
+                "pods could not reach the node or its API server",
+                $"Specify an {name} address with --node-ip. For a new cluster, you can give podSubnet and serviceSubnet {other} ranges instead."
             );
-        }
     }
 
     /// <summary>Null when a range can't be read: other rules tell of that.</summary>
