@@ -24,11 +24,13 @@ internal sealed class ClusterObjects(Installation installation, ApiStartupRetry 
     /// <summary>Applies the resource definitions and waits until the API server serves them.</summary>
     public Task EnsureDefinitionsAsync(CancellationToken cancellationToken) =>
         Task.WhenAll(
-            CrdCatalog.All.Select(async definition =>
-            {
-                await ApplyAsync(definition, cancellationToken);
-                await persistence.TryAsync(() => Api.GetRawAsync(ServedPath(definition), cancellationToken), cancellationToken);
-            })
+            CrdCatalog
+                .For(ReleaseVersion.Parse(installation.Spec.Version))
+                .Select(async definition =>
+                {
+                    await ApplyAsync(definition, cancellationToken);
+                    await persistence.TryAsync(() => Api.GetRawAsync(ServedPath(definition), cancellationToken), cancellationToken);
+                })
         );
 
     public async Task EnsureFoundationAsync(CancellationToken cancellationToken)

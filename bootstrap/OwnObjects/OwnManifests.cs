@@ -2,6 +2,7 @@ using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json.Nodes;
 using Cpctl.Api.Contract.Configuration;
+using Cpctl.Api.Contract.Resources;
 using Cpctl.Pki.Rbac;
 
 namespace Cpctl.Bootstrap.OwnObjects;
@@ -13,11 +14,12 @@ internal static class OwnManifests
     public const string FieldManager = "cpctl-bootstrap";
 
     /// <summary>Definitions first: roles may name what they define.</summary>
-    public static IReadOnlyList<JsonObject> All => [.. CrdCatalog.All, .. ClusterRbac.Manifests()];
+    /// <param name="server">Release of the API server; null when it is not known.</param>
+    public static IReadOnlyList<JsonObject> For(ReleaseVersion? server) => [.. CrdCatalog.For(server), .. ClusterRbac.Manifests()];
 
-    public static OwnObjectsVersion VersionOf(string version)
+    public static OwnObjectsVersion VersionOf(string version, IEnumerable<JsonObject> manifests)
     {
-        var text = string.Join('\n', All.Select(manifest => manifest.ToJsonString()));
+        var text = string.Join('\n', manifests.Select(manifest => manifest.ToJsonString()));
         return new OwnObjectsVersion(version, Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(text))));
     }
 }

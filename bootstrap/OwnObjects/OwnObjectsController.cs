@@ -62,7 +62,9 @@ public sealed partial class OwnObjectsController(
     /// <exception cref="CryptographicException">The cluster's authority has expired.</exception>
     internal async Task EnsureAsync(CancellationToken cancellationToken)
     {
-        var own = OwnManifests.VersionOf(version);
+        var server = await TryReadAsync<JsonObject>(async () => await client.GetObjectAsync("/version", cancellationToken));
+        var manifests = OwnManifests.For(ReleaseVersion.TryParse(server?["gitVersion"]?.ToString()));
+        var own = OwnManifests.VersionOf(version, manifests);
         var stored = await TryReadAsync(() =>
             client.TryGetAsync(ResourceTypes.ConfigMaps, ClusterNames.SystemNamespace, OwnObjectsVersion.Name, cancellationToken)
         )
@@ -74,7 +76,7 @@ public sealed partial class OwnObjectsController(
         // Those of a newer cpctl are not this one's to judge.
         if (!isDue && stored != own)
             return;
-        var missing = isDue ? OwnManifests.All : await OwnObjectsCheck.MissingAsync(client, OwnManifests.All, cancellationToken);
+        var missing = isDue ? manifests : await OwnObjectsCheck.MissingAsync(client, manifests, cancellationToken);
         if (missing.Count > 0)
         {
             await administrate(admin => ApplyAsync(admin, own, missing, cancellationToken));

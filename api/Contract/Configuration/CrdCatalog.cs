@@ -13,7 +13,7 @@ public static class CrdCatalog
     private static readonly Lazy<JsonObject> EtcdBackupsCrd = new(() => Load("etcdbackups.cpctl.dev.yaml"));
     private static readonly Lazy<JsonObject> NodePoolsCrd = new(() => Load("nodepools.cpctl.dev.yaml"));
 
-    /// <summary>Fresh copies of the CustomResourceDefinition objects, ready to apply.</summary>
+    /// <summary>Fresh copies of the CustomResourceDefinition objects as they are written; <see cref="For"/> gives those to apply.</summary>
     public static IReadOnlyList<JsonObject> All =>
         [Copy(ControlPlanesCrd.Value), Copy(ControlPlaneNodesCrd.Value), Copy(EtcdBackupsCrd.Value), Copy(NodePoolsCrd.Value)];
 
@@ -24,6 +24,16 @@ public static class CrdCatalog
     internal static JsonObject EtcdBackupSchema => Schema(EtcdBackupsCrd.Value);
 
     internal static JsonObject NodePoolSchema => Schema(NodePoolsCrd.Value);
+
+    /// <summary>Fresh copies that an API server of this release takes.</summary>
+    /// <param name="server">Null when it is not known: every release takes the result.</param>
+    public static IReadOnlyList<JsonObject> For(ReleaseVersion? server)
+    {
+        var definitions = All;
+        foreach (var definition in definitions)
+            CelRules.Adapt(definition, server);
+        return definitions;
+    }
 
     private static JsonObject Schema(JsonObject crd) => crd["spec"]!["versions"]![0]!["schema"]!["openAPIV3Schema"]!.AsObject();
 

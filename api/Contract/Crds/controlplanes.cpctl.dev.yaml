@@ -62,6 +62,18 @@ spec:
           ControlPlane describes the complete Kubernetes control plane. There is one such object, named
           "cluster". Pass it to "cpctl bootstrap --config" as a file; afterwards edit it with kubectl.
         required: [spec]
+        # CelRules.cs says how rules are installed. These two hold while the stored spec is valid: a wrong value must be able to go back.
+        x-kubernetes-validations:
+        - rule: >-
+            self.spec.networking == oldSelf.spec.networking || !has(oldSelf.status) || !has(oldSelf.status.conditions)
+            || !oldSelf.status.conditions.exists(c, c.type == 'SpecValid' && c.status == 'True')
+          fieldPath: .spec.networking
+          message: can't change; nodes, pods and services have addresses and names in it. Write the previous values again.
+        - rule: >-
+            self.spec.clusterName == oldSelf.spec.clusterName || !has(oldSelf.status) || !has(oldSelf.status.conditions)
+            || !oldSelf.status.conditions.exists(c, c.type == 'SpecValid' && c.status == 'True')
+          fieldPath: .spec.clusterName
+          message: can't change; CAs and kubeconfig files contain it. Write the previous name again.
         properties:
           apiVersion:
             type: string
@@ -79,6 +91,20 @@ spec:
             type: object
             description: The desired settings. Every change becomes a revision, which is rolled out node by node.
             required: [version]
+            x-kubernetes-validations:
+            - rule: "!has(self.backup) || (size(self.backup.recipients) > 0) != self.backup.plaintext"
+              fieldPath: .backup
+              message: >-
+                needs either recipients or plaintext; whoever reads an unencrypted bundle controls the cluster. Add a recipient from
+                `cpctl backup keygen`, or set plaintext to true, but not both.
+            - rule: "!has(self.backup) || has(self.backup.destination.directory) != has(self.backup.destination.s3)"
+              fieldPath: .backup.destination
+              message: needs exactly one destination; bundles are written to one place. Set either directory or s3.
+            - rule: "!has(self.updates) || size(self.updates.publicKeys) > 0"
+              fieldPath: .updates.publicKeys
+              message: >-
+                is empty; an index without a verified signature could install anything. Add the second line of the publisher's public key
+                file.
             properties:
               version:
                 type: string
@@ -214,6 +240,12 @@ spec:
                 type: object
                 description: Settings of etcd.
                 default: {}
+                x-kubernetes-validations:
+                - rule: "[duration(self.heartbeatInterval)].all(beat, duration(self.electionTimeout) >= beat + beat + beat + beat + beat)"
+                  fieldPath: .electionTimeout
+                  message: >-
+                    is too short; etcd needs at least 5 heartbeats, otherwise lost packets cause elections. Choose at least five times
+                    heartbeatInterval.
                 properties:
                   version:
                     type: string
@@ -233,6 +265,9 @@ spec:
                     description: Interval of the leader's heartbeats. Set it to about the round-trip time between members.
                     default: 100ms
                     pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
+                    x-kubernetes-validations:
+                    - rule: duration(self) >= duration('10ms') && duration(self) <= duration('10s')
+                      message: is out of range; a heartbeat takes about one round trip between members. Choose a duration from 10ms to 10s.
                   electionTimeout:
                     type: string
                     description: >-
@@ -240,6 +275,9 @@ spec:
                       heartbeats, at most 50s.
                     default: 1s
                     pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
+                    x-kubernetes-validations:
+                    - rule: duration(self) >= duration('50ms') && duration(self) <= duration('50s')
+                      message: is out of range; etcd rejects election timeouts above 50s. Choose a duration from 50ms to 50s.
                   snapshotCount:
                     type: integer
                     format: int32
@@ -254,6 +292,9 @@ spec:
                       etcd every five minutes.
                     default: "0"
                     pattern: ^(0|([0-9]+(\.[0-9]+)?(ms|s|m|h))+)$
+                    x-kubernetes-validations:
+                    - rule: duration(self) <= duration('720h')
+                      message: is out of range; history fills the database. Choose a duration from 0s to 720h.
                   extraArgs:
                     type: object
                     description: >-
@@ -285,6 +326,9 @@ spec:
                       component restarts with the new files, node by node.
                     default: []
                     maxItems: 20
+                    x-kubernetes-validations: &fileSourceRules
+                    - rule: self.all(source, has(source.secret) != has(source.configMap))
+                      message: an entry names no object, or two; each entry stands for one object. Set either secret or configMap.
                     items:
                       type: object
                       description: One Secret or one ConfigMap.
@@ -363,6 +407,20 @@ spec:
                 type: object
                 description: Settings of kube-apiserver.
                 default: {}
+                x-kubernetes-validations:
+                - rule: "!('AlwaysDeny' in self.enableAdmissionPlugins)"
+                  fieldPath: .enableAdmissionPlugins
+                  message: AlwaysDeny refuses every write; nobody could undo it, not even the operator. Remove it from the list.
+                - rule: "!('NodeRestriction' in self.disableAdmissionPlugins)"
+                  fieldPath: .disableAdmissionPlugins
+                  message: NodeRestriction can't be disabled; without it every kubelet could change every node. Remove it from the list.
+                - rule: "!self.disableAdmissionPlugins.exists(name, name in self.enableAdmissionPlugins)"
+                  fieldPath: .disableAdmissionPlugins
+                  message: >-
+                    names a plugin of enableAdmissionPlugins; the API server refuses to start with both. Remove it from one of the lists.
+                - rule: "!has(self.oidc) || !has(self.oidc.groupsPrefix) || has(self.oidc.groupsClaim)"
+                  fieldPath: .oidc.groupsPrefix
+                  message: has no effect; groupsClaim is not set, so users are in no groups. Add groupsClaim, or remove groupsPrefix.
                 properties:
                   featureGates:
                     type: object
@@ -395,6 +453,9 @@ spec:
                     description: How long events are stored.
                     default: 1h
                     pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
+                    x-kubernetes-validations:
+                    - rule: duration(self) >= duration('1m') && duration(self) <= duration('720h')
+                      message: is out of range; events are kept for troubleshooting and fill etcd. Choose a duration from 1m to 720h.
                   shutdownDelayDuration:
                     type: string
                     description: >-
@@ -402,6 +463,9 @@ spec:
                       so that load balancers can remove it.
                     default: 5s
                     pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
+                    x-kubernetes-validations:
+                    - rule: duration(self) <= duration('5m')
+                      message: is out of range; a replaced API server keeps running for this time. Choose a duration from 0s to 5m.
                   maxRequestsInflight:
                     type: integer
                     format: int32
@@ -567,6 +631,7 @@ spec:
                       component restarts with the new files, node by node.
                     default: []
                     maxItems: 20
+                    x-kubernetes-validations: *fileSourceRules
                     items:
                       type: object
                       description: One Secret or one ConfigMap.
@@ -649,6 +714,7 @@ spec:
                       component restarts with the new files, node by node.
                     default: []
                     maxItems: 20
+                    x-kubernetes-validations: *fileSourceRules
                     items:
                       type: object
                       description: One Secret or one ConfigMap.
@@ -731,6 +797,7 @@ spec:
                       component restarts with the new files, node by node.
                     default: []
                     maxItems: 20
+                    x-kubernetes-validations: *fileSourceRules
                     items:
                       type: object
                       description: One Secret or one ConfigMap.
@@ -887,6 +954,15 @@ spec:
                 type: object
                 description: Keys and lifetimes of the certificates that cpctl issues.
                 default: {}
+                x-kubernetes-validations:
+                - rule: duration(self.leafValidity) <= duration(self.authorityValidity)
+                  fieldPath: .leafValidity
+                  message: >-
+                    is longer than authorityValidity; no certificate can outlive its CA. Shorten leafValidity or lengthen
+                    authorityValidity.
+                - rule: "!has(self.renewBefore) || duration(self.renewBefore) <= duration(self.leafValidity) - duration(self.renewBefore)"
+                  fieldPath: .renewBefore
+                  message: is too early; certificates would be renewed continuously. Choose at most half of leafValidity.
                 properties:
                   keyAlgorithm:
                     type: string
@@ -898,11 +974,17 @@ spec:
                     description: Lifetime of CAs. Ten years by default.
                     default: 87600h
                     pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
+                    x-kubernetes-validations:
+                    - rule: duration(self) >= duration('5m') && duration(self) <= duration('876000h')
+                      message: is out of range; a CA must outlive its own rotation. Choose a duration from 5m to 876000h.
                   leafValidity:
                     type: string
                     description: Lifetime of all other certificates. One year by default; a certificate never outlives its CA.
                     default: 8760h
                     pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
+                    x-kubernetes-validations:
+                    - rule: duration(self) >= duration('2m') && duration(self) <= duration('876000h')
+                      message: is out of range; a certificate must outlive its own renewal. Choose a duration from 2m to 876000h.
                   renewBefore:
                     type: string
                     description: >-
@@ -998,6 +1080,11 @@ spec:
                 type: object
                 description: How changes are rolled out to the nodes.
                 default: {}
+                x-kubernetes-validations:
+                - rule: self.minReadySeconds * 2 <= duration(self.verifyTimeout).getSeconds()
+                  fieldPath: .minReadySeconds
+                  message: >-
+                    does not fit into verifyTimeout; no component could pass verification in time. Choose at most half of verifyTimeout.
                 properties:
                   paused:
                     type: boolean
@@ -1010,6 +1097,9 @@ spec:
                       last good revision.
                     default: 5m
                     pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
+                    x-kubernetes-validations:
+                    - rule: duration(self) >= duration('10s') && duration(self) <= duration('2h')
+                      message: is out of range; an API server alone takes several seconds to start. Choose a duration from 10s to 2h.
                   minReadySeconds:
                     type: integer
                     format: int32
@@ -1057,6 +1147,13 @@ spec:
                   member is healthy and no change is in progress. It never removes the newest copy of an etcd
                   cluster or epoch that the node does not serve.
                 default: {}
+                x-kubernetes-validations:
+                - rule: duration(self.maxAge) >= duration(self.minAge)
+                  fieldPath: .maxAge
+                  message: is shorter than minAge; entries younger than minAge always stay. Choose at least minAge.
+                - rule: self.maxCount >= self.keep
+                  fieldPath: .maxCount
+                  message: is less than keep; the newest entries of each kind always stay. Choose at least keep.
                 properties:
                   prune:
                     type: boolean
@@ -1081,6 +1178,11 @@ spec:
                     description: Entries younger than this always stay, even if the disk is short of space.
                     default: 168h
                     pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
+                    x-kubernetes-validations:
+                    - rule: duration(self) >= duration('24h') && duration(self) <= duration('876000h')
+                      message: >-
+                        is out of range; the need for an archive may be noticed only after a weekend. Choose a duration from 24h to
+                        876000h.
                   maxAge:
                     type: string
                     description: Entries older than this are removed.

@@ -97,7 +97,7 @@ public sealed class CrdSchemaTests
     [Fact]
     public void Crds_AreWhatKubernetes120Takes()
     {
-        foreach (var crd in CrdCatalog.All)
+        foreach (var crd in CrdCatalog.For(new ReleaseVersion(1, 20, 2)))
         {
             var text = crd.ToJsonString();
             Assert.Equal("apiextensions.k8s.io/v1", (string?)crd["apiVersion"]);

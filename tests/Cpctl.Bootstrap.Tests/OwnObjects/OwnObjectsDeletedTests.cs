@@ -42,6 +42,7 @@ public sealed class OwnObjectsDeletedTests : IDisposable
             }
         );
         _api.Raw[FlowControl] = FlowControlObjectsTests.Group("v1beta3");
+        _api.Raw["/version"] = """{"gitVersion":"v1.29.9"}""";
         _sut = new OwnObjectsController(
             _api,
             work => work(_api),
@@ -55,7 +56,7 @@ public sealed class OwnObjectsDeletedTests : IDisposable
 
     public static TheoryData<string> Names =>
         [
-            .. OwnManifests.All.Select(Name),
+            .. OwnManifests.For(null).Select(Name),
             "ConfigMap cluster-info",
             "ClusterRole cpctl:agent:cp1",
             "ClusterRoleBinding cpctl:agent:cp1",
@@ -221,6 +222,21 @@ public sealed class OwnObjectsDeletedTests : IDisposable
     }
 
     [Fact]
+    public async Task Ensure_KubernetesIsUpgradedToAReleaseWithCelRules_DefinitionGetsThemOnce()
+    {
+        await EnsureAsync();
+        _api.Raw["/version"] = """{"gitVersion":"v1.30.0"}""";
+        await EnsureAsync();
+        await EnsureAsync();
+
+        Assert.Equal(
+            [false, true],
+            _api.Applied.Where(manifest => Name(manifest) == "CustomResourceDefinition controlplanes.cpctl.dev")
+                .Select(manifest => manifest.ToJsonString().Contains("x-kubernetes-validations", StringComparison.Ordinal))
+        );
+    }
+
+    [Fact]
     public async Task Ensure_FlowControlIsTurnedOff_NothingIsMade()
     {
         _api.Raw.Remove(FlowControl);
@@ -243,7 +259,11 @@ public sealed class OwnObjectsDeletedTests : IDisposable
     public async Task Ensure_ANewerCpctlMadeThem_AreLeftAlone()
     {
         await EnsureAsync();
-        await _api.ApplyAsync(OwnManifests.VersionOf("9.0.0").ToManifest(), "newer", TestContext.Current.CancellationToken);
+        await _api.ApplyAsync(
+            OwnManifests.VersionOf("9.0.0", OwnManifests.For(null)).ToManifest(),
+            "newer",
+            TestContext.Current.CancellationToken
+        );
         var deleted = _api.Applied.First(manifest => Name(manifest) == "ClusterRole cpctl:operators");
         _api.Delete(deleted);
         await EnsureAsync();

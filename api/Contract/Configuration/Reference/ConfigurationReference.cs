@@ -84,7 +84,8 @@ internal static class ConfigurationReference
           `kubernetes.io` or `k8s.io`, except those that a kubelet may give its own node.
         - `kubeProxy.config` must not set `mode` (use `kubeProxy.mode`), `clusterCIDR`, `hostnameOverride` or `clientConnection.kubeconfig`.
 
-        A change that breaks a rule gets no revision; the condition `SpecValid` shows the reason.
+        A change that breaks a rule gets no revision; the condition `SpecValid` shows the reason. From Kubernetes 1.30 on, the API
+        server [refuses some of these changes at once](rollouts.md#check-a-change-first).
 
         Durations use Go's format: `500ms`, `30s`, `1h30m`.
 
