@@ -6,6 +6,7 @@ using Cpctl.Api.Node;
 using Cpctl.Etcd.Client;
 using Cpctl.Etcd.Membership;
 using Cpctl.Pki.Signers;
+using Cpctl.StaticPods.ClusterEndpoint;
 using Cpctl.StaticPods.ClusterService;
 using Cpctl.StaticPods.Events;
 using Cpctl.StaticPods.KubeProxy;
@@ -54,7 +55,7 @@ public sealed class ClusterControllers : IDisposable
     {
         var (recorder, meter, leads, operatorState) = reporting;
         var signers = new OwnSigners(paths);
-        var ofSpec = new RevisionOfSpec(facts, caches.Nodes.List);
+        var ofSpec = new RevisionOfSpec(facts, caches.Nodes.List, time);
         var progress = new RolloutProgress();
         _ = new ClusterMetrics(meter, caches.ControlPlanes, caches.Nodes, caches.Clocks, caches.Revisions, leads);
         _ = new RolloutMetrics(meter, progress, leads, time);
@@ -104,6 +105,7 @@ public sealed class ClusterControllers : IDisposable
                     ofSpec,
                     progress,
                     [
+                        new EndpointReachableRule(caches.Nodes.List),
                         .. rules,
                         new ManifestsRule(() => manifests.Report),
                         new NodePoolsRule(() => caches.Pools.HasSynced ? caches.Pools.List() : null, caches.Nodes.List),

@@ -46,6 +46,9 @@ public sealed record NodeIdentity(string Name, string Ip, NodeRole Role, Guid Cl
         }
     }
 
+    /// <summary>Equal but for the endpoint, which changes while the node's processes run.</summary>
+    public bool IsSameNode(NodeIdentity other) => this == other with { Endpoint = Endpoint };
+
     /// <returns>False when the same identity was there already.</returns>
     public bool Save(NodePaths paths) =>
         AtomicFile.Write(

@@ -8,6 +8,7 @@ using Cpctl.Cli.Certs;
 using Cpctl.Cli.Completion;
 using Cpctl.Cli.Config;
 using Cpctl.Cli.Diff;
+using Cpctl.Cli.Endpoint;
 using Cpctl.Cli.Etcd;
 using Cpctl.Cli.Images;
 using Cpctl.Cli.Join;
@@ -52,6 +53,7 @@ internal static class CommandTree
             UpgradeCommand.Create(services),
             ReleaseCommand.Create(services),
             NodeCommand.Create(services),
+            EndpointCommand.Create(services),
             ImagesCommand.Create(services),
             EtcdCommand.Create(services),
             BackupCommand.Create(services),

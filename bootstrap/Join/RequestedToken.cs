@@ -42,7 +42,7 @@ public sealed class RequestedToken(IKubernetesClient api, TimeProvider time)
     {
         var controlPlane = await api.TryGetAsync(ResourceTypes.ControlPlanes, null, ControlPlane.OnlyName, cancellationToken);
         var info = await api.TryGetAsync(ResourceTypes.ConfigMaps, ClusterInfo.Namespace, ClusterInfo.Name, cancellationToken);
-        if (controlPlane?.Spec.ControlPlaneEndpoint is { } endpoint && ClusterInfo.AuthoritiesOf(info) is { } authorities)
+        if (controlPlane?.Endpoint is { } endpoint && ClusterInfo.AuthoritiesOf(info) is { } authorities)
             return (endpoint, AuthorityPin.Of(AuthorityBundle.Read(authorities)[0]));
         throw new CpctlException(
             ExitCode.Failed,

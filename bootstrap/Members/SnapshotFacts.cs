@@ -81,7 +81,7 @@ public sealed record SnapshotFacts(ControlPlane ControlPlane, IReadOnlyList<Cont
             _controlPlane is null
                 ? throw new InvalidDataException("there is no ControlPlane object in it: cpctl did not create this cluster")
                 : new SnapshotFacts(
-                    Settled(_controlPlane),
+                    Settled(_controlPlane).WithEndpointInUse(),
                     [.. _nodes.OrderBy(node => node.Metadata.Name, StringComparer.Ordinal)],
                     _revision
                 );

@@ -1,11 +1,24 @@
 using System.Globalization;
 using Cpctl.Api.Contract.Configuration;
+using Cpctl.Api.Contract.Errors;
 
 namespace Cpctl.Bootstrap.Nodes;
 
 /// <summary>Reads how people write the address of the API: HOST, HOST:PORT or a URL with https.</summary>
-internal static class EndpointText
+public static class EndpointText
 {
+    /// <summary>host:port, as the spec has it.</summary>
+    /// <exception cref="CpctlException">Bad input (2): the text is no endpoint.</exception>
+    public static string Complete(string text) =>
+        TryParse(text, out var host, out var port)
+            ? string.Create(CultureInfo.InvariantCulture, $"{(host.Contains(':', StringComparison.Ordinal) ? $"[{host}]" : host)}:{port}")
+            : throw new CpctlException(
+                ExitCode.BadInput,
+                $"'{text}' is not an endpoint",
+                "it must be HOST or HOST:PORT",
+                "Write it as in api.example.org:6443 or [fd00::a]:6443."
+            );
+
     /// <param name="text">As it was given.</param>
     /// <param name="host">A name or an address, IPv6 without brackets.</param>
     /// <param name="port">The API server's when the text names none.</param>

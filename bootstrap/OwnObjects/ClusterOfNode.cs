@@ -75,12 +75,7 @@ public sealed class ClusterOfNode(NodePaths paths, NodeIdentity node)
     }
 
     private JsonObject Info(ControlPlane controlPlane, SignerSet signers) =>
-        ClusterInfo.Of(
-            controlPlane.Spec.ClusterName,
-            controlPlane.Spec.ControlPlaneEndpoint ?? node.Endpoint,
-            signers.Cluster.Bundle,
-            signers.ClusterId
-        );
+        ClusterInfo.Of(controlPlane.Spec.ClusterName, controlPlane.Endpoint ?? node.Endpoint, signers.Cluster.Bundle, signers.ClusterId);
 
     /// <summary>
     /// Seals the signers to this node again when the Secret has nothing of it. Every node does so for itself: nobody else has its key.

@@ -217,7 +217,7 @@ public sealed partial class OwnObjectsController(
     [LoggerMessage(6311, LogLevel.Warning, "{Names} had been deleted or changed; restored.")]
     private static partial void LogMade(ILogger logger, string names);
 
-    [LoggerMessage(6313, LogLevel.Warning, "{Fields} of ConfigMap kube-public/cluster-info had been changed; corrected.")]
+    [LoggerMessage(6313, LogLevel.Warning, "{Fields} of ConfigMap kube-public/cluster-info was changed or outdated; corrected.")]
     private static partial void LogRepaired(ILogger logger, string fields);
 
     [LoggerMessage(

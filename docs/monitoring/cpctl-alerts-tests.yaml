@@ -61,6 +61,20 @@ tests:
     eval_time: 20m
     exp_samples: [{labels: 'ALERTS{alertname="CpctlControlPlaneDegraded",alertstate="firing",reason="NodeSilent",severity="warning"}', value: 1}]
 
+- name: the endpoint fails for a moment and then for long, and a move waits
+  interval: 1m
+  input_series:
+  - {series: 'cpctl_operator_leader{instance="cp1"}', values: '1x60'}
+  - {series: 'cpctl_controlplane_condition{condition="EndpointReachable",status="False",reason="Unreachable"}', values: '1x3 stale _x5 1x50'}
+  - {series: 'cpctl_controlplane_condition{condition="Progressing",status="True",reason="EndpointPending"}', values: '1x60'}
+  promql_expr_test:
+  - {expr: 'ALERTS{alertstate="firing"}', eval_time: 14m, exp_samples: []}
+  - expr: 'count by (alertname) (ALERTS{alertstate="firing"})'
+    eval_time: 30m
+    exp_samples:
+    - {labels: '{alertname="CpctlEndpointUnreachable"}', value: 1}
+    - {labels: '{alertname="CpctlEndpointMoveStuck"}', value: 1}
+
 - name: an operator leads and its status is refused
   interval: 10s
   input_series:

@@ -28,6 +28,22 @@ groups:
       summary: The ControlPlane's spec is invalid
       description: The API server accepted a change that can't be applied. Nothing changed on the nodes.
       runbook: "The condition SpecValid in `kubectl get controlplane cluster -o yaml` names the field and the correction. Correct the field, or restore its old value."
+  - alert: CpctlEndpointUnreachable
+    expr: max by (reason) (cpctl_controlplane_condition{condition="EndpointReachable",status="False"}) == 1
+    for: 10m
+    labels: {severity: warning}
+    annotations:
+      summary: Nodes can't reach the API at the cluster's endpoint
+      description: People, tools and new nodes may not reach it either. Nodes keep working through their local endpoints.
+      runbook: "`cpctl status` on a control-plane node names the nodes and the cause. Check the name, the load balancer or the virtual address."
+  - alert: CpctlEndpointMoveStuck
+    expr: max(cpctl_controlplane_condition{condition="Progressing",reason="EndpointPending"}) == 1
+    for: 15m
+    labels: {severity: warning}
+    annotations:
+      summary: The cluster does not move to spec.controlPlaneEndpoint
+      description: It keeps using the old endpoint. Automatic updates wait.
+      runbook: "`cpctl rollout status` names the cause. Correct it, or write the old endpoint again."
   - alert: CpctlManifestsRefused
     expr: max(cpctl_controlplane_condition{condition="ManifestsApplied",status="False"}) == 1
     for: 15m

@@ -46,6 +46,9 @@ public static class ClusterInfo
     public static string? AuthoritiesOf(ConfigMap? info) =>
         ClusterOf(info)?[Authorities]?.GetValue<string>() is { } data ? Encoding.UTF8.GetString(Convert.FromBase64String(data)) : null;
 
+    /// <summary>The URL of the API; null when the ConfigMap names none.</summary>
+    public static string? ServerOf(ConfigMap? info) => (string?)ClusterOf(info)?["server"];
+
     /// <summary>A patch that names other authorities; null when it names them already, or there is nothing to patch.</summary>
     internal static JsonObject? Patch(ConfigMap? info, string authorities)
     {

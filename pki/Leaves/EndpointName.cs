@@ -3,10 +3,10 @@ using System.Net;
 namespace Cpctl.Pki.Leaves;
 
 /// <summary>What a certificate must name so that host:port endpoints and services verify.</summary>
-internal static class EndpointName
+public static class EndpointName
 {
     /// <summary>The host of "host:port", "1.2.3.4:port" or "[v6]:port".</summary>
-    internal static string Host(string endpoint)
+    public static string Host(string endpoint)
     {
         if (endpoint.StartsWith('['))
             return endpoint[1..endpoint.IndexOf(']', StringComparison.Ordinal)];

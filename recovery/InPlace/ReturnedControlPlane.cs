@@ -23,6 +23,14 @@ internal static class ReturnedControlPlane
             var running = now["spec"]!.AsObject();
             foreach (var field in Running)
                 Take(running, spec, field);
+
+            // The endpoint has moved since: it may be a new virtual address, and certSANs has the old one for kubeconfigs.
+            if (EndpointOf(now) != EndpointOf(then))
+            {
+                Take(running, spec, "virtualIP");
+                Take(running, spec, "certSANs");
+            }
+
             if (running["etcd"] is JsonObject etcd)
             {
                 if (spec["etcd"] is not JsonObject target)
@@ -52,6 +60,9 @@ internal static class ReturnedControlPlane
     }
 
     private static readonly string[] Running = ["version", "controlPlaneEndpoint", "images", "imageRepository", "updates"];
+
+    private static string? EndpointOf(JsonObject stored) =>
+        (string?)(stored["status"]?["endpoint"] ?? stored["spec"]!["controlPlaneEndpoint"]);
 
     private static void Take(JsonObject from, JsonObject to, string field)
     {

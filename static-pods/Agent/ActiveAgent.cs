@@ -28,6 +28,7 @@ using Cpctl.StaticPods.Agent.State;
 using Cpctl.StaticPods.Agent.Undoing;
 using Cpctl.StaticPods.Agent.VirtualIP;
 using Cpctl.StaticPods.Agent.Worker;
+using Cpctl.StaticPods.ClusterEndpoint;
 using Cpctl.StaticPods.ClusterService;
 using Cpctl.StaticPods.Rendering;
 using Microsoft.Extensions.Logging;
@@ -171,6 +172,16 @@ internal sealed class ActiveAgent : IDisposable
             Memory = memory,
             Journal = journal,
         };
+        var reachability = new ReachabilityWatch(
+            () => _api.ControlPlane,
+            async (address, token) =>
+                await ReachabilityProbe.AskAsync(
+                    address,
+                    await File.ReadAllTextAsync(Path.Combine(paths.PkiDirectory, "ca.crt"), token),
+                    token
+                ),
+            time
+        );
         _loop = new AgentLoop(
             parts,
             new RevisionSource(staged, _api, slots, manifests, memory, logger),
@@ -183,7 +194,13 @@ internal sealed class ActiveAgent : IDisposable
                 _reporter,
                 view,
                 news,
-                new AgentStatusSources(() => _operators?.Status, () => _virtualIP?.Status, Capabilities, options.Version),
+                new AgentStatusSources(
+                    () => _operators?.Status,
+                    () => _virtualIP?.Status,
+                    () => reachability.Status,
+                    Capabilities,
+                    options.Version
+                ),
                 time,
                 logger
             ),
@@ -203,11 +220,12 @@ internal sealed class ActiveAgent : IDisposable
         var credentials = new RegistryCredentialsWatch(client, new KubeletCredentials(paths, time), PullAgain, time, apiLogger);
         var servers = new ServersKeeper(paths, node, () => _api.ControlPlane, time);
         IReadOnlyList<IController> duties = isWorker
-            ? [credentials, servers]
+            ? [credentials, servers, reachability]
             :
             [
                 credentials,
                 servers,
+                reachability,
                 _operators!,
                 archives!,
                 _virtualIP!,

@@ -32,7 +32,7 @@ internal sealed class KubeProxySource
     /// </param>
     /// <param name="kubeNodes">Tell what kubelets run.</param>
     /// <param name="revisions">Those of the cluster.</param>
-    /// <param name="cluster">Its endpoint, when the spec names none and a node has no local one.</param>
+    /// <param name="cluster">Its endpoint, when there is no revision and a node has no local one.</param>
     /// <param name="signers">Of the operator's node; null while it has none.</param>
     public KubeProxySource(
         IKubernetesClient client,
@@ -66,7 +66,7 @@ internal sealed class KubeProxySource
         var spec = KubeProxyDefault.OfExistingCluster(controlPlane.Spec, running.IsOwn);
         var keys = _signers();
         var facts = new KubeProxyFacts(
-            UsesLocalEndpoint(running) ? LocalEndpoint : spec.ControlPlaneEndpoint ?? _cluster.ControlPlaneEndpoint,
+            UsesLocalEndpoint(running) ? LocalEndpoint : SharedEndpoint(),
             keys?.Cluster.Bundle ?? "",
             keys is null || ControlPlaneRules.Check(spec).Count > 0
                 ? []
@@ -79,6 +79,10 @@ internal sealed class KubeProxySource
         };
         return KubeProxyManifests.Render(spec, facts);
     }
+
+    /// <summary>Never the spec's, which may lead nowhere.</summary>
+    private string SharedEndpoint() =>
+        (_revisions.Latest() is { } latest ? NodeSettings.Of(latest).ControlPlaneEndpoint : null) ?? _cluster.ControlPlaneEndpoint;
 
     /// <summary>Also while another operator leads: the next leader knows for how long a node has been without its endpoint.</summary>
     internal void Hear(InformerChange<ControlPlaneNode> change)

@@ -2,6 +2,7 @@ using System.Diagnostics.Metrics;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Kubernetes.Metrics;
 using Cpctl.Api.Kubernetes.Runtime;
+using Cpctl.StaticPods.ClusterEndpoint;
 using Cpctl.StaticPods.Nodes;
 using Cpctl.StaticPods.Revisions;
 
@@ -65,6 +66,12 @@ internal sealed class ClusterMetrics
         "node"
     );
 
+    private static readonly MetricDefinition Unreachable = new(
+        "cpctl_endpoint_unreachable_nodes",
+        MetricKind.Gauge,
+        "Number of nodes, workers too, whose last report says that they can't reach the API at the cluster's endpoint."
+    );
+
     private static readonly MetricDefinition EtcdQuota = new(
         "cpctl_etcd_quota_bytes",
         MetricKind.Gauge,
@@ -106,6 +113,11 @@ internal sealed class ClusterMetrics
         EachNode(meter, Heartbeat, node => node.Status?.LastHeartbeat?.ToUnixTimeSeconds() ?? 0);
         EachNode(meter, ClockOffset, node => clocks.OffsetOf(node.Metadata.Name!)?.TotalSeconds ?? 0);
         EachNode(meter, Expiry, node => node.Status?.Certificates.Min(certificate => (long?)certificate.NotAfter.ToUnixTimeSeconds()));
+        Unreachable.Observe(meter, () =>
+            leads() && controlPlanes.List() is [var one, ..] && one.Endpoint is { } endpoint
+                ? nodes.List().Count(node => EndpointReports.Of(node, endpoint)?.Problem is not null)
+                : null
+        );
         EtcdQuota.Observe(meter, () => leads() && controlPlanes.List() is [var one, ..] ? one.Spec.Etcd.QuotaBackendBytes : null);
         ConditionMetric.Observe(meter, () =>
             from controlPlane in leads() ? controlPlanes.List() : []
@@ -116,7 +128,7 @@ internal sealed class ClusterMetrics
 
     /// <summary>For the reference.</summary>
     public static IReadOnlyList<MetricDefinition> All { get; } =
-    [Latest, Retained, Nodes, Target, Current, LastGood, Failed, Heartbeat, ClockOffset, Expiry, EtcdQuota, ConditionMetric];
+    [Latest, Retained, Nodes, Target, Current, LastGood, Failed, Heartbeat, ClockOffset, Expiry, Unreachable, EtcdQuota, ConditionMetric];
 
     /// <summary>Control-plane nodes only: workers have no revisions, and there may be thousands of them.</summary>
     private void EachNode(Meter meter, MetricDefinition metric, Func<ControlPlaneNode, double?> value) =>

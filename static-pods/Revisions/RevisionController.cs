@@ -14,8 +14,8 @@ namespace Cpctl.StaticPods.Revisions;
 
 /// <summary>
 /// Makes a revision when the spec renders to something else than the latest one. Its only inputs are the spec, the objects that the spec
-/// takes files from, the settings of node pools, fixed facts and the keys that a rotation publishes, so that nothing that happens in the
-/// cluster can start a cascade of revisions. Runs in the operator that leads.
+/// takes files from, the settings of node pools, fixed facts, the keys that a rotation publishes and whether a requested endpoint works, so
+/// that nothing that happens in the cluster can start a cascade of revisions. Runs in the operator that leads.
 /// </summary>
 public sealed partial class RevisionController : ControlPlaneController
 {
@@ -30,6 +30,9 @@ public sealed partial class RevisionController : ControlPlaneController
 
     /// <summary>No revision was made of the spec when it was looked at last.</summary>
     private bool _isRefused;
+
+    /// <summary>The spec requests another endpoint: any report of a node may allow it.</summary>
+    private volatile bool _isMoving;
 
     /// <summary>
     /// The caches are run by whoever composes the operator; <paramref name="disk"/> and <paramref name="signers"/> are those of the
@@ -56,7 +59,7 @@ public sealed partial class RevisionController : ControlPlaneController
         _logger = logger;
         _burst = new RevisionDebounce(time);
         Follow(caches.ControlPlanes, IsNews);
-        Follow(caches.Nodes, change => IsOtherAgent(change) | IsOtherPool(change) | IsWaitedFor(change));
+        Follow(caches.Nodes, change => IsOtherAgent(change) | IsOtherPool(change) | IsWaitedFor(change) | _isMoving);
 
         // One that somebody else writes is looked at now, and not with the next edit.
         Follow(caches.RevisionSecrets, change => change.Type == WatchEventType.Deleted || caches.Revisions.Refused().Count > 0);
@@ -87,6 +90,7 @@ public sealed partial class RevisionController : ControlPlaneController
         }
 
         var latest = _caches.Revisions.Latest();
+        _isMoving = _ofSpec.MoveOf(controlPlane, latest) is not null;
         var content = _ofSpec.Render(controlPlane, latest, files.Files);
         var isNewest = latest is not null && latest.Number >= RevisionNumbers.Told(controlPlane, _caches.Nodes.List());
         var made =

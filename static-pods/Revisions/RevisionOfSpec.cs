@@ -1,4 +1,5 @@
 using Cpctl.Api.Contract.Resources;
+using Cpctl.StaticPods.ClusterEndpoint;
 using Cpctl.StaticPods.Rendering;
 
 namespace Cpctl.StaticPods.Revisions;
@@ -9,12 +10,14 @@ namespace Cpctl.StaticPods.Revisions;
 /// </summary>
 /// <param name="facts">What the spec leaves open.</param>
 /// <param name="nodes">Every ControlPlaneNode: what their agents can carry out, and what their pools give their kubelets.</param>
-internal sealed class RevisionOfSpec(ClusterFacts facts, Func<IReadOnlyList<ControlPlaneNode>> nodes)
+/// <param name="time">Tells which nodes are silent.</param>
+internal sealed class RevisionOfSpec(ClusterFacts facts, Func<IReadOnlyList<ControlPlaneNode>> nodes, TimeProvider time)
 {
     private static readonly SortedDictionary<string, PoolKubelet> NoPools = new(StringComparer.Ordinal);
 
     private readonly Lock _gate = new();
-    private (string? Uid, long? Generation, DateTimeOffset? Target, long? Keys, string Capabilities, string Pools)? _key;
+    private (string? Uid, long? Generation, DateTimeOffset? Target, long? Keys, string Capabilities, string Pools, string? Endpoint)? _key;
+    private (Revision Revision, ControlPlaneSpec Settings)? _latest;
     private IReadOnlyList<RevisionFile> _files = [];
     private RevisionContent? _content;
     private volatile string? _refusal;
@@ -40,20 +43,26 @@ internal sealed class RevisionOfSpec(ClusterFacts facts, Func<IReadOnlyList<Cont
         var capabilities = AgentCapabilities.Of(all, latest);
         var pools = capabilities.Contains(AgentCapabilities.NodeKubelets, StringComparer.Ordinal) ? PoolKubelets(all) : NoPools;
         var given = string.Join(' ', pools.Select(node => $"{node.Key}={node.Value.Id}"));
+        var spec = MoveOf(controlPlane, latest)?.Apply(controlPlane.Spec)
+            ?? controlPlane.Spec with
+            {
+                ControlPlaneEndpoint = EndpointOf(latest) ?? controlPlane.Endpoint,
+            };
         var key = (
             controlPlane.Metadata.Uid,
             controlPlane.Metadata.Generation,
             controlPlane.Status?.Updates?.Target?.SetAt,
             keys?.Generation,
             string.Join(' ', capabilities),
-            given
+            given,
+            spec.ControlPlaneEndpoint
         );
         lock (_gate)
         {
             if (_content is null || _key != key || controlPlane.Metadata.Generation is null || !_files.SequenceEqual(files))
             {
                 _content = RevisionRenderer.Render(
-                    controlPlane.Spec,
+                    spec,
                     facts with
                     {
                         CpctlImage = facts.CpctlImage.Length > 0 || latest is null ? facts.CpctlImage : Images.OfAgent(latest) ?? "",
@@ -67,6 +76,24 @@ internal sealed class RevisionOfSpec(ClusterFacts facts, Func<IReadOnlyList<Cont
             }
 
             return _content;
+        }
+    }
+
+    /// <summary>host:port that the cluster uses; null while there is no revision.</summary>
+    internal string? EndpointOf(Revision? latest) => latest is null ? null : SettingsOf(latest).ControlPlaneEndpoint;
+
+    /// <summary>Null unless the spec requests another endpoint than the newest revision has.</summary>
+    internal EndpointMove? MoveOf(ControlPlane controlPlane, Revision? latest) =>
+        latest is null ? null : EndpointMove.Of(controlPlane, latest.Number, SettingsOf(latest), nodes(), time.GetUtcNow());
+
+    /// <summary>Parsed once: every heartbeat leads here.</summary>
+    private ControlPlaneSpec SettingsOf(Revision latest)
+    {
+        lock (_gate)
+        {
+            if (_latest is not { } known || !ReferenceEquals(known.Revision, latest))
+                _latest = known = (latest, NodeSettings.Of(latest));
+            return known.Settings;
         }
     }
 

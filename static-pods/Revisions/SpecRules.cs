@@ -48,11 +48,17 @@ public static class SpecRules
     internal static IReadOnlyList<ConfigProblem> CheckInCluster(ControlPlaneSpec spec, ClusterCaches caches)
     {
         var nodes = caches.Nodes.List();
-        return
+        var running = caches.Revisions.Running(nodes);
+        IReadOnlyList<ConfigProblem> problems =
         [
-            .. Check(spec, [.. caches.Revisions.Running(nodes).Select(NodeSettings.Of)], NodeKubelet.Of(caches.KubeNodes.List(), nodes)),
+            .. Check(spec, [.. running.Select(NodeSettings.Of)], NodeKubelet.Of(caches.KubeNodes.List(), nodes)),
             .. ControlPlaneRules.CheckVirtualAddress(spec, nodes.Select(node => node.Spec.Ip)),
         ];
+
+        // The endpoint of the newest revision is in use before any node has committed it.
+        return caches.Revisions.Latest() is { } latest && running.All(revision => revision.Number != latest.Number)
+            ? [.. problems.Union(ControlPlaneRules.CheckEndpoint(NodeSettings.Of(latest), spec))]
+            : problems;
     }
 
     private static IEnumerable<ConfigProblem> EtcdFaults(ControlPlaneSpec spec, ControlPlaneSpec? before)

@@ -10,6 +10,7 @@ public static class ConditionReasons
     public const string Starting = "Starting";
     public const string RollingOut = "RollingOut";
     public const string Paused = "Paused";
+    public const string EndpointPending = "EndpointPending";
 
     // Available
     public const string EtcdWithoutQuorum = "EtcdWithoutQuorum";
@@ -39,6 +40,10 @@ public static class ConditionReasons
     // EtcdConsistent, beside EtcdContentDiffers
     public const string NotCompared = "NotCompared";
     public const string CorruptAlarm = "CorruptAlarm";
+
+    // EndpointReachable, beside Starting
+    public const string Unreachable = "Unreachable";
+    public const string PartlyUnreachable = "PartlyUnreachable";
 
     // ManifestsApplied, beside Starting
     public const string ManifestsRefused = "ManifestsRefused";

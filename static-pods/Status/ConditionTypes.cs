@@ -18,6 +18,9 @@ public static class ConditionTypes
     /// <summary>Every etcd member holds the same, as a comparison of hashes says.</summary>
     public const string EtcdConsistent = "EtcdConsistent";
 
+    /// <summary>Every node that reports reaches the API at the cluster's endpoint.</summary>
+    public const string EndpointReachable = "EndpointReachable";
+
     /// <summary>Every manifest of spec.manifests is applied; only with manifests. The control plane does not depend on it.</summary>
     public const string ManifestsApplied = "ManifestsApplied";
 

@@ -40,6 +40,7 @@ internal static class ControlPlaneStatusBuilder
             LatestRevision = inputs.Latest,
             Version = Version(inputs) ?? previous?.Version,
             CpctlImage = isProven ? inputs.CpctlImage : previous?.CpctlImage ?? inputs.CpctlImage,
+            Endpoint = inputs.Endpoint ?? previous?.Endpoint,
             Nodes =
             [
                 .. inputs.Rollout.Select(node => new NodeRevision

@@ -25,6 +25,11 @@ internal static class ProgressingRule
                 ConditionReasons.SpecInvalid,
                 $"the current spec is invalid and gets no revision; every node runs revision {inputs.Latest}"
             ),
+            { Step: RolloutStep.Settled, Move: { } move } => Verdict.True(
+                ConditionTypes.Progressing,
+                ConditionReasons.EndpointPending,
+                move.Text
+            ),
             { Step: RolloutStep.Settled } => Verdict.False(
                 ConditionTypes.Progressing,
                 ConditionReasons.AsExpected,
@@ -46,7 +51,11 @@ internal static class ProgressingRule
         };
 
     private static Verdict RollingOut(StatusInputs inputs, string reason) =>
-        Verdict.True(ConditionTypes.Progressing, ConditionReasons.RollingOut, $"{Count(inputs)}; {reason}");
+        Verdict.True(
+            ConditionTypes.Progressing,
+            ConditionReasons.RollingOut,
+            $"{Count(inputs)}; {reason}{(inputs.Move is { } move ? $"; {move.Text}" : "")}"
+        );
 
     /// <summary>A new node that does not get ready is no part of a rollout.</summary>
     private static string Behind(StatusInputs inputs) =>

@@ -36,7 +36,7 @@ public static class StatusAssessment
         var degraded = conditions.FirstOrDefault(condition => condition is { Type: ConditionTypes.Degraded, Status: ConditionStatus.True });
         var problems = conditions
             .Where(condition => condition == degraded || !IsPartOf(condition, degraded))
-            .Select(condition => ProblemOf(condition, silence is not null))
+            .Select(condition => ProblemOf(condition, silence is not null, now))
             .OfType<string>()
             .Concat(silence is null && controlPlane.Status is not null ? [] : NodeRules.Judge(controlPlane, nodes, now, cause))
             .ToList();
@@ -53,7 +53,7 @@ public static class StatusAssessment
             Problems = problems,
             Cluster = new ClusterSummary(
                 controlPlane.Spec.ClusterName,
-                controlPlane.Spec.ControlPlaneEndpoint,
+                controlPlane.Endpoint,
                 controlPlane.Spec.Version,
                 controlPlane.Status?.Version,
                 controlPlane.Status?.LatestRevision,
@@ -132,7 +132,7 @@ public static class StatusAssessment
         };
     }
 
-    private static string? ProblemOf(Condition condition, bool isStale)
+    private static string? ProblemOf(Condition condition, bool isStale, DateTimeOffset now)
     {
         var told = (condition.Type, condition.Status) switch
         {
@@ -143,6 +143,10 @@ public static class StatusAssessment
                 $"manifests without running pods: {Text(condition)}",
             ("NodePoolsApplied", ConditionStatus.False) => $"node pools are not applied: {Text(condition)}",
             ("EtcdConsistent", ConditionStatus.False) => $"etcd's members differ: {Text(condition)}",
+            // After an outage of the API, nodes first deliver what they found during it.
+            ("EndpointReachable", _)
+                when condition.Reason == ConditionReasons.Unreachable && now - condition.LastTransitionTime > TimeSpan.FromMinutes(1) =>
+                Text(condition),
             ("Degraded", ConditionStatus.True) => $"degraded: {Text(condition)}",
             _ => null,
         };

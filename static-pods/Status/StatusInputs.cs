@@ -1,5 +1,6 @@
 using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
+using Cpctl.StaticPods.ClusterEndpoint;
 using Cpctl.StaticPods.Rollouts;
 
 namespace Cpctl.StaticPods.Status;
@@ -29,6 +30,12 @@ internal sealed record StatusInputs
 
     /// <summary>The image of agent and operator in the newest revision; null while there is none.</summary>
     public string? CpctlImage { get; init; }
+
+    /// <summary>host:port in the newest revision; null while there is none.</summary>
+    public string? Endpoint { get; init; }
+
+    /// <summary>Null unless the spec requests another endpoint.</summary>
+    public EndpointMove? Move { get; init; }
 
     /// <summary>The Kubernetes version of a revision; null when that revision is gone.</summary>
     public required Func<long, string?> VersionOf { get; init; }

@@ -29,6 +29,7 @@ public sealed class CommandLineTests : IDisposable
     [InlineData("verify --timeout soon", "soon", "cpctl verify --help")]
     [InlineData("completion tcsh", "tcsh", "cpctl completion --help")]
     [InlineData("render --config x", "--output", "cpctl render --help")]
+    [InlineData("endpoint move", "endpoint", "cpctl endpoint move --help")]
     [InlineData("rollout", "command", "cpctl rollout --help")]
     [InlineData("diff", "--filename", "cpctl diff --help")]
     [InlineData("rollout diff", "from", "cpctl rollout diff --help")]

@@ -386,6 +386,23 @@ spec:
                     items:
                       type: string
                       description: One socket.
+              endpoints:
+                type: array
+                description: Whether this node reaches the API at the cluster's endpoint and, during a move, at the requested one.
+                items:
+                  type: object
+                  description: One endpoint.
+                  required: [endpoint]
+                  properties:
+                    endpoint:
+                      type: string
+                      description: Its host and port.
+                    problem:
+                      type: string
+                      description: Why no ready API server answers; absent if one does.
+                    fingerprint:
+                      type: string
+                      description: SHA-256 of the server's certificate. Only set for a requested endpoint.
               kmsPlugins:
                 type: array
                 description: KMS plugins that the API server of this node needs, or will need. Not set for workers.

@@ -46,7 +46,7 @@ spec:
       type: string
       description: Address at which clients reach the API server.
       priority: 1
-      jsonPath: .spec.controlPlaneEndpoint
+      jsonPath: .status.endpoint
     - name: Expiry
       type: string
       description: Expiry of the certificate that expires soonest.
@@ -130,6 +130,7 @@ spec:
                   Address at which clients and nodes reach the API server, host:port. With several nodes, use
                   virtualIP, the address of a load balancer or a DNS name. If absent, the address of virtualIP, or
                   without one the first node's, with port 6443. The API server's certificate includes it.
+                  A change takes effect when nodes reach the cluster through the new endpoint.
                 pattern: ^(\[[0-9a-fA-F:.]+\]|[a-zA-Z0-9]([-a-zA-Z0-9.]*[a-zA-Z0-9])?):[0-9]{1,5}$
                 maxLength: 260
               certSANs:
@@ -1466,8 +1467,8 @@ spec:
               conditions:
                 type: array
                 description: >-
-                  Available, Progressing, Degraded, Upgradeable, EtcdConsistent, SpecValid, Ready, Stalled and, if
-                  configured, BackupCurrent, ManifestsApplied and NodePoolsApplied, each with its reason.
+                  Available, Progressing, Degraded, Upgradeable, EtcdConsistent, EndpointReachable, SpecValid, Ready,
+                  Stalled and, if configured, BackupCurrent, ManifestsApplied and NodePoolsApplied, each with its reason.
                 x-kubernetes-list-type: map
                 x-kubernetes-list-map-keys: [type]
                 items:
@@ -1524,6 +1525,9 @@ spec:
               version:
                 type: string
                 description: Kubernetes version that every control-plane node runs.
+              endpoint:
+                type: string
+                description: Endpoint that the cluster uses. It follows spec.controlPlaneEndpoint when nodes reach that.
               cpctlImage:
                 type: string
                 description: Image of the agent and the operator that runs. Workers use it if spec.images.cpctl is absent.

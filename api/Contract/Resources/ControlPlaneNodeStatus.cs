@@ -38,6 +38,9 @@ public sealed record ControlPlaneNodeStatus
     /// <summary>The KMS plugins that the node's API server needs, or is to need.</summary>
     public IReadOnlyList<KmsPluginStatus> KmsPlugins { get; set; } = [];
 
+    /// <summary>The cluster's endpoint and, during a move, the requested one.</summary>
+    public IReadOnlyList<EndpointStatus> Endpoints { get; set; } = [];
+
     /// <summary>Id of the <see cref="RestartRequest"/> that was carried out last.</summary>
     public string? Restarted { get; set; }
 
@@ -139,6 +142,19 @@ public sealed record NodeSignersStatus
 
     /// <summary>Why they are not usable; null when they are.</summary>
     public string? Problem { get; set; }
+}
+
+/// <summary>Whether a node reaches the API at an endpoint.</summary>
+public sealed record EndpointStatus
+{
+    /// <summary>host:port.</summary>
+    public string Endpoint { get; set; } = "";
+
+    /// <summary>Why no ready API server answers; null when one does.</summary>
+    public string? Problem { get; set; }
+
+    /// <summary>SHA-256 of the server's certificate, in lower-case hexadecimal; only of a requested endpoint.</summary>
+    public string? Fingerprint { get; set; }
 }
 
 /// <summary>A KMS plugin as the node's agent hears from it.</summary>

@@ -29,6 +29,9 @@ public sealed record ControlPlaneStatus
     /// </summary>
     public string? CpctlImage { get; set; }
 
+    /// <summary>host:port in the newest revision; null from an operator of an earlier release. See <see cref="EndpointInUse"/>.</summary>
+    public string? Endpoint { get; set; }
+
     public IReadOnlyList<NodeRevision> Nodes { get; set; } = [];
 
     public EtcdClusterStatus? Etcd { get; set; }

@@ -27,7 +27,7 @@ internal static class IdentityWatch
 
     private static async Task ChangeAsync(NodeIdentity identity, NodePaths paths, TimeProvider time, CancellationToken cancellationToken)
     {
-        while (Current(paths) is not { } now || now == identity)
+        while (Current(paths) is not { } now || now.IsSameNode(identity))
             await Task.Delay(Interval, time, cancellationToken);
     }
 

@@ -88,7 +88,7 @@ internal sealed class AddressWatch(
         if (members.Count > 0)
             return await ClusterRoute.TowardsAsync(members, time, cancellationToken);
 
-        var endpoint = new Uri($"https://{node.Endpoint}");
+        var endpoint = new Uri($"https://{(NodeIdentity.TryLoad(paths) ?? node).Endpoint}");
         var answers =
             endpoint.IdnHost != node.Ip
             && await ClusterRoute.TowardsAsync([new DnsEndPoint(endpoint.IdnHost, endpoint.Port)], time, cancellationToken)
@@ -99,12 +99,12 @@ internal sealed class AddressWatch(
     private bool TakeOver(NodeIdentity moved)
     {
         // Whoever runs now works for the old address; a reset or a join that has changed the file meanwhile knows better.
-        if (NodeIdentity.TryLoad(paths) != node)
+        if (NodeIdentity.TryLoad(paths) is not { } stored || !stored.IsSameNode(node))
             return false;
 
         var detail = string.Create(CultureInfo.InvariantCulture, $"from {node.Addresses} to {moved.Addresses}");
         journal.Append(Phase, "the node's address has changed", JournalState.Started, detail);
-        moved.Save(paths);
+        (moved with { Endpoint = stored.Endpoint }).Save(paths);
         journal.Append(Phase, "the node's address has changed", JournalState.Done, detail);
         AgentLog.AddressChanged(logger, node.Addresses, moved.Addresses);
         return true;

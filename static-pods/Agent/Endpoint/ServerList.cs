@@ -29,7 +29,7 @@ internal static class ServerList
             .Select(client => ApiServerProbe.At(client.Host))
             .OrderBy(server => Rank(node.Name, server), StringComparer.Ordinal)
             .ToList();
-        return servers.Count == 0 ? [] : [.. servers.Append(Shared(controlPlane.Spec.ControlPlaneEndpoint ?? node.Endpoint)).Distinct()];
+        return servers.Count == 0 ? [] : [.. servers.Append(Shared(controlPlane.Endpoint ?? node.Endpoint)).Distinct()];
     }
 
     /// <summary>The node's own API server first, where there is one; last the endpoint by which the node joined.</summary>

@@ -21,6 +21,10 @@ internal static class SettingsFile
         var keys = paths.At(RevisionKeys.FilePath);
         if (File.Exists(keys) && !files.Any(file => file.Component == ComponentNames.Keys))
             File.Delete(keys);
+
+        // Backups, and commands that work without an API, take the endpoint from there.
+        if (NodeIdentity.TryLoad(paths) is { } node && TryRead(paths)?.ControlPlaneEndpoint is { } endpoint && endpoint != node.Endpoint)
+            (node with { Endpoint = endpoint }).Save(paths);
     }
 
     /// <summary>Null before there are any.</summary>

@@ -46,6 +46,7 @@ internal sealed class NodeStatusReporter(
             RegistryProblem = parts.Registries.Problem,
             Operator = agent.Operator(),
             VirtualIP = agent.VirtualIP(),
+            Endpoints = agent.Endpoints(),
             Capabilities = new CapabilitiesStatus { Names = agent.Capabilities(), AgentVersion = agent.Version },
         };
         reporter.Publish(status);
@@ -145,11 +146,13 @@ internal sealed class NodeStatusReporter(
 /// <summary>What a node's status says of its agent, beside what runs on the node.</summary>
 /// <param name="Operator">What the node's operator reports; null when it does not answer.</param>
 /// <param name="VirtualIP">Null without a virtual address.</param>
+/// <param name="Endpoints">Whether the node reaches the cluster's endpoint.</param>
 /// <param name="Capabilities">As in <see cref="Rendering.AgentCapabilities"/>.</param>
 /// <param name="Version">The agent's own.</param>
 internal sealed record AgentStatusSources(
     Func<OperatorStatus?> Operator,
     Func<VirtualIPStatus?> VirtualIP,
+    Func<IReadOnlyList<EndpointStatus>> Endpoints,
     Func<IReadOnlyList<string>> Capabilities,
     string Version
 );

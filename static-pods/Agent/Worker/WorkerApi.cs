@@ -173,7 +173,11 @@ internal sealed class WorkerApi : IAgentApi
             Keys = controlPlane.Status?.Keys,
             Capabilities = _renderedFor,
         };
-        var content = RevisionRenderer.RenderWorker(controlPlane.Spec, facts, PoolKubelet.Read(_memory.State.PoolKubelet));
+        var content = RevisionRenderer.RenderWorker(
+            controlPlane.WithEndpointInUse().Spec,
+            facts,
+            PoolKubelet.Read(_memory.State.PoolKubelet)
+        );
         _latest = last is not null && last.Content.Hash == content.Hash ? last : Revision.After(last, content);
     }
 

@@ -39,6 +39,19 @@ public sealed class ReturnedControlPlaneTests
         Assert.True(JsonNode.DeepEquals(expected, merged), merged?.ToJsonString());
     }
 
+    [Theory]
+    [InlineData("lb:6443", true)]
+    [InlineData("10.0.0.10:6443", false)]
+    public void Merge_EndpointMovedSince_KeepsItsAddressAndTheOldName(string before, bool isKept)
+    {
+        var spec = Merge(
+            """{"spec":{"virtualIP":{"address":"10.0.0.10"},"certSANs":["lb"]},"status":{"endpoint":"10.0.0.10:6443"}}""",
+            $$$"""{"spec":{"controlPlaneEndpoint":"{{{before}}}"}}"""
+        )!["spec"]!.AsObject();
+
+        Assert.Equal((isKept, isKept), (spec.ContainsKey("virtualIP"), spec.ContainsKey("certSANs")));
+    }
+
     [Fact]
     public void Merge_SameSettings_NoNewGeneration()
     {

@@ -10,7 +10,7 @@ public sealed class RevisionOfSpecTests
     [Fact]
     public void Render_NoRevisionYet_NamesNoArchitecture()
     {
-        var content = new RevisionOfSpec(TestSpecs.Facts, () => []).Render(
+        var content = new RevisionOfSpec(TestSpecs.Facts, () => [], TimeProvider.System).Render(
             new ControlPlane { Spec = TestSpecs.Spec() },
             latest: null,
             files: []

@@ -49,7 +49,7 @@ internal sealed class Cluster
     /// <summary>What the operator knows beside the spec.</summary>
     public ClusterFacts Facts { get; init; } = TestSpecs.Facts;
 
-    public RevisionOfSpec OfSpec => _ofSpec ??= new(Facts, ListNodes);
+    public RevisionOfSpec OfSpec => _ofSpec ??= new(Facts, ListNodes, Time);
 
     public OperatorState OperatorState => _operatorState ??= new OperatorState("cp1", Time);
 

@@ -60,6 +60,10 @@ public static class ControlPlaneRules
     public static IReadOnlyList<ConfigProblem> CheckTokens(ControlPlaneSpec from, ControlPlaneSpec to) =>
         [.. ServiceAccountIssuer.CheckChange(from, to), .. ServiceAccountSigner.CheckChange(from, to)];
 
+    /// <summary>Whether the next settings keep a virtual address that is the endpoint.</summary>
+    public static IReadOnlyList<ConfigProblem> CheckEndpoint(ControlPlaneSpec from, ControlPlaneSpec to) =>
+        [.. VirtualIPRules.CheckChange(from, to)];
+
     /// <summary>Problems of a spec on a node with this address.</summary>
     public static IReadOnlyList<ConfigProblem> CheckNodeAddress(ControlPlaneSpec spec, IPAddress address) =>
         [.. NetworkRules.CheckNodeAddress(spec, address), .. VirtualIPRules.CheckNodeAddress(spec, address)];

@@ -63,7 +63,8 @@ internal static class VirtualIPRules
     /// <summary>Kubeconfigs and nodes know the API by the endpoint.</summary>
     public static IEnumerable<ConfigProblem> CheckChange(ControlPlaneSpec from, ControlPlaneSpec to)
     {
-        var endpoint = to.ControlPlaneEndpoint ?? from.ControlPlaneEndpoint ?? "";
+        // Not the next one: the cluster may never move to it.
+        var endpoint = from.ControlPlaneEndpoint ?? "";
         var host = endpoint[..Math.Max(endpoint.LastIndexOf(':'), 0)].Trim('[', ']');
         if (from.VirtualAddresses.Contains(host, StringComparer.Ordinal) && !to.VirtualAddresses.Contains(host, StringComparer.Ordinal))
         {
@@ -71,7 +72,7 @@ internal static class VirtualIPRules
                 Field,
                 $"no longer contains {host}",
                 "it is the cluster's endpoint: nobody would reach the API",
-                $"Write {host} again."
+                $"Write {host} again. To remove it, move the endpoint first."
             );
         }
     }

@@ -297,7 +297,7 @@ internal sealed class Simulation : IDisposable
                 new StatusReporter(Api, _time, NullLogger.Instance),
                 LastView,
                 news,
-                new AgentStatusSources(() => null, () => null, () => AgentCapabilities.All, "test"),
+                new AgentStatusSources(() => null, () => null, () => [], () => AgentCapabilities.All, "test"),
                 _time,
                 NullLogger.Instance
             ),

@@ -1,0 +1,18 @@
+namespace Cpctl.Api.Contract.Resources;
+
+/// <summary>spec.controlPlaneEndpoint is a request: the cluster moves to it only when it works.</summary>
+public static class EndpointInUse
+{
+    extension(ControlPlane controlPlane)
+    {
+        /// <summary>host:port that the cluster uses; the spec's until an operator has reported one, and null without either.</summary>
+        public string? Endpoint => controlPlane.Status?.Endpoint ?? controlPlane.Spec.ControlPlaneEndpoint;
+
+        /// <summary>A copy whose spec names the endpoint that the cluster uses.</summary>
+        public ControlPlane WithEndpointInUse() =>
+            controlPlane with
+            {
+                Spec = controlPlane.Spec with { ControlPlaneEndpoint = controlPlane.Endpoint },
+            };
+    }
+}

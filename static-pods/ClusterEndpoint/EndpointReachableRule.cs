@@ -1,0 +1,27 @@
+using Cpctl.Api.Contract.Resources;
+using Cpctl.StaticPods.Status;
+
+namespace Cpctl.StaticPods.ClusterEndpoint;
+
+/// <summary>Whether nodes reach the API at the endpoint in use, as people and joining nodes have to.</summary>
+/// <param name="listNodes">Every node, workers too.</param>
+internal sealed class EndpointReachableRule(Func<IReadOnlyList<ControlPlaneNode>> listNodes) : IConditionRule
+{
+    public Verdict? Decide(ControlPlane controlPlane, DateTimeOffset now)
+    {
+        const string type = ConditionTypes.EndpointReachable;
+        var endpoint = controlPlane.Endpoint ?? "";
+        var nodes = listNodes();
+        var tried = EndpointReports.Reporting(nodes, now).Where(node => EndpointReports.Of(node, endpoint) is not null).ToList();
+        if (tried.Count == 0)
+            return new Verdict(type, ConditionStatus.Unknown, ConditionReasons.Starting, "no node has tried the endpoint yet");
+        if (EndpointReports.Failures(tried, endpoint) is not { } failures)
+            return Verdict.True(type, ConditionReasons.AsExpected, $"{tried.Count} of {nodes.Count} nodes reach the API at {endpoint}");
+
+        var isPartial = tried.Exists(node => EndpointReports.Of(node, endpoint)!.Problem is null);
+        return Verdict.False(type, isPartial ? ConditionReasons.PartlyUnreachable : ConditionReasons.Unreachable, failures);
+    }
+
+    /// <summary>Nodes use their local endpoints, so that upgrades and rotations may go on.</summary>
+    public IEnumerable<(string Reason, string Message)> Problems(ControlPlane controlPlane, DateTimeOffset now) => [];
+}
