@@ -35,6 +35,8 @@ internal sealed class RestoredObjects(SnapshotFacts facts, RestoredSpec spec)
         var stored = Parse(value);
         var fields = stored["spec"]!.AsObject();
         fields["controlPlaneEndpoint"] = spec.Endpoint;
+        if (!spec.KeepsVirtualIP)
+            fields.Remove("virtualIP");
         if (fields["images"] is not JsonObject images)
             fields["images"] = images = [];
 

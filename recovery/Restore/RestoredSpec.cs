@@ -5,4 +5,5 @@ namespace Cpctl.Recovery.Restore;
 /// <param name="CpctlImage">The image of agent and operator.</param>
 /// <param name="LatestRevision">The highest number that any revision of the control plane has had.</param>
 /// <param name="Epoch">Of its etcd: higher than that of every etcd before.</param>
-internal sealed record RestoredSpec(string Endpoint, string CpctlImage, long LatestRevision, long Epoch);
+/// <param name="KeepsVirtualIP">False in a network that spec.virtualIP does not belong to.</param>
+internal sealed record RestoredSpec(string Endpoint, string CpctlImage, long LatestRevision, long Epoch, bool KeepsVirtualIP = true);

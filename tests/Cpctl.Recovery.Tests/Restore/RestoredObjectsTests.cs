@@ -63,6 +63,19 @@ public sealed class RestoredObjectsTests
         Assert.Equal((7, "bad"), (restored.Status!.Updates!.Sequence, Assert.Single(restored.Status.Updates.Failed).Name));
     }
 
+    [Theory]
+    [InlineData(true, "10.0.0.7")]
+    [InlineData(false, null)]
+    public void Edit_ControlPlaneWithAVirtualAddress_KeepsItOnlyInItsNetwork(bool isInNetwork, string? expected)
+    {
+        var edit = new RestoredObjects(Facts, new RestoredSpec("10.0.0.9:6443", "image", 7, 5, isInNetwork)).Edit(
+            "/registry/cpctl.dev/controlplanes/cluster"u8,
+            """{"spec":{"virtualIP":{"address":"10.0.0.7"}}}"""u8
+        );
+
+        Assert.Equal(expected, JsonSerializer.Deserialize(edit.Value, ApiJson.Default.ControlPlane)!.Spec.VirtualIP?.Address);
+    }
+
     [Fact]
     public void Edit_Worker_StaysWithoutWhatItWasAskedToDo()
     {
