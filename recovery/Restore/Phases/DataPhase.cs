@@ -37,7 +37,13 @@ internal sealed class DataPhase(Installation installation, IRestoredCluster clus
                 InitialClusterToken.Create()
             );
             var restored = installation.Record.Restored!;
-            var spec = new RestoredSpec(installation.Endpoint, installation.Spec.Images.Cpctl ?? "", restored.LastRevision, restored.Epoch, installation.Spec.VirtualIP is not null);
+            var spec = new RestoredSpec(
+                installation.Endpoint,
+                installation.Spec.Images.Cpctl ?? "",
+                restored.LastRevision,
+                restored.Epoch,
+                installation.Spec.VirtualIP is not null
+            );
             await Task.Run(() => cluster.Build(spec, directory, member, cancellationToken), cancellationToken);
         }
 

@@ -128,11 +128,9 @@ internal sealed class AddressHolder(
     {
         try
         {
-            if (
-                _record is not { } record
-                || record.Holder != node
-                || await lease.WriteAsync(record.For(null), cancellationToken) is not null
-            )
+            if (_record is not { } record || record.Holder != node)
+                return true;
+            if (await lease.WriteAsync(record.For(null), cancellationToken) is not null)
                 return true;
 
             // A renewal that was given up may have been written all the same.

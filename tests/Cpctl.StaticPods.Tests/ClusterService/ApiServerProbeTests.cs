@@ -74,7 +74,7 @@ public sealed class ApiServerProbeTests : IDisposable
         await tls.AuthenticateAsServerAsync(certificate);
         foreach (var code in codes)
         {
-            await tls.ReadAtLeastAsync(new byte[1024], 1, cancellationToken: Cancellation);
+            _ = await tls.ReadAtLeastAsync(new byte[1024], 1, cancellationToken: Cancellation);
             await tls.WriteAsync(Encoding.ASCII.GetBytes($"HTTP/1.1 {code} -\r\nContent-Length: 0\r\n\r\n"), Cancellation);
         }
     }
