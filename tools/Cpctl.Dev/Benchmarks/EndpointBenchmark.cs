@@ -82,7 +82,7 @@ internal sealed class EndpointBenchmark(string? version, IReadOnlyCollection<str
         await using var ours = new AddressMonitor(cluster.Settings.VirtualAddress);
         await using var theirs = new AddressMonitor(cluster.Settings.SecondVirtualAddress);
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        string[] hosts = [cluster.Settings.VirtualAddress, cluster.Settings.SecondVirtualAddress, cluster.Worker.Address];
+        string[] hosts = [cluster.Settings.VirtualAddress, cluster.Settings.SecondVirtualAddress, cluster.Settings.RelayAddress];
         var cells = Task.WhenAll(
             hosts.Select(async host => string.Join(" / ", await Task.WhenAll(ProbeAsync(host, false), ProbeAsync(host, true))))
         );

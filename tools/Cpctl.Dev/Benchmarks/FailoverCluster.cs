@@ -12,7 +12,7 @@ namespace Cpctl.Dev.Benchmarks;
 /// <summary>Three control-plane nodes with two virtual addresses, cpctl's and keepalived's, and a worker.</summary>
 /// <param name="Target">The node that the worker's local endpoint prefers: a fault there concerns all three ways.</param>
 /// <param name="Others">The other control-plane nodes.</param>
-/// <param name="Worker">Its port 6443 leads to its local endpoint.</param>
+/// <param name="Worker">Port 6443 of <see cref="ClusterSettings.RelayAddress"/> leads to its local endpoint.</param>
 internal sealed record FailoverCluster(ClusterSettings Settings, Node Target, IReadOnlyList<Node> Others, Node Worker)
 {
     private const string ServersFile = "/var/lib/cpctl/api-servers";
@@ -37,12 +37,13 @@ internal sealed record FailoverCluster(ClusterSettings Settings, Node Target, IR
         var installer = new Installer(cluster, toolchain, progress) { VirtualAddress = settings.VirtualAddress };
         await installer.BootstrapAsync(
             nodes[0],
-            file => file["spec"]!["certSANs"] = new JsonArray(settings.SecondVirtualAddress, worker.Address),
+            file => file["spec"]!["certSANs"] = new JsonArray(settings.SecondVirtualAddress, settings.RelayAddress),
             cancellationToken
         );
         await installer.JoinAsync(nodes[0], nodes[1..], cancellationToken: cancellationToken);
         await installer.JoinAsync(nodes[0], [worker], worker: true, cancellationToken);
         await Keepalived.StartAsync(nodes, settings.SecondVirtualAddress, cancellationToken);
+        await worker.ShellAsync($"ip addr add {settings.RelayAddress}/32 dev eth0", cancellationToken);
         await worker.ShellAsync(
             $"systemd-run socat TCP-LISTEN:{ComponentPorts.ApiServer},fork,nodelay TCP:127.0.0.1:{ComponentPorts.LocalEndpoint},nodelay",
             cancellationToken

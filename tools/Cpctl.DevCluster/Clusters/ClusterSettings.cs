@@ -57,6 +57,9 @@ public sealed record ClusterSettings(string Name, string Prefix, string SubnetPr
     /// <summary>Free for a virtual address that is not cpctl's.</summary>
     public string SecondVirtualAddress => SubnetPrefix + ".6";
 
+    /// <summary>Free for a relay to the API: the API servers' certificate may not name a worker's own address.</summary>
+    public string RelayAddress => SubnetPrefix + ".5";
+
     internal string RegistryAddress => SubnetPrefix + ".8";
 
     internal NodeDisks DisksOf(string node) => new(Path.Combine(DisksFolder, node));
