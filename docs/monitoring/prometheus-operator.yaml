@@ -226,6 +226,22 @@ spec:
         summary: The agent on {{ $labels.instance }} can't reach any API server
         description: It continues with the revision on its disk, and receives no changes.
         runbook: Run `cpctl status` on the node to see the error. Check the endpoint, the network and the node's clock.
+    - alert: CpctlVirtualIPNotHeld
+      expr: max(cpctl_virtual_ip_held) == 0
+      for: 2m
+      labels: {severity: critical}
+      annotations:
+        summary: No node has the virtual address
+        description: Clients outside the cluster can't reach the API through it. Nodes use their local endpoints.
+        runbook: Run `cpctl status` on a control-plane node to see the cause. Until it is corrected, connect to port 6443 of a node's own address.
+    - alert: CpctlLocalEndpointNoFailover
+      expr: sum by (instance) (cpctl_local_endpoint_server_ready) < 2 and count by (instance) (cpctl_local_endpoint_server_ready) > 2
+      for: 15m
+      labels: {severity: warning}
+      annotations:
+        summary: "{{ $labels.instance }} has no API server to fail over to"
+        description: The node's local endpoint knows several, and reaches one at most.
+        runbook: If `cpctl status` shows that the API servers are ready, check routes and firewalls between the nodes.
     - alert: CpctlComponentNotReady
       expr: min by (instance, component) (cpctl_component_ready) == 0
       for: 10m

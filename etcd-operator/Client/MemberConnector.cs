@@ -10,7 +10,9 @@ namespace Cpctl.Etcd.Client;
 /// <param name="timeout">Of one attempt.</param>
 internal sealed class MemberConnector(TimeSpan timeout)
 {
-    /// <summary>How long a call waits for a machine that did not answer last time: one that is off must not slow every observation.</summary>
+    /// <summary>
+    /// How long a call waits for a machine that did not answer last time: one that is off must not slow every observation.
+    /// </summary>
     private static readonly TimeSpan ShortWait = TimeSpan.FromMilliseconds(100);
 
     private volatile SocketError _last;

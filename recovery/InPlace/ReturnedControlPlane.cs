@@ -24,8 +24,8 @@ internal static class ReturnedControlPlane
             foreach (var field in Running)
                 Take(running, spec, field);
 
-            // The endpoint has moved since: it may be a new virtual address, and certSANs has the old one for kubeconfigs.
-            if (EndpointOf(now) != EndpointOf(then))
+            // The endpoint has moved since, or is moving: it may be a new virtual address, and certSANs has the old one for kubeconfigs.
+            if (EndpointOf(now) != EndpointOf(then) || (string?)running["controlPlaneEndpoint"] != EndpointOf(then))
             {
                 Take(running, spec, "virtualIP");
                 Take(running, spec, "certSANs");

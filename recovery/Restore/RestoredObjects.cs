@@ -26,7 +26,7 @@ internal sealed class RestoredObjects(SnapshotFacts facts, RestoredSpec spec)
             return KeyEdit.Drop;
 
         // A worker stays what it was.
-        return RegistryKeys.IsBelow(key, RegistryKeys.ControlPlaneNodes) ? KeyEdit.Replace(WithoutIntents(value)) : KeyEdit.Keep;
+        return RegistryKeys.IsBelow(key, RegistryKeys.ControlPlaneNodes) ? KeyEdit.Replace(Worker(value)) : KeyEdit.Keep;
     }
 
     /// <summary>Members, nodes and conditions are of the old machines; an agent would look for etcd at their addresses.</summary>
@@ -69,6 +69,14 @@ internal sealed class RestoredObjects(SnapshotFacts facts, RestoredSpec spec)
         if (facts.ControlPlane.Status?.Updates is { } updates)
             status["updates"] = JsonSerializer.SerializeToNode(updates, ApiJson.Default.UpdatesStatus);
         stored["status"] = status;
+        return Bytes(stored);
+    }
+
+    /// <summary>Without its reports of endpoints, so that this cluster does not announce itself to a worker of the original.</summary>
+    private static byte[] Worker(ReadOnlySpan<byte> value)
+    {
+        var stored = Parse(WithoutIntents(value));
+        (stored["status"] as JsonObject)?.Remove("endpoints");
         return Bytes(stored);
     }
 

@@ -255,7 +255,7 @@ internal sealed class ActiveAgent : IDisposable
                 new AddressSettings(paths).Read,
                 spec => new VirtualAddress(spec, node.Addresses.Split(','), time),
                 new HolderLease(pool, () => memory.State.EtcdEndpoints),
-                new ServerEligibility(probe.IsReadyAsync, OtherNodes, time),
+                new ServerEligibility(probe.IsReadyAsync, probe.IsListeningAsync, OtherNodes, time),
                 () => memory.State.IsLeaving,
                 news.Tell,
                 time,

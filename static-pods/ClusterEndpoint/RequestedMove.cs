@@ -10,7 +10,9 @@ using Cpctl.StaticPods.Status;
 
 namespace Cpctl.StaticPods.ClusterEndpoint;
 
-/// <summary><c>cpctl endpoint move</c>: checks an endpoint, writes it into the spec and follows the operator's <see cref="EndpointMove"/>.</summary>
+/// <summary>
+/// <c>cpctl endpoint move</c>: checks an endpoint, writes it into the spec and follows the operator's <see cref="EndpointMove"/>.
+/// </summary>
 /// <param name="api">The cluster.</param>
 /// <param name="time">Clock.</param>
 /// <param name="news">Told what the move waits for.</param>

@@ -1,4 +1,6 @@
+using System.Net;
 using System.Net.Security;
+using System.Net.Sockets;
 using System.Security.Cryptography.X509Certificates;
 using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Kubernetes.Access;
@@ -46,6 +48,23 @@ public sealed class ApiServerProbe : IDisposable
         var isReady = await AskAsync(_keeping, server, deadline.Token) || await AskAsync(_connecting, server, deadline.Token);
         cancellationToken.ThrowIfCancellationRequested();
         return isReady;
+    }
+
+    /// <summary>Whether this node's API server takes connections, ready or not.</summary>
+    public async Task<bool> IsListeningAsync(CancellationToken cancellationToken)
+    {
+        using var deadline = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+        deadline.CancelAfter(_connecting.Timeout);
+        using var client = new TcpClient();
+        try
+        {
+            await client.ConnectAsync(IPAddress.Loopback, ComponentPorts.ApiServer, deadline.Token);
+            return true;
+        }
+        catch (Exception e) when (e is SocketException or OperationCanceledException && !cancellationToken.IsCancellationRequested)
+        {
+            return false;
+        }
     }
 
     public void Dispose()

@@ -26,9 +26,13 @@ internal sealed class ServerAnnouncer(Func<IEnumerable<ControlPlaneNode>> nodes,
             await AnnounceAsync(cancellationToken);
     }
 
+    /// <summary>Only a worker that has tried this cluster's endpoint: one from a backup may belong to the original.</summary>
+    internal static bool IsLost(ControlPlaneNode node, DateTimeOffset now) =>
+        node is { Spec.Role: NodeRoles.Worker, Status.Endpoints.Count: > 0 } && AgentLiveness.IsSilent(node, now);
+
     internal async Task AnnounceAsync(CancellationToken cancellationToken)
     {
-        foreach (var worker in nodes().Where(node => node.Spec.Role == NodeRoles.Worker && AgentLiveness.IsSilent(node, time.GetUtcNow())))
+        foreach (var worker in nodes().Where(node => IsLost(node, time.GetUtcNow())))
         {
             try
             {

@@ -48,7 +48,9 @@ internal sealed class AddressHolder(
     private static readonly TimeSpan FreeingLimit = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan BetweenTries = TimeSpan.FromMilliseconds(50);
 
-    /// <summary>The first renewals announce the address again, for frames get lost; later, every tenth does, and checks for conflicts.</summary>
+    /// <summary>
+    /// The first renewals announce the address again, for frames get lost; later, every tenth does, and checks for conflicts.
+    /// </summary>
     private const int FirstAnnouncements = 5;
     private const int BetweenAnnouncements = 10;
 
@@ -182,14 +184,27 @@ internal sealed class AddressHolder(
                 await ReleaseAsync(address, record, obstacle ?? "another node has taken it", cancellationToken);
                 break;
             case ElectionStep.Challenge:
-                Remember(await lease.WriteAsync(record with { IsChallenged = true }, cancellationToken) ?? record);
-                break;
+                return await ChallengeAsync(record, cancellationToken);
             default:
                 Report(null);
                 break;
         }
 
         return Interval;
+    }
+
+    private async Task<TimeSpan> ChallengeAsync(HolderRecord record, CancellationToken cancellationToken)
+    {
+        try
+        {
+            Remember(await lease.WriteAsync(record with { IsChallenged = true }, cancellationToken) ?? record);
+            return Interval;
+        }
+        catch (EtcdException e) when (e.IsNoSpace)
+        {
+            // The holder can't write either. It should be the first to write when there is room: that may not last.
+            return Idle;
+        }
     }
 
     private void Remember(HolderRecord record)
@@ -206,7 +221,10 @@ internal sealed class AddressHolder(
         CancellationToken cancellationToken
     )
     {
-        if ((address.Locate() ?? (isHandedOver ? null : await address.FindConflictAsync(cancellationToken))) is { } problem)
+        if (
+            (address.Locate() ?? (isHandedOver || address.IsPresent ? null : await address.FindConflictAsync(cancellationToken))) is
+            { } problem
+        )
         {
             // Another node was faster: the network knows it by its announcement.
             if (await lease.ReadAsync(cancellationToken) != record)

@@ -46,7 +46,9 @@ internal static class Election
         return unchangedFor >= ChallengeAfter ? ElectionStep.Challenge : ElectionStep.Wait;
     }
 
-    /// <summary>What is left of the term, in the whole seconds that the kernel takes; zero or less when the renewal came too late.</summary>
+    /// <summary>
+    /// What is left of the term, in the whole seconds that the kernel takes; zero or less when the renewal came too late.
+    /// </summary>
     /// <param name="elapsed">Since the renewal began.</param>
     public static TimeSpan Lifetime(TimeSpan elapsed) => TimeSpan.FromSeconds(Math.Floor((Term - KernelCall - elapsed).TotalSeconds));
 }

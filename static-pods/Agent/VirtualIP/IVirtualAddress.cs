@@ -6,11 +6,16 @@ internal interface IVirtualAddress
     /// <summary>False while the interface that has it is down.</summary>
     bool IsConnected { get; }
 
+    /// <summary>Whether the machine had it at the last <see cref="Locate"/>, as when one agent follows another.</summary>
+    bool IsPresent { get; }
+
     /// <summary>Finds the interface for it.</summary>
     /// <returns>Why this machine has none; null when it has.</returns>
     string? Locate();
 
-    /// <summary>Asks the network whether another machine has it, which takes half a second. To be called after <see cref="Locate"/>.</summary>
+    /// <summary>
+    /// Asks the network whether another machine has it, which takes half a second. To be called after <see cref="Locate"/>.
+    /// </summary>
     /// <returns>Who has it; null when nobody does.</returns>
     Task<string?> FindConflictAsync(CancellationToken cancellationToken);
 

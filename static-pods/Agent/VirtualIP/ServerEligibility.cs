@@ -3,14 +3,16 @@ using System.Net;
 namespace Cpctl.StaticPods.Agent.VirtualIP;
 
 /// <summary>
-/// Whether the node's API server may have the virtual address: when it is ready, or no other one is. When all are slow, or lack their KMS
-/// plugin, people need the address to correct that.
+/// Whether the node's API server may have the virtual address: when it is ready, or when it runs and no other one is ready. When all are
+/// slow, or lack their KMS plugin, people need the address to correct that.
 /// </summary>
 /// <param name="isReady">Asks the API server at an address; answers within <see cref="ProbeTimeout"/>.</param>
+/// <param name="isListening">Whether the node's own takes connections.</param>
 /// <param name="others">The addresses of the other control-plane nodes.</param>
 /// <param name="time">Clock.</param>
 internal sealed class ServerEligibility(
     Func<string, CancellationToken, Task<bool>> isReady,
+    Func<CancellationToken, Task<bool>> isListening,
     Func<IEnumerable<string>> others,
     TimeProvider time
 )
@@ -22,7 +24,9 @@ internal sealed class ServerEligibility(
     private Task<bool>? _probe;
     private long _probeStart;
 
-    /// <summary>Takes up the last probe if it has ended, and begins the next. It never waits: a slow server must not delay renewals.</summary>
+    /// <summary>
+    /// Takes up the last probe if it has ended, and begins the next. It never waits: a slow server must not delay renewals.
+    /// </summary>
     public async ValueTask<bool> PollAsync(CancellationToken cancellationToken)
     {
         if (_probe is { IsCompleted: true } ended)
@@ -47,6 +51,6 @@ internal sealed class ServerEligibility(
                 return false;
         }
 
-        return true;
+        return await isListening(cancellationToken);
     }
 }

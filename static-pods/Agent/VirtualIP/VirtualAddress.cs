@@ -24,6 +24,8 @@ public sealed class VirtualAddress(VirtualIPSpec spec, IReadOnlyCollection<strin
         }
     }
 
+    public bool IsPresent => _addresses.All(address => address.Link.Addresses.Any(own => own.Address.Equals(address.Address)));
+
     /// <summary>Why this machine may not take it; null when it may.</summary>
     public async Task<string?> FindProblemAsync(CancellationToken cancellationToken) =>
         Locate() ?? await FindConflictAsync(cancellationToken);

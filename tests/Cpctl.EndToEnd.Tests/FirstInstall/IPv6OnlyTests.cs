@@ -4,7 +4,9 @@ using Cpctl.DevCluster.Nodes;
 
 namespace Cpctl.EndToEnd.Tests.FirstInstall;
 
-/// <summary>Two control-plane nodes whose only IPv4 address is loopback. This machine can't reach them: every check runs on a node.</summary>
+/// <summary>
+/// Two control-plane nodes whose only IPv4 address is loopback. This machine can't reach them: every check runs on a node.
+/// </summary>
 [Collection(FreshNodes.Collection)]
 [Trait("Category", "Soak")]
 [Trait("Matrix", "Representative")]

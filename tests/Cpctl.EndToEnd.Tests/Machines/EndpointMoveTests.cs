@@ -6,7 +6,9 @@ using Cpctl.EndToEnd.Tests.Rollouts;
 
 namespace Cpctl.EndToEnd.Tests.Machines;
 
-/// <summary>A cluster that was installed at its first node's address gets other endpoints, by the command and by edits of the spec.</summary>
+/// <summary>
+/// A cluster that was installed at its first node's address gets other endpoints, by the command and by edits of the spec.
+/// </summary>
 [Collection(FreshNodes.Collection)]
 [Trait("Category", "Soak")]
 public sealed class EndpointMoveTests(FreshNodes nodes)

@@ -37,6 +37,8 @@ public sealed class LocalEndpointTests(FreshNodes nodes)
         Eventually.HoldsAsync($"{worker.Name} reaches the API and lists {server.Name}", TimeSpan.FromMinutes(4), async () =>
         {
             await worker.BashAsync($"grep -x https://{server.Address}:6443 {ServersFile} && curl -fsk -m 5 https://127.0.0.1:7443/readyz");
-            return null;
+            return (await server.GetAsync("controlplanenodes", worker.Name))["status"]?["endpoints"]?.AsArray().Count > 0
+                ? null
+                : "it has not reported";
         });
 }

@@ -77,6 +77,17 @@ public sealed class RestoredObjectsTests
     }
 
     [Fact]
+    public void Edit_Worker_HasNotTriedThisClustersEndpoint()
+    {
+        var edited = Edit(
+            "/registry/cpctl.dev/controlplanenodes/w1",
+            """{"status":{"phase":"Ready","endpoints":[{"endpoint":"lb:6443"}]}}"""
+        );
+
+        Assert.Equal("""{"status":{"phase":"Ready"}}""", edited?.ToJsonString());
+    }
+
+    [Fact]
     public void Edit_Worker_StaysWithoutWhatItWasAskedToDo()
     {
         var edited = Edit(

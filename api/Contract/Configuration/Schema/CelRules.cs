@@ -11,7 +11,9 @@ internal static class CelRules
 {
     private const string Key = "x-kubernetes-validations";
 
-    /// <summary>First minor release of 1.x that gets rules. They are stable in the one before, which still runs during an upgrade.</summary>
+    /// <summary>
+    /// First minor release of 1.x that gets rules. They are stable in the one before, which still runs during an upgrade.
+    /// </summary>
     private const int Since = 30;
 
     /// <summary>Changes the rules of a definition in place, or removes them if the release has none.</summary>

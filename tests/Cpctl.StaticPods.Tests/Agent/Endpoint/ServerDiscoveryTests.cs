@@ -53,9 +53,21 @@ public sealed class ServerDiscoveryTests
         Assert.Equal([Lost], _discovery.AddTo([Lost]));
     }
 
-    private static ControlPlaneNode Worker(string ip) =>
+    [Theory]
+    [InlineData(30, false, false)]
+    [InlineData(100, false, true)]
+    [InlineData(100, true, false)]
+    public void IsLost_OnlyAWorkerThatReportedAndStopped(int silentSeconds, bool isFromBackup, bool expected) =>
+        Assert.Equal(expected, ServerAnnouncer.IsLost(Worker("10.0.0.5", silentSeconds, isFromBackup), _time.GetUtcNow()));
+
+    private ControlPlaneNode Worker(string ip, int silentSeconds = 3600, bool isFromBackup = false) =>
         new()
         {
             Spec = new ControlPlaneNodeSpec { Role = NodeRoles.Worker, Ip = ip },
+            Status = new ControlPlaneNodeStatus
+            {
+                LastHeartbeat = _time.GetUtcNow().AddSeconds(-silentSeconds),
+                Endpoints = isFromBackup ? [] : [new EndpointStatus { Endpoint = Lost.Authority }],
+            },
         };
 }

@@ -133,6 +133,19 @@ public sealed class AddressHolderTests
         Assert.Same(recovered, Holder);
     }
 
+    [Fact]
+    public void Run_NoApiServerIsReadyAndTheHoldersEnds_OneThatRunsGetsTheAddress()
+    {
+        Pass(TimeSpan.FromSeconds(5));
+        Holder!.HasRunningServer = false;
+        foreach (var node in _nodes)
+            node.HasReadyServer = false;
+
+        Pass(TimeSpan.FromSeconds(3));
+
+        Assert.True(Holder?.HasRunningServer);
+    }
+
     [Theory]
     [InlineData(5, false)]
     [InlineData(15, true)]

@@ -28,6 +28,7 @@ internal sealed class SimulatedHolder : IVirtualAddress, IHolderLease
             this,
             new ServerEligibility(
                 (address, _) => Task.FromResult(address == "other" ? isAnyServerReady() : HasReadyServer),
+                _ => Task.FromResult(HasRunningServer),
                 () => ["other"],
                 time
             ),
@@ -47,6 +48,10 @@ internal sealed class SimulatedHolder : IVirtualAddress, IHolderLease
     public VirtualIPStatus? Status => _holder.Status;
 
     public bool HasReadyServer { get; set; } = true;
+
+    public bool HasRunningServer { get; set; } = true;
+
+    public bool IsPresent => HasAddress;
 
     public bool IsCutOff { get; set; }
 
