@@ -19,6 +19,9 @@ public sealed record LoadUser(LoadToken Token, LoadTrust Trust)
         var handler = new SocketsHttpHandler
         {
             UseProxy = false,
+
+            // Otherwise the next requests wait for the connection that an earlier one gave up, for five more seconds.
+            ConnectTimeout = timeout,
             AutomaticDecompression = DecompressionMethods.None,
             PooledConnectionLifetime = keepsConnection ? Timeout.InfiniteTimeSpan : TimeSpan.Zero,
             KeepAlivePingDelay = TimeSpan.FromSeconds(10),
