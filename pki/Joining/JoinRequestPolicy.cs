@@ -39,6 +39,7 @@ public static class JoinRequestPolicy
                 ?? EvictedProblem(facts, terms)
                 ?? NameProblem(facts, terms)
                 ?? AddressProblem(facts, terms.Node, terms.Ip, terms.Role)
+                ?? FamilyProblem(facts, terms.Ip)
                 ?? JoinDecision.Approve($"{Word(terms.Role)} {terms.Node} joins with token {TokenId(facts.Request)}");
     }
 
@@ -166,13 +167,18 @@ public static class JoinRequestPolicy
         if (facts.Spec is { } spec && ControlPlaneRules.CheckNodeAddress(spec, address) is [{ } problem, ..])
             return JoinDecision.Deny("AddressTaken", $"{problem.Path}: {problem.What}");
 
-        if (facts.Spec is { } networks && ControlPlaneRules.CheckNodeAddressFamily(networks, address) is [{ } family, ..])
-            return JoinDecision.Deny("OtherAddressFamily", $"{family.Path} {family.What}; {family.Why}. {family.Remedy}");
-
         return role == NodeRole.Worker && facts.ApiServerNames.Contains(address.ToString())
             ? JoinDecision.Deny("AddressTaken", $"{text} is an address of the API server")
             : null;
     }
+
+    /// <summary>Only for a node that joins: one that was admitted before this rule must still get its certificates renewed.</summary>
+    private static JoinDecision? FamilyProblem(JoinFacts facts, string text) =>
+        facts.Spec is { } spec
+        && IpAddressRules.TryParse(text, out var address)
+        && ControlPlaneRules.CheckNodeAddressFamily(spec, address) is [{ } family, ..]
+            ? JoinDecision.Deny("OtherAddressFamily", $"{family.Path} {family.What}; {family.Why}. {family.Remedy}")
+            : null;
 
     private static string Word(NodeRole role) => role == NodeRole.ControlPlane ? "control-plane" : "worker";
 }
