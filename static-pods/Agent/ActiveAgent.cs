@@ -172,16 +172,7 @@ internal sealed class ActiveAgent : IDisposable
             Memory = memory,
             Journal = journal,
         };
-        var reachability = new ReachabilityWatch(
-            () => _api.ControlPlane,
-            async (address, token) =>
-                await ReachabilityProbe.AskAsync(
-                    address,
-                    await File.ReadAllTextAsync(Path.Combine(paths.PkiDirectory, "ca.crt"), token),
-                    token
-                ),
-            time
-        );
+        var reachability = ReachabilityWatch.Of(() => _api.ControlPlane, Path.Combine(paths.PkiDirectory, "ca.crt"), time);
         _loop = new AgentLoop(
             parts,
             new RevisionSource(staged, _api, slots, manifests, memory, logger),

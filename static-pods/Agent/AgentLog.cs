@@ -149,10 +149,10 @@ internal static partial class AgentLog
     [LoggerMessage(4047, LogLevel.Warning, "another node takes the virtual address only after some seconds: {Reason}")]
     public static partial void VirtualIPNotFreed(ILogger logger, string reason);
 
-    [LoggerMessage(4060, LogLevel.Information, "no known API server answers; the local endpoint uses {Server}, which announced itself")]
+    [LoggerMessage(4048, LogLevel.Information, "no known API server answers; the local endpoint uses {Server}, which announced itself")]
     public static partial void ServerAnnounced(ILogger logger, string server);
 
-    [LoggerMessage(4061, LogLevel.Warning, "no known API server answers, and announcements of others can't be received: {Reason}")]
+    [LoggerMessage(4049, LogLevel.Warning, "no known API server answers, and announcements of others can't be received: {Reason}")]
     public static partial void AnnouncementsNotReceived(ILogger logger, string reason);
 
     [LoggerMessage(4090, LogLevel.Warning, "the journal can't be written: {Reason}")]

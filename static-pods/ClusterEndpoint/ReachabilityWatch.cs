@@ -31,6 +31,14 @@ internal sealed class ReachabilityWatch(
     /// <summary>For the node's status.</summary>
     public IReadOnlyList<EndpointStatus> Status => _status;
 
+    /// <param name="authorityFile">The cluster's authorities, PEM; read for every request, as they are rotated.</param>
+    public static ReachabilityWatch Of(Func<ControlPlane?> controlPlane, string authorityFile, TimeProvider time) =>
+        new(
+            controlPlane,
+            async (address, token) => await ReachabilityProbe.AskAsync(address, await File.ReadAllTextAsync(authorityFile, token), token),
+            time
+        );
+
     public async Task RunAsync(CancellationToken cancellationToken)
     {
         while (true)

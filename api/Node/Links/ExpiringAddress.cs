@@ -69,8 +69,9 @@ public sealed class ExpiringAddress(IPAddress address, NetworkLink link, TimePro
         socket.Send(LinkFrames.Announcement(link.Mac, address));
     }
 
-    /// <summary>For the frames of the interface that concern addresses of this family.</summary>
-    internal Socket Open()
+    /// <summary>A socket for the frames of the interface that concern addresses of this family.</summary>
+    /// <exception cref="SocketException">The interface is down, or this process may not send frames.</exception>
+    public Socket Open()
     {
         var protocol = LinkFrames.ProtocolOf(address);
         var socket = new Socket(AddressFamily.Packet, SocketType.Raw, (ProtocolType)(ushort)IPAddress.HostToNetworkOrder((short)protocol));

@@ -9,7 +9,7 @@ namespace Cpctl.Api.Node.Links;
 /// Ethernet frames by which machines on one network tell each other who has an address: ARP for IPv4 (RFC 826, 5227), neighbour discovery
 /// for IPv6 (RFC 4861, 4862). Pure.
 /// </summary>
-internal static class LinkFrames
+public static class LinkFrames
 {
     private const int EtherHeader = 14;
     private const int ArpLength = 28;
