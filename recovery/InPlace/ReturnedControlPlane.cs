@@ -25,7 +25,8 @@ internal static class ReturnedControlPlane
                 Take(running, spec, field);
 
             // The endpoint has moved since, or is moving: it may be a new virtual address, and certSANs has the old one for kubeconfigs.
-            if (EndpointOf(now) != EndpointOf(then) || (string?)running["controlPlaneEndpoint"] != EndpointOf(then))
+            var requested = (string?)running["controlPlaneEndpoint"] ?? EndpointOf(now);
+            if (EndpointOf(now) != EndpointOf(then) || requested != EndpointOf(then))
             {
                 Take(running, spec, "virtualIP");
                 Take(running, spec, "certSANs");

@@ -53,6 +53,17 @@ public sealed class ReturnedControlPlaneTests
     }
 
     [Fact]
+    public void Merge_EndpointIsMoving_KeepsTheAddressThatItMovesTo()
+    {
+        var merged = Merge(
+            """{"spec":{"controlPlaneEndpoint":"10.0.0.10:6443","virtualIP":{"address":"10.0.0.10"}},"status":{"endpoint":"lb:6443"}}""",
+            """{"spec":{"controlPlaneEndpoint":"lb:6443"}}"""
+        );
+
+        Assert.Equal("10.0.0.10", (string?)merged!["spec"]!["virtualIP"]?["address"]);
+    }
+
+    [Fact]
     public void Merge_SameSettings_NoNewGeneration()
     {
         const string stored = """{"metadata":{"generation":9},"spec":{"version":"v1.20.2","etcd":{"version":"3.5.30"}}}""";

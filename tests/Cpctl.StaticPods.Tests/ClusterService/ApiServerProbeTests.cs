@@ -32,9 +32,10 @@ public sealed class ApiServerProbeTests : IDisposable
     [InlineData("a-kubelet", "200,200", "-")]
     public async Task IsReady_KeepsItsConnection_AndOnlyANewOneSaysNo(string name, string connections, string expected)
     {
-        using var certificate = Certificate(name);
+        using var issuer = Authority();
+        using var certificate = Certificate(name, issuer);
         var authority = Path.Combine(_folder.FullName, "ca.crt");
-        await File.WriteAllTextAsync(authority, certificate.ExportCertificatePem(), Cancellation);
+        await File.WriteAllTextAsync(authority, issuer.ExportCertificatePem(), Cancellation);
         using var probe = new ApiServerProbe(authority, TimeSpan.FromMinutes(1));
         _listener.Start();
         var serving = ServeAsync(certificate, connections.Split(','));
@@ -45,7 +46,16 @@ public sealed class ApiServerProbeTests : IDisposable
         await serving.WaitAsync(TimeSpan.FromMinutes(1), Cancellation);
     }
 
-    private static X509Certificate2 Certificate(string name)
+    private static X509Certificate2 Authority()
+    {
+        using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
+        var request = new CertificateRequest("CN=authority", key, HashAlgorithmName.SHA256);
+        request.CertificateExtensions.Add(X509BasicConstraintsExtension.CreateForCertificateAuthority());
+        var now = TimeProvider.System.GetUtcNow();
+        return request.CreateSelfSigned(now.AddHours(-1), now.AddHours(1));
+    }
+
+    private static X509Certificate2 Certificate(string name, X509Certificate2 issuer)
     {
         using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
         var request = new CertificateRequest("CN=server", key, HashAlgorithmName.SHA256);
@@ -53,8 +63,8 @@ public sealed class ApiServerProbeTests : IDisposable
         names.AddDnsName(name);
         names.AddIpAddress(IPAddress.Loopback);
         request.CertificateExtensions.Add(names.Build());
-        var now = TimeProvider.System.GetUtcNow();
-        return request.CreateSelfSigned(now.AddHours(-1), now.AddHours(1));
+        using var signed = request.Create(issuer, new DateTimeOffset(issuer.NotBefore), new DateTimeOffset(issuer.NotAfter), [1]);
+        return signed.CopyWithPrivateKey(key);
     }
 
     private async Task ServeAsync(X509Certificate2 certificate, string[] connections)
