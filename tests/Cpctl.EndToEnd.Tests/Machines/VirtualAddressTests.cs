@@ -68,10 +68,10 @@ public sealed class VirtualAddressTests(FreshNodes nodes)
     public Task Address_OfAnotherNetworkMachineOrCluster_IsRefusedOrReported() => nodes.WithNodesAsync(["vip4", "stranger"], async all =>
         {
             var (node, stranger) = (all[0], all[1]);
-            await IsRefusedAsync(node, "192.0.2.7", "192.0.2.7 is outside this machine's networks");
-            await IsRefusedAsync(node, stranger.Address, await MacAsync(stranger));
+            await IsRefusedAsync(node, "192.0.2.7", exitCode: 1, "192.0.2.7 is outside this machine's networks");
+            await IsRefusedAsync(node, stranger.Address, exitCode: 3, await MacAsync(stranger));
             await Installer.BootstrapAsync(node, cancellationToken: Cancellation);
-            await IsRefusedAsync(stranger, Address, await MacAsync(node));
+            await IsRefusedAsync(stranger, Address, exitCode: 3, await MacAsync(node));
 
             await using var monitor = new AddressMonitor(Address);
             await stranger.BashAsync($"ip addr add {Address}/32 dev eth0");
@@ -114,14 +114,14 @@ public sealed class VirtualAddressTests(FreshNodes nodes)
         return holders[0];
     }
 
-    private async Task IsRefusedAsync(Node node, string address, string reason)
+    private async Task IsRefusedAsync(Node node, string address, int exitCode, string reason)
     {
         await nodes.WriteConfigurationAsync(node, $"{address}:6443", file =>
             file["spec"]!["virtualIP"] = new JsonObject { ["address"] = address }
         );
         var result = await node.CpctlAsync("bootstrap", "--config", ControlPlaneFile.Path);
         Log.Progress.Say(result.Error);
-        Assert.Equal(3, result.ExitCode);
+        Assert.Equal(exitCode, result.ExitCode);
         Assert.Contains(reason, result.Error, StringComparison.Ordinal);
         Assert.False(await InstalledNodes.IsInstalledAsync(node, Cancellation));
     }
