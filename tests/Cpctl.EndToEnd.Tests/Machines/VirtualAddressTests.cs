@@ -71,7 +71,7 @@ public sealed class VirtualAddressTests(FreshNodes nodes)
             await IsRefusedAsync(node, "192.0.2.7", exitCode: 1, "192.0.2.7 is outside this machine's networks");
             await IsRefusedAsync(node, stranger.Address, exitCode: 3, await MacAsync(stranger));
             await Installer.BootstrapAsync(node, cancellationToken: Cancellation);
-            await IsRefusedAsync(stranger, Address, exitCode: 3, await MacAsync(node));
+            await IsRefusedAsync(stranger, Address, exitCode: 3, $"a cluster is already served at {Address}:6443");
 
             await using var monitor = new AddressMonitor(Address);
             await stranger.BashAsync($"ip addr add {Address}/32 dev eth0");
