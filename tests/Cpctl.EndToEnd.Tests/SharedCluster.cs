@@ -129,6 +129,13 @@ public sealed class SharedCluster : IAsyncLifetime, ICollectionFixture<SharedClu
         // The tests roll many revisions out, and would wait five seconds for each on each node.
         await Installer.BootstrapAsync(Nodes[0], file => file["spec"]!["rollout"] = new JsonObject { ["minReadySeconds"] = 1 });
         await Installer.JoinAsync(Nodes[0], Nodes.Skip(1));
+
+        // A new cluster's operator applies its definitions once, which would undo what the first test does to them.
+        await Eventually.HoldsAsync("the operator has applied its definitions", TimeSpan.FromMinutes(4), async () =>
+        {
+            await Nodes[0].KubectlAsync("get configmap -n cpctl-system own-objects");
+            return null;
+        });
     }
 
     /// <summary>Puts an image on every node, in place of what has its name there.</summary>

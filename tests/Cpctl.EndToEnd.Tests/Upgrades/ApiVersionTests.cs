@@ -22,12 +22,6 @@ public sealed class ApiVersionTests(SharedCluster cluster)
     [Fact]
     public async Task Object_WrittenInEitherVersion_IsTheSameAndMigratesWithItsDefinition()
     {
-        // A new cluster's operator applies the definitions once, which would undo this test's change.
-        await Eventually.HoldsAsync("the operator has applied its definitions", TimeSpan.FromMinutes(2), async () =>
-        {
-            await _node.KubectlAsync("get configmap -n cpctl-system own-objects");
-            return null;
-        });
         try
         {
             await _node.ApplyAsync(Pool);
