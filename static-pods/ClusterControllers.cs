@@ -8,6 +8,7 @@ using Cpctl.Etcd.Membership;
 using Cpctl.Pki.Signers;
 using Cpctl.StaticPods.ClusterEndpoint;
 using Cpctl.StaticPods.ClusterService;
+using Cpctl.StaticPods.Drains;
 using Cpctl.StaticPods.Events;
 using Cpctl.StaticPods.KubeProxy;
 using Cpctl.StaticPods.Manifests;
@@ -129,7 +130,8 @@ public sealed class ClusterControllers : IDisposable
                     loggers.CreateLogger<UpdateController>()
                 )
             ),
-            Owned(new NodePoolController(client, caches, time, loggers.CreateLogger<NodePoolController>())),
+            Owned(new NodePoolController(client, caches, facts.ClusterId, time, loggers.CreateLogger<NodePoolController>())),
+            Owned(new DrainController(client, caches, time, loggers.CreateLogger<DrainController>())),
             Owned(new NodeLabelController(client, caches.Nodes, caches.KubeNodes, time, loggers.CreateLogger<NodeLabelController>())),
             Owned(new NodeAddressController(client, recorder, caches.Nodes, time, loggers.CreateLogger<NodeAddressController>())),
             new ServiceEndpointsController(

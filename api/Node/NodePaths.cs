@@ -155,6 +155,24 @@ public sealed class NodePaths
     /// <summary>The same file, once the host has put the proved ones back because the time was over.</summary>
     public string KubeletPutBackFile => At("run/cpctl/kubelet.put-back");
 
+    /// <summary>The machine's configuration, with files from Secrets, and what the machine had before.</summary>
+    public string MachineDirectory => At("var/lib/cpctl/machine");
+
+    /// <summary>What the agent asks of the machine service, which runs while this file exists.</summary>
+    public string MachineRequestFile => At("var/lib/cpctl/machine/request.json");
+
+    public string MachineStateFile => At("var/lib/cpctl/machine/state.json");
+
+    public string MachineSealingKeyFile => At("var/lib/cpctl/machine/sealing.key");
+
+    public string MachineJournal => At("var/lib/cpctl/journal/machine.jsonl");
+
+    /// <summary>What the machine service answers.</summary>
+    public string MachineReportFile => At("run/cpctl/machine.report");
+
+    /// <summary>Exists when systemd has the units of the machine service.</summary>
+    public string MachineUnitsMarker => At("run/cpctl/machine.units");
+
     /// <summary>Where the node's container runtime listens.</summary>
     public string RuntimeSocket => At(_runtime);
 

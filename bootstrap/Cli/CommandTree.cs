@@ -68,6 +68,7 @@ internal static class CommandTree
             VersionCommand.Create(services),
             CompletionCommand.Create(services),
             AgentCommand.Create(services),
+            MachineCommand.Create(services),
             OperatorCommand.Create(services),
             EtcdLaunchCommand.Create(),
             VerifyPodCommand.Create(),

@@ -11,6 +11,15 @@ namespace Cpctl.Bootstrap.Kubelets;
 /// </summary>
 internal sealed class KubeletSupervision(IHost host, NodePaths paths)
 {
+    /// <summary>The units that wait for the agent's requests, or for a shutdown.</summary>
+    private static readonly string[] Watches =
+    [
+        KubeletUnits.RestartPath,
+        KubeletUnits.TrialPath,
+        MachineUnits.RequestPath,
+        MachineUnits.Shutdown,
+    ];
+
     /// <exception cref="CpctlException">systemd refused.</exception>
     public async Task EnsureRunningAsync(CancellationToken cancellationToken)
     {
@@ -20,7 +29,7 @@ internal sealed class KubeletSupervision(IHost host, NodePaths paths)
         var written = Units().Select(unit => AtomicFile.Write(unit.File, unit.Text, FileModes.Public)).ToList();
         if (written.Contains(true))
             await SystemctlAsync(["daemon-reload"], cancellationToken);
-        await SystemctlAsync(["enable", KubeletUnits.RestartPath, KubeletUnits.TrialPath, KubeletUnits.Kubelet], cancellationToken);
+        await SystemctlAsync(["enable", .. Watches, KubeletUnits.Kubelet], cancellationToken);
 
         // The kubelet may have run before, with its package's settings.
         if (!RunsAsWritten())
@@ -31,7 +40,7 @@ internal sealed class KubeletSupervision(IHost host, NodePaths paths)
             await SystemctlAsync(["restart", KubeletUnits.Kubelet], cancellationToken);
         }
 
-        await SystemctlAsync(["start", KubeletUnits.RestartPath, KubeletUnits.TrialPath], cancellationToken);
+        await SystemctlAsync(["start", .. Watches], cancellationToken);
     }
 
     /// <summary>For a node that leaves its cluster: the kubelet stops and does not come back by itself.</summary>
@@ -46,7 +55,7 @@ internal sealed class KubeletSupervision(IHost host, NodePaths paths)
 
         // systemctl refuses to disable what is not there.
         var ours = KubeletUnits.Present(paths);
-        string[] enabled = [KubeletUnits.RestartPath, KubeletUnits.TrialPath, KubeletUnits.Kubelet];
+        string[] enabled = [.. Watches, MachineUnits.Service, KubeletUnits.Kubelet];
         var there = enabled
             .Where(unit =>
                 ours.Contains(KubeletUnits.FileOf(paths, unit)) || (unit == KubeletUnits.Kubelet && KubeletUnits.HasKubelet(paths))

@@ -20,7 +20,7 @@ internal static class KubeletUnits
     private const string Folder = "etc/systemd/system/";
 
     /// <summary>Begins every file that cpctl writes for systemd.</summary>
-    private const string Mark = "# Written by cpctl.";
+    public const string Mark = "# Written by cpctl.";
 
     /// <summary>Where packages and administrators put units (systemd.unit(5)).</summary>
     private static readonly string[] Folders =
@@ -54,12 +54,14 @@ internal static class KubeletUnits
             (FileOf(paths, RestartService), Restart(paths, systemctl)),
             (FileOf(paths, TrialPath), TrialWatch(paths)),
             (FileOf(paths, TrialService), Trial(paths)),
+            .. MachineUnits.All(paths).Select(unit => (FileOf(paths, unit.Unit), unit.Text)),
         ];
 
     /// <summary>Those of cpctl's files that are there, whenever they were written.</summary>
     public static IReadOnlyList<string> Present(NodePaths paths) =>
         [
             .. new[] { Kubelet, KubeletDropIn, RestartPath, RestartService, TrialPath, TrialService }
+                .Concat(MachineUnits.All(paths).Select(unit => unit.Unit))
                 .Select(unit => FileOf(paths, unit))
                 .Where(IsOurs),
         ];

@@ -1,6 +1,7 @@
 using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Errors;
 using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Node;
 using Cpctl.Api.Node.Images;
 using Cpctl.Bootstrap.Host;
 

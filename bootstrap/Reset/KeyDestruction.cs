@@ -38,6 +38,9 @@ internal static class KeyDestruction
                 .Where(HoldsKey),
             .. new[]
             {
+                paths.MachineSealingKeyFile,
+                paths.MachineRequestFile,
+                paths.MachineStateFile,
                 paths.ControllerManagerKubeconfig,
                 paths.SchedulerKubeconfig,
                 paths.KubeletKubeconfig,

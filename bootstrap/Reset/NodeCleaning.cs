@@ -56,6 +56,7 @@ internal sealed class NodeCleaning(
         foreach (var trace in NodeTraces.Of(paths))
             archive.Move(trace, NameOf(trace), Path.GetDirectoryName(trace) == paths.EtcdDataDirectory ? paths.EtcdArchiveDirectory : null);
         File.Delete(paths.AgentSocket);
+        File.Delete(paths.MachineReportFile);
     }
 
     /// <summary>Where it was, in one name: several folders are called pki.</summary>

@@ -26,6 +26,7 @@ internal static class NodeTraces
             paths.ConfigDirectory,
             paths.RevisionsDirectory,
             Path.GetDirectoryName(paths.MembershipFile)!,
+            paths.MachineDirectory,
             paths.BinDirectory,
             paths.BackupDirectory,
             paths.DrillDirectory,

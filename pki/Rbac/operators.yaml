@@ -52,6 +52,13 @@ rules:
 - apiGroups: [""]
   resources: [events]
   verbs: [get, create, patch]
+# To drain nodes.
+- apiGroups: [""]
+  resources: [pods]
+  verbs: [list]
+- apiGroups: [""]
+  resources: [pods/eviction]
+  verbs: [create]
 # A rotation of service-account keys signs the tokens that Secrets hold anew.
 - apiGroups: [""]
   resources: [secrets]

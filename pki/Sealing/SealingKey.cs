@@ -37,14 +37,17 @@ public sealed class SealingKey : IDisposable
     }
 
     /// <summary>This node's key; made, and on disk before this returns, when there is none yet.</summary>
-    public static SealingKey LoadOrCreate(NodePaths paths)
+    public static SealingKey LoadOrCreate(NodePaths paths) => LoadOrCreate(paths.SealingKeyFile);
+
+    /// <summary>The same of a key for another purpose than signers.</summary>
+    public static SealingKey LoadOrCreate(string file)
     {
-        if (File.Exists(paths.SealingKeyFile))
-            return FromPem(File.ReadAllText(paths.SealingKeyFile));
+        if (File.Exists(file))
+            return FromPem(File.ReadAllText(file));
 
         var key = Create();
-        NodeDirectory.Ensure(paths.SignersDirectory, FileModes.SecretDirectory);
-        AtomicFile.Write(paths.SealingKeyFile, key.Key.ExportPkcs8PrivateKeyPem() + "\n", FileModes.Secret);
+        NodeDirectory.Ensure(Path.GetDirectoryName(file)!, FileModes.SecretDirectory);
+        AtomicFile.Write(file, key.Key.ExportPkcs8PrivateKeyPem() + "\n", FileModes.Secret);
         return key;
     }
 

@@ -19,6 +19,7 @@ using Cpctl.StaticPods.Agent.Etcd;
 using Cpctl.StaticPods.Agent.Execution;
 using Cpctl.StaticPods.Agent.Failover;
 using Cpctl.StaticPods.Agent.LocalApi;
+using Cpctl.StaticPods.Agent.Machine;
 using Cpctl.StaticPods.Agent.Observing;
 using Cpctl.StaticPods.Agent.Registries;
 using Cpctl.StaticPods.Agent.Reporting;
@@ -77,7 +78,7 @@ internal sealed class ActiveAgent : IDisposable
             AgentLog.JournalTorn(logger, journal.Torn);
         var cri = Own(new CriClient(paths.WithRuntime(node.RuntimeSocket).RuntimeSocket, time));
         var apiLogger = options.Loggers.CreateLogger("Cpctl.Agent.Api");
-        var client = Own(new KubernetesClient(AgentAccess.Of(paths, node, memory.State.Successor), time, apiLogger, Requests));
+        var client = Own(Connect());
         var slotClients = Own(new ApiServerClients(paths, time, logger));
         var manifests = new ManifestDirectory(paths, time);
         var health = Own(
@@ -104,39 +105,26 @@ internal sealed class ActiveAgent : IDisposable
         IEtcdFailover failover = isWorker ? new NoFailover() : Own(new EtcdFailover(paths, time, logger));
         var pods = new PodObserver(cri, node.Name);
         var expired = new ExpiredClients(pods, cri, paths, logger);
-        INodePreparation files = isWorker
-            ? new WorkerPreparation(
-                client,
-                paths,
-                node,
-                () => memory.State.LastGood is { } good ? staged.TryLoad(good) : null,
-                expired,
-                time,
-                logger
-            )
-            : new NodePreparation(
-                paths,
-                node,
-                new SignersFollower(
-                    client,
-                    paths,
-                    node,
-                    () => _api.ControlPlane?.Status?.Keys?.Generation,
-                    new Archive(paths, time),
-                    logger
-                ),
-                expired,
-                time,
-                logger
-            );
-        var preparation = new ServedPreparation(
-            files,
-            new ServedCertificates(node.Ip, ServedCertificates.PortOf, time),
+        var preparation = NodePreparations.Of(
+            client,
             paths,
+            node,
+            _api,
+            () => memory.State.LastGood is { } good ? staged.TryLoad(good) : null,
+            expired,
             time,
             logger
         );
-
+        var shutdown = new ShutdownRequest(() => _virtualIP?.Status?.Held == true, wakeup, time);
+        var machine = new MachineKeeper(
+            paths,
+            node,
+            _api,
+            view,
+            new MachineProof(node.Name, manifests, view, Connect, time),
+            wakeup.Set,
+            time
+        );
         _reporter = new StatusReporter(_api, time, logger);
         AgentMetrics.Observe(meter, () => view.Report);
         EndpointMetrics.Observe(meter, endpoint);
@@ -144,7 +132,7 @@ internal sealed class ActiveAgent : IDisposable
         OperatorWatch.Age.Observe(meter, () => _operators?.Silence.TotalSeconds);
         var exporter = Own(new MetricExporter(meter, RuntimeMetrics.Meter, Own(ProcessMetrics.Of(options.Version, time))));
         var undo = new RevisionUndo(memory, new StagedRevisions(paths, node));
-        _local = new LocalApiServer(paths, view, exporter.Write, Leave, Undo, time, logger);
+        _local = new LocalApiServer(paths, view, exporter.Write, Leave, Undo, shutdown.RenewAsync, time, logger);
         _events = new EventQueue(new EventRecorder(client, "cpctl-agent", node.Name, time, apiLogger), time);
         var news = new NodeEvents(node, () => _api.Node, _events, new WorkMetrics(meter, time));
         var parts = new NodeParts
@@ -169,6 +157,7 @@ internal sealed class ActiveAgent : IDisposable
                 time
             ),
             Registries = new RegistryHostsKeeper(new RegistryHosts(paths, time), cri, time, logger),
+            Shutdown = shutdown,
             Memory = memory,
             Journal = journal,
         };
@@ -189,6 +178,7 @@ internal sealed class ActiveAgent : IDisposable
                     () => _operators?.Status,
                     () => _virtualIP?.Status,
                     () => reachability.Status,
+                    () => machine.Status,
                     Capabilities,
                     options.Version
                 ),
@@ -210,19 +200,15 @@ internal sealed class ActiveAgent : IDisposable
         AddressHolder.Held.Observe(meter, () => _virtualIP?.Status is { } status ? Convert.ToDouble(status.Held) : null);
         var credentials = new RegistryCredentialsWatch(client, new KubeletCredentials(paths, time), PullAgain, time, apiLogger);
         var servers = new ServersKeeper(paths, node, () => _api.ControlPlane, time);
-        IReadOnlyList<IController> duties = isWorker
-            ? [credentials, servers, reachability]
-            :
-            [
-                credentials,
-                servers,
-                reachability,
+        List<IController> duties = [credentials, servers, reachability, machine];
+        if (!isWorker)
+            duties.AddRange([
                 _operators!,
                 archives!,
                 _virtualIP!,
                 NodeMetrics(),
-                .. options.Duties(new AgentDutyContext(client, node, () => _api.ControlPlane)),
-            ];
+                .. options.Duties(new(client, node, () => _api.ControlPlane)),
+            ]);
         foreach (var duty in duties.OfType<IDisposable>())
             Own(duty);
         _duties = new ControllerHost(duties, time, logger);
@@ -246,7 +232,12 @@ internal sealed class ActiveAgent : IDisposable
                 new AddressSettings(paths).Read,
                 spec => new VirtualAddress(spec, node.Addresses.Split(','), time),
                 new HolderLease(pool, () => memory.State.EtcdEndpoints),
-                new ServerEligibility(probe.IsReadyAsync, probe.IsListeningAsync, OtherNodes, time),
+                new ServerEligibility(
+                    (address, token) => shutdown.IsServingAsync(probe, address, token),
+                    probe.IsListeningAsync,
+                    OtherNodes,
+                    time
+                ),
                 () => memory.State.IsLeaving,
                 news.Tell,
                 time,
@@ -260,6 +251,8 @@ internal sealed class ActiveAgent : IDisposable
                 .Where(url => !url.IsLoopback)
                 .Select(url => url.IdnHost)
                 .Except([node.Ip], StringComparer.Ordinal);
+
+        KubernetesClient Connect() => new(AgentAccess.Of(paths, node, memory.State.Successor), time, apiLogger, Requests);
 
         IReadOnlyList<string> Capabilities() => AgentCapabilities.OnNode(endpoint.IsOpen);
 
@@ -298,10 +291,8 @@ internal sealed class ActiveAgent : IDisposable
             _reporter.RunAsync(stop.Token),
             _events.RunAsync(stop.Token),
             _local.RunAsync(ComponentPorts.Agent, stop.Token),
-            DutiesAsync(stop.Token),
-            AddressAsync(stop.Token),
-            LeaderAsync(stop.Token),
-            ServiceRouteAsync(stop.Token),
+            _duties.RunAsync(stop.Token),
+            .. new[] { _address?.RunAsync(stop.Token), _leader?.RunAsync(stop.Token), _serviceRoute?.RunAsync(stop.Token) }.OfType<Task>(),
         ];
         try
         {
@@ -319,19 +310,6 @@ internal sealed class ActiveAgent : IDisposable
                 await _virtualIP.LetGoAsync();
         }
     }
-
-    private Task ServiceRouteAsync(CancellationToken cancellationToken) =>
-        _serviceRoute?.RunAsync(cancellationToken) ?? Task.Delay(Timeout.Infinite, cancellationToken);
-
-    /// <summary>Without any it waits all the same: they never end the agent.</summary>
-    private Task DutiesAsync(CancellationToken cancellationToken) =>
-        Task.WhenAll(_duties.RunAsync(cancellationToken), Task.Delay(Timeout.Infinite, cancellationToken));
-
-    private Task AddressAsync(CancellationToken cancellationToken) =>
-        _address?.RunAsync(cancellationToken) ?? Task.Delay(Timeout.Infinite, cancellationToken);
-
-    private Task LeaderAsync(CancellationToken cancellationToken) =>
-        _leader?.RunAsync(cancellationToken) ?? Task.Delay(Timeout.Infinite, cancellationToken);
 
     public void Dispose()
     {

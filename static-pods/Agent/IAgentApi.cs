@@ -11,6 +11,9 @@ internal interface IAgentApi
     /// <summary>This node's object as last seen; null before the first time.</summary>
     ControlPlaneNode? Node { get; }
 
+    /// <summary>The spec that the operator has written for this node, also for a worker; null before the API has said it.</summary>
+    ControlPlaneNodeSpec? Assigned => Node?.Spec;
+
     /// <summary>The API has answered, and knows no object of this node.</summary>
     bool IsForgotten => false;
 

@@ -4,6 +4,7 @@ using Cpctl.StaticPods.Agent.Certificates;
 using Cpctl.StaticPods.Agent.Etcd;
 using Cpctl.StaticPods.Agent.Execution;
 using Cpctl.StaticPods.Agent.Failover;
+using Cpctl.StaticPods.Agent.Machine;
 using Cpctl.StaticPods.Agent.Observing;
 using Cpctl.StaticPods.Agent.Registries;
 using Cpctl.StaticPods.Agent.Slots;
@@ -37,6 +38,8 @@ internal sealed record NodeParts
     public required KubeletPrograms KubeletPrograms { get; init; }
 
     public required RegistryHostsKeeper Registries { get; init; }
+
+    public required ShutdownRequest Shutdown { get; init; }
 
     public required AgentMemory Memory { get; init; }
 

@@ -13,9 +13,9 @@ public static class KubeletOrigins
 
     /// <param name="cluster">ControlPlane.spec.kubelet.</param>
     /// <param name="node">What was handed out to it from its pool counts, not what the pool has by now.</param>
-    public static IReadOnlyList<KubeletSetting> Of(KubeletSpec? cluster, ControlPlaneNodeSpec node)
+    public static IReadOnlyList<SettingOrigin> Of(KubeletSpec? cluster, ControlPlaneNodeSpec node)
     {
-        var settings = new SortedDictionary<string, KubeletSetting>(StringComparer.Ordinal);
+        var settings = new SortedDictionary<string, SettingOrigin>(StringComparer.Ordinal);
         var pool = PoolOf(node);
         foreach (var (name, value) in Settings(cluster))
             settings[name] = new(name, value, Cluster);
@@ -46,8 +46,8 @@ public static class KubeletOrigins
         };
 }
 
-/// <summary>One setting of a kubelet.</summary>
-/// <param name="Name">Path of the field in KubeletConfiguration, or the flag with its dashes.</param>
+/// <summary>One setting of a kubelet or a machine.</summary>
+/// <param name="Name">Of a kubelet, the path of the field in KubeletConfiguration, or the flag with its dashes.</param>
 /// <param name="Value">As a person would write it.</param>
 /// <param name="From">Which object has it.</param>
-public sealed record KubeletSetting(string Name, string Value, string From);
+public sealed record SettingOrigin(string Name, string Value, string From);

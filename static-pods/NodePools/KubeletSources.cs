@@ -24,6 +24,16 @@ internal static class KubeletSources
         return source is null && pool is null ? null : (pool ?? new KubeletSpec()) with { Source = source };
     }
 
+    /// <summary>The version of the package kubelet: that of the oldest API server. Null when the pool's nodes get none.</summary>
+    public static ReleaseVersion? Package(KubeletSpec? pool, ControlPlane cluster) =>
+        Of(pool, cluster.Spec) is { Type: KubeletSourceSpec.PackageType }
+            ? new[] { cluster.Status?.Version, cluster.Spec.Version }.Select(ReleaseVersion.TryParse).Min()
+            : null;
+
+    /// <summary>Why no version of the package can be chosen now, as a clause; null when one can, or none is needed.</summary>
+    public static string? PackageDelay(KubeletSpec? pool, ControlPlane cluster) =>
+        Package(pool, cluster) is not null && cluster.Status?.Version is null ? "the version of the API servers is not known yet" : null;
+
     /// <summary>Why the pool's nodes keep for now what they have, as a clause; null when they need not.</summary>
     /// <param name="pool">NodePool.spec.kubelet; null for nodes without a pool.</param>
     /// <param name="cluster">The ControlPlane's.</param>

@@ -5,13 +5,15 @@ using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Kubernetes;
 using Cpctl.Api.Kubernetes.Runtime;
 using Cpctl.StaticPods.Agent.Registries;
+using Cpctl.StaticPods.Machines;
+using Cpctl.StaticPods.Nodes;
 using Cpctl.StaticPods.Rendering;
 using Microsoft.Extensions.Logging;
 
 namespace Cpctl.StaticPods.NodePools;
 
 /// <summary>
-/// Gives nodes what their pool has for them: kubelet settings as <see cref="PoolPlan"/> decides, the rest at once. Agents do not read the
+/// Gives nodes what their pool has for them: kubelet and machine as <see cref="NodeChanges"/> decides, the rest at once. Agents read no
 /// pool: a node has in its ControlPlaneNode what was handed out to it, and keeps that when its pool is invalid or gone. Runs in the
 /// operator that leads.
 /// </summary>
@@ -23,42 +25,64 @@ internal sealed partial class NodePoolController : ControlPlaneController
     private readonly Informer<NodePool> _pools;
     private readonly Informer<ControlPlaneNode> _nodes;
     private readonly Informer<KubeNode> _kubeNodes;
+    private readonly MachineSecrets _secrets;
+    private readonly Guid _clusterId;
     private readonly TimeProvider _time;
     private readonly ILogger _logger;
 
     /// <summary>The caches are run by whoever composes the operator.</summary>
-    public NodePoolController(IKubernetesClient client, ClusterCaches caches, TimeProvider time, ILogger<NodePoolController> logger)
+    public NodePoolController(
+        IKubernetesClient client,
+        ClusterCaches caches,
+        Guid clusterId,
+        TimeProvider time,
+        ILogger<NodePoolController> logger
+    )
         : base("node-pools", caches.ControlPlanes, Debounce, time, logger)
     {
         _client = client;
         _pools = caches.Pools;
         _nodes = caches.Nodes;
         _kubeNodes = caches.KubeNodes;
+        _secrets = new MachineSecrets(client, caches.OtherSecrets);
+        _clusterId = clusterId;
         _time = time;
         _logger = logger;
         Follow(caches.ControlPlanes, change =>
             change.Previous?.Metadata.Generation != change.Object.Metadata.Generation
+            || !Annotations(change.Previous).SequenceEqual(Annotations(change.Object))
             || change.Previous?.Status?.Version != change.Object.Status?.Version
         );
         Follow(caches.Pools);
         Follow(caches.Nodes, change => change.Type == WatchEventType.Deleted || !Equals(Essence(change.Previous), Essence(change.Object)));
         Follow(caches.KubeNodes);
+        Follow(caches.OtherSecrets, change =>
+            _pools.List().SelectMany(MachineSecrets.NamedBy).Contains(change.Object.Metadata.Name, StringComparer.Ordinal)
+        );
     }
 
     protected override async Task<ReconcileResult> ReconcileAsync(ControlPlane controlPlane, CancellationToken cancellationToken)
     {
         var nodes = _nodes.List();
-        var views = Look(controlPlane, nodes);
-        if (views.Any(view => view.Step is PoolStep.Give) || nodes.Any(HasLeftovers))
+        var secrets = await _secrets.ReadAsync(_pools.List(), cancellationToken);
+        var (views, changes) = Decide(controlPlane, nodes, secrets);
+        if (changes.Count > 0 || nodes.Any(HasLeftovers))
         {
             // The cache may lag behind what this controller itself did last: what is done is decided from the objects as they are.
-            nodes = await _client.ListAllAsync(ResourceTypes.ControlPlaneNodes, null, null, cancellationToken);
-            views = Look(controlPlane, nodes);
-            if (await GiveAsync(views, nodes, cancellationToken))
-            {
-                LookAgain();
-                return ReconcileResult.Done;
-            }
+            nodes = [.. (await _client.ListAllAsync(ResourceTypes.ControlPlaneNodes, null, null, cancellationToken)).Select(WithOwnClock)];
+            (views, changes) = Decide(controlPlane, nodes, secrets);
+        }
+
+        foreach (var change in changes)
+        {
+            await PatchAsync(change.Node, change.Patch(_clusterId), cancellationToken);
+            LogChange(_logger, change.Node.Metadata.Name!, change.Text);
+        }
+
+        if (changes.Count > 0)
+        {
+            LookAgain();
+            return ReconcileResult.Done;
         }
 
         foreach (var node in nodes.Where(HasLeftovers))
@@ -72,59 +96,34 @@ internal sealed partial class NodePoolController : ControlPlaneController
         return ReconcileResult.Done;
     }
 
-    private List<PoolView> Look(ControlPlane controlPlane, IReadOnlyList<ControlPlaneNode> nodes) =>
-        [
-            .. _pools
-                .List()
-                .Concat(
-                    controlPlane.Spec.Kubelet?.Source is { IsImage: true } || nodes.Any(HasOwnProgram)
-                        ? [PoolView.Rest]
-                        : Array.Empty<NodePool>()
-                )
-                .Select(pool => PoolView.Of(pool, controlPlane, nodes, _kubeNodes.List(), _time.GetUtcNow())),
-        ];
-
-    /// <summary>It is in no pool, and has a kubelet from an image: it gets another one when it is its turn.</summary>
-    private static bool HasOwnProgram(ControlPlaneNode node) =>
-        node.Spec is { Pool: null, PoolKubelet: { } given } && PoolKubelet.Read(given)?.Program is not null;
-
-    /// <summary>It is in no pool any more, and still has something of one.</summary>
-    private static bool HasLeftovers(ControlPlaneNode node) =>
-        (node.Spec is { Pool: null, PoolKubelet: not null } && !HasOwnProgram(node))
-        || node.Spec is { Pool: null } and ({ PoolRegistries: not null } or { PoolLabels: not null } or { PoolTaints: not null });
-
-    /// <summary>Hands kubelet settings out, and takes back those of nodes that left their pool.</summary>
-    /// <returns>Whether any were.</returns>
-    private async Task<bool> GiveAsync(
-        IReadOnlyList<PoolView> views,
+    private (List<PoolView> Views, IReadOnlyList<NodeChange> Changes) Decide(
+        ControlPlane controlPlane,
         IReadOnlyList<ControlPlaneNode> nodes,
-        CancellationToken cancellationToken
+        IReadOnlyDictionary<string, Secret> secrets
     )
     {
-        var turns = new List<(ControlPlaneNode Node, string? Kubelet)>();
-        foreach (var view in views)
-        {
-            if (view.Step is not PoolStep.Give give)
-                continue;
-            turns.AddRange(
-                view.Nodes.Where(node => give.Nodes.Contains(node.Metadata.Name!, StringComparer.Ordinal))
-                    .Select(node => (node, view.Kubelet))
-            );
-            LogStep(_logger, view.Pool.Metadata.Name ?? "(none)", give.Reason);
-        }
-
-        turns.AddRange(
-            nodes
-                .Where(node =>
-                    node.Spec is { Pool: null, PoolKubelet: not null } && !HasOwnProgram(node) && !turns.Exists(turn => turn.Node == node)
-                )
-                .Select(node => (node, (string?)null))
-        );
-        foreach (var (node, kubelet) in turns)
-            await PatchAsync(node, new JsonObject { ["spec"] = new JsonObject { ["poolKubelet"] = kubelet } }, cancellationToken);
-
-        return turns.Count > 0;
+        var (kubeNodes, now) = (_kubeNodes.List(), _time.GetUtcNow());
+        var pools = PoolView.IsRestManaged(controlPlane, nodes) ? _pools.List().Append(PoolView.Rest) : _pools.List();
+        var views = pools.Select(pool => PoolView.Of(pool, controlPlane, nodes, kubeNodes, secrets, now)).ToList();
+        return (views, NodeChanges.Next(views, nodes, kubeNodes, now));
     }
+
+    /// <summary>The cache tells heartbeats by this process's clock; a node's own may be wrong by hours.</summary>
+    private ControlPlaneNode WithOwnClock(ControlPlaneNode node) =>
+        node.Status is { } status && _nodes.Get(null, node.Metadata.Name!)?.Status is { } heard
+            ? node with
+            {
+                Status = status with { LastHeartbeat = heard.LastHeartbeat },
+            }
+            : node;
+
+    /// <summary>They pause a rollout, and ask for another attempt.</summary>
+    private static IEnumerable<KeyValuePair<string, string>> Annotations(ControlPlane? cluster) =>
+        cluster?.Metadata.Annotations?.AsEnumerable() ?? [];
+
+    /// <summary>It is in no pool any more, and still has mirrors, labels or taints of one.</summary>
+    private static bool HasLeftovers(ControlPlaneNode node) =>
+        node.Spec is { Pool: null } and ({ PoolRegistries: not null } or { PoolLabels: not null } or { PoolTaints: not null });
 
     /// <summary>A mirror changes nothing that runs: every node gets it at once.</summary>
     private async Task<ControlPlaneNode> GiveRegistriesAsync(
@@ -134,14 +133,10 @@ internal sealed partial class NodePoolController : ControlPlaneController
     ) =>
         node.Spec.PoolRegistries == registries
             ? node
-            : await PatchAsync(node, new JsonObject { ["spec"] = new JsonObject { ["poolRegistries"] = registries } }, cancellationToken);
+            : await PatchAsync(node, NodePatch.Of("poolRegistries", registries, ApiJson.Default.String), cancellationToken);
 
-    /// <summary>Refused when anybody changed the object since it was looked at.</summary>
-    private Task<ControlPlaneNode> PatchAsync(ControlPlaneNode node, JsonObject patch, CancellationToken cancellationToken)
-    {
-        patch["metadata"] = new JsonObject { ["resourceVersion"] = node.Metadata.ResourceVersion };
-        return _client.MergePatchAsync(ResourceTypes.ControlPlaneNodes, null, node.Metadata.Name!, patch, cancellationToken);
-    }
+    private Task<ControlPlaneNode> PatchAsync(ControlPlaneNode node, JsonObject patch, CancellationToken cancellationToken) =>
+        NodePatch.SendAsync(_client, node, patch, cancellationToken);
 
     /// <returns>Why the API server does not take the pool's labels or taints; null when it does.</returns>
     private async Task<string?> MarkAsync(PoolView view, CancellationToken cancellationToken)
@@ -193,14 +188,19 @@ internal sealed partial class NodePoolController : ControlPlaneController
     }
 
     /// <summary>What of a node concerns pools: heartbeats are frequent.</summary>
-    private static object? Essence(ControlPlaneNode? node)
-    {
-        if (node is null)
-            return null;
-        var marks = string.Join(',', (node.Spec.PoolLabels ?? []).Concat(node.Spec.PoolTaints ?? []));
-        var spec = node.Spec;
-        return (spec.Pool, spec.PoolKubelet, spec.PoolRegistries, spec.Leave, marks, node.Status?.PoolKubeletId, node.Status?.Phase);
-    }
+    private object? Essence(ControlPlaneNode? node) =>
+        node is null
+            ? null
+            : (
+                node.Metadata.Generation,
+                node.Status?.PoolKubeletId,
+                node.Status?.Phase,
+                JsonSerializer.Serialize(node.Status?.Machine ?? new(), ApiJson.Default.MachineStatus),
+                AgentLiveness.IsSilent(node, _time.GetUtcNow())
+            );
+
+    [LoggerMessage(9101, LogLevel.Information, "Node {Node} {Change}")]
+    private static partial void LogChange(ILogger logger, string node, string change);
 
     [LoggerMessage(4170, LogLevel.Information, "NodePool {Pool}: {Reason}")]
     private static partial void LogStep(ILogger logger, string pool, string reason);

@@ -18,11 +18,14 @@ internal sealed record PoolMember(
     string? Failure
 )
 {
-    /// <summary>Its kubelet runs with these settings.</summary>
+    /// <summary>The operator drains it, or has.</summary>
+    public bool IsCordoned { get; init; }
+
+    /// <summary>It runs with these settings.</summary>
     public bool Has(string? settings) => Given == settings && Runs == settings;
 }
 
-/// <summary>What is next for the kubelets of a pool; the reason is shown to people.</summary>
+/// <summary>What is next for the kubelets or the machines of a pool; the reason is shown to people.</summary>
 internal abstract record PoolStep(string Reason)
 {
     /// <summary>Every node has the settings.</summary>

@@ -1,7 +1,7 @@
 namespace Cpctl.StaticPods.NodePools;
 
 /// <summary>
-/// Which nodes of a pool get its kubelet settings next. Holds always: no worker follows before the first one runs with them and is Ready;
+/// Which nodes of a pool get its settings next. Holds always: no worker follows before the first one runs with them and is Ready;
 /// no more change at a time than the pool allows; settings that failed on one node are given to nobody else; a node that is off delays only
 /// itself. Control-plane nodes go first, all at once, because the rollout takes them one at a time.
 /// </summary>
@@ -16,7 +16,7 @@ internal static class PoolPlan
         var outdated = members.Where(node => node.Given != wanted).ToArray();
         var given = members.Where(node => node.Given == wanted).ToArray();
         if (given.FirstOrDefault(node => node.Runs != wanted && node.Failure is not null) is { } failed)
-            return new PoolStep.Stopped($"{failed.Name} went back to its previous kubelet settings: {failed.Failure}");
+            return new PoolStep.Stopped($"{failed.Name} went back to its previous settings: {failed.Failure}");
 
         if (outdated.Length == 0 && given.All(node => node.Has(wanted)))
             return new PoolStep.Settled();
@@ -38,6 +38,7 @@ internal static class PoolPlan
         var able = outdated
             .Where(node => node.IsReady || node.Answers || node.Given != node.Runs)
             .OrderByDescending(node => node.Given != node.Runs)
+            .ThenByDescending(node => node.IsCordoned)
             .ThenByDescending(node => node.IsReady)
             .ThenBy(node => node.Name, StringComparer.Ordinal)
             .ToArray();

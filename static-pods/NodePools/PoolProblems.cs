@@ -1,5 +1,6 @@
 using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
+using Cpctl.StaticPods.Machines;
 using Cpctl.StaticPods.Rendering;
 using Cpctl.StaticPods.Revisions;
 using Cpctl.StaticPods.Upgrades;
@@ -15,9 +16,16 @@ internal static class PoolProblems
     /// <param name="pool">What is asked for.</param>
     /// <param name="cluster">The ControlPlane's, of which only the version matters.</param>
     /// <param name="kubelets">Of the pool's nodes.</param>
-    public static IReadOnlyList<ConfigProblem> Of(NodePoolSpec pool, ControlPlaneSpec cluster, IReadOnlyList<NodeKubelet> kubelets) =>
+    /// <param name="secrets">Those that its files come from, by name.</param>
+    public static IReadOnlyList<ConfigProblem> Of(
+        NodePoolSpec pool,
+        ControlPlaneSpec cluster,
+        IReadOnlyList<NodeKubelet> kubelets,
+        IReadOnlyDictionary<string, Secret> secrets
+    ) =>
         [
             .. PoolKubelet.Problems(pool.Kubelet, cluster, spec => SpecRules.Check(spec, [], kubelets)),
+            .. MachineRules.Check(pool, secrets),
             .. RegistryRules.Check(pool.Registries),
             .. pool
                 .Labels.Keys.Intersect(Owned, StringComparer.Ordinal)

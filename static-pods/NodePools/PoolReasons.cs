@@ -17,9 +17,18 @@ internal static class PoolReasons
     /// <summary>A kubelet did not work with the settings and went back: no other node gets them.</summary>
     public const string KubeletFailed = "KubeletFailed";
 
+    /// <summary>A machine did not take its configuration, or was not healthy with it: no other node gets it.</summary>
+    public const string MachineFailed = "MachineFailed";
+
+    /// <summary>Pods are still on a node after the drain's timeout.</summary>
+    public const string DrainBlocked = "DrainBlocked";
+
+    /// <summary>A machine differs from its configuration.</summary>
+    public const string Drifted = "Drifted";
+
     /// <summary>The API server refuses the labels or taints.</summary>
     public const string MarksRefused = "MarksRefused";
 
     /// <summary>Those that a person has to do something about.</summary>
-    public static IReadOnlyList<string> Obstacles { get; } = [Invalid, KubeletFailed, MarksRefused];
+    public static IReadOnlyList<string> Obstacles { get; } = [Invalid, KubeletFailed, MachineFailed, DrainBlocked, Drifted, MarksRefused];
 }

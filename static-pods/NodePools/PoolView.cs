@@ -1,6 +1,8 @@
 using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.StaticPods.Agent.Reporting;
+using Cpctl.StaticPods.Machines;
+using Cpctl.StaticPods.Machines.Service;
 using Cpctl.StaticPods.Nodes;
 using Cpctl.StaticPods.Rendering;
 using Cpctl.StaticPods.Status;
@@ -8,28 +10,44 @@ using Cpctl.StaticPods.Upgrades;
 
 namespace Cpctl.StaticPods.NodePools;
 
-/// <summary>One pool and its nodes as the API has them, and what is next for their kubelets. Pure.</summary>
+/// <summary>One pool and its nodes as the API has them, and what is next for their kubelets and machines. Pure.</summary>
 /// <param name="Pool">As a person wrote it.</param>
 /// <param name="Nodes">Those that name the pool and do not leave the cluster.</param>
 /// <param name="Problems">Why it is not applied; empty when it can be.</param>
-/// <param name="Step">What is next; with problems nothing.</param>
+/// <param name="Step">What is next for the kubelets; with problems nothing.</param>
 /// <param name="Kubelet">What its nodes are to have in ControlPlaneNode.spec.poolKubelet; null for nothing.</param>
+/// <param name="Machine">What their machines are to have.</param>
+/// <param name="MachineStep">What is next for the machines.</param>
 internal sealed record PoolView(
     NodePool Pool,
     IReadOnlyList<ControlPlaneNode> Nodes,
     IReadOnlyList<ConfigProblem> Problems,
     PoolStep Step,
-    string? Kubelet
+    string? Kubelet,
+    PoolMachine Machine,
+    PoolStep MachineStep
 )
 {
-    /// <summary>Stands for the nodes without a pool, which get kubelets from images by the same rules.</summary>
+    /// <summary>Stands for the nodes without a pool, which get kubelets from images and packages by the same rules.</summary>
     public static NodePool Rest { get; } = new();
+
+    /// <summary>Kubelets wait for that: their settings may name a file that the machines are about to get.</summary>
+    public bool AreMachinesChanging => MachineStep is PoolStep.Give || Nodes.Any(MachineProgress.IsUnderWay);
+
+    /// <summary>Whether <see cref="Rest"/> has anything to hand out or take back.</summary>
+    public static bool IsRestManaged(ControlPlane cluster, IEnumerable<ControlPlaneNode> nodes) =>
+        cluster.Spec.Kubelet?.Source is { Type: not KubeletSourceSpec.NoneType }
+        || nodes.Any(node =>
+            node.Spec.Pool is null
+            && (PoolKubelet.Read(node.Spec.PoolKubelet)?.Program is not null || MachineProgress.Given(node) != MachineConfiguration.NoneId)
+        );
 
     public static PoolView Of(
         NodePool pool,
         ControlPlane cluster,
         IReadOnlyList<ControlPlaneNode> all,
         IReadOnlyList<KubeNode> kubeNodes,
+        IReadOnlyDictionary<string, Secret> secrets,
         DateTimeOffset now
     )
     {
@@ -38,23 +56,30 @@ internal sealed record PoolView(
         var problems = PoolProblems.Of(
             pool.Spec,
             cluster.Spec,
-            NodeKubelet.Of([.. kubeNodes.Where(node => names.Contains(node.Metadata.Name))], [])
+            NodeKubelet.Of([.. kubeNodes.Where(node => names.Contains(node.Metadata.Name))], []),
+            secrets
         );
         var kubelet = PoolKubelet.Write(KubeletSources.Resolve(pool.Spec.Kubelet, cluster.Spec));
+        var machine = PoolMachine.Of(pool, cluster, secrets);
+        PoolMember[] members = [.. nodes.Select(node => Member(node, kubeNodes, now))];
         return new(
             pool,
             nodes,
             problems,
-            problems.Count > 0 ? new PoolStep.Wait("its nodes keep what they have")
-                : KubeletSources.Delay(pool.Spec.Kubelet, cluster.Spec, cluster.Status?.Version) is { } delay ? new PoolStep.Wait(delay)
-                : PoolPlan.Next(
-                    PoolKubelet.IdOf(kubelet),
-                    pool.Spec.MaxUnavailable,
-                    PauseAnnotation.IsRolloutPaused(cluster),
-                    [.. nodes.Select(node => Member(node, kubeNodes, now))]
-                ),
-            kubelet
+            Next(PoolKubelet.IdOf(kubelet), members, KubeletSources.Delay(pool.Spec.Kubelet, cluster.Spec, cluster.Status?.Version)),
+            kubelet,
+            machine,
+            Next(
+                machine.Configuration.Id,
+                [.. nodes.Zip(members, PoolMachine.Member)],
+                KubeletSources.PackageDelay(pool.Spec.Kubelet, cluster)
+            )
         );
+
+        PoolStep Next(string? wanted, PoolMember[] of, string? delay) =>
+            problems.Count > 0 ? new PoolStep.Wait("its nodes keep what they have")
+            : delay is not null ? new PoolStep.Wait(delay)
+            : PoolPlan.Next(wanted, pool.Spec.MaxUnavailable, PauseAnnotation.IsRolloutPaused(cluster), of);
     }
 
     /// <param name="kubeNodes">Every Node.</param>
@@ -64,31 +89,20 @@ internal sealed record PoolView(
     {
         var wanted = PoolKubelet.IdOf(Kubelet);
         PoolMember[] members = [.. Nodes.Select(node => Member(node, kubeNodes, now))];
-        var (reason, message) = (Problems, refusal, Step) switch
-        {
-            ({ Count: > 0 }, _, _) => (PoolReasons.Invalid, $"{string.Join(" ", Problems)} Until then, its nodes keep what they have."),
-            (_, _, PoolStep.Stopped stopped) => (
-                PoolReasons.KubeletFailed,
-                $"{stopped.Reason}; no other node gets these settings (correct the pool)"
-            ),
-            (_, { } why, _) => (PoolReasons.MarksRefused, why),
-            (_, _, PoolStep.Settled) => (PoolReasons.AsExpected, Step.Reason),
-            _ => (PoolReasons.RollingOut, Step.Reason),
-        };
+        var (reason, message) = PoolVerdict.Of(this, refusal);
         var status = reason == PoolReasons.AsExpected ? ConditionStatus.True : ConditionStatus.False;
         var before = Pool.Status?.Conditions.FirstOrDefault(condition => condition.Type == PoolReasons.Condition);
         return new NodePoolStatus
         {
             ObservedGeneration = Pool.Metadata.Generation,
             Nodes = members.Length,
-            Updated = members.Count(member => member.Has(wanted)),
+            Updated = Nodes
+                .Zip(members)
+                .Count(node => node.Second.Has(wanted) && PoolMachine.Member(node.First, node.Second).Has(Machine.Configuration.Id)),
             Ready = members.Count(member => member.IsReady),
             Conditions = [new Verdict(PoolReasons.Condition, status, reason, message).After(before, Pool.Metadata.Generation, now)],
         };
     }
-
-    private static bool IsReady(KubeNode? node) =>
-        node?.Status?.Conditions.Any(one => one is { Type: "Ready", Status: ConditionStatus.True }) == true;
 
     private static PoolMember Member(ControlPlaneNode node, IReadOnlyList<KubeNode> kubeNodes, DateTimeOffset now) =>
         new(
@@ -96,10 +110,13 @@ internal sealed record PoolView(
             node.Spec.Role == NodeRoles.ControlPlane,
             PoolKubelet.IdOf(node.Spec.PoolKubelet),
             node.Status?.PoolKubeletId,
-            IsReady(kubeNodes.FirstOrDefault(other => other.Metadata.Name == node.Metadata.Name)),
+            kubeNodes.FirstOrDefault(other => other.Metadata.Name == node.Metadata.Name)?.IsReady() == true,
             !AgentLiveness.IsSilent(node, now),
             node.Status?.Phase is AgentPhases.Failed or AgentPhases.FallingBack
                 ? node.Status.FailureReason ?? "its agent gives no reason"
                 : null
-        );
+        )
+        {
+            IsCordoned = node.Spec.Drain is not null,
+        };
 }

@@ -87,6 +87,10 @@ public static class NodeSettings
         }
     }
 
+    /// <summary>spec.apiServer.shutdownDelayDuration, from the manifest of an API server.</summary>
+    internal static TimeSpan ShutdownDelay(string manifest) =>
+        GoDuration.TryParse(Flags(manifest)["shutdown-delay-duration"].LastOrDefault(), out var delay) ? delay : TimeSpan.Zero;
+
     /// <summary>
     /// The flags in a static pod's manifest of a revision, with the values of those that are given several times in their order.
     /// </summary>

@@ -1,7 +1,7 @@
 namespace Cpctl.StaticPods.Rollouts;
 
 /// <summary>
-/// Which restart that people asked for is handed out next. Holds always: two nodes whose etcd restarts are never handed out at the same
+/// Which restart, reboot or machine change goes next. Holds always: two nodes whose etcd restarts are never handed out at the same
 /// time, nor one beside a rollout that is under way; etcd restarts only where the gate allows it at that moment. Each agent asks the
 /// members once more before it acts. Pure.
 /// </summary>

@@ -5,6 +5,7 @@ using Cpctl.Api.Kubernetes;
 using Cpctl.Api.Kubernetes.Runtime;
 using Cpctl.Etcd.Client;
 using Cpctl.Etcd.Membership;
+using Cpctl.StaticPods.Nodes;
 using Cpctl.StaticPods.Rendering;
 using Cpctl.StaticPods.Revisions;
 using Microsoft.Extensions.Logging;
@@ -81,12 +82,8 @@ public sealed partial class RolloutController : ControlPlaneController
             decision = await DecideRestartAsync(controlPlane, current, cancellationToken) ?? decision with { Node = null };
             if (current.FirstOrDefault(node => node.Metadata.Name == decision.Node) is { } node)
             {
-                var patch = new JsonObject
-                {
-                    ["metadata"] = new JsonObject { ["resourceVersion"] = node.Metadata.ResourceVersion },
-                    ["spec"] = new JsonObject { ["allowedRestart"] = node.Spec.Restart!.Id },
-                };
-                await _client.MergePatchAsync(ResourceTypes.ControlPlaneNodes, null, decision.Node!, patch, cancellationToken);
+                var id = NodeReader.Read([node], controlPlane, _time.GetUtcNow())[0].Restart;
+                await NodePatch.SendAsync(_client, node, NodePatch.Of("allowedRestart", id, ApiJson.Default.String), cancellationToken);
             }
         }
 

@@ -2,6 +2,7 @@ using System.Globalization;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Etcd.Client;
 using Cpctl.StaticPods.Agent.Reporting;
+using Cpctl.StaticPods.Machines;
 using Cpctl.StaticPods.Nodes;
 using Cpctl.StaticPods.Rendering;
 
@@ -49,7 +50,7 @@ public sealed record RolloutNode
     /// <summary>Its member; null while it has none.</summary>
     public ulong? EtcdMember { get; init; }
 
-    /// <summary>Id of a restart that was asked for and is not carried out yet; null when there is none.</summary>
+    /// <summary>Id of a restart, reboot or machine configuration that is not carried out yet; null when there is none.</summary>
     public string? Restart { get; init; }
 
     /// <summary>The operator has handed that restart out: the agent may be at it.</summary>
@@ -96,7 +97,7 @@ internal static class NodeReader
         var name = node.Metadata.Name!;
         var member = controlPlane.Status?.Etcd?.Members.FirstOrDefault(m => m.Name == name);
         var kubeletRuns = status.Components.FirstOrDefault(component => component.Name == ComponentNames.Kubelet)?.Ready ?? true;
-        var restart = node.Spec.Restart is { } asked && asked.Id != status.Restarted && node.Spec.Leave != true ? asked : null;
+        var restart = Disruptions(node).OrderByDescending(one => one.Id == node.Spec.AllowedRestart).FirstOrDefault();
         return new RolloutNode
         {
             Name = name,
@@ -111,14 +112,27 @@ internal static class NodeReader
             IsHeldUp = !kubeletRuns && status.Phase == AgentPhases.Waiting,
             Reachable = !AgentLiveness.IsSilent(node, now),
             SawTarget = SawTarget(node),
-            Restart = restart?.Id,
-            RestartIsAllowed = restart is not null && restart.Id == node.Spec.AllowedRestart,
-            RestartStopsEtcd =
-                restart is not null
-                && (restart.Components.Count == 0 || restart.Components.Contains(ComponentNames.Etcd, StringComparer.Ordinal)),
+            Restart = restart.Id,
+            RestartIsAllowed = restart.Id is not null && restart.Id == node.Spec.AllowedRestart,
+            RestartStopsEtcd = restart.StopsEtcd,
             LeadsEtcd = member is { IsLeader: true },
             EtcdMember = MemberId.TryParse(status.Etcd?.MemberId ?? member?.Id, out var id) ? id : null,
         };
+    }
+
+    /// <summary>A new configuration of the machine may stop etcd as surely as a reboot.</summary>
+    private static IEnumerable<(string? Id, bool StopsEtcd)> Disruptions(ControlPlaneNode node)
+    {
+        if (node.Spec.Leave == true)
+            yield break;
+
+        if (node.Spec.Restart is { } restart && restart.Id != node.Status?.Restarted)
+            yield return (
+                restart.Id,
+                restart.Components.Count == 0 || restart.Components.Contains(ComponentNames.Etcd, StringComparer.Ordinal)
+            );
+        foreach (var id in MachineProgress.Disruptions(node))
+            yield return (id, true);
     }
 
     private static bool SawTarget(ControlPlaneNode node)

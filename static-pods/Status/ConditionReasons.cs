@@ -54,6 +54,8 @@ public static class ConditionReasons
     public const string PoolMissing = "PoolMissing";
     public const string PoolNotApplied = "PoolNotApplied";
 
+    public const string DrainBlocked = "DrainBlocked";
+
     // UpdateAvailable, beside Starting and IndexUnusable
     public const string ReleaseAvailable = "ReleaseAvailable";
     public const string ReleaseInstalling = "ReleaseInstalling";

@@ -1,5 +1,7 @@
 using Cpctl.Api.Contract.Resources;
 using Cpctl.StaticPods.Agent.Reporting;
+using Cpctl.StaticPods.Drains;
+using Cpctl.StaticPods.Machines;
 using Cpctl.StaticPods.NodePools;
 using Cpctl.StaticPods.Rendering;
 
@@ -18,8 +20,11 @@ internal sealed class NodePoolsRule(Func<IReadOnlyList<NodePool>?> listPools, Fu
         if (listPools() is not { } pools)
             return null;
         var nodes = listNodes();
+        if (DrainProgress.Blocked(nodes) is { } blocked)
+            return Verdict.False(ConditionTypes.NodePoolsApplied, ConditionReasons.DrainBlocked, blocked);
+
         var members = nodes.Where(node => node.Spec.Pool is not null).ToArray();
-        var failed = nodes.Where(HasFailedKubelet).ToArray();
+        var failed = nodes.Where(node => node.Spec.Pool is null).Select(Failure).OfType<string>().ToArray();
         if (pools.Count == 0 && members.Length == 0 && failed.Length == 0)
             return null;
         var missing = members
@@ -44,11 +49,7 @@ internal sealed class NodePoolsRule(Func<IReadOnlyList<NodePool>?> listPools, Fu
                     .Where(condition => condition.Reason is { } reason && PoolReasons.Obstacles.Contains(reason, StringComparer.Ordinal))
                     .Select(condition => $"NodePool {pool.Metadata.Name}: {condition.Message}")
             )
-            .Concat(
-                failed.Select(node =>
-                    $"{node.Metadata.Name} went back to its previous kubelet, and no other node gets the new one: {node.Status!.FailureReason}"
-                )
-            )
+            .Concat(failed)
             .ToArray();
         return stopped.Length > 0
             ? Verdict.False(ConditionTypes.NodePoolsApplied, ConditionReasons.PoolNotApplied, string.Join("; ", stopped))
@@ -60,6 +61,13 @@ internal sealed class NodePoolsRule(Func<IReadOnlyList<NodePool>?> listPools, Fu
     }
 
     /// <summary>Of a node without a pool, for which no NodePool tells it.</summary>
+    private static string? Failure(ControlPlaneNode node) =>
+        HasFailedKubelet(node)
+            ? $"{node.Metadata.Name} went back to its previous kubelet, and no other node gets the new one: {node.Status!.FailureReason}"
+        : MachineProgress.Failure(node) is { } failure
+            ? $"{node.Metadata.Name} went back to its previous machine configuration, and no other node gets the new one: {failure}"
+        : null;
+
     private static bool HasFailedKubelet(ControlPlaneNode node) =>
         node is { Spec: { Pool: null, PoolKubelet: { } given }, Status: { Phase: AgentPhases.Failed or AgentPhases.FallingBack } status }
         && status.PoolKubeletId != PoolKubelet.IdOf(given);

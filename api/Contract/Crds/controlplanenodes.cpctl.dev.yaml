@@ -139,11 +139,58 @@ spec:
                       type: string
                       description: A component.
                       enum: [etcd, kube-apiserver, kube-controller-manager, kube-scheduler, cpctl-operator, cpctl-agent]
+              reboot:
+                type: object
+                description: >-
+                  Drains and reboots the node. Set by `cpctl node reboot` or by the operator, which removes it
+                  when the node is back.
+                required: [id]
+                properties:
+                  id:
+                    type: string
+                    description: Id of the request. The machine reboots once for each.
+                    pattern: ^[A-Za-z0-9]+$
+                    maxLength: 63
+                  skipDrain:
+                    type: boolean
+                    description: Evicts no pod.
+                  configuration:
+                    type: string
+                    description: Id of the machine configuration that needs the reboot.
+                    pattern: ^[A-Za-z0-9]+$
+                    maxLength: 63
+              drain:
+                type: object
+                description: Set by the operator while it keeps the node cordoned.
+                properties:
+                  reason:
+                    type: string
+                    description: What the node is drained for.
+                    pattern: ^[^\x00]*$
+                  since:
+                    type: string
+                    description: When the drain began.
+                    format: date-time
+                  state:
+                    type: string
+                    description: Blocked means that pods are left after the timeout.
+                    enum: [Evicting, Blocked, Done]
+                  pods:
+                    type: array
+                    description: Pods that have yet to go.
+                    items:
+                      type: string
+                      description: Uid of a pod.
+                      pattern: ^[^ ,=]+$
+                  message:
+                    type: string
+                    description: Which pods stay, and why.
+                    pattern: ^[^\x00]*$
               allowedRestart:
                 type: string
                 description: >-
-                  Id of the restart request that the operator has approved, one node at a time. The agent
-                  carries out no other.
+                  Id of the restart, reboot or machine configuration that the operator has approved, one
+                  control-plane node at a time. The agent carries out no other.
                 pattern: ^[A-Za-z0-9]+$
                 maxLength: 63
               registerNode:
@@ -187,6 +234,28 @@ spec:
                 type: string
                 description: Mirrors and CAs of registries from the node's pool, as JSON. Set by the operator.
                 pattern: ^\[.*\]$
+              poolMachine:
+                type: object
+                description: Configuration of the machine. Set by the operator when it is the node's turn.
+                required: [id, configuration]
+                properties:
+                  id:
+                    type: string
+                    description: Id of the configuration.
+                    pattern: ^[A-Za-z0-9]+$
+                    maxLength: 63
+                  configuration:
+                    type: string
+                    description: The configuration as JSON.
+                    pattern: ^\{.*\}$
+                  secrets:
+                    type: string
+                    description: Files from Secrets, encrypted to the node.
+                    pattern: ^\{.*\}$
+                  sealedTo:
+                    type: string
+                    description: The key that they are encrypted to.
+                    pattern: ^[^\x00]*$
               poolLabels:
                 type: array
                 description: Keys of the labels that the operator keeps on the Node for the pool.
@@ -444,6 +513,34 @@ spec:
                   image:
                     type: string
                     description: Image from which cpctl took the program; absent for the machine's own.
+              machine:
+                type: object
+                description: How far the machine is with its configuration.
+                properties:
+                  id:
+                    type: string
+                    description: Id of the configuration to which the phase refers.
+                  phase:
+                    type: string
+                    description: Applying, RebootRequired, Verifying, Applied, FallingBack, Failed or Unavailable.
+                  message:
+                    type: string
+                    description: Why the configuration failed, or what the machine waits for.
+                  drift:
+                    type: array
+                    description: How the machine differs from its configuration.
+                    items:
+                      type: string
+                      description: One difference.
+                  corrected:
+                    type: string
+                    description: When drift was last corrected, and what.
+                  rebooted:
+                    type: string
+                    description: Id of the last reboot after which the node was healthy again.
+                  sealingKey:
+                    type: string
+                    description: Public key to which the operator encrypts files from Secrets.
               registryProblem:
                 type: string
                 description: >-

@@ -876,9 +876,9 @@ spec:
                       type:
                         type: string
                         description: >-
-                          Image takes the program from an image, and upgrades it after the API servers. None
-                          leaves it to the machine.
-                        enum: [Image, None]
+                          Image takes the program from an image, and upgrades it after the API servers. Package does
+                          so with the package `kubelet` of the machine's apt or dnf. None leaves it to the machine.
+                        enum: [Image, Package, None]
                       image:
                         type: string
                         description: >-

@@ -83,9 +83,9 @@ spec:
                       type:
                         type: string
                         description: >-
-                          Image takes the program from an image, and upgrades it after the API servers. None
-                          leaves it to the machine.
-                        enum: [Image, None]
+                          Image takes the program from an image, and upgrades it after the API servers. Package does
+                          so with the package `kubelet` of the machine's apt or dnf. None leaves it to the machine.
+                        enum: [Image, Package, None]
                       image:
                         type: string
                         description: >-
@@ -163,11 +163,202 @@ spec:
                       type: string
                       description: What happens to pods that do not tolerate the taint.
                       enum: [NoSchedule, PreferNoSchedule, NoExecute]
+              machine:
+                type: object
+                description: >-
+                  Configuration of the nodes' operating system. It reaches one node first, and a node that is
+                  not healthy with it goes back. What you remove from it returns to how it was before.
+                properties:
+                  sysctls:
+                    type: object
+                    description: Kernel parameters by name, such as vm.max_map_count. Set at once and at every boot.
+                    default: {}
+                    additionalProperties:
+                      type: string
+                  kernelModules:
+                    type: array
+                    description: Kernel modules that are loaded at once and at every boot.
+                    default: []
+                    maxItems: 100
+                    items:
+                      type: string
+                      description: Name of a module.
+                      pattern: ^[A-Za-z0-9][A-Za-z0-9_-]*$
+                      maxLength: 63
+                  files:
+                    type: array
+                    description: Files that the machine has.
+                    default: []
+                    maxItems: 100
+                    x-kubernetes-list-type: map
+                    x-kubernetes-list-map-keys: [path]
+                    items:
+                      type: object
+                      description: One file.
+                      required: [path]
+                      x-kubernetes-validations:
+                      - rule: "has(self.content) != has(self.secret)"
+                        message: needs either content or secret
+                      properties:
+                        path:
+                          type: string
+                          description: Absolute path. Missing directories are created.
+                          pattern: ^(/[A-Za-z0-9._@:+-]+)+$
+                          maxLength: 1024
+                        content:
+                          type: string
+                          description: Text of the file.
+                          pattern: ^[^\x00]*$
+                          maxLength: 131072
+                        secret:
+                          type: object
+                          description: >-
+                            Takes the content from a Secret in namespace cpctl-system. A change of the Secret is rolled
+                            out.
+                          required: [name, key]
+                          properties:
+                            name:
+                              type: string
+                              description: Name of the Secret.
+                              pattern: ^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$
+                              maxLength: 253
+                            key:
+                              type: string
+                              description: Key in the Secret.
+                              pattern: ^[^ ,=]+$
+                              maxLength: 253
+                        mode:
+                          type: string
+                          description: >-
+                            Permissions, in octal and in quotes. If absent, "0600" for a file from a Secret and "0644"
+                            for others.
+                          pattern: ^0[0-7]{3}$
+                        owner:
+                          type: string
+                          description: User and group, such as root:adm or 1000:1000. If absent, root owns the file.
+                          pattern: ^[A-Za-z0-9_][A-Za-z0-9_.-]*:[A-Za-z0-9_][A-Za-z0-9_.-]*$
+                          maxLength: 65
+                        restart:
+                          type: array
+                          description: Units that restart when the file changes, if they run.
+                          default: []
+                          maxItems: 20
+                          items:
+                            type: string
+                            description: Name of a unit.
+                            pattern: ^[A-Za-z0-9][A-Za-z0-9:_.@\\-]*\.(service|socket|timer|path|mount|automount|swap|slice)$
+                            maxLength: 255
+                        reboot:
+                          type: boolean
+                          description: Drains and reboots the node when the file changes.
+                          default: false
+                  units:
+                    type: array
+                    description: >-
+                      Units of systemd. A running service restarts when its content or its drop-ins change.
+                    default: []
+                    maxItems: 100
+                    x-kubernetes-list-type: map
+                    x-kubernetes-list-map-keys: [name]
+                    items:
+                      type: object
+                      description: One unit.
+                      required: [name]
+                      x-kubernetes-validations:
+                      - rule: "!has(self.state) || !(self.name in ['kubelet.service', 'containerd.service'])"
+                        message: the kubelet and containerd must run and take no state
+                      properties:
+                        name:
+                          type: string
+                          description: Name of the unit.
+                          pattern: ^[A-Za-z0-9][A-Za-z0-9:_.@\\-]*\.(service|socket|timer|path|mount|automount|swap|slice)$
+                          maxLength: 255
+                        content:
+                          type: string
+                          description: The unit file. If absent, the machine has the unit already.
+                          pattern: ^[^\x00]*$
+                          maxLength: 65536
+                        dropIns:
+                          type: object
+                          description: Drop-ins of the unit. Maps names such as 10-proxy.conf to their text.
+                          default: {}
+                          additionalProperties:
+                            type: string
+                        state:
+                          type: string
+                          description: >-
+                            Running enables and starts the unit, Stopped disables and stops it, Unmanaged does neither.
+                            If absent, a unit with content is Running and others are Unmanaged.
+                          enum: [Running, Stopped, Unmanaged]
+                  timeServers:
+                    type: array
+                    description: NTP servers for chrony or systemd-timesyncd, instead of the machine's own.
+                    default: []
+                    maxItems: 20
+                    items:
+                      type: string
+                      description: Name or address of a server.
+                      pattern: ^[a-zA-Z0-9:]([-a-zA-Z0-9.:]*[a-zA-Z0-9:])?$
+                      maxLength: 253
+                  containerd:
+                    type: object
+                    description: >-
+                      Settings that are merged over the machine's own /etc/containerd/config.toml. containerd
+                      restarts only if one of them differs, and pods keep running.
+                    properties:
+                      sandboxImage:
+                        type: string
+                        description: Image of the pause container.
+                        pattern: ^[a-zA-Z0-9][a-zA-Z0-9._:/@-]*$
+                        maxLength: 512
+                      cgroupDriver:
+                        type: string
+                        description: Driver for control groups. It must be the kubelet's. A change reboots the node.
+                        enum: [systemd, cgroupfs]
+                      config:
+                        type: string
+                        description: More settings, as TOML in the version of the machine's file.
+                        pattern: ^[^\x00]*$
+                        maxLength: 65536
+              drift:
+                type: string
+                description: >-
+                  What happens when somebody changes on a machine what `machine` sets. Correct undoes the
+                  change within a minute. Report only shows it.
+                default: Correct
+                enum: [Correct, Report]
+              drain:
+                type: object
+                description: >-
+                  When and how pods are evicted. PodDisruptionBudgets apply. A node is always drained before
+                  it reboots.
+                default: {}
+                properties:
+                  kubeletUpgrades:
+                    type: string
+                    description: >-
+                      Which changes of the kubelet's version drain the node first. Kubernetes requires it for
+                      minor versions.
+                    default: Minor
+                    enum: [Minor, Always, Never]
+                  timeout:
+                    type: string
+                    description: How long pods may take to leave a node.
+                    default: 15m
+                    pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
+                    maxLength: 32
+                  afterTimeout:
+                    type: string
+                    description: >-
+                      Wait reports DrainBlocked and keeps trying. Proceed goes on with the remaining pods on the
+                      node, whatever their budgets say.
+                    default: Wait
+                    enum: [Wait, Proceed]
               maxUnavailable:
                 type: integer
                 format: int32
                 description: >-
-                  How many workers change their kubelet settings at the same time. The first one always goes
+                  How many workers change or reboot at the same time. The first one to change always goes
                   alone. Control-plane nodes change one at a time.
                 default: 1
                 minimum: 1
@@ -187,7 +378,7 @@ spec:
               updated:
                 type: integer
                 format: int32
-                description: Number of nodes whose kubelet runs with the pool's current settings.
+                description: Number of nodes whose kubelet and machine have the pool's current settings.
               ready:
                 type: integer
                 format: int32

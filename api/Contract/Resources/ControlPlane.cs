@@ -139,6 +139,9 @@ public sealed record KubeletSourceSpec
     /// <summary>An image that holds the program.</summary>
     public const string ImageType = "Image";
 
+    /// <summary>The machine's package manager, from which cpctl installs the version of the API servers.</summary>
+    public const string PackageType = "Package";
+
     /// <summary>The machine has it, from a package, say, and keeps it up to date.</summary>
     public const string NoneType = "None";
 

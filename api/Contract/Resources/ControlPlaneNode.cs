@@ -46,7 +46,14 @@ public sealed record ControlPlaneNodeSpec
 
     public RestartRequest? Restart { get; set; }
 
-    /// <summary>Id of the <see cref="RestartRequest"/> that the operator has handed out; the agent acts on no other.</summary>
+    public RebootRequest? Reboot { get; set; }
+
+    /// <summary>The operator's; null unless it keeps the node cordoned.</summary>
+    public NodeDrain? Drain { get; set; }
+
+    /// <summary>
+    /// Id of the restart, reboot or machine configuration that the operator has approved; a control-plane node's agent acts on no other.
+    /// </summary>
     public string? AllowedRestart { get; set; }
 
     /// <summary>Tells the agent once to have its kubelet make its Node again, which was deleted.</summary>
@@ -69,6 +76,9 @@ public sealed record ControlPlaneNodeSpec
     /// </summary>
     public string? PoolRegistries { get; set; }
 
+    /// <summary>The operator writes it when it is the node's turn. Without one, the machine keeps what it has.</summary>
+    public MachineAssignment? PoolMachine { get; set; }
+
     /// <summary>Keys of the labels that the operator has put on the Node for its pool.</summary>
     public IReadOnlyList<string>? PoolLabels { get; set; }
 
@@ -84,6 +94,40 @@ public sealed record RestartRequest
 
     /// <summary>Names of components; all when empty.</summary>
     public IReadOnlyList<string> Components { get; set; } = [];
+}
+
+/// <summary>A request to reboot a node's machine. The operator removes it when the node is back.</summary>
+public sealed record RebootRequest
+{
+    /// <summary>Tells one request from another; the machine reboots once for each.</summary>
+    public string Id { get; set; } = "";
+
+    /// <summary>No pod is evicted.</summary>
+    public bool? SkipDrain { get; set; }
+
+    /// <summary>Id of the machine configuration that needs it; null when a person asked.</summary>
+    public string? Configuration { get; set; }
+}
+
+/// <summary>How far the eviction of a node's pods is.</summary>
+public sealed record NodeDrain
+{
+    public const string Evicting = "Evicting";
+    public const string Blocked = "Blocked";
+    public const string Done = "Done";
+
+    /// <summary>What the node is drained for, as in "a reboot".</summary>
+    public string Reason { get; set; } = "";
+
+    public DateTimeOffset? Since { get; set; }
+
+    public string State { get; set; } = Evicting;
+
+    /// <summary>Uids of the pods that have yet to go; null until the node is cordoned.</summary>
+    public IReadOnlyList<string>? Pods { get; set; }
+
+    /// <summary>Which pods stay, and why.</summary>
+    public string? Message { get; set; }
 }
 
 /// <summary>Values of ControlPlaneNode.spec.role.</summary>

@@ -56,6 +56,9 @@ public sealed record ControlPlaneNodeStatus
     /// <summary>Null while the kubelet has not been started by cpctl's unit.</summary>
     public KubeletStatus? Kubelet { get; set; }
 
+    /// <summary>Null of agents that do not tell.</summary>
+    public MachineStatus? Machine { get; set; }
+
     /// <summary>Why its container runtime does not use all of the registries' settings; null when it does, or does not tell.</summary>
     public string? RegistryProblem { get; set; }
 

@@ -12,6 +12,8 @@ public sealed record KubeNode : IKubeObject
     public KubeNodeSpec? Spec { get; set; }
 
     public KubeNodeStatus? Status { get; set; }
+
+    public bool IsReady() => Status?.Conditions.Any(condition => condition is { Type: "Ready", Status: ConditionStatus.True }) == true;
 }
 
 /// <summary>Spec of a Node.</summary>

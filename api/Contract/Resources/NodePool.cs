@@ -27,6 +27,8 @@ public sealed record NodePool : IKubeObject
 /// <summary>What the nodes of a pool get.</summary>
 public sealed record NodePoolSpec
 {
+    public const string CorrectDrift = "Correct";
+
     /// <summary>Laid over ControlPlane.spec.kubelet; null for nothing.</summary>
     public KubeletSpec? Kubelet { get; set; }
 
@@ -37,8 +39,32 @@ public sealed record NodePoolSpec
 
     public IReadOnlyList<PoolTaint> Taints { get; set; } = [];
 
-    /// <summary>How many workers change their kubelet at a time, once the first one has.</summary>
+    /// <summary>Null leaves the operating system to its owner.</summary>
+    public MachineSpec? Machine { get; set; }
+
+    /// <summary>What happens when a machine differs from <see cref="Machine"/>: Correct or Report.</summary>
+    public string Drift { get; set; } = CorrectDrift;
+
+    public DrainSpec Drain { get; set; } = new();
+
+    /// <summary>How many workers change or reboot at a time, once the first one has.</summary>
     public int MaxUnavailable { get; set; } = 1;
+}
+
+/// <summary>When and how pods are evicted from the nodes of a pool. A reboot always drains its node.</summary>
+public sealed record DrainSpec
+{
+    public const string Minor = "Minor";
+    public const string Always = "Always";
+    public const string Proceed = "Proceed";
+
+    /// <summary>Which changes of the kubelet's version drain the node: Minor, Always or Never.</summary>
+    public string KubeletUpgrades { get; set; } = Minor;
+
+    public string Timeout { get; set; } = "15m";
+
+    /// <summary>Wait or Proceed.</summary>
+    public string AfterTimeout { get; set; } = "Wait";
 }
 
 /// <summary>A taint that the nodes of a pool get.</summary>
@@ -58,7 +84,7 @@ public sealed record NodePoolStatus
 
     public int Nodes { get; set; }
 
-    /// <summary>Those whose kubelet runs with the pool's present settings.</summary>
+    /// <summary>Those whose kubelet and machine have the pool's present settings.</summary>
     public int Updated { get; set; }
 
     /// <summary>Those whose Node is Ready.</summary>

@@ -1,3 +1,5 @@
+using System.Text.Json.Nodes;
+
 namespace Cpctl.Api.Contract.Resources;
 
 /// <summary>core/v1 Pod, what is needed to watch components.</summary>
@@ -90,4 +92,17 @@ public sealed record EndedContainer
     public string? Reason { get; set; }
 
     public string? Message { get; set; }
+}
+
+/// <summary>policy Eviction: deletes the pod of the same name, if its PodDisruptionBudget allows it.</summary>
+public sealed record PodEviction : IKubeObject
+{
+    /// <summary>Kubernetes 1.20 knows no other version, and every later release still takes this one.</summary>
+    public string? ApiVersion { get; set; } = "policy/v1beta1";
+
+    public string? Kind { get; set; } = "Eviction";
+
+    public ObjectMeta Metadata { get; set; } = new();
+
+    public JsonObject? DeleteOptions { get; set; }
 }

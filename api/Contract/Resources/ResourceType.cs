@@ -145,6 +145,10 @@ public static class ResourceTypes
             ApiJson.Default.ResourceListRoleBinding
         );
 
+    /// <summary>Evictions of one pod: a subresource that is only ever created.</summary>
+    public static ResourceType<PodEviction> Evictions(string pod) =>
+        new("", "v1", "Eviction", $"pods/{pod}/eviction", true, ApiJson.Default.PodEviction, ApiJson.Default.ResourceListPodEviction);
+
     /// <summary>Tokens of one ServiceAccount: a subresource that is only ever created.</summary>
     public static ResourceType<TokenRequest> TokenRequests(string serviceAccount) =>
         new(

@@ -5,7 +5,7 @@ using Cpctl.StaticPods.Nodes.Requests;
 
 namespace Cpctl.Cli.Node;
 
-/// <summary><c>cpctl node remove</c>, <c>replace</c> and <c>restart</c>.</summary>
+/// <summary><c>cpctl node remove</c>, <c>replace</c>, <c>restart</c> and <c>reboot</c>.</summary>
 internal sealed class NodeActionHandler(CliServices services, string? kubeconfig, bool dryRun, bool wait)
 {
     /// <returns>1 when an evicted node's keys can't be rotated now.</returns>
@@ -27,6 +27,20 @@ internal sealed class NodeActionHandler(CliServices services, string? kubeconfig
         using var api = ClusterConnection.Open(services, kubeconfig);
         var restart = new NodeRestart(api, services.Time, services.Console.Error);
         await services.Console.Out.WriteLineAsync(await restart.RunAsync(name, component, dryRun, wait, cancellationToken));
+        return (int)ExitCode.Done;
+    }
+
+    public async Task<int> RebootAsync(string[] names, bool skipDrain, bool cancel, CancellationToken cancellationToken)
+    {
+        using var api = ClusterConnection.Open(services, kubeconfig);
+        var reboot = new NodeReboot(api, services.Time, services.Console.Error);
+        await services.Console.Out.WriteLineAsync(
+            await (
+                cancel
+                    ? reboot.CancelAsync(names, dryRun, cancellationToken)
+                    : reboot.RunAsync(names, skipDrain, dryRun, wait, cancellationToken)
+            )
+        );
         return (int)ExitCode.Done;
     }
 

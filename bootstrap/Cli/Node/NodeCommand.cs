@@ -6,11 +6,12 @@ namespace Cpctl.Cli.Node;
 internal static class NodeCommand
 {
     public static Command Create(CliServices services) =>
-        new("node", "Remove, evict, replace, restart or describe nodes through the API, and assign them to pools.")
+        new("node", "Remove, evict, replace, restart, reboot or describe nodes through the API, and assign them to pools.")
         {
             CreateRemove(services),
             CreateReplace(services),
             CreateRestart(services),
+            CreateReboot(services),
             CreatePool(services),
             CreateDescribe(services),
         };
@@ -129,6 +130,42 @@ internal static class NodeCommand
         return command;
     }
 
+    private static DetailedCommand CreateReboot(CliServices services)
+    {
+        var names = new Argument<string[]>("name") { Description = "Nodes to reboot.", Arity = ArgumentArity.OneOrMore };
+        var skipDrain = new Option<bool>("--skip-drain") { Description = "Evict no pod, whatever PodDisruptionBudgets say." };
+        var cancel = new Option<bool>("--cancel") { Description = "Withdraw the request, and uncordon the nodes." };
+        var (dryRun, noWait, kubeconfig) = Options();
+        var command = new DetailedCommand(
+            "reboot",
+            "Drain and reboot machines.",
+            """
+            The operator cordons each node, evicts its pods as their PodDisruptionBudgets allow, reboots the machine, and uncordons
+            the node when it is healthy again. Control-plane nodes go one at a time, and only while etcd keeps its quorum without
+            them; workers as maxUnavailable of their NodePool allows. The operator continues if this command ends.
+
+            Examples:
+              cpctl node reboot w1
+              cpctl node reboot cp1 cp2 cp3
+              cpctl node reboot w1 --cancel
+            """
+        )
+        {
+            names,
+            skipDrain,
+            cancel,
+            dryRun,
+            noWait,
+            kubeconfig,
+        };
+        command.SetAction(
+            (parsed, cancellationToken) =>
+                Handler(services, parsed, dryRun, noWait, kubeconfig)
+                    .RebootAsync(parsed.GetRequiredValue(names), parsed.GetValue(skipDrain), parsed.GetValue(cancel), cancellationToken)
+        );
+        return command;
+    }
+
     private static DetailedCommand CreatePool(CliServices services)
     {
         var name = Name("Node to assign.");
@@ -144,8 +181,9 @@ internal static class NodeCommand
             "pool",
             "Assign a node to a NodePool.",
             """
-            The operator gives the node the kubelet settings, labels and taints of the pool, and removes those of its former pool.
-            Pods keep running. A node belongs to at most one pool.
+            The operator gives the node the settings, labels and taints of the pool, and removes those of its former pool.
+            Pods keep running, unless a setting needs a reboot or another minor version of the kubelet.
+            A node belongs to at most one pool.
 
             Examples:
               cpctl node pool w1 gpu
@@ -183,10 +221,10 @@ internal static class NodeCommand
         var kubeconfig = CommonOptions.Kubeconfig();
         var command = new DetailedCommand(
             "describe",
-            "Show the pool of a node, and which settings of kubelet and registries it has from where.",
+            "Show the pool of a node, and which settings of kubelet, registries and machine it has from where.",
             """
-            Lists the fields and flags that the ControlPlane and the node's NodePool add to those that cpctl gives every kubelet, and the
-            mirrors and CAs of registries.
+            Lists the fields and flags that the ControlPlane and the node's NodePool add to those that cpctl gives every kubelet, the
+            mirrors and CAs of registries, and the configuration of the machine with any drift.
 
             Example:
               cpctl node describe w1

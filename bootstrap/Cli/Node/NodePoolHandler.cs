@@ -1,10 +1,12 @@
 using System.Text.Json.Nodes;
 using Cpctl.Api.Contract.Errors;
 using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Contract.Text;
 using Cpctl.Api.Kubernetes;
 using Cpctl.Api.Kubernetes.Refusals;
 using Cpctl.Cli.Connection;
 using Cpctl.Cli.Terminal;
+using Cpctl.StaticPods.Machines;
 using Cpctl.StaticPods.NodePools;
 
 namespace Cpctl.Cli.Node;
@@ -38,6 +40,7 @@ internal sealed class NodePoolHandler(CliServices services, string? kubeconfig)
         );
         var settings = KubeletOrigins.Of(controlPlane?.Spec.Kubelet, node.Spec);
         var registries = RegistryOrigins.Of(controlPlane?.Spec.Registries ?? [], node.Spec);
+        var machine = MachineDescription.Settings(node.Spec);
         if (format != OutputFormat.Table)
         {
             ResultWriter.Write(
@@ -54,6 +57,8 @@ internal sealed class NodePoolHandler(CliServices services, string? kubeconfig)
                     ["kubelet"] = new JsonArray([.. settings.Select(ToJson)]),
                     ["registries"] = new JsonArray([.. registries.Select(ToJson)]),
                     ["registryProblem"] = node.Status?.RegistryProblem,
+                    ["machine"] = new JsonArray([.. machine.Select(ToJson)]),
+                    ["machineNotes"] = new JsonArray([.. MachineDescription.Notes(node).Select(note => (JsonNode)note)]),
                 }
             );
             return (int)ExitCode.Done;
@@ -68,12 +73,20 @@ internal sealed class NodePoolHandler(CliServices services, string? kubeconfig)
             );
         }
 
+        foreach (var note in MachineDescription.Notes(node))
+            await services.Console.Out.WriteLineAsync(VisibleText.OfLine(note));
         await WriteAsync(settings);
+        if (machine.Count > 0)
+        {
+            await services.Console.Out.WriteLineAsync();
+            WriteTable("MACHINE SETTING", machine);
+        }
+
         await WriteAsync(registries, node.Status?.RegistryProblem);
         return (int)ExitCode.Done;
     }
 
-    private async Task WriteAsync(IReadOnlyList<KubeletSetting> settings)
+    private async Task WriteAsync(IReadOnlyList<SettingOrigin> settings)
     {
         if (settings.Count == 0)
         {
@@ -81,7 +94,12 @@ internal sealed class NodePoolHandler(CliServices services, string? kubeconfig)
             return;
         }
 
-        var table = new TextTable("KUBELET SETTING", "VALUE", "FROM");
+        WriteTable("KUBELET SETTING", settings);
+    }
+
+    private void WriteTable(string heading, IReadOnlyList<SettingOrigin> settings)
+    {
+        var table = new TextTable(heading, "VALUE", "FROM");
         foreach (var setting in settings)
             table.Add(setting.Name, setting.Value, setting.From);
         table.Write(services.Console.Out);
@@ -109,7 +127,7 @@ internal sealed class NodePoolHandler(CliServices services, string? kubeconfig)
             await services.Console.Out.WriteLineAsync($"warning: {problem}");
     }
 
-    private static JsonNode ToJson(KubeletSetting setting) =>
+    private static JsonNode ToJson(SettingOrigin setting) =>
         new JsonObject
         {
             ["name"] = setting.Name,

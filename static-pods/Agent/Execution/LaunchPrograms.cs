@@ -4,8 +4,8 @@ using Cpctl.StaticPods.Rendering.Components;
 namespace Cpctl.StaticPods.Agent.Execution;
 
 /// <summary>
-/// Puts this program, its loader and its libraries where etcd's pod finds them: etcd's image has no libc, and etcd-launch must run in its
-/// container.
+/// Puts this program, its loader and its libraries on the host: for the machine service, and for etcd-launch, which must run in etcd's
+/// container, whose image has no libc.
 /// </summary>
 internal static class LaunchPrograms
 {

@@ -63,7 +63,7 @@ internal sealed class StepExecutor(NodeParts parts, StagedRevisions revisions, E
                 break;
             case ApplyStep.StartKubeletProof:
                 await exited.ForgetAsync(KubeletProofManifest.PodName, cancellationToken);
-                parts.Manifests.Write(KubeletProof(node.Target));
+                parts.Manifests.Write(node.Target.ProofPod(KubeletProofManifest.PodName, node.Target.Number));
                 break;
             case ApplyStep.NoteKubeletProof:
                 parts.Memory.Update(state => state with { KubeletProvedFor = node.Target.Number });
@@ -113,6 +113,9 @@ internal sealed class StepExecutor(NodeParts parts, StagedRevisions revisions, E
                 break;
             case ApplyStep.Restart restart:
                 await RestartAsync(restart, cancellationToken);
+                break;
+            case ApplyStep.Stop stop:
+                await parts.Cri.StopContainerAsync(stop.ContainerId, stop.Grace, cancellationToken);
                 break;
             case ApplyStep.EndBackOff(var podName):
                 await exited.ForgetAsync(podName, cancellationToken);
@@ -172,19 +175,6 @@ internal sealed class StepExecutor(NodeParts parts, StagedRevisions revisions, E
         }
 
         parts.Manifests.Write(pod);
-    }
-
-    /// <summary>Its image is that of the agent, which every node has.</summary>
-    private static TargetPod KubeletProof(TargetRevision target)
-    {
-        var image = target.Pod(ComponentNames.Agent)!.Images[0];
-        return new TargetPod(
-            KubeletProofManifest.PodName,
-            KubeletProofManifest.PodName,
-            target.Number,
-            KubeletProofManifest.Render(image, target.Number),
-            [image]
-        );
     }
 
     private void WriteKubeletFiles(TargetRevision target)

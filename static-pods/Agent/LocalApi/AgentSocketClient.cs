@@ -1,7 +1,9 @@
 using System.Net.Sockets;
 using System.Text.Json;
 using Cpctl.Api.Contract.Errors;
+using Cpctl.Api.Kubernetes.Resilience;
 using Cpctl.Api.Node;
+using Cpctl.StaticPods.Agent.Reporting;
 
 namespace Cpctl.StaticPods.Agent.LocalApi;
 
@@ -9,6 +11,9 @@ namespace Cpctl.StaticPods.Agent.LocalApi;
 public sealed class AgentSocketClient : IDisposable
 {
     private static readonly TimeSpan Limit = TimeSpan.FromSeconds(10);
+
+    /// <summary>Within the 90 s that systemd gives a unit to stop.</summary>
+    private static readonly TimeSpan ShutdownLimit = TimeSpan.FromSeconds(85);
 
     private readonly string _socket;
     private readonly HttpClient _http;
@@ -36,6 +41,22 @@ public sealed class AgentSocketClient : IDisposable
     /// <summary>Asks the agent to have this node go back to the revision before the one it has committed.</summary>
     /// <exception cref="CpctlException">As <see cref="StatusAsync"/>; exit code 1 also when it may not, with the reason.</exception>
     public Task UndoAsync(CancellationToken cancellationToken) => SendAsync(HttpMethod.Post, "/undo", cancellationToken);
+
+    /// <summary>Has the agent hand the node's work to other nodes, and waits for that. Only after the kubelet has stopped.</summary>
+    /// <exception cref="CpctlException">As <see cref="StatusAsync"/>; exit code 1 also when it takes too long.</exception>
+    public Task ShutDownAsync(TimeProvider time, CancellationToken cancellationToken) =>
+        new Polling(time).UntilAsync(
+            "the agent to hand the node's work over",
+            ShutdownLimit,
+            async token =>
+                Parse(await SendAsync(HttpMethod.Post, "/shutdown", token))
+                    is { Node.Status: { Phase: not AgentPhases.ShutDown, Components.Count: > 0 } } report
+                    ? report.Waiting ?? "components are stopping"
+                    : null,
+            _ => { },
+            "The machine shuts down all the same.",
+            cancellationToken
+        );
 
     public void Dispose() => _http.Dispose();
 

@@ -10,7 +10,7 @@ using Microsoft.Extensions.Logging;
 namespace Cpctl.StaticPods.Agent.LocalApi;
 
 /// <summary>
-/// The root-only socket (status, leave, undo) and, on the node's loopback, health and metrics for the kubelet and for Prometheus.
+/// The root-only socket (status, leave, undo, shutdown) and, on the node's loopback, health and metrics for the kubelet and for Prometheus.
 /// Both belong to the agent that has the node.
 /// </summary>
 internal sealed class LocalApiServer(
@@ -19,6 +19,7 @@ internal sealed class LocalApiServer(
     Func<string> metrics,
     Action leave,
     Func<string?> undo,
+    Func<CancellationToken, Task> shutDown,
     TimeProvider time,
     ILogger logger
 )
@@ -46,9 +47,17 @@ internal sealed class LocalApiServer(
                 return Task.FromResult(HttpReply.Text(200, "leaving"));
             case ("POST", "/undo"):
                 return Task.FromResult(undo() is { } refusal ? HttpReply.Text(409, refusal) : HttpReply.Text(200, "going back"));
+            case ("POST", "/shutdown"):
+                return ShutDownAsync(cancellationToken);
             default:
                 return AnswerAnybody(method, path, cancellationToken);
         }
+    }
+
+    private async Task<HttpReply> ShutDownAsync(CancellationToken cancellationToken)
+    {
+        await shutDown(cancellationToken);
+        return await AnswerRoot("GET", "/status", cancellationToken);
     }
 
     private Task<HttpReply> AnswerAnybody(string method, string path, CancellationToken cancellationToken) =>

@@ -1,3 +1,5 @@
+using Cpctl.StaticPods.Agent.Planning;
+
 namespace Cpctl.StaticPods.Agent.LocalApi;
 
 /// <summary>What the agent saw last, for whoever asks on this node.</summary>
@@ -13,8 +15,14 @@ internal sealed class LocalView(TimeProvider time)
 
     public NodeReport? Report => _report;
 
+    /// <summary>What the report was made from; null while there is nothing to run.</summary>
+    public NodeObservation? Observation { get; set; }
+
+    /// <summary>Of the report.</summary>
+    public TimeSpan Age => time.GetElapsedTime(Interlocked.Read(ref _updated));
+
     /// <summary>The loop turns.</summary>
-    public bool IsAlive => time.GetElapsedTime(Interlocked.Read(ref _updated)) < Stalled;
+    public bool IsAlive => Age < Stalled;
 
     public void Update(NodeReport report)
     {

@@ -28,6 +28,8 @@ internal sealed class NodeObserver(NodeParts parts, PodObserver pods, IPodHealth
             LastGood = parts.Memory.State.LastGood,
             IsFallenBack = parts.Memory.State.Desired != target.Number,
             IsLeaving = parts.Memory.State.IsLeaving,
+            IsShuttingDown = parts.Shutdown.IsActive,
+            HoldsVirtualAddress = parts.Shutdown.HoldsAddress,
             RestartNext = parts.Memory.State.Restart?.Next,
             IsPrepared = parts.Memory.PreparedFor == target.Number,
             KubeletFilesDiffer = target.KubeletFiles.Any(Differs),

@@ -1,6 +1,7 @@
 using System.Globalization;
 using Cpctl.Api.Node.Cri;
 using Cpctl.Pki.Joining;
+using Cpctl.StaticPods.Agent.Machine;
 using Cpctl.StaticPods.Agent.Planning;
 using Cpctl.StaticPods.Rendering;
 using Cpctl.StaticPods.Rendering.Components;
@@ -55,7 +56,10 @@ internal sealed class PodObserver(ICri cri, string nodeName)
     private bool IsOurs(string mirrorName) =>
         mirrorName.EndsWith("-" + nodeName, StringComparison.Ordinal)
         && BareName(mirrorName) is var name
-        && (name is ManifestFile.BootstrapEtcd or KubeletProofManifest.PodName || ManifestFile.ComponentOf(name) is not null);
+        && (
+            name is ManifestFile.BootstrapEtcd or KubeletProofManifest.PodName or MachineProof.PodName
+            || ManifestFile.ComponentOf(name) is not null
+        );
 
     private string BareName(string mirrorName) => mirrorName[..^(nodeName.Length + 1)];
 }

@@ -12,6 +12,9 @@ internal static class ApplyPlan
 {
     public static ApplyStep Next(NodeObservation node)
     {
+        if (node.IsShuttingDown)
+            return ShutdownSteps.Next(node);
+
         // Two of a component would stand in each other's way whatever comes next.
         if (node.Strays.FirstOrDefault(stray => stray.Component is not null) is { } copy)
             return new ApplyStep.ArchiveManifest(copy);

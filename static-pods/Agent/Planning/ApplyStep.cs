@@ -9,7 +9,7 @@ internal abstract record ApplyStep
     public abstract string Text { get; }
 
     /// <summary>It changes something, and is recorded.</summary>
-    public bool IsAction => this is not (Idle or Wait or Left);
+    public bool IsAction => this is not (Idle or Wait or Left or ShutDown);
 
     /// <summary>The node is as wanted.</summary>
     public sealed record Idle : ApplyStep
@@ -164,6 +164,18 @@ internal abstract record ApplyStep
     public sealed record Restart(string Component, string? ContainerId) : ApplyStep
     {
         public override string Text => $"restart {Component}";
+    }
+
+    /// <summary>Stops a container for the machine's shutdown, and kills it after the grace.</summary>
+    public sealed record Stop(string Component, string ContainerId, TimeSpan Grace) : ApplyStep
+    {
+        public override string Text => $"stop {Component} for the shutdown";
+    }
+
+    /// <summary>Nothing depends on the machine any more.</summary>
+    public sealed record ShutDown : ApplyStep
+    {
+        public override string Text => "the machine may shut down";
     }
 
     /// <summary>Removes a pod's containers that have ended, so that the kubelet starts it without waiting longer.</summary>

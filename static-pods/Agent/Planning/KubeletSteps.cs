@@ -73,11 +73,7 @@ internal static class KubeletSteps
 
         if (node.Manifest(KubeletProofManifest.PodName) is not null)
         {
-            return node.Pods.Any(run =>
-                run.PodName == KubeletProofManifest.PodName
-                && run.Revision == node.Target.Number
-                && (run.IsRunning || run.LastExit is not null)
-            )
+            return node.HasStarted(KubeletProofManifest.PodName, node.Target.Number)
                 ? new ApplyStep.NoteKubeletProof()
                 : Waits.ForComponent(ComponentNames.Kubelet, "the kubelet does not start a pod with its new configuration (see its log)");
         }

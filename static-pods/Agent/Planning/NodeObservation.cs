@@ -18,6 +18,11 @@ internal sealed record NodeObservation
     /// <summary>The node was asked to leave the cluster.</summary>
     public bool IsLeaving { get; init; }
 
+    /// <summary>The machine shuts down, and waits for the agent.</summary>
+    public bool IsShuttingDown { get; init; }
+
+    public bool HoldsVirtualAddress { get; init; }
+
     /// <summary>The component that a person wants restarted next; null when none.</summary>
     public string? RestartNext { get; init; }
 
@@ -121,6 +126,10 @@ internal sealed record NodeObservation
     public bool IsWritten(TargetPod pod) => Manifest(pod.PodName)?.Text == pod.Manifest;
 
     public bool IsAlive(string podName) => Pods.Any(run => run.PodName == podName && run.IsAlive);
+
+    /// <summary>A container of the pod with this revision runs, or has run.</summary>
+    public bool HasStarted(string podName, long revision) =>
+        Pods.Any(run => run.PodName == podName && run.Revision == revision && (run.IsRunning || run.LastExit is not null));
 
     /// <summary>A pod of the component, whatever its revision, has a live container.</summary>
     public bool HasLiveRunOf(string component) => LiveRunsOf(component).Any();

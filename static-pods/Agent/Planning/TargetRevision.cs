@@ -1,5 +1,6 @@
 using Cpctl.Api.Contract.Resources;
 using Cpctl.StaticPods.Rendering;
+using Cpctl.StaticPods.Rendering.Components;
 using Cpctl.StaticPods.Revisions;
 
 namespace Cpctl.StaticPods.Agent.Planning;
@@ -35,6 +36,10 @@ internal sealed record TargetRevision(long Number, int Slot, IReadOnlyList<Targe
     /// <summary>spec.rollout as the revision has it.</summary>
     public RolloutSpec Rollout => Settings?.Rollout ?? new RolloutSpec();
 
+    /// <summary>How long its API server goes on serving after it was told to stop.</summary>
+    public TimeSpan ShutdownDelay =>
+        Pod(ComponentNames.ApiServer) is { } server ? NodeSettings.ShutdownDelay(server.Manifest) : TimeSpan.Zero;
+
     /// <summary>The release of Kubernetes; null for a revision without settings.</summary>
     public ReleaseVersion? Version => Settings is { } settings ? ReleaseVersion.TryParse(settings.Version) : null;
 
@@ -43,6 +48,15 @@ internal sealed record TargetRevision(long Number, int Slot, IReadOnlyList<Targe
 
     /// <summary>The pod of a component, or null for one that this revision does not run.</summary>
     public TargetPod? Pod(string component) => Pods.FirstOrDefault(pod => pod.Component == component);
+
+    /// <summary>A pod that only shows that pods start. Its image is that of the agent, which every node has.</summary>
+    /// <param name="podName">Of the pod.</param>
+    /// <param name="revision">Tells it from earlier pods of that name.</param>
+    public TargetPod ProofPod(string podName, long revision)
+    {
+        var image = Pod(ComponentNames.Agent)!.Images[0];
+        return new TargetPod(podName, podName, revision, KubeletProofManifest.Render(image, revision, podName), [image]);
+    }
 
     public IEnumerable<RevisionFile> FilesOf(string component) => Files.Where(file => file.Component == component);
 

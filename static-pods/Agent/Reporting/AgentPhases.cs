@@ -26,6 +26,12 @@ public static class AgentPhases
     /// <summary>The target failed: the node runs its last good revision.</summary>
     public const string Failed = "Failed";
 
+    /// <summary>The machine shuts down: the node hands its work to the others.</summary>
+    public const string ShuttingDown = "ShuttingDown";
+
+    /// <summary>The node has handed its work over, and the machine goes down.</summary>
+    public const string ShutDown = "ShutDown";
+
     /// <summary>The node leaves the cluster and waits for the operator to take its etcd member out.</summary>
     public const string Leaving = "Leaving";
 

@@ -46,11 +46,13 @@ internal sealed class NodeStatusReporter(
             RegistryProblem = parts.Registries.Problem,
             Operator = agent.Operator(),
             VirtualIP = agent.VirtualIP(),
+            Machine = agent.Machine(),
             Endpoints = agent.Endpoints(),
             Capabilities = new CapabilitiesStatus { Names = agent.Capabilities(), AgentVersion = agent.Version },
         };
         reporter.Publish(status);
         var waiting = (step as ApplyStep.Wait)?.Reason;
+        view.Observation = node;
         view.Update(
             new NodeReport
             {
@@ -147,12 +149,14 @@ internal sealed class NodeStatusReporter(
 /// <param name="Operator">What the node's operator reports; null when it does not answer.</param>
 /// <param name="VirtualIP">Null without a virtual address.</param>
 /// <param name="Endpoints">Whether the node reaches the cluster's endpoint.</param>
+/// <param name="Machine">Null while it is not known.</param>
 /// <param name="Capabilities">As in <see cref="Rendering.AgentCapabilities"/>.</param>
 /// <param name="Version">The agent's own.</param>
 internal sealed record AgentStatusSources(
     Func<OperatorStatus?> Operator,
     Func<VirtualIPStatus?> VirtualIP,
     Func<IReadOnlyList<EndpointStatus>> Endpoints,
+    Func<MachineStatus?> Machine,
     Func<IReadOnlyList<string>> Capabilities,
     string Version
 );

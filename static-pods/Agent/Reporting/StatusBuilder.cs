@@ -62,6 +62,9 @@ internal static class StatusBuilder
         if (node is null)
             return AgentPhases.Waiting;
 
+        if (node.IsShuttingDown)
+            return step is ApplyStep.ShutDown ? AgentPhases.ShutDown : AgentPhases.ShuttingDown;
+
         if (state.IsLeaving)
             return step is ApplyStep.Left ? AgentPhases.Left : AgentPhases.Leaving;
 

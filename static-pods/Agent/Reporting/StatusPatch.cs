@@ -15,6 +15,7 @@ internal static class StatusPatch
         "failureReason",
         "missingImage",
         "poolKubeletId",
+        "registryProblem",
         "virtualIP",
     ];
 
@@ -23,6 +24,8 @@ internal static class StatusPatch
     [
         ("etcd", ["memberId", "clusterId", "epoch", "wantsToJoin", "wantsToLeave", "peerURL", "dbSize", "raftIndex", "receivedBytes"]),
         ("keys", ["kmsEndpoints"]),
+        ("kubelet", ["version", "image"]),
+        ("machine", ["message", "corrected"]),
         ("operator", ["problem"]),
         ("signers", ["generation", "authority", "problem"]),
         ("virtualIP", ["problem"]),

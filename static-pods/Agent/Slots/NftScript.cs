@@ -35,6 +35,21 @@ internal static partial class NftScript
 
             """;
 
+    /// <summary>
+    /// Other machines get no refusal from a slot on which nothing listens: the kernel refuses with a reset whose sequence number is 0 (RFC 9293,
+    /// 3.10.7.1). Holds until the table is written again.
+    /// </summary>
+    internal static string DropRefusals =>
+        $$"""
+            table inet {{Table}} {
+                chain refusals {
+                    type filter hook output priority 0; policy accept;
+                    oifname != "lo" tcp sport { {{ApiServerSlots.First}}, {{ApiServerSlots.Second}} } tcp flags & rst == rst tcp sequence 0 drop
+                }
+            }
+
+            """;
+
     internal static string Remove => $"table inet {Table}\ndelete table inet {Table}\n";
 
     /// <summary>

@@ -91,6 +91,8 @@ internal sealed class WorkerApi : IAgentApi
             }
             : null;
 
+    public ControlPlaneNodeSpec? Assigned { get; private set; }
+
     public ControlPlane? ControlPlane => _controlPlanes.Get(null, ControlPlane.OnlyName);
 
     /// <summary>
@@ -114,6 +116,7 @@ internal sealed class WorkerApi : IAgentApi
         try
         {
             var node = await _client.MergePatchStatusAsync(ResourceTypes.ControlPlaneNodes, null, _node.Name, patch, cancellationToken);
+            Assigned = node.Spec;
             Hear(node.Spec.PoolKubelet);
             HearRegistries(node.Spec.PoolRegistries);
         }

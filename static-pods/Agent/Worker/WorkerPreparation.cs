@@ -36,6 +36,7 @@ internal sealed class WorkerPreparation(
     public Task PrepareAsync(TargetRevision target, CancellationToken cancellationToken)
     {
         SettingsFile.Write(target, paths);
+        LaunchPrograms.Publish(paths, LaunchPrograms.OfThisProcess());
         return RenewAsync(RevisionKeys.Of(target)?.Line(RotationName.Cluster), cancellationToken);
     }
 

@@ -1,6 +1,7 @@
 using Cpctl.Api.Contract.Errors;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Etcd.Membership;
+using Cpctl.StaticPods.Machines;
 using Cpctl.StaticPods.Rendering;
 
 namespace Cpctl.StaticPods.Nodes.Requests;
@@ -81,6 +82,36 @@ internal static class NodeRequest
                 $"components are {string.Join(", ", StaticPod.RestartOrder)}",
                 "Specify one of them, or omit the component to restart all."
             );
+
+    /// <returns>A warning; null for none.</returns>
+    /// <exception cref="CpctlException">Refused (3): the machine can't be rebooted through the API, or it would cost the quorum.</exception>
+    internal static string? ToReboot(ControlPlaneNode node, ControlPlane cluster)
+    {
+        var name = node.Metadata.Name;
+        if (node.Spec.Leave == true)
+            throw Refused($"{name} can't be rebooted", "it is leaving the cluster", "Reboot it by other means.");
+
+        if (node.Status?.Machine is null or { Phase: MachinePhases.Unavailable })
+        {
+            var why = node.Status?.Machine?.Message ?? "its agent has not reported on its machine";
+            throw Refused($"{name} can't be rebooted", why, "Drain it with kubectl, and reboot it by other means.");
+        }
+
+        var voters = (cluster.Status?.Etcd?.Members ?? []).Where(member => !member.IsLearner).ToList();
+        if (!voters.Exists(member => member.Name == name && member.Healthy))
+            return null;
+
+        if (voters.Find(member => !member.Healthy) is { } unhealthy)
+            return $"{name} reboots only when the etcd member of {unhealthy.Name} is healthy again";
+
+        return voters.Count > 2 ? null
+            : voters.Count == 1 || cluster.Spec.Rollout.AllowOutage ? $"the API is down while {name} reboots"
+            : throw Refused(
+                $"{name} can't be rebooted without an outage",
+                "etcd has two members, and needs both for its quorum",
+                "Join a third control-plane node, or set spec.rollout.allowOutage."
+            );
+    }
 
     private static ControlPlaneNode Find(string name, IReadOnlyCollection<ControlPlaneNode> nodes) =>
         nodes.FirstOrDefault(node => node.Metadata.Name == name && node.Spec.Role == NodeRoles.ControlPlane)

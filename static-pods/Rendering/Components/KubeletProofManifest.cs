@@ -10,13 +10,14 @@ internal static class KubeletProofManifest
 
     /// <param name="image">cpctl's: it is on the node.</param>
     /// <param name="revision">The one whose configuration is proved.</param>
-    public static string Render(string image, long revision) =>
+    /// <param name="podName">Each kind of proof has its own.</param>
+    public static string Render(string image, long revision, string podName = PodName) =>
         PodManifest.Render(
             new PodDescription
             {
-                Name = PodName,
+                Name = podName,
                 Namespace = StaticPod.Agent.Namespace,
-                Component = PodName,
+                Component = podName,
                 Revision = revision.ToString(System.Globalization.CultureInfo.InvariantCulture),
                 Image = image,
                 Command = [ComponentNames.CpctlPath, "version"],

@@ -9,21 +9,13 @@ namespace Cpctl.EndToEnd.Tests.Machines;
 [Trait("Category", "Nodes")]
 public sealed class NodePoolTests(SharedCluster cluster)
 {
-    private const string Pool = """
-        apiVersion: cpctl.dev/v1beta1
-        kind: NodePool
-        metadata: {name: small}
-        spec:
-          kubelet: {maxPods: 57}
-          labels: {example.com/size: small}
-        """;
-
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(4);
 
     [Fact]
     public async Task NodePool_WorkerAndControlPlaneNode_HaveItsSettingsWhileTheyBelongToIt()
     {
         var (first, member) = (cluster.Nodes[0], cluster.Nodes[2]);
+        var pool = new TestPool(first, "small");
         var worker = await cluster.AddAsync("w2");
         try
         {
@@ -33,39 +25,28 @@ public sealed class NodePoolTests(SharedCluster cluster)
             var unknown = await first.CpctlAsync("node", "pool", "w2", "small");
             Assert.Equal(2, unknown.ExitCode);
 
-            await first.ApplyAsync(Pool);
-            await AssignAsync(first, worker.Name, "small");
-            await AssignAsync(first, member.Name, "small");
+            await pool.ApplyAsync("kubelet: {maxPods: 57}\nlabels: {example.com/size: small}");
+            await pool.AddAsync(worker);
+            await pool.AddAsync(member);
 
             await HaveAsync(first, [worker, member], "57 small");
-            await Eventually.HoldsAsync("the pool is applied", Limit, async () =>
-            {
-                var status = await first.KubectlAsync(
-                    "get nodepool small -o jsonpath='{.status.nodes} {.status.updated} {.status.conditions[0].reason}'"
-                );
-                return status.Trim() == "2 2 AsExpected" ? null : status;
-            });
+            await pool.SaysAsync("AsExpected", nodes: 2);
+            Assert.Equal(2, (int?)(await first.GetAsync("nodepools", "small"))["status"]!["updated"]);
             Assert.DoesNotContain("57", await SettingsAsync(first, first), StringComparison.Ordinal);
             Assert.Equal(apiServer, await member.BashAsync("pgrep -x kube-apiserver"));
             Assert.Matches("maxPods +57 +NodePool small", (await first.CpctlAsync("node", "describe", "w2")).Output);
 
-            await AssignAsync(first, worker.Name, "--none");
+            await pool.RemoveAsync(worker);
             await HaveAsync(first, [worker], await SettingsAsync(first, first));
         }
         finally
         {
             await Evidence.KeepAsync(worker);
-            await AssignAsync(first, member.Name, "--none");
+            await pool.RemoveAsync(member);
             await cluster.RemoveAsync(worker);
             await first.KubectlAsync("delete node/w2 controlplanenode/w2 nodepool/small --ignore-not-found");
             await HaveAsync(first, [member], await SettingsAsync(first, first));
         }
-    }
-
-    private static async Task AssignAsync(Node from, string node, string pool)
-    {
-        var run = await from.CpctlAsync("node", "pool", node, pool);
-        Assert.True(run.ExitCode == 0, run.Error);
     }
 
     private static async Task HaveAsync(Node from, Node[] nodes, string expected)

@@ -29,6 +29,7 @@ public sealed class LocalApiTests : IAsyncDisposable
             () => "",
             () => Interlocked.Increment(ref _leaves),
             () => _refusal,
+            _ => Task.CompletedTask,
             TimeProvider.System,
             NullLogger.Instance
         );

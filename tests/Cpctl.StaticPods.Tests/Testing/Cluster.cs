@@ -3,6 +3,7 @@ using Cpctl.Api.Kubernetes.Runtime;
 using Cpctl.Api.Node;
 using Cpctl.Etcd.Membership;
 using Cpctl.Pki.Signers;
+using Cpctl.StaticPods.Drains;
 using Cpctl.StaticPods.Manifests;
 using Cpctl.StaticPods.NodePools;
 using Cpctl.StaticPods.Nodes;
@@ -209,7 +210,20 @@ internal sealed class Cluster
     public Task ReconcilePoolsAsync() =>
         WithAsync(async caches =>
         {
-            using var controller = new NodePoolController(Kubernetes, caches, Time, NullLogger<NodePoolController>.Instance);
+            using var controller = new NodePoolController(
+                Kubernetes,
+                caches,
+                Facts.ClusterId,
+                Time,
+                NullLogger<NodePoolController>.Instance
+            );
+            await controller.ReconcileAsync(TestContext.Current.CancellationToken);
+        });
+
+    public Task ReconcileDrainsAsync() =>
+        WithAsync(async caches =>
+        {
+            using var controller = new DrainController(Kubernetes, caches, Time, NullLogger<DrainController>.Instance);
             await controller.ReconcileAsync(TestContext.Current.CancellationToken);
         });
 

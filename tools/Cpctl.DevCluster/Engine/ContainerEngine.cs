@@ -66,7 +66,7 @@ internal static class ContainerEngine
     public static Task StopAsync(string container, CancellationToken cancellationToken) =>
         EndAsync(
             container,
-            Client.Containers.StopContainerAsync(container, new ContainerStopParameters { WaitBeforeKillSeconds = 10 }, cancellationToken)
+            Client.Containers.StopContainerAsync(container, new ContainerStopParameters { WaitBeforeKillSeconds = 30 }, cancellationToken)
         );
 
     public static Task SignalAsync(string container, string signal, CancellationToken cancellationToken) =>

@@ -59,7 +59,7 @@ public sealed class Node(string name, string container, string address, NodeDisk
     public async Task<string> ReadFileAsync(string path, CancellationToken cancellationToken = default) =>
         (await ExecAsync(["cat", path], cancellationToken: cancellationToken)).EnsureSuccess().Output;
 
-    /// <summary>Shuts the node down as an administrator would: systemd stops what runs, and after ten seconds the power goes.</summary>
+    /// <summary>Shuts the node down as an administrator would: systemd stops what runs, and after 30 seconds the power goes.</summary>
     public Task StopAsync(CancellationToken cancellationToken = default) => ContainerEngine.StopAsync(Container, cancellationToken);
 
     /// <summary>Cuts the power.</summary>

@@ -26,6 +26,7 @@ public sealed class NodeApi(Node node)
         ["customresourcedefinitions"] = ("apiextensions.k8s.io", "v1"),
         ["controlplanes"] = (OwnApi.Group, OwnApi.RequestedVersion),
         ["controlplanenodes"] = (OwnApi.Group, OwnApi.RequestedVersion),
+        ["nodepools"] = (OwnApi.Group, OwnApi.RequestedVersion),
         ["etcdbackups"] = (OwnApi.Group, OwnApi.RequestedVersion),
     };
 

@@ -17,6 +17,10 @@ internal static class NodeContainer
             .WithNetwork(settings.Network)
             .WithNetworkAliases(node.Name)
             .WithCreateParameterModifier(parameters => FixAddress(parameters, settings.Network, node.Address))
+            // A reboot ends the container's first process with a signal. A node that the engine stops or kills stays off.
+            .WithCreateParameterModifier(parameters =>
+                parameters.HostConfig!.RestartPolicy = new RestartPolicy { Name = RestartPolicyKind.OnFailure }
+            )
             .WithLabel(ClusterLabels.Cluster, settings.Name)
             .WithLabel(ClusterLabels.Node, node.Name)
             .WithEnvironment("container", "docker")

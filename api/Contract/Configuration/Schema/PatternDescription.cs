@@ -51,6 +51,13 @@ internal static partial class PatternDescription
         ["^unix://(/[A-Za-z0-9._-]+){2,}$"] = "a socket such as unix:///run/kms/plugin.sock",
         ["^(/[A-Za-z0-9._-]+){3,}$"] = "a socket in a directory of its own, such as /run/token-signer/signer.sock",
         [@"^-----BEGIN PUBLIC KEY-----[A-Za-z0-9+/=\s-]+-----END PUBLIC KEY-----\s*$"] = "PEM public keys",
+        [@"^[^\x00]*$"] = "text",
+        ["^[A-Za-z0-9][A-Za-z0-9_-]*$"] = "a kernel module such as br_netfilter",
+        ["^(/[A-Za-z0-9._@:+-]+)+$"] = "an absolute path such as /etc/motd",
+        ["^0[0-7]{3}$"] = "octal permissions such as 0640",
+        ["^[A-Za-z0-9_][A-Za-z0-9_.-]*:[A-Za-z0-9_][A-Za-z0-9_.-]*$"] = "user and group such as root:adm",
+        [@"^[A-Za-z0-9][A-Za-z0-9:_.@\\-]*\.(service|socket|timer|path|mount|automount|swap|slice)$"] = "a unit such as iscsid.service",
+        ["^[a-zA-Z0-9:]([-a-zA-Z0-9.:]*[a-zA-Z0-9:])?$"] = "a DNS name or an IP address",
         ["^(/[A-Za-z0-9._-]+)+$"] = "an absolute path such as /etc/ssl/certs",
         ["^(/[A-Za-z0-9._-]+){2,}$"] = "an absolute path at least two directories deep, such as /srv/backups",
     };

@@ -7,6 +7,7 @@ using Cpctl.StaticPods.Agent;
 using Cpctl.StaticPods.Agent.Etcd;
 using Cpctl.StaticPods.Agent.Execution;
 using Cpctl.StaticPods.Agent.LocalApi;
+using Cpctl.StaticPods.Agent.Machine;
 using Cpctl.StaticPods.Agent.Observing;
 using Cpctl.StaticPods.Agent.Planning;
 using Cpctl.StaticPods.Agent.Registries;
@@ -266,6 +267,7 @@ internal sealed class Simulation : IDisposable
         var store = new StagedRevisions(Paths, node);
         var parts = new NodeParts
         {
+            Shutdown = new ShutdownRequest(() => false, new Wakeup(_time), _time),
             Paths = Paths,
             Manifests = new ManifestDirectory(Paths, _time),
             Cri = Node.Cri,
@@ -297,7 +299,7 @@ internal sealed class Simulation : IDisposable
                 new StatusReporter(Api, _time, NullLogger.Instance),
                 LastView,
                 news,
-                new AgentStatusSources(() => null, () => null, () => [], () => AgentCapabilities.All, "test"),
+                new AgentStatusSources(() => null, () => null, () => [], () => null, () => AgentCapabilities.All, "test"),
                 _time,
                 NullLogger.Instance
             ),

@@ -1,10 +1,11 @@
 using System.ComponentModel;
 using System.Diagnostics;
+using Cpctl.Api.Contract.Errors;
 
-namespace Cpctl.Bootstrap.Host;
+namespace Cpctl.Api.Node;
 
 /// <summary>A program run to its end with its output collected; <see cref="ExitCode"/> is -1 when it could not be started.</summary>
-internal sealed record ProgramRun(int ExitCode, string Output, string Error)
+public sealed record ProgramRun(int ExitCode, string Output, string Error)
 {
     public static async Task<ProgramRun> RunAsync(string program, IReadOnlyList<string> arguments, CancellationToken cancellationToken)
     {

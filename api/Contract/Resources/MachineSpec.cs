@@ -1,0 +1,119 @@
+namespace Cpctl.Api.Contract.Resources;
+
+/// <summary>The configuration of a node's operating system. What it does not name stays the machine's own.</summary>
+public sealed record MachineSpec
+{
+    public IReadOnlyDictionary<string, string> Sysctls { get; set; } = new Dictionary<string, string>(StringComparer.Ordinal);
+
+    public IReadOnlyList<string> KernelModules { get; set; } = [];
+
+    public IReadOnlyList<MachineFileSpec> Files { get; set; } = [];
+
+    public IReadOnlyList<SystemdUnitSpec> Units { get; set; } = [];
+
+    public IReadOnlyList<string> TimeServers { get; set; } = [];
+
+    public ContainerdSpec? Containerd { get; set; }
+}
+
+/// <summary>A file on the machine, with either <see cref="Content"/> or <see cref="Secret"/>.</summary>
+public sealed record MachineFileSpec
+{
+    public string Path { get; set; } = "";
+
+    public string? Content { get; set; }
+
+    public SecretKeyReference? Secret { get; set; }
+
+    /// <summary>Octal. Null means 0600 for a file from a Secret, and 0644 for others.</summary>
+    public string? Mode { get; set; }
+
+    /// <summary>user:group, as names or numbers. Null means root.</summary>
+    public string? Owner { get; set; }
+
+    /// <summary>Units that restart when the file changes, if they run.</summary>
+    public IReadOnlyList<string> Restart { get; set; } = [];
+
+    /// <summary>A change of the file takes effect only at a boot.</summary>
+    public bool Reboot { get; set; }
+}
+
+/// <summary>A key of a Secret in namespace cpctl-system.</summary>
+public sealed record SecretKeyReference
+{
+    public string Name { get; set; } = "";
+
+    public string Key { get; set; } = "";
+}
+
+/// <summary>A unit of systemd: a new one, or changes to one that the machine has.</summary>
+public sealed record SystemdUnitSpec
+{
+    public const string Running = "Running";
+    public const string Stopped = "Stopped";
+    public const string Unmanaged = "Unmanaged";
+
+    public string Name { get; set; } = "";
+
+    public string? Content { get; set; }
+
+    /// <summary>Content by file name.</summary>
+    public IReadOnlyDictionary<string, string> DropIns { get; set; } = new Dictionary<string, string>(StringComparer.Ordinal);
+
+    public string? State { get; set; }
+
+    /// <summary><see cref="State"/>, or its default: a unit with <see cref="Content"/> runs.</summary>
+    public string WantedState() => State ?? (Content is null ? Unmanaged : Running);
+}
+
+/// <summary>What is merged over the machine's own /etc/containerd/config.toml.</summary>
+public sealed record ContainerdSpec
+{
+    public string? SandboxImage { get; set; }
+
+    /// <summary>systemd or cgroupfs.</summary>
+    public string? CgroupDriver { get; set; }
+
+    /// <summary>TOML.</summary>
+    public string? Config { get; set; }
+}
+
+/// <summary>The configuration of a machine, as the operator hands it out to one node.</summary>
+public sealed record MachineAssignment
+{
+    /// <summary>Tells one configuration from another.</summary>
+    public string Id { get; set; } = "";
+
+    /// <summary>JSON, without the content of Secrets: text, so that every change replaces it as a whole.</summary>
+    public string Configuration { get; set; } = "";
+
+    /// <summary>The files from Secrets, encrypted to the node; null for none.</summary>
+    public string? Secrets { get; set; }
+
+    /// <summary>The <see cref="MachineStatus.SealingKey"/> that they are encrypted to.</summary>
+    public string? SealedTo { get; set; }
+}
+
+/// <summary>How far a machine is with its configuration.</summary>
+public sealed record MachineStatus
+{
+    /// <summary>Of the configuration that <see cref="Phase"/> speaks of.</summary>
+    public string Id { get; set; } = "";
+
+    public string Phase { get; set; } = "";
+
+    /// <summary>Why the configuration failed, or what the machine waits for.</summary>
+    public string? Message { get; set; }
+
+    /// <summary>How the machine differs from its configuration now.</summary>
+    public IReadOnlyList<string> Drift { get; set; } = [];
+
+    /// <summary>When drift was last corrected, and what.</summary>
+    public string? Corrected { get; set; }
+
+    /// <summary>Id of the last <see cref="RebootRequest"/> after which the node was healthy again.</summary>
+    public string? Rebooted { get; set; }
+
+    /// <summary>The public key to which the operator encrypts files from Secrets.</summary>
+    public string? SealingKey { get; set; }
+}

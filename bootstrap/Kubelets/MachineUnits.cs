@@ -1,0 +1,77 @@
+using Cpctl.Api.Node;
+using Cpctl.Bootstrap.Install;
+
+namespace Cpctl.Bootstrap.Kubelets;
+
+/// <summary>
+/// The units by which the agent reaches the machine: the machine service, which runs while the agent asks for something, and the hand-over
+/// before a shutdown. Both run the agent's own copy of cpctl, so they are upgraded with it.
+/// </summary>
+internal static class MachineUnits
+{
+    public const string RequestPath = "cpctl-machine.path";
+    public const string Service = "cpctl-machine.service";
+    public const string Shutdown = "cpctl-shutdown.service";
+
+    /// <returns>Name and text.</returns>
+    public static IReadOnlyList<(string Unit, string Text)> All(NodePaths paths)
+    {
+        var bin = paths.OnNode(paths.BinDirectory);
+        // Through a shell: with SELinux, systemd itself starts no program from /var/lib.
+        var machine = $"exec {bin}/ld.so --library-path {bin}/lib {bin}/cpctl machine";
+        return [(RequestPath, Watch(paths)), (Service, Serve(paths, machine)), (Shutdown, HandOver(paths, machine))];
+    }
+
+    private static string Watch(NodePaths paths) =>
+        $"""
+            {KubeletUnits.Mark}
+            [Unit]
+            Description=Start the machine service on request of cpctl's agent
+
+            [Path]
+            PathExists={paths.OnNode(paths.MachineRequestFile)}
+
+            [Install]
+            WantedBy=multi-user.target
+
+            """;
+
+    private static string Serve(NodePaths paths, string machine) =>
+        $"""
+            {KubeletUnits.Mark}
+            [Unit]
+            Description=Configure and reboot the machine for cpctl's agent
+            ConditionPathExists={paths.OnNode(paths.MachineRequestFile)}
+            StartLimitIntervalSec=0
+
+            [Service]
+            Environment=DOTNET_GCgen0size=400000
+            ExecStart=/bin/sh -c '{machine} serve'
+            SyslogIdentifier=cpctl-machine
+            Restart=on-failure
+            RestartSec=5
+
+            """;
+
+    /// <summary>Units stop in reverse order: this one after the kubelet, while containerd and the network still work.</summary>
+    private static string HandOver(NodePaths paths, string machine) =>
+        $"""
+            {KubeletUnits.Mark}
+            [Unit]
+            Description=Hand the node's work to other nodes before a shutdown
+            After=containerd.service network.target
+            Before={KubeletUnits.Kubelet}
+
+            [Service]
+            Type=oneshot
+            RemainAfterExit=yes
+            ExecStart=/bin/sh -c 'mkdir -p {paths.OnNode(paths.RunDirectory)} && touch {paths.OnNode(paths.MachineUnitsMarker)}'
+            ExecStop=-/bin/sh -c 'test "$$(systemctl is-system-running)" = stopping && {machine} shutdown'
+            TimeoutStopSec=90
+            SyslogIdentifier=cpctl-shutdown
+
+            [Install]
+            WantedBy=multi-user.target
+
+            """;
+}

@@ -1,0 +1,43 @@
+using Cpctl.StaticPods.Rendering;
+
+namespace Cpctl.StaticPods.Agent.Planning;
+
+/// <summary>
+/// Before the machine goes down, other nodes take its work over: the operator's lease, so that the next leader takes this API server out of
+/// the Service; then the API server's clients, while it can still store; then the virtual address and etcd's leadership. The host has stopped
+/// the kubelet, so containers stay stopped, and manifests stay for the next boot.
+/// </summary>
+internal static class ShutdownSteps
+{
+    /// <summary>For requests in flight. Watches would keep an API server for a minute.</summary>
+    private static readonly TimeSpan Grace = TimeSpan.FromSeconds(3);
+
+    private static readonly string[] InOrder =
+    [
+        ComponentNames.Operator,
+        ComponentNames.ControllerManager,
+        ComponentNames.Scheduler,
+        ComponentNames.ApiServer,
+    ];
+
+    public static ApplyStep Next(NodeObservation node)
+    {
+        // Nobody could take over.
+        if (node.Etcd.Backends.Count == 0)
+            return new ApplyStep.ShutDown();
+
+        foreach (var component in InOrder)
+        {
+            if (node.LiveRunsOf(component).FirstOrDefault(run => run.IsRunning) is { ContainerId: { } container })
+                return new ApplyStep.Stop(
+                    component,
+                    container,
+                    component == ComponentNames.ApiServer ? node.Target.ShutdownDelay + Grace : Grace
+                );
+        }
+
+        return node.HoldsVirtualAddress ? Waits.ForOthers("the virtual address has not moved yet")
+            : node.Etcd.IsLeader ? new ApplyStep.MoveLeadership()
+            : new ApplyStep.ShutDown();
+    }
+}

@@ -1,0 +1,127 @@
+using Cpctl.Api.Node;
+
+namespace Cpctl.StaticPods.Machines.Service;
+
+/// <summary>Compares the machine with a configuration, and removes the differences. Problems are returned as clauses for people.</summary>
+internal sealed class MachineSettings
+{
+    private readonly MachineLedger _ledger;
+    private readonly Action<string> _log;
+    private readonly FileSettings _files;
+    private readonly UnitSettings _units;
+    private readonly KubeletPackage _package;
+    private readonly Comparison[] _inOrder;
+
+    public MachineSettings(NodePaths paths, MachineLedger ledger, HostPrograms programs, Action<string> log)
+    {
+        (_ledger, _log) = (ledger, log);
+        _files = new FileSettings(paths, ledger, programs);
+        _units = new UnitSettings(ledger, new Systemd(programs));
+        _package = new KubeletPackage(paths, ledger, programs);
+        var kernel = new KernelParameters(paths, ledger, programs);
+        // A unit stops while it has its file. Files name package sources and options of modules. Modules bring their parameters.
+        _inOrder =
+        [
+            _units.ReleasedAsync,
+            _files.CompareAsync,
+            kernel.ModulesAsync,
+            kernel.SysctlsAsync,
+            _package.CompareAsync,
+            _units.RestartsAsync,
+            _units.CompareAsync,
+        ];
+    }
+
+    private delegate Task<IReadOnlyList<MachineChange>> Comparison(MachineConfiguration wanted, CancellationToken cancellationToken);
+
+    /// <summary>A file that takes effect at a boot is not what the machine booted with.</summary>
+    public bool NeedsReboot => _files.NeedsReboot;
+
+    /// <summary>The differences. What can't be compared counts as one.</summary>
+    public Task<IReadOnlyList<string>> CompareAsync(MachineConfiguration wanted, CancellationToken cancellationToken) =>
+        CompareAsync(_inOrder, wanted, cancellationToken);
+
+    /// <summary>A unit may start and fail a moment later.</summary>
+    public async Task<string?> UnitProblemAsync(MachineConfiguration wanted, CancellationToken cancellationToken) =>
+        await CompareAsync([_units.CompareAsync], wanted, cancellationToken) is [var first, ..] ? first : null;
+
+    /// <summary>For a new configuration: stops at the first problem.</summary>
+    public Task<string?> ApplyAsync(MachineConfiguration wanted, CancellationToken cancellationToken) =>
+        ChangeAsync(_inOrder, wanted, stopsAtProblem: true, cancellationToken);
+
+    /// <summary>Goes back, as far as possible: what fails must not keep the kubelet or the network from returning.</summary>
+    public Task<string?> RevertAsync(MachineConfiguration good, CancellationToken cancellationToken) =>
+        ChangeAsync(
+            [.. _inOrder, _package.BeforeAsync, _package.CompareAsync, _units.RestartsAsync],
+            good,
+            stopsAtProblem: false,
+            cancellationToken
+        );
+
+    /// <summary>Undoes drift, which never leads to a reboot.</summary>
+    public async Task<string?> CorrectAsync(MachineConfiguration good, CancellationToken cancellationToken)
+    {
+        var problem = await ChangeAsync(_inOrder, good, stopsAtProblem: false, cancellationToken);
+        _ledger.Update(entries => entries.AtBoot.Clear());
+        return problem;
+    }
+
+    private static async Task<IReadOnlyList<string>> CompareAsync(
+        Comparison[] parts,
+        MachineConfiguration wanted,
+        CancellationToken cancellationToken
+    )
+    {
+        var differences = new List<string>();
+        foreach (var part in parts)
+        {
+            var (changes, problem) = await TryAsync(part, wanted, cancellationToken);
+            differences.AddRange(problem is null ? changes.Select(change => change.Difference) : [problem]);
+        }
+
+        return differences;
+    }
+
+    private static async Task<(IReadOnlyList<MachineChange> Changes, string? Problem)> TryAsync(
+        Comparison part,
+        MachineConfiguration wanted,
+        CancellationToken cancellationToken
+    )
+    {
+        IReadOnlyList<MachineChange> changes = [];
+        var problem = await MachineException.ProblemOfAsync(async () => changes = await part(wanted, cancellationToken));
+        return (changes, problem);
+    }
+
+    /// <returns>The first problem; null for none.</returns>
+    private async Task<string?> ChangeAsync(
+        Comparison[] parts,
+        MachineConfiguration wanted,
+        bool stopsAtProblem,
+        CancellationToken cancellationToken
+    )
+    {
+        string? first = null;
+        foreach (var part in parts)
+        {
+            var (changes, problem) = await TryAsync(part, wanted, cancellationToken);
+            first ??= problem;
+            foreach (var change in changes)
+            {
+                if (stopsAtProblem && first is not null)
+                    return first;
+
+                _log($"changing the machine: {change.Difference}");
+                problem = await MachineException.ProblemOfAsync(change.ApplyAsync);
+                first ??= problem;
+            }
+        }
+
+        return first;
+    }
+}
+
+/// <summary>One way in which the machine differs from its configuration.</summary>
+/// <param name="Difference">A clause for people. Never the content of a file.</param>
+/// <param name="ApplyAsync">Removes it.</param>
+internal sealed record MachineChange(string Difference, Func<Task> ApplyAsync);

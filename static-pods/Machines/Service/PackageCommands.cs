@@ -1,0 +1,73 @@
+namespace Cpctl.StaticPods.Machines.Service;
+
+/// <summary>How one package manager handles the package kubelet.</summary>
+internal sealed record PackageCommands
+{
+    public static IReadOnlyList<PackageCommands> All { get; } =
+    [
+        new()
+        {
+            Program = "/usr/bin/apt-get",
+            Installed = ["dpkg-query", "--show", "--showformat=${db:Status-Status} ${Version}", "kubelet"],
+            Held = ["dpkg-query", "--show", "--showformat=${db:Status-Want}", "kubelet"],
+            HeldMark = "hold",
+            Refresh = ["apt-get", "update"],
+            Offered = ["apt-cache", "madison", "kubelet"],
+            // After an installation that was interrupted, apt refuses every other.
+            Prepare = ["dpkg", "--force-confold", "--configure", "--pending"],
+            Install = version =>
+                [
+                    "apt-get",
+                    "install",
+                    "--yes",
+                    "--no-remove",
+                    "--allow-downgrades",
+                    "--allow-change-held-packages",
+                    "--option=DPkg::Lock::Timeout=300",
+                    "--option=DPkg::Options::=--force-confold",
+                    $"kubelet={version}",
+                ],
+            Hold = ["apt-mark", "hold", "kubelet"],
+            Unhold = ["apt-mark", "unhold", "kubelet"],
+        },
+        new()
+        {
+            Program = "/usr/bin/dnf",
+            Installed = ["rpm", "--query", "--queryformat=installed %{VERSION}-%{RELEASE}", "kubelet"],
+            Held = ["grep", "-hs", "kubelet", "/etc/dnf/plugins/versionlock.list"],
+            HeldMark = "kubelet",
+            Refresh = ["dnf", "--assumeyes", "--refresh", "makecache"],
+            // Kubernetes' own instructions exclude the package in its repository.
+            Offered = ["dnf", "--disableexcludes=all", "repoquery", "--queryformat=%{version}-%{release} ", "kubelet"],
+            Prepare = ["dnf", "versionlock", "delete", "kubelet"],
+            Install = version => ["dnf", "--assumeyes", "--disableexcludes=all", "install", $"kubelet-{version}"],
+            Hold = ["dnf", "versionlock", "add", "kubelet"],
+            Unhold = ["dnf", "versionlock", "delete", "kubelet"],
+        },
+    ];
+
+    /// <summary>A machine that has it uses these commands.</summary>
+    public required string Program { get; init; }
+
+    /// <summary>Prints "installed VERSION".</summary>
+    public required string[] Installed { get; init; }
+
+    /// <summary>Prints <see cref="HeldMark"/> if the package is held.</summary>
+    public required string[] Held { get; init; }
+
+    public required string HeldMark { get; init; }
+
+    public required string[] Refresh { get; init; }
+
+    /// <summary>Prints the versions that can be installed, among other words.</summary>
+    public required string[] Offered { get; init; }
+
+    /// <summary>Removes what stands in the way of <see cref="Install"/>, if anything does.</summary>
+    public required string[] Prepare { get; init; }
+
+    public required Func<string, string[]> Install { get; init; }
+
+    public required string[] Hold { get; init; }
+
+    public required string[] Unhold { get; init; }
+}
