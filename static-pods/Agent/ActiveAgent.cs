@@ -202,6 +202,7 @@ internal sealed class ActiveAgent : IDisposable
         var servers = new ServersKeeper(paths, node, () => _api.ControlPlane, time);
         List<IController> duties = [credentials, servers, reachability, machine];
         if (!isWorker)
+        {
             duties.AddRange([
                 _operators!,
                 archives!,
@@ -209,6 +210,8 @@ internal sealed class ActiveAgent : IDisposable
                 NodeMetrics(),
                 .. options.Duties(new(client, node, () => _api.ControlPlane)),
             ]);
+        }
+
         foreach (var duty in duties.OfType<IDisposable>())
             Own(duty);
         _duties = new ControllerHost(duties, time, logger);

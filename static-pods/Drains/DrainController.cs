@@ -8,8 +8,8 @@ using Microsoft.Extensions.Logging;
 namespace Cpctl.StaticPods.Drains;
 
 /// <summary>
-/// Cordons the nodes that have <c>spec.drain</c> and evicts their pods; uncordons them when it is gone. A cordon that somebody else set stays.
-/// Runs in the operator that leads.
+/// Cordons the nodes that have <c>spec.drain</c> and evicts their pods; uncordons them when it is gone. A cordon that somebody else set
+/// stays. Runs in the operator that leads.
 /// </summary>
 internal sealed partial class DrainController : ControlPlaneController
 {

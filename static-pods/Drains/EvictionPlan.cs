@@ -8,8 +8,8 @@ internal static class EvictionPlan
     private const int MostNamed = 3;
 
     /// <summary>
-    /// As with `kubectl drain`, only pods that were there when the node was cordoned: one that ignores cordons would come back for ever. Static
-    /// pods and those of DaemonSets stay. So do pods without a controller, which nobody would create again.
+    /// As with `kubectl drain`, only pods that were there when the node was cordoned: one that ignores cordons would come back for ever.
+    /// Static pods and those of DaemonSets stay. So do pods without a controller, which nobody would create again.
     /// </summary>
     public static IReadOnlyList<Pod> Remaining(NodeDrain drain, IEnumerable<Pod> onNode) =>
         [

@@ -2,13 +2,12 @@ using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Node;
 using Tomlyn;
 using Tomlyn.Model;
-using Tomlyn.Serialization;
 
 namespace Cpctl.StaticPods.Machines;
 
 /// <summary>
-/// Merges a pool's settings over containerd's configuration. Not by its `imports`: before containerd 2, an imported file replaces a plugin's
-/// whole section. Pure.
+/// Merges a pool's settings over containerd's configuration. Not by its `imports`: before containerd 2, an imported file replaces a
+/// plugin's whole section. Pure.
 /// </summary>
 internal static class ContainerdConfig
 {
@@ -70,11 +69,10 @@ internal static class ContainerdConfig
     /// <summary>The mirrors of spec.registries are there. containerd refuses the setting beside older settings for registries.</summary>
     private static void ReadHostsDirectory(TomlTable registry)
     {
-        if (
-            !registry.Any(setting =>
-                setting is { Key: "config_path", Value: not "" } or { Key: "mirrors" or "configs", Value: TomlTable { Count: > 0 } }
-            )
-        )
+        var hasOwn = registry.Any(setting =>
+            setting is { Key: "config_path", Value: not "" } or { Key: "mirrors" or "configs", Value: TomlTable { Count: > 0 } }
+        );
+        if (!hasOwn)
             registry["config_path"] = new NodePaths().RegistryHostsDirectory;
     }
 
@@ -118,6 +116,3 @@ internal static class ContainerdConfig
 
     private static string Write(TomlTable config) => TomlSerializer.Serialize(config, ContainerdToml.Default);
 }
-
-[TomlSerializable(typeof(TomlTable))]
-internal sealed partial class ContainerdToml : TomlSerializerContext;

@@ -82,7 +82,9 @@ internal sealed record MachineConfiguration
         }
     }
 
-    /// <summary>For one node, which alone can read <paramref name="secrets"/>: more people may read ControlPlaneNodes than Secrets.</summary>
+    /// <summary>
+    /// For one node, which alone can read <paramref name="secrets"/>: more people may read ControlPlaneNodes than Secrets.
+    /// </summary>
     public MachineAssignment Assign(ControlPlaneNode node, Dictionary<string, byte[]> secrets, Guid clusterId)
     {
         var urn = secrets.Count == 0 ? null : node.Status?.Machine?.SealingKey ?? "";

@@ -7,8 +7,8 @@ using Cpctl.StaticPods.Rendering;
 namespace Cpctl.StaticPods.NodePools;
 
 /// <summary>
-/// What the operator writes into ControlPlaneNodes next: what their pools hand out, after a drain where that is needed, and reboots. At most
-/// one change for each node. Pure.
+/// What the operator writes into ControlPlaneNodes next: what their pools hand out, after a drain where that is needed, and reboots. At
+/// most one change for each node. Pure.
 /// </summary>
 internal static class NodeChanges
 {
@@ -59,13 +59,11 @@ internal static class NodeChanges
     /// <summary>Each with the version of the kubelet that it brings, if it brings one.</summary>
     private static IEnumerable<(NodeChange Change, ReleaseVersion? Kubelet)> Turns(PoolView pool)
     {
+        var package = ReleaseVersion.TryParse(pool.Machine.Configuration.KubeletPackage);
         foreach (var node in pool.Nodes)
         {
             if (IsTurnOf(node, pool.MachineStep))
-                yield return (
-                    new NodeChange.GiveMachine(node, pool.Machine),
-                    ReleaseVersion.TryParse(pool.Machine.Configuration.KubeletPackage)
-                );
+                yield return (new NodeChange.GiveMachine(node, pool.Machine), package);
             else if (pool.Machine.NeedsSealing(node))
                 yield return (new NodeChange.GiveMachine(node, pool.Machine), null);
             else if (IsTurnOf(node, pool.Step) && (!pool.AreMachinesChanging || IsCorrection(node)))

@@ -22,8 +22,8 @@ internal sealed record PoolMachine(MachineConfiguration Configuration, Dictionar
     }
 
     /// <summary>
-    /// The node as <see cref="PoolPlan"/> needs it for its machine. Control-plane nodes take turns as workers do, for no revision carries the
-    /// change; each then waits for the approval that a restart of etcd needs.
+    /// The node as <see cref="PoolPlan"/> needs it for its machine. Control-plane nodes take turns as workers do, for no revision carries
+    /// the change; each then waits for the approval that a restart of etcd needs.
     /// </summary>
     /// <param name="node">As the API has it.</param>
     /// <param name="kubelet">The same node, as it is for its kubelet.</param>

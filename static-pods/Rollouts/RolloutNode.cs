@@ -127,10 +127,13 @@ internal static class NodeReader
             yield break;
 
         if (node.Spec.Restart is { } restart && restart.Id != node.Status?.Restarted)
+        {
             yield return (
                 restart.Id,
                 restart.Components.Count == 0 || restart.Components.Contains(ComponentNames.Etcd, StringComparer.Ordinal)
             );
+        }
+
         foreach (var id in MachineProgress.Disruptions(node))
             yield return (id, true);
     }

@@ -42,8 +42,8 @@ internal sealed class ShutdownRequest(Func<bool> holdsAddress, Wakeup wakeup, Ti
             : probe.IsReadyAsync(address, cancellationToken);
 
     /// <summary>
-    /// Until the address has moved, clients that connect get no answer instead of a refusal. Their TCP asks again after a second, and reaches
-    /// the next holder.
+    /// Until the address has moved, clients that connect get no answer instead of a refusal. Their TCP asks again after a second, and
+    /// reaches the next holder.
     /// </summary>
     private async Task DelayRefusalsAsync(CancellationToken cancellationToken)
     {

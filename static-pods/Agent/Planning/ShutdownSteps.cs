@@ -4,8 +4,8 @@ namespace Cpctl.StaticPods.Agent.Planning;
 
 /// <summary>
 /// Before the machine goes down, other nodes take its work over: the operator's lease, so that the next leader takes this API server out of
-/// the Service; then the API server's clients, while it can still store; then the virtual address and etcd's leadership. The host has stopped
-/// the kubelet, so containers stay stopped, and manifests stay for the next boot.
+/// the Service; then the API server's clients, while it can still store; then the virtual address and etcd's leadership. The host has
+/// stopped the kubelet, so containers stay stopped, and manifests stay for the next boot.
 /// </summary>
 internal static class ShutdownSteps
 {
@@ -29,11 +29,13 @@ internal static class ShutdownSteps
         foreach (var component in InOrder)
         {
             if (node.LiveRunsOf(component).FirstOrDefault(run => run.IsRunning) is { ContainerId: { } container })
+            {
                 return new ApplyStep.Stop(
                     component,
                     container,
                     component == ComponentNames.ApiServer ? node.Target.ShutdownDelay + Grace : Grace
                 );
+            }
         }
 
         return node.HoldsVirtualAddress ? Waits.ForOthers("the virtual address has not moved yet")

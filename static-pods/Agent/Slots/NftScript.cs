@@ -36,8 +36,8 @@ internal static partial class NftScript
             """;
 
     /// <summary>
-    /// Other machines get no refusal from a slot on which nothing listens: the kernel refuses with a reset whose sequence number is 0 (RFC 9293,
-    /// 3.10.7.1). Holds until the table is written again.
+    /// Other machines get no refusal from a slot on which nothing listens: the kernel refuses with a reset whose sequence number is 0 (RFC
+    /// 9293, 3.10.7.1). Holds until the table is written again.
     /// </summary>
     internal static string DropRefusals =>
         $$"""

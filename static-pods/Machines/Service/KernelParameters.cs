@@ -11,10 +11,8 @@ internal sealed class KernelParameters(NodePaths paths, MachineLedger ledger, Ho
         foreach (var module in wanted.Spec.KernelModules.Where(name => !Directory.Exists(paths.At($"sys/module/{name.Replace('-', '_')}"))))
         {
             // Aliases and some built-in modules have no directory. For what is loaded, modprobe would do nothing.
-            if (
-                await programs.TryAsync(["modprobe", "--dry-run", "--verbose", module], cancellationToken)
-                is not { ExitCode: 0, Output: "" }
-            )
+            var dryRun = await programs.TryAsync(["modprobe", "--dry-run", "--verbose", module], cancellationToken);
+            if (dryRun is not { ExitCode: 0, Output: "" })
                 changes.Add(new($"module {module} is not loaded", () => programs.RunAsync(["modprobe", module], cancellationToken)));
         }
 

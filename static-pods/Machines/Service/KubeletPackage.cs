@@ -14,9 +14,11 @@ internal sealed class KubeletPackage(NodePaths paths, MachineLedger ledger, Host
     public async Task<IReadOnlyList<MachineChange>> CompareAsync(MachineConfiguration wanted, CancellationToken cancellationToken)
     {
         if (wanted.KubeletPackage is not { } version)
+        {
             return ledger.Entries.HoldsKubelet
                 ? [new("package kubelet is no longer configured", () => ReleaseAsync(cancellationToken))]
                 : [];
+        }
 
         var installed = await InstalledAsync(cancellationToken);
         return !IsRelease(installed, version)

@@ -15,6 +15,7 @@ internal static class MachinePlan
     public static MachineStep Next(MachineState state, MachineRequest request, string boot, TimeSpan uptime)
     {
         if (state.Boot != boot)
+        {
             return new MachineStep.NoteBoot(
                 AfterBoot(state, uptime) with
                 {
@@ -23,12 +24,15 @@ internal static class MachinePlan
                     Rebooting = null,
                 }
             );
+        }
+
         if (state.Phase == MachinePhases.FallingBack)
             return new MachineStep.FallBack();
         if (!MachinePhases.IsChanging(state.Phase) && request.Reboot is { } reboot && reboot != state.Rebooted)
             return new MachineStep.Reboot(reboot);
 
-        // A correction need not wait for a trial to fail. But after a reboot, the node is drained and may reboot again only until this one ends.
+        // A correction need not wait for a trial to fail. But after a reboot, the node is drained and may reboot again only until this one
+        // ends.
         if (request.Configuration.Id != state.Target.Id && !state.BootedWithTarget)
             return new MachineStep.Begin(request.Configuration);
 

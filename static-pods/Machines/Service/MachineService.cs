@@ -5,8 +5,8 @@ using Cpctl.Api.Node;
 namespace Cpctl.StaticPods.Machines.Service;
 
 /// <summary>
-/// <c>cpctl machine serve</c>: configures and reboots the machine for the node's agent, as <see cref="MachinePlan"/> decides. systemd runs it
-/// on the host, so it can undo a configuration under which no container runs and no API answers.
+/// <c>cpctl machine serve</c>: configures and reboots the machine for the node's agent, as <see cref="MachinePlan"/> decides. systemd runs
+/// it on the host, so it can undo a configuration under which no container runs and no API answers.
 /// </summary>
 public sealed class MachineService
 {

@@ -64,7 +64,8 @@ internal sealed class UnitSettings(MachineLedger ledger, Systemd systemd)
     }
 
     /// <summary>
-    /// Also a unit that has failed, perhaps of the files before. Not a slice or a mount, whose restart stops everything in it, nor a template.
+    /// Also a unit that has failed, perhaps of the files before. Not a slice or a mount, whose restart stops everything in it, nor a
+    /// template.
     /// </summary>
     private async Task RestartAsync(string unit, CancellationToken cancellationToken)
     {

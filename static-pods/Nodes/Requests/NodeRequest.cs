@@ -84,7 +84,9 @@ internal static class NodeRequest
             );
 
     /// <returns>A warning; null for none.</returns>
-    /// <exception cref="CpctlException">Refused (3): the machine can't be rebooted through the API, or it would cost the quorum.</exception>
+    /// <exception cref="CpctlException">
+    /// Refused (3): the machine can't be rebooted through the API, or it would cost the quorum.
+    /// </exception>
     internal static string? ToReboot(ControlPlaneNode node, ControlPlane cluster)
     {
         var name = node.Metadata.Name;

@@ -56,6 +56,13 @@ internal sealed record CelRuleCase(string Field, string Accepted, string Refused
         new("archives.maxCount", "2", "1", "less than keep"),
     ];
 
+    /// <summary>Of a NodePool. Both values have the same key in their list: API servers check only edits of an entry.</summary>
+    public static IReadOnlyList<CelRuleCase> OfPools { get; } =
+    [
+        new("machine.files", "[{path: /etc/motd, content: a}]", "[{path: /etc/motd}]", "either content or secret"),
+        new("machine.units", "[{name: kubelet.service}]", "[{name: kubelet.service, state: Stopped}]", "take no state"),
+    ];
+
     /// <summary>An object whose spec has nothing but this value of the field.</summary>
     public JsonNode With(string value) =>
         Enumerable.Reverse($"spec.{Field}".Split('.')).Aggregate(Yaml.Read(value)!, (inner, name) => new JsonObject { [name] = inner });

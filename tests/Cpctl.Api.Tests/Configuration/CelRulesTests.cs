@@ -32,7 +32,9 @@ public sealed class CelRulesTests
         Assert.All(rules, rule =>
         {
             Assert.Contains("oldSelf", (string)rule["rule"]!, StringComparison.Ordinal);
-            Assert.Contains(CelRuleCase.All, one => ((string)rule["message"]!).Contains(one.Message, StringComparison.Ordinal));
+            Assert.Contains(CelRuleCase.All.Concat(CelRuleCase.OfPools), one =>
+                ((string)rule["message"]!).Contains(one.Message, StringComparison.Ordinal)
+            );
         });
     }
 
