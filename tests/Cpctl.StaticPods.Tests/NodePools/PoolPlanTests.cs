@@ -64,7 +64,7 @@ public sealed class PoolPlanTests
 
     [Fact]
     public void Next_Failure_IsToldWithItsReason() =>
-        Assert.Equal("w1 went back to its previous kubelet settings: it starts no pod", Next(1, "w1 new/old failed; w2 old/old").Reason);
+        Assert.Equal("w1 went back to its previous settings: it starts no pod", Next(1, "w1 new/old failed; w2 old/old").Reason);
 
     private static PoolStep Next(int maxUnavailable, string nodes, bool isPaused = false) =>
         PoolPlan.Next("new", maxUnavailable, isPaused, [.. nodes.Split("; ", StringSplitOptions.RemoveEmptyEntries).Select(Node)]);
