@@ -93,7 +93,7 @@ public sealed class RestoredObjectsTests
         var edited = Edit(
             "/registry/cpctl.dev/controlplanenodes/w1",
             """
-            {"metadata":{"name":"w1"},"spec":{"targetRevision":7,"role":"worker","ip":"10.0.0.5","leave":true,"replacedBy":"w2","restart":{"id":"a"},"renewCertificates":{"id":"b"},"retry":2}}
+            {"metadata":{"name":"w1"},"spec":{"targetRevision":7,"role":"worker","ip":"10.0.0.5","leave":true,"replacedBy":"w2","restart":{"id":"a"},"reboot":{"id":"c"},"drain":{"state":"Done"},"renewCertificates":{"id":"b"},"retry":2}}
             """
         );
 
