@@ -7,14 +7,15 @@ namespace Cpctl.Bootstrap.Support;
 
 /// <summary>
 /// Takes out of objects what people put secrets into whatever it looks like: values of a container's environment, variables and files of a
-/// ControlPlane's components, and the copy of the object that kubectl keeps in an annotation. Names stay.
+/// ControlPlane's components, a machine's files and units, and the copy of the object that kubectl keeps in an annotation. Names stay.
 /// </summary>
 internal static class ObjectRedactor
 {
     private const string LastApplied = "kubectl.kubernetes.io/last-applied-configuration";
+    private const string Machine = "poolMachine";
 
-    /// <summary>Of <see cref="ComponentSpec"/>: name to value.</summary>
-    private static readonly string[] Extras = ["extraEnv", "extraFiles"];
+    /// <summary>Name to value: of <see cref="ComponentSpec"/>, and a node's <see cref="MachineAssignment"/>.</summary>
+    private static readonly string[] Extras = ["extraEnv", "extraFiles", Machine];
 
     private static readonly JsonSerializerOptions Indented = new() { WriteIndented = true };
 
@@ -79,7 +80,8 @@ internal static class ObjectRedactor
 
                 foreach (var values in Extras.Select(extra => fields[extra]).OfType<JsonObject>())
                 {
-                    foreach (var name in values.Select(value => value.Key).ToList())
+                    var isMachine = values.GetPropertyName() == Machine;
+                    foreach (var name in values.Select(value => value.Key).Where(name => !(isMachine && name == "id")).ToList())
                         values[name] = Redaction.Mark;
                     changed |= values.Count > 0;
                 }

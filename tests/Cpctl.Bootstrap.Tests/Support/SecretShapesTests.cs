@@ -117,6 +117,17 @@ public sealed class SecretShapesTests
     }
 
     [Fact]
+    public void OfJson_ControlPlaneNode_KeepsOnlyTheIdOfItsMachinesConfiguration()
+    {
+        var left = ObjectRedactor.OfJson(
+            """{"spec":{"poolMachine":{"id":"0a1b","configuration":"{plain words}","secrets":"{plain words}"}}}"""
+        );
+
+        Assert.DoesNotContain("plain words", left, StringComparison.Ordinal);
+        Assert.Contains("0a1b", left, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void OfJson_Pod_KeepsNamesAndNoValues()
     {
         var left = ObjectRedactor.OfJson(
