@@ -520,6 +520,9 @@ spec:
                   id:
                     type: string
                     description: Id of the configuration to which the phase refers.
+                    # The operator copies this and sealingKey into the spec. What the spec refuses would stop every pool.
+                    pattern: ^[A-Za-z0-9]+$
+                    maxLength: 63
                   phase:
                     type: string
                     description: Applying, RebootRequired, Verifying, Applied, FallingBack, Failed or Unavailable.
@@ -541,6 +544,8 @@ spec:
                   sealingKey:
                     type: string
                     description: Public key to which the operator encrypts files from Secrets.
+                    pattern: ^[^\x00]*$
+                    maxLength: 1024
               registryProblem:
                 type: string
                 description: >-

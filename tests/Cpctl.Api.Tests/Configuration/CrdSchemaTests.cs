@@ -94,6 +94,16 @@ public sealed class CrdSchemaTests
         Assert.Empty(SchemaValidator.Validate(value, SchemaOf(part), FieldPath.Root));
     }
 
+    /// <summary>A worker writes its own status, and must not make the operator's patches fail.</summary>
+    [Theory]
+    [InlineData("id", "reboot", "configuration")]
+    [InlineData("sealingKey", "poolMachine", "sealedTo")]
+    public void Schema_StatusThatTheOperatorCopies_TakesOnlyWhatTheSpecTakes(string reported, string section, string field) =>
+        Assert.Equal(
+            SchemaOf("ControlPlaneNode.spec").Property(section)!.Property(field)!.Pattern,
+            SchemaOf("ControlPlaneNode.status").Property("machine")!.Property(reported)!.Pattern
+        );
+
     [Fact]
     public void Crds_AreWhatKubernetes120Takes()
     {
