@@ -1,4 +1,5 @@
 using Cpctl.Api.Contract.Resources;
+using Cpctl.StaticPods.Agent.Reporting;
 using Cpctl.StaticPods.Machines;
 using Cpctl.StaticPods.NodePools;
 using Cpctl.StaticPods.Nodes;
@@ -12,6 +13,8 @@ namespace Cpctl.StaticPods.Drains;
 /// </summary>
 internal static class DrainPlan
 {
+    public const string ForReboot = "a reboot";
+
     /// <param name="nodes">All there are.</param>
     /// <param name="reasons">Why nodes need a drain now, by name.</param>
     /// <param name="maxUnavailable">Of a pool, or of null for nodes without one.</param>
@@ -25,7 +28,7 @@ internal static class DrainPlan
     {
         foreach (var group in nodes.GroupBy(node => (node.Spec.Role, Pool: node.Spec.Role == NodeRoles.Worker ? node.Spec.Pool : null)))
         {
-            var drained = group.Where(node => node.Spec.Drain is not null).ToArray();
+            var drained = group.Where(node => node.Spec.Drain is not null && !IsGoingDown(node, now));
             foreach (var node in drained.Where(node => !reasons.ContainsKey(node.Metadata.Name!) && !IsChanging(node)))
                 yield return new NodeChange.EndDrain(node);
 
@@ -34,7 +37,7 @@ internal static class DrainPlan
                 .Where(node => node.Spec.Drain is null && reasons.ContainsKey(node.Metadata.Name!) && !AgentLiveness.IsSilent(node, now))
                 .OrderBy(node => node.Metadata.Name, StringComparer.Ordinal);
             var limit = group.Key.Role == NodeRoles.Worker ? maxUnavailable(group.Key.Pool) : 1;
-            foreach (var node in waiting.Take(limit - drained.Length))
+            foreach (var node in waiting.Take(limit - group.Count(node => node.Spec.Drain is not null || IsGoingDown(node, now))))
                 yield return new NodeChange.BeginDrain(node, new NodeDrain { Reason = reasons[node.Metadata.Name!], Since = now });
         }
     }
@@ -55,7 +58,19 @@ internal static class DrainPlan
             ? $"kubelet v{next}"
             : null;
 
+    /// <summary>
+    /// Whoever asked for that, and even if the request is withdrawn: its etcd member looks healthy until the last moment.
+    /// </summary>
+    private static bool IsGoingDown(ControlPlaneNode node, DateTimeOffset now) =>
+        node.Status?.Phase is AgentPhases.ShuttingDown or AgentPhases.ShutDown && !AgentLiveness.IsSilent(node, now);
+
     private static bool IsChanging(ControlPlaneNode node) =>
-        node.Spec.Drain?.State == NodeDrain.Done
-        && (MachineProgress.IsUnderWay(node) || PoolKubelet.IdOf(node.Spec.PoolKubelet) != node.Status?.PoolKubeletId);
+        node.Spec.Drain?.State == NodeDrain.Done && (MachineProgress.IsUnderWay(node) || IsKubeletChanging(node));
+
+    /// <summary>
+    /// A node that was drained for a kubelet that failed stays so for the next attempt. Not one that was drained to reboot.
+    /// </summary>
+    private static bool IsKubeletChanging(ControlPlaneNode node) =>
+        PoolKubelet.IdOf(node.Spec.PoolKubelet) != node.Status?.PoolKubeletId
+        && node is not { Spec.Drain.Reason: ForReboot, Status.Phase: AgentPhases.Failed };
 }

@@ -21,8 +21,12 @@ internal static class RebootPlan
                 : null;
         }
 
-        // By what the machine says: it may be rebooting with the configuration that was withdrawn.
-        var isWithdrawn = reboot.Configuration is { } id && node.Status?.Machine is { } machine && machine.Id != id;
+        // By what the machine says: it may be rebooting with the configuration that was withdrawn. Or it needs none any more: it
+        // gave the configuration up, or somebody else rebooted it.
+        var isWithdrawn =
+            reboot.Configuration is { } id
+            && node.Status?.Machine is { } machine
+            && (machine.Id != id || machine.Phase is MachinePhases.Applied or MachinePhases.Failed);
         return isWithdrawn || reboot.Id == node.Status?.Machine?.Rebooted ? new NodeChange.Reboot(node, null) : null;
     }
 }

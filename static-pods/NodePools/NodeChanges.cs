@@ -22,7 +22,7 @@ internal static class NodeChanges
         var changes = nodes.Select(node => RebootPlan.Next(node, now)).OfType<NodeChange>().ToList();
         var drains = nodes
             .Where(node => node.Spec.Reboot is not null)
-            .ToDictionary(node => node.Metadata.Name!, _ => "a reboot", StringComparer.Ordinal);
+            .ToDictionary(node => node.Metadata.Name!, _ => DrainPlan.ForReboot, StringComparer.Ordinal);
         foreach (var pool in pools)
         {
             foreach (var (change, kubelet) in Turns(pool))
