@@ -112,7 +112,18 @@ internal static class ContainerdConfig
         return table;
     }
 
-    private static TomlTable Parse(string text) => TomlSerializer.Deserialize<TomlTable>(text, ContainerdToml.Default) ?? [];
+    private static TomlTable Parse(string text)
+    {
+        try
+        {
+            return TomlSerializer.Deserialize<TomlTable>(text, ContainerdToml.Default) ?? [];
+        }
+        catch (Exception e) when (e is not TomlException)
+        {
+            // Tomlyn lets others escape, as for a \u at the end of the text.
+            throw new TomlException($"it can't be read: {e.Message}", e);
+        }
+    }
 
     private static string Write(TomlTable config) => TomlSerializer.Serialize(config, ContainerdToml.Default);
 }

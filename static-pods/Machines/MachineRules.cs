@@ -76,6 +76,9 @@ internal static partial class MachineRules
         if ((file.Content is null) == (file.Secret is null))
             return new(field, "needs either content or secret", "a file has one source", "Set exactly one of them.");
 
+        if (file.Restart.FirstOrDefault(IsOwnUnit) is { } unit)
+            return new($"{field}.restart", $"names {unit}", "cpctl's units apply and undo the configuration", "Remove it.");
+
         if (file.Secret is not { } source || MachineSecrets.Content(source, secrets) is not null)
             return null;
 
@@ -88,8 +91,10 @@ internal static partial class MachineRules
         );
     }
 
+    private static bool IsOwnUnit(string name) => name.StartsWith("cpctl-", StringComparison.Ordinal);
+
     private static ConfigProblem? Unit(string field, SystemdUnitSpec unit) =>
-        unit.Name.StartsWith("cpctl-", StringComparison.Ordinal)
+        IsOwnUnit(unit.Name)
             ? new($"{field}.name", "begins with cpctl-", "these units undo a configuration that fails", "Choose another name.")
         : unit is { Name: Systemd.Kubelet or Systemd.Containerd } and ({ State: not null } or { Content: not null })
             ? new(field, $"sets the state or content of {unit.Name}", "the node does not work without this unit", "Use only dropIns.")

@@ -44,20 +44,30 @@ internal sealed class MachineKeeper(
     public async Task RunAsync(CancellationToken cancellationToken)
     {
         using var key = SealingKey.LoadOrCreate(paths.MachineSealingKeyFile);
-        var urn = key.PublicKey.Urn;
-        _request = MachineJson.Load(paths.MachineRequestFile, MachineJson.Default.MachineRequest);
-        proof.End();
+        Resume();
         while (true)
         {
-            var before = _status;
-            _status =
-                !File.Exists(paths.MachineUnitsMarker) ? WithoutService
-                : await ExchangeAsync(key, cancellationToken) is { } status ? status with { SealingKey = urn }
-                : before;
-            if (before?.Phase != _status?.Phase)
-                changed();
+            await TurnAsync(key, cancellationToken);
             await Task.Delay(Interval, time, cancellationToken);
         }
+    }
+
+    /// <summary>Takes up what an earlier agent has asked for.</summary>
+    internal void Resume()
+    {
+        _request = MachineJson.Load(paths.MachineRequestFile, MachineJson.Default.MachineRequest);
+        proof.End();
+    }
+
+    internal async Task TurnAsync(SealingKey key, CancellationToken cancellationToken)
+    {
+        var before = _status;
+        _status =
+            !File.Exists(paths.MachineUnitsMarker) ? WithoutService
+            : await ExchangeAsync(key, cancellationToken) is { } status ? status with { SealingKey = key.PublicKey.Urn }
+            : before;
+        if (before?.Phase != _status?.Phase)
+            changed();
     }
 
     private async Task<MachineStatus?> ExchangeAsync(SealingKey key, CancellationToken cancellationToken)
@@ -71,7 +81,10 @@ internal sealed class MachineKeeper(
         var request = (_request ?? new()) with { VerifyTimeout = node.Settings.VerifyTimeout };
         if (report.Trial is { } trial && trial != request.Confirmed)
         {
-            var objection = await proof.ObjectionAsync(node, trial, cancellationToken);
+            var objection =
+                report.Status.Phase == MachinePhases.RebootRequired
+                    ? await proof.ObjectionBeforeRebootAsync(node, trial, cancellationToken)
+                    : await proof.ObjectionAsync(node, trial, cancellationToken);
             request = request with { Objection = objection, Confirmed = objection is null ? trial : null };
         }
         else if (request.Objection is not null || request.Confirmed is not null)

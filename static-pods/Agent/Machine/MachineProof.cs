@@ -19,7 +19,7 @@ internal sealed class MachineProof(
     string nodeName,
     ManifestDirectory manifests,
     LocalView view,
-    Func<KubernetesClient> connect,
+    Func<IKubernetesClient> connect,
     TimeProvider time
 )
 {
@@ -42,7 +42,21 @@ internal sealed class MachineProof(
     public async Task<string?> ObjectionAsync(NodeObservation node, long trial, CancellationToken cancellationToken)
     {
         manifests.Write(node.Target.ProofPod(PodName, trial));
-        if ((HealthProblem() ?? await ApiProblemAsync(cancellationToken)) is { } problem)
+        var problem = HealthProblem() ?? await ApiProblemAsync(cancellationToken);
+        var unsteady = Unsteady(problem, node, trial);
+        return problem is null && !node.HasStarted(PodName, trial) ? "the kubelet does not start a new pod" : unsteady;
+    }
+
+    /// <summary>The same before a reboot, which pods may need to start: the node must only stay within the operator's reach.</summary>
+    public async Task<string?> ObjectionBeforeRebootAsync(NodeObservation node, long trial, CancellationToken cancellationToken) =>
+        Unsteady(await ApiProblemAsync(cancellationToken), node, trial);
+
+    public void End() => manifests.Remove(PodName);
+
+    /// <returns>The problem, or that there has been none for too short a time; else null.</returns>
+    private string? Unsteady(string? problem, NodeObservation node, long trial)
+    {
+        if (problem is not null)
         {
             _healthy = null;
             return problem;
@@ -51,19 +65,16 @@ internal sealed class MachineProof(
         if (_healthy?.Trial != trial)
             _healthy = (trial, time.GetTimestamp());
         var healthyFor = time.GetElapsedTime(_healthy.Value.Since);
-        return !node.HasStarted(PodName, trial) ? "the kubelet does not start a new pod"
-            : healthyFor < LeastHealthy || healthyFor < node.Settings.MinReady ? "the node has not stayed healthy for long enough"
-            : null;
+        return healthyFor < LeastHealthy || healthyFor < node.Settings.MinReady ? "the node has not stayed healthy for long enough" : null;
     }
-
-    public void End() => manifests.Remove(PodName);
 
     private async Task<string?> ApiProblemAsync(CancellationToken cancellationToken)
     {
         try
         {
             // Not whether the Node is Ready: it may lack a network plugin, which needs this very configuration.
-            using var client = connect();
+            var client = connect();
+            using var connection = client as IDisposable;
             await client.TryGetAsync(ResourceTypes.Nodes, null, nodeName, cancellationToken);
             return null;
         }

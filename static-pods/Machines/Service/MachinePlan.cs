@@ -36,11 +36,14 @@ internal static class MachinePlan
         if (request.Configuration.Id != state.Target.Id && !state.BootedWithTarget)
             return new MachineStep.Begin(request.Configuration);
 
+        var isConfirmed = request.Confirmed == state.Since.Ticks;
+        var isOverdue = !isConfirmed && uptime - state.Since >= request.VerifyTimeout;
         return state.Phase switch
         {
             MachinePhases.Applying => new MachineStep.Apply(),
-            MachinePhases.Verifying when request.Confirmed == state.Since.Ticks => new MachineStep.Commit(),
-            MachinePhases.Verifying when uptime - state.Since >= request.VerifyTimeout => new MachineStep.GiveUp(
+            MachinePhases.Verifying when isConfirmed => new MachineStep.Commit(),
+            // A node that is cut off would never hear that it may reboot, nor of a correction.
+            MachinePhases.Verifying or MachinePhases.RebootRequired when isOverdue => new MachineStep.GiveUp(
                 $"the node was not healthy after {GoDuration.Format(request.VerifyTimeout)}: {request.Objection ?? "its agent did not answer"}"
             ),
             _ => state.IsSettled() ? new MachineStep.CheckDrift() : new MachineStep.Wait(),
@@ -56,6 +59,8 @@ internal static class MachinePlan
             {
                 BootedWithTarget = true,
             },
+            // Once: a file that something rewrites at every boot would ask for the next.
+            _ when state.RebootsBack => state with { BootedWithTarget = false, RebootsBack = false },
             _ => state,
         };
 }

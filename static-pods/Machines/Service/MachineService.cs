@@ -52,7 +52,7 @@ public sealed class MachineService
                 Corrected = _corrected,
                 Rebooted = _state.Rebooted,
             },
-            _state.Phase == MachinePhases.Verifying ? _state.Since.Ticks : null
+            _state.Phase is MachinePhases.Verifying or MachinePhases.RebootRequired ? _state.Since.Ticks : null
         );
 
     private TimeSpan Uptime => _time.GetElapsedTime(0);
@@ -132,7 +132,7 @@ public sealed class MachineService
 
     private async Task<MachineState> ApplyAsync(CancellationToken cancellationToken) =>
         await _settings.ApplyAsync(_state.Target, cancellationToken) is { } problem ? _state.GivenUp(problem)
-        : _settings.NeedsReboot ? _state with { Phase = MachinePhases.RebootRequired }
+        : _settings.NeedsReboot ? _state with { Phase = MachinePhases.RebootRequired, Since = Uptime }
         : _state.Verifying(Uptime);
 
     private async Task<MachineState> CommitAsync(CancellationToken cancellationToken) =>
@@ -142,10 +142,10 @@ public sealed class MachineService
     {
         var problem = await _settings.RevertAsync(_state.Good, cancellationToken);
         if (_state.BootedWithTarget && _settings.NeedsReboot)
-            return await RebootAsync(_state, cancellationToken);
+            return await RebootAsync(_state with { RebootsBack = true }, cancellationToken);
 
         var failure = problem is null ? _state.Failure : $"{_state.Failure}; and not everything could be undone: {problem}";
-        return _state with { Phase = MachinePhases.Failed, Failure = failure, BootedWithTarget = false };
+        return _state with { Phase = MachinePhases.Failed, Failure = failure, BootedWithTarget = false, RebootsBack = false };
     }
 
     private async Task<MachineState> RebootAsync(MachineState rebooting, CancellationToken cancellationToken)

@@ -14,7 +14,7 @@ internal sealed record MachineState
 
     public string? Failure { get; set; }
 
-    /// <summary>When verifying began, by the time since the boot, which no change of the clock moves.</summary>
+    /// <summary>When verifying or the wait for a reboot began, by the time since the boot, which no change of the clock moves.</summary>
     public TimeSpan Since { get; set; }
 
     /// <summary>Tells the boot in which this was written from others.</summary>
@@ -22,6 +22,9 @@ internal sealed record MachineState
 
     /// <summary>The machine has booted with a target that is not proved: going back may need a boot, too.</summary>
     public bool BootedWithTarget { get; set; }
+
+    /// <summary>The reboot that leaves such a target has begun.</summary>
+    public bool RebootsBack { get; set; }
 
     /// <summary>Id of the reboot that has begun.</summary>
     public string? Rebooting { get; set; }

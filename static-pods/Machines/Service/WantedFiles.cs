@@ -1,3 +1,4 @@
+using System.Security.Cryptography;
 using System.Text;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Node;
@@ -53,7 +54,7 @@ internal static class WantedFiles
     public static string BootPart(string path, byte[]? content) =>
         path == ContainerdConfig.Path ? ContainerdConfig.HasSystemdCgroups(Encoding.UTF8.GetString(content ?? [])).ToString()
         : content is null ? "(absent)"
-        : Convert.ToBase64String(content);
+        : Convert.ToHexStringLower(SHA256.HashData(content));
 
     private static WantedFile Of(MachineFileSpec file, MachineConfiguration wanted) =>
         new(
