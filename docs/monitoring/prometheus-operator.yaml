@@ -133,7 +133,7 @@ spec:
       labels: {severity: warning}
       annotations:
         summary: A NodePool is not applied
-        description: A NodePool is invalid or missing, or a kubelet did not work with its settings. Its nodes keep what they have.
+        description: A NodePool is invalid or missing, a kubelet or a machine did not work with its settings, a machine has drifted, or a drain is blocked.
         runbook: "The condition NodePoolsApplied in `kubectl get controlplane cluster -o yaml` names the pool, the cause and the remedy."
     - alert: CpctlNoOperatorLeads
       expr: (sum(cpctl_operator_leader) or vector(0)) == 0

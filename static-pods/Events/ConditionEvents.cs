@@ -27,6 +27,8 @@ internal static class ConditionEvents
             (ConditionTypes.SpecValid, ConditionStatus.False) => EventText.Warning(EventReasons.SpecInvalid, message),
             (ConditionTypes.ManifestsApplied, ConditionStatus.True) => EventText.Normal(EventReasons.ManifestsApplied, message),
             (ConditionTypes.ManifestsApplied, ConditionStatus.False) => EventText.Warning(EventReasons.ManifestsRefused, message),
+            (ConditionTypes.NodePoolsApplied, ConditionStatus.True) => EventText.Normal(EventReasons.NodePoolsApplied, message),
+            (ConditionTypes.NodePoolsApplied, ConditionStatus.False) => EventText.Warning(EventReasons.NodePoolsNotApplied, message),
             (ConditionTypes.EndpointReachable, ConditionStatus.True) => EventText.Normal(EventReasons.EndpointReachable, message),
             (ConditionTypes.EndpointReachable, ConditionStatus.False) => EventText.Warning(EventReasons.EndpointUnreachable, message),
             _ => null,

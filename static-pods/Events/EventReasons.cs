@@ -21,6 +21,8 @@ public static class EventReasons
     public const string SpecInvalid = "SpecInvalid";
     public const string ManifestsApplied = "ManifestsApplied";
     public const string ManifestsRefused = "ManifestsRefused";
+    public const string NodePoolsApplied = "NodePoolsApplied";
+    public const string NodePoolsNotApplied = "NodePoolsNotApplied";
     public const string EndpointReachable = "EndpointReachable";
     public const string EndpointUnreachable = "EndpointUnreachable";
     public const string UpdateFound = "UpdateFound";

@@ -14,6 +14,7 @@ public sealed class ConditionEventsTests
     [InlineData(ConditionTypes.Available, "False", "True", "Normal Available")]
     [InlineData(ConditionTypes.SpecValid, "True", "False", "Warning SpecInvalid")]
     [InlineData(ConditionTypes.SpecValid, "False", "True", "Normal SpecAccepted")]
+    [InlineData(ConditionTypes.NodePoolsApplied, "True", "False", "Warning NodePoolsNotApplied")]
     [InlineData(ConditionTypes.Degraded, "True", "True", null)]
     [InlineData(ConditionTypes.Progressing, "False", "True", null)]
     [InlineData(ConditionTypes.Degraded, "Unknown", "False", null)]
