@@ -125,7 +125,7 @@ public sealed class ClusterControllers : IDisposable
                     recorder,
                     caches,
                     progress,
-                    IndexSource.ReadAsync,
+                    new IndexSource(client, time).ReadAsync,
                     time,
                     loggers.CreateLogger<UpdateController>()
                 )

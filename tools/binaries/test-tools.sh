@@ -1,11 +1,12 @@
 #!/usr/bin/env bash
 # Makes sure that the programs which tests run on this machine itself are there: network namespaces, nft and somebody who listens on a port, age,
-# which opens our backups without us, the tools that make and check packages, and an S3 store.
+# which opens our backups without us, the tools that make and check packages, an S3 store and a registry.
 #   test-tools.sh
 set -euo pipefail
 here=$(dirname "$(readlink -f "$0")")
 # shellcheck source=debian-packages.sh
 . "$here/debian-packages.sh"
 "$here/../s3/s3-server.sh" --prepare
+"$here/docker-registry.sh" --prepare
 need_tools nft:nftables ip:iproute2 unshare:util-linux python3 openssl age readelf:binutils rpmbuild:rpm minisign
 need_tools /usr/bin/jsonschema:python3-jsonschema

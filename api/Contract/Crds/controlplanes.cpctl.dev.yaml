@@ -1390,8 +1390,9 @@ spec:
                     type: string
                     description: >-
                       URL of the index of releases. Its signature is at the same URL with `.minisig` after it. The
-                      signature protects the index, also over http.
-                    pattern: ^https?://[^ ?#]+$
+                      signature protects the index, also over http. `oci://REGISTRY/REPOSITORY:TAG` names an artifact
+                      with both files; credentials for it come from Secret `cpctl-system/registry-credentials`.
+                    pattern: ^(https?|oci)://[^ ?#]+$
                     maxLength: 1024
                   caBundle:
                     type: string

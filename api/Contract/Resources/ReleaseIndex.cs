@@ -31,6 +31,9 @@ public sealed record Release
     /// <summary>As spec.etcd.version.</summary>
     public string Etcd { get; set; } = "";
 
+    /// <summary>Version of cpctl, as in 0.2.0; null leaves cpctl as it is.</summary>
+    public string? Cpctl { get; set; }
+
     /// <summary>COMPONENT@sha256:… for each image that is pinned; the others are found by their tags.</summary>
     public IReadOnlyList<string> Images { get; set; } = [];
 

@@ -3,7 +3,7 @@ namespace Cpctl.Api.Contract.Resources;
 /// <summary>Where the operator finds releases, and when it installs them by itself.</summary>
 public sealed record UpdatesSpec
 {
-    /// <summary>URL of the index. Its signature is at the same URL with .minisig after it.</summary>
+    /// <summary>URL of the index, with its signature at the same URL with .minisig after it; or an <see cref="ArtifactAddress"/>.</summary>
     public string Source { get; set; } = "";
 
     /// <summary>PEM; null means what cpctl's image trusts.</summary>

@@ -40,8 +40,13 @@ public sealed record RetryPipeline
     /// <summary>Listening for the node's own commands: the address may be taken by an agent that is about to end.</summary>
     public static RetryPipeline LocalApiListens { get; } = new("local-api-listens") { Delay = TimeSpan.FromMilliseconds(500) };
 
+    /// <summary>
+    /// One request for an index of releases or a part of an image: a copy makes hundreds, and one lost connection must not end it.
+    /// </summary>
+    public static RetryPipeline ReleaseTransfer { get; } = new("release-transfer") { Delay = TimeSpan.FromMilliseconds(500), Attempts = 3 };
+
     public static IReadOnlyList<RetryPipeline> All { get; } =
-    [ApiServerStarts, JoinTrust, JoinIdentity, SignersChange, ContentComparison, LocalApiListens];
+    [ApiServerStarts, JoinTrust, JoinIdentity, SignersChange, ContentComparison, LocalApiListens, ReleaseTransfer];
 
     /// <summary>Its label in metrics.</summary>
     public string Name { get; }

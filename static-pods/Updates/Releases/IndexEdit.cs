@@ -57,10 +57,11 @@ public sealed record IndexEdit
     /// </summary>
     private static Release Again(Release before, Release release, DateTimeOffset now)
     {
-        if ((before.Kubernetes, before.Etcd) != (release.Kubernetes, release.Etcd))
+        if ((before.Kubernetes, before.Etcd, before.Cpctl) != (release.Kubernetes, release.Etcd, release.Cpctl ?? before.Cpctl))
             return release with { Published = now };
         return release with
         {
+            Cpctl = before.Cpctl,
             Published = release.Images.All(image => before.Images.Contains(image, StringComparer.Ordinal)) ? before.Published : now,
             Images = Given(release.Images, before.Images),
             From = Given(release.From, before.From),

@@ -3,15 +3,13 @@ using System.Text.RegularExpressions;
 using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Contract.Text;
+using Cpctl.StaticPods.Updates.Releases.Oci;
 
 namespace Cpctl.StaticPods.Updates.Releases;
 
 /// <summary>Reads an index of releases. Fields that it does not know are of a later cpctl, and left out.</summary>
-public static partial class IndexReader
+internal static partial class IndexReader
 {
-    /// <summary>Components whose images a release may pin.</summary>
-    internal static readonly string[] Components = ["etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler", "kube-proxy"];
-
     /// <exception cref="InvalidDataException">It is none, or says something that can't be.</exception>
     public static ReleaseIndex Read(byte[] json)
     {
@@ -51,27 +49,38 @@ public static partial class IndexReader
         return !Name().IsMatch(release.Name) ? Of("its name must consist of letters, digits, dots, dashes and plus signs")
             : !VersionRules.IsKubernetesVersion(release.Kubernetes) ? Of($"\"{release.Kubernetes}\" is not a version of Kubernetes")
             : !VersionRules.IsEtcdVersion(release.Etcd) ? Of($"\"{release.Etcd}\" is not a version of etcd")
+            : release.Cpctl is { } cpctl && !CpctlVersion().IsMatch(cpctl) ? Of($"\"{cpctl}\" is not a version of cpctl, such as 0.2.0")
             : release.Published is null ? Of("published is missing")
             : release.Channels.Count == 0 ? Of("it is in no channel")
             : Texts(release).Any(text => text is null) ? Of("one of its lists contains null")
             : release.From.FirstOrDefault(version => !VersionRules.IsKubernetesVersion(version)) is { } from
                 ? Of($"from contains \"{from}\", which is not a version of Kubernetes")
             : release.Images.FirstOrDefault(image => !IsImage(image)) is { } image
-                ? Of($"\"{image}\" is not an image: write COMPONENT@sha256:…, with one of {string.Join(", ", Components)}")
+                ? Of($"\"{image}\" is not an image: write COMPONENT@sha256:…, with one of {string.Join(", ", ReleaseImage.Components)}")
+            : Pinned(release).GroupBy(name => name, StringComparer.Ordinal).FirstOrDefault(same => same.Count() > 1) is { } twice
+                ? Of($"it pins {twice.Key} twice")
+            : release.Cpctl is null && Pinned(release).Contains(ReleaseImage.OfCpctl, StringComparer.Ordinal)
+                ? Of("it pins the image of cpctl, and names no version of cpctl")
             : null;
     }
 
     private static IEnumerable<string?> Texts(Release release) =>
         [.. release.Images, .. release.Channels, .. release.From, .. release.SecurityFixes, .. release.KnownFaults];
 
+    private static IEnumerable<string> Pinned(Release release) => release.Images.Select(image => image.Split('@')[0]);
+
     private static bool IsImage(string image) =>
         image.Split('@') is [var component, var digest]
-        && Components.Contains(component, StringComparer.Ordinal)
-        && Digest().IsMatch(digest);
+        && ReleaseImage.Components.Contains(component, StringComparer.Ordinal)
+        && OciPart.IsDigest(digest);
 
     [GeneratedRegex(@"^[A-Za-z0-9][A-Za-z0-9.+-]{0,62}\z", RegexOptions.CultureInvariant, RegexTimeout.Milliseconds)]
     private static partial Regex Name();
 
-    [GeneratedRegex(@"^sha256:[0-9a-f]{64}\z", RegexOptions.CultureInvariant, RegexTimeout.Milliseconds)]
-    private static partial Regex Digest();
+    [GeneratedRegex(
+        @"^[0-9]{1,9}\.[0-9]{1,9}\.[0-9]{1,9}(-[A-Za-z0-9.-]{1,64})?\z",
+        RegexOptions.CultureInvariant | RegexOptions.ExplicitCapture,
+        RegexTimeout.Milliseconds
+    )]
+    private static partial Regex CpctlVersion();
 }

@@ -1,44 +1,66 @@
 using System.Security.Cryptography;
-using System.Text;
+using System.Text.Json;
+using Cpctl.Api.Contract.Errors;
 using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Kubernetes;
 using Cpctl.Api.Kubernetes.Access;
+using Cpctl.Api.Node.Registries;
+using Cpctl.StaticPods.Agent.Registries;
+using Cpctl.StaticPods.Revisions;
 
 namespace Cpctl.StaticPods.Updates.Releases;
 
-/// <summary>Fetches the index and its signature. Redirects are followed: the signature tells whether it is the right file.</summary>
-internal static class IndexSource
+/// <summary>Fetches the index and its signature for the operator.</summary>
+internal sealed class IndexSource(IKubernetesClient client, TimeProvider time)
 {
-    /// <summary>For both files together.</summary>
-    private static readonly TimeSpan Limit = TimeSpan.FromSeconds(30);
+    /// <summary>For all requests together.</summary>
+    public TimeSpan Limit { get; init; } = TimeSpan.FromSeconds(30);
 
     /// <exception cref="InvalidDataException">The server does not give them; the message says why.</exception>
-    public static async Task<SignedIndex> ReadAsync(UpdatesSpec updates, CancellationToken cancellationToken)
+    public async Task<SignedIndex> ReadAsync(UpdatesSpec updates, CancellationToken cancellationToken)
     {
+        var credentials = ArtifactAddress.IsMeant(updates.Source) ? await CredentialsAsync(cancellationToken) : null;
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         limit.CancelAfter(Limit);
         try
         {
-            using var handler = new SocketsHttpHandler
-            {
-                ConnectTimeout = TimeSpan.FromSeconds(10),
-                UseCookies = false,
-                UseProxy = false,
-            };
-            if (updates.CaBundle is { Length: > 0 } authorities)
-                handler.SslOptions = TrustAnchors.FromPem(authorities).ClientOptions();
-            using var http = new HttpClient(handler) { MaxResponseContentBufferSize = SignedIndex.LargestBytes };
-            var content = await http.GetByteArrayAsync(new Uri(updates.Source), limit.Token);
-            var signature = await http.GetByteArrayAsync(new Uri(updates.Source + ".minisig"), limit.Token);
-            return new(content, Encoding.UTF8.GetString(signature));
+            var trust = updates.CaBundle is { Length: > 0 } authorities ? TrustAnchors.FromPem(authorities) : null;
+            using var remote = new RemoteAccess(trust, credentials, useProxy: false, time);
+            return await remote.IndexAt(updates.Source).ReadAsync(limit.Token)
+                ?? throw new InvalidDataException(Failure("the server has no such index"));
         }
-        catch (Exception e) when (e is HttpRequestException or CryptographicException or UriFormatException)
+        catch (CpctlException e)
         {
-            throw new InvalidDataException($"{updates.Source} can't be fetched: {(e.InnerException ?? e).Message}", e);
+            throw new InvalidDataException(Failure(e.Why), e);
+        }
+        catch (CryptographicException e)
+        {
+            throw new InvalidDataException(Failure(e.Message), e);
         }
         catch (OperationCanceledException e) when (!cancellationToken.IsCancellationRequested)
         {
+            throw new InvalidDataException(Failure($"there was no complete answer within {Limit.TotalSeconds:0} s"), e);
+        }
+
+        string Failure(string why) => $"{updates.Source} can't be fetched: {why}";
+    }
+
+    private async Task<CredentialsFile?> CredentialsAsync(CancellationToken cancellationToken)
+    {
+        var secret = await client.TryGetAsync(
+            ResourceTypes.Secrets,
+            RevisionSecret.Namespace,
+            RegistryCredentialsSecret.Name,
+            cancellationToken
+        );
+        try
+        {
+            return secret is null ? null : RegistryCredentialsSecret.Read(secret);
+        }
+        catch (Exception e) when (e is JsonException or InvalidDataException)
+        {
             throw new InvalidDataException(
-                $"{updates.Source} can't be fetched: there was no complete answer within {Limit.TotalSeconds:0} s",
+                $"Secret {RevisionSecret.Namespace}/{RegistryCredentialsSecret.Name} can't be read: {e.Message}",
                 e
             );
         }

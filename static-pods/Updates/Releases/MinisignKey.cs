@@ -15,6 +15,9 @@ internal sealed record MinisignKey(ulong Id, byte[] Key)
     /// <summary>As minisign prints it.</summary>
     public string Name => NameOf(Id);
 
+    /// <summary>As in spec.updates.publicKeys.</summary>
+    public string Text => Convert.ToBase64String([.. "Ed"u8, .. BytesOf(Id), .. Key]);
+
     /// <exception cref="InvalidDataException">It is no such key.</exception>
     public static MinisignKey Parse(string text)
     {
@@ -25,4 +28,11 @@ internal sealed record MinisignKey(ulong Id, byte[] Key)
     }
 
     public static string NameOf(ulong id) => id.ToString("X", CultureInfo.InvariantCulture);
+
+    public static byte[] BytesOf(ulong id)
+    {
+        var bytes = new byte[sizeof(ulong)];
+        BinaryPrimitives.WriteUInt64LittleEndian(bytes, id);
+        return bytes;
+    }
 }

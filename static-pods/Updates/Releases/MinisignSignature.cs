@@ -21,6 +21,29 @@ internal sealed record MinisignSignature(ulong KeyId, bool IsOfHash, byte[] Sign
     private const int SignatureAt = 10;
     private const int HashLength = 64;
 
+    /// <summary>The file.</summary>
+    public string Text =>
+        $"""
+            untrusted comment: signature from minisign key {MinisignKey.NameOf(KeyId)}
+            {Convert.ToBase64String([.. IsOfHash ? "ED"u8 : "Ed"u8, .. MinisignKey.BytesOf(KeyId), .. Signature])}
+            {CommentPrefix}{TrustedComment}
+            {Convert.ToBase64String(GlobalSignature)}
+
+            """;
+
+    /// <summary>Signs the hash of a file, as minisign does by default.</summary>
+    public static MinisignSignature Of(byte[] content, string trustedComment, MinisignSecretKey key)
+    {
+        var signature = key.Sign(Hash(content));
+        return new(
+            key.Public.Id,
+            IsOfHash: true,
+            signature,
+            trustedComment,
+            key.Sign([.. signature, .. Encoding.UTF8.GetBytes(trustedComment)])
+        );
+    }
+
     /// <exception cref="InvalidDataException">It is no such file.</exception>
     public static MinisignSignature Parse(string text)
     {

@@ -5,11 +5,17 @@ namespace Cpctl.StaticPods.Updates.Releases;
 
 /// <summary>An index as it is published.</summary>
 /// <param name="Content">The file.</param>
-/// <param name="Signature">The text of its .minisig file.</param>
-public sealed record SignedIndex(byte[] Content, string Signature)
+/// <param name="Signature">The text of its .minisig file; empty when there is none.</param>
+internal sealed record SignedIndex(byte[] Content, string Signature)
 {
     /// <summary>Larger files are refused. Thousand releases with their digests fit.</summary>
     public const int LargestBytes = 1024 * 1024;
+
+    /// <summary>The name of the index in a directory, an artifact and an archive.</summary>
+    public const string FileName = "index.json";
+
+    /// <summary>Follows the name of the index in that of its signature.</summary>
+    public const string SignatureSuffix = ".minisig";
 
     /// <summary>Verifies it, and only then reads what it says.</summary>
     /// <param name="publicKeys">As in spec.updates.publicKeys.</param>
@@ -18,8 +24,9 @@ public sealed record SignedIndex(byte[] Content, string Signature)
     /// <exception cref="InvalidDataException">Nobody may act on it; the message says why.</exception>
     public ReleaseIndex Open(IReadOnlyList<string> publicKeys, long? seen, DateTimeOffset now)
     {
-        if (Content.Length > LargestBytes)
-            throw new InvalidDataException($"it has {Content.Length} bytes, and at most {LargestBytes} are accepted");
+        CheckSize(Content);
+        if (Signature.Length == 0)
+            throw new InvalidDataException($"it is not signed: there is no {SignatureSuffix} file with it");
         MinisignSignature.Parse(Signature).Verify(Content, [.. publicKeys.Select(MinisignKey.Parse)]);
         var index = IndexReader.Read(Content);
         if (index.Sequence < seen)
@@ -32,9 +39,24 @@ public sealed record SignedIndex(byte[] Content, string Signature)
         return Expiry(index, now) is { } expired ? throw new InvalidDataException(expired) : index;
     }
 
+    /// <summary>Reads a file that is about to be signed.</summary>
+    /// <exception cref="InvalidDataException">No signature would make operators accept it.</exception>
+    public static ReleaseIndex Usable(byte[] content, DateTimeOffset now)
+    {
+        CheckSize(content);
+        var index = IndexReader.Read(content);
+        return Expiry(index, now) is { } expired ? throw new InvalidDataException(expired) : index;
+    }
+
     /// <summary>Why an index can't be acted on any more; null while it can.</summary>
     internal static string? Expiry(ReleaseIndex index, DateTimeOffset now) =>
         index.Expires is { } expires && expires > now
             ? null
             : $"it expired {Rfc3339.Seconds(index.Expires ?? now)}: its publisher has to sign a new one";
+
+    private static void CheckSize(byte[] content)
+    {
+        if (content.Length > LargestBytes)
+            throw new InvalidDataException($"it has {content.Length} bytes, and at most {LargestBytes} are accepted");
+    }
 }

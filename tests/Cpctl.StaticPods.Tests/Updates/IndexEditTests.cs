@@ -37,6 +37,30 @@ public sealed class IndexEditTests
         Assert.Equal(Now, changed.Published);
     }
 
+    [Theory]
+    [InlineData(null, "0.2.0", -3)]
+    [InlineData("0.2.1", "0.2.1", 0)]
+    public void Apply_ReleaseWithCpctlAgain_KeepsItsVersionOrIsANewRelease(string? given, string expected, int days)
+    {
+        var release = TestPublisher.Release("v1.30.2", Now) with { Cpctl = "0.2.0" };
+
+        var changed = Assert.Single(Apply(Apply(null, release, Now.AddDays(-3)), release with { Cpctl = given }, Now).Releases);
+
+        Assert.Equal((expected, Now.AddDays(days)), (changed.Cpctl, changed.Published));
+    }
+
+    [Theory]
+    [InlineData("v0.2.0", "kubelet", "not a version of cpctl")]
+    [InlineData(null, "cpctl", "names no version of cpctl")]
+    [InlineData("0.2.0", "etcd", "pins etcd twice")]
+    [InlineData("0.2.0", "pause", "is not an image")]
+    public void Apply_ReleaseThatCantBe_IsRefused(string? cpctl, string component, string why)
+    {
+        var release = TestPublisher.Release("v1.30.2", Now) with { Cpctl = cpctl, Images = [Digest, component + Digest[4..]] };
+
+        Assert.Contains(why, Assert.Throws<InvalidDataException>(() => Apply(null, release, Now)).Message, StringComparison.Ordinal);
+    }
+
     private static ReleaseIndex Apply(ReleaseIndex? before, Release release, DateTimeOffset now) =>
         new IndexEdit { Release = release, ValidFor = TimeSpan.FromDays(30) }.Apply(before, now);
 }

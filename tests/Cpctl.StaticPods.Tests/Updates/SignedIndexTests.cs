@@ -44,7 +44,7 @@ public sealed class SignedIndexTests
         Refuses("does not match", Of(Text[..^20], signature));
         Refuses("trusted comment", Of(Text, signature.Replace("index 7", "index 8", StringComparison.Ordinal)));
         Refuses("not one of minisign", Of(Text, signature[..^20]));
-        Refuses("not one of minisign", Of(Text, ""));
+        Refuses("not signed", Of(Text, ""));
     }
 
     [Fact]

@@ -37,7 +37,16 @@ internal static class UpdateRules
                 "Use an address such as https://releases.example.org/index.json."
             );
         }
-        else if (updates.CaBundle is { Length: > 0 } && source.Scheme != Uri.UriSchemeHttps)
+        else if (ArtifactAddress.IsMeant(updates.Source) && ArtifactAddress.TryParse(updates.Source) is null)
+        {
+            yield return new ConfigProblem(
+                $"{Path}.source",
+                $"{updates.Source} is not a valid address",
+                ArtifactAddress.Form,
+                "Use an address such as oci://registry.example.org/releases:stable."
+            );
+        }
+        else if (updates.CaBundle is { Length: > 0 } && source.Scheme == Uri.UriSchemeHttp)
         {
             yield return new ConfigProblem(
                 $"{Path}.caBundle",

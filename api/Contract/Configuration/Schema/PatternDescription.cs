@@ -45,7 +45,8 @@ internal static partial class PatternDescription
             "a registry such as registry.example.org or registry.example.org:5000",
         [@"^https?://[A-Za-z0-9.:\[\]-]+(/[A-Za-z0-9._-]+)*/?$"] =
             "an address such as https://mirror.example.org or https://harbor.example.org/docker-proxy",
-        ["^https?://[^ ?#]+$"] = "an address such as https://releases.example.org/index.json",
+        ["^(https?|oci)://[^ ?#]+$"] =
+            "an address such as https://releases.example.org/index.json or oci://registry.example.org/releases:stable",
         ["^RW[A-Za-z0-9+/]{54}$"] = "a public key of minisign: RW followed by 54 characters",
         ["^age1[02-9ac-hj-np-z]{58}$"] = "a recipient: age1 followed by 58 characters",
         ["^unix://(/[A-Za-z0-9._-]+){2,}$"] = "a socket such as unix:///run/kms/plugin.sock",

@@ -1,0 +1,31 @@
+using System.Text.RegularExpressions;
+using Cpctl.Api.Contract.Text;
+
+namespace Cpctl.Api.Contract.Resources;
+
+/// <summary>Where a registry has an index of releases: oci://REGISTRY/REPOSITORY:TAG.</summary>
+public sealed partial record ArtifactAddress(string Registry, string Repository, string Tag)
+{
+    /// <summary>Why a text is none.</summary>
+    public const string Form = "an artifact needs a registry with a dot or a port in its name, a repository in lower case, and a tag";
+
+    /// <summary>Whether a text has the scheme, whatever follows it.</summary>
+    public static bool IsMeant(string text) => text.StartsWith("oci://", StringComparison.Ordinal);
+
+    /// <returns>Null when it is none.</returns>
+    public static ArtifactAddress? TryParse(string text) =>
+        Pattern().Match(text) is { Success: true, Groups: var parts } && IsRegistry(parts["registry"].Value)
+            ? new(parts["registry"].Value, parts["repository"].Value, parts["tag"].Value)
+            : null;
+
+    /// <summary>In the name of an image, any other word is a user of Docker Hub, and would be given the credentials for that.</summary>
+    private static bool IsRegistry(string host) =>
+        (host.AsSpan().ContainsAny('.', ':') || host == "localhost") && Uri.TryCreate($"https://{host}", UriKind.Absolute, out _);
+
+    [GeneratedRegex(
+        @"^oci://(?<registry>[A-Za-z0-9.:\[\]-]+)/(?<repository>[a-z0-9][a-z0-9._-]*(/[a-z0-9][a-z0-9._-]*)*):(?<tag>[A-Za-z0-9_][A-Za-z0-9._-]{0,127})\z",
+        RegexOptions.CultureInvariant | RegexOptions.ExplicitCapture,
+        RegexTimeout.Milliseconds
+    )]
+    private static partial Regex Pattern();
+}

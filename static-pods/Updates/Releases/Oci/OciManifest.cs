@@ -1,0 +1,53 @@
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using Cpctl.Api.Contract.Errors;
+using Cpctl.Api.Contract.Resources;
+
+namespace Cpctl.StaticPods.Updates.Releases.Oci;
+
+/// <summary>The manifest of an image or artifact, or a list of manifests. It is copied byte by byte, so that its digest stays.</summary>
+/// <param name="Content">As it was received.</param>
+/// <param name="Self">Its own descriptor.</param>
+/// <param name="Manifests">Of a list: one for each architecture.</param>
+/// <param name="Blobs">Of an image: configuration and layers.</param>
+internal sealed record OciManifest(byte[] Content, OciPart Self, IReadOnlyList<OciPart> Manifests, IReadOnlyList<OciPart> Blobs)
+{
+    public const string ImageType = "application/vnd.oci.image.manifest.v1+json";
+    public const string ListType = "application/vnd.oci.image.index.v1+json";
+
+    /// <summary>Registries take no larger ones.</summary>
+    public const int LargestBytes = 4 << 20;
+
+    public static IReadOnlyList<string> Types { get; } =
+    [
+        ImageType,
+        ListType,
+        "application/vnd.docker.distribution.manifest.v2+json",
+        "application/vnd.docker.distribution.manifest.list.v2+json",
+    ];
+
+    /// <param name="name">Of the image, for messages.</param>
+    /// <param name="reference">The tag or digest that was asked for. A digest is verified.</param>
+    /// <param name="content">What was received.</param>
+    /// <exception cref="CpctlException">Refused (3): it is no manifest, or another one.</exception>
+    public static OciManifest Read(string name, string reference, byte[] content)
+    {
+        var self = OciPart.Of("", content);
+        if (OciPart.IsDigest(reference) && self.Digest != reference)
+            throw OciPart.Mismatch(name, reference, self.Digest);
+        try
+        {
+            var json = StrictJson.Parse(content);
+            var list = json?["manifests"]?.AsArray();
+            var type = (string?)json?["mediaType"] ?? (list is null ? ImageType : ListType);
+            if (!Types.Contains(type, StringComparer.Ordinal))
+                throw new FormatException($"it has the type {type}");
+            JsonNode?[] blobs = list is null ? [json?["config"], .. json?["layers"]?.AsArray() ?? []] : [];
+            return new(content, self with { MediaType = type }, [.. (list ?? []).Select(OciPart.Read)], [.. blobs.Select(OciPart.Read)]);
+        }
+        catch (Exception e) when (e is JsonException or InvalidOperationException or FormatException)
+        {
+            throw OciPart.Damaged(name, $"its manifest can't be read: {e.Message}", e);
+        }
+    }
+}

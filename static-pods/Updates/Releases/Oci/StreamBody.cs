@@ -1,0 +1,22 @@
+using System.Net;
+
+namespace Cpctl.StaticPods.Updates.Releases.Oci;
+
+/// <summary>All of a stream as the body of a request. Unlike <see cref="StreamContent"/>, it leaves the stream for another try.</summary>
+internal sealed class StreamBody(Stream content) : HttpContent
+{
+    protected override Task SerializeToStreamAsync(Stream stream, TransportContext? context) =>
+        SerializeToStreamAsync(stream, context, CancellationToken.None);
+
+    protected override Task SerializeToStreamAsync(Stream stream, TransportContext? context, CancellationToken cancellationToken)
+    {
+        content.Position = 0;
+        return content.CopyToAsync(stream, cancellationToken);
+    }
+
+    protected override bool TryComputeLength(out long length)
+    {
+        length = content.Length;
+        return true;
+    }
+}
