@@ -53,8 +53,11 @@ public sealed class CommandLineTests : IDisposable
     [InlineData("kubeconfig user", "name", "cpctl kubeconfig user --help")]
     [InlineData("kubeconfig user jane --ttl soon", "soon", "cpctl kubeconfig user --help")]
     [InlineData("config validate", "file", "cpctl config validate --help")]
-    [InlineData("release index --kubernetes v1.30.2", "--etcd", "cpctl release index --help")]
-    [InlineData("release index --withdraw v1.30.2", "--reason", "cpctl release index --help")]
+    [InlineData("release build i.json --kubernetes v1.30.2", "--etcd", "cpctl release build --help")]
+    [InlineData("release build i.json --withdraw v1.30.2", "--reason", "cpctl release build --help")]
+    [InlineData("release build i.json --cpctl 0.2.0", "--kubernetes", "cpctl release build --help")]
+    [InlineData("release sign i.json", "--key", "cpctl release sign --help")]
+    [InlineData("release publish a b", "--public-key", "cpctl release publish --help")]
     [InlineData("release verify x", "--public-key", "cpctl release verify --help")]
     [InlineData("preflight --join --image x", "--image", "cpctl preflight --help")]
     public async Task Run_BadUsage_NamesItAndTheHelpAndExitsWith2(string line, string named, string help)

@@ -13,6 +13,12 @@ internal sealed class ReleaseOptions
 
     private readonly Option<string?> _etcd = new("--etcd") { Description = "Its version of etcd.", HelpName = "X.Y.Z" };
 
+    private readonly Option<string?> _cpctl = new("--cpctl")
+    {
+        Description = "Its version of cpctl. [default: none, clusters keep theirs]",
+        HelpName = "X.Y.Z",
+    };
+
     private readonly Option<string?> _name = new("--name")
     {
         Description = "Its name. [default: the version of Kubernetes]",
@@ -30,21 +36,34 @@ internal sealed class ReleaseOptions
     private readonly Option<string[]> _images = Repeatable(
         "--image",
         "COMPONENT@sha256:…",
-        "Digest of the image of etcd, kube-apiserver, kube-controller-manager, kube-scheduler or kube-proxy. Repeatable."
+        "Digest of the image of etcd, kube-apiserver, kube-controller-manager, kube-scheduler, kube-proxy, kubelet or cpctl. Repeatable."
     );
 
     private readonly Option<string[]> _fixes = Repeatable("--security-fix", "ID", "Vulnerability that earlier releases have. Repeatable.");
 
     private readonly Option<string[]> _faults = Repeatable("--known-fault", "TEXT", "Fault that people should know of. Repeatable.");
 
+    public Option<string?> ImageRepository { get; } =
+        new("--image-repository")
+        {
+            Description = "Pin its other images to the digests that their tags have here, as in spec.imageRepository.",
+            HelpName = "REPOSITORY",
+        };
+
     public void AddTo(Command command)
     {
-        foreach (var option in new Option[] { _kubernetes, _etcd, _name, _channels, _from, _images, _fixes, _faults })
+        Option[] details = [_cpctl, _name, _channels, _from, _images, ImageRepository, _fixes, _faults];
+        foreach (var option in details.Prepend(_etcd).Prepend(_kubernetes))
             command.Add(option);
         command.Validators.Add(result =>
         {
             if (result.GetValue(_kubernetes) is null != result.GetValue(_etcd) is null)
                 result.AddError("--kubernetes and --etcd belong together.");
+            else if (
+                result.GetValue(_kubernetes) is null
+                && details.FirstOrDefault(option => result.GetResult(option) is { Implicit: false }) is { } detail
+            )
+                result.AddError($"{detail.Name} describes a release: name that with --kubernetes and --etcd.");
         });
     }
 
@@ -57,6 +76,7 @@ internal sealed class ReleaseOptions
                 Name = parsed.GetValue(_name) ?? kubernetes,
                 Kubernetes = kubernetes,
                 Etcd = parsed.GetValue(_etcd) ?? "",
+                Cpctl = parsed.GetValue(_cpctl),
                 Channels = parsed.GetValue(_channels) is { Length: > 0 } channels ? channels : ["stable"],
                 From = parsed.GetValue(_from) ?? [],
                 Images = parsed.GetValue(_images) ?? [],
