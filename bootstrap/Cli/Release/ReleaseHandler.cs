@@ -83,6 +83,7 @@ internal sealed class ReleaseHandler(CliServices services, string? caFile = null
         {
             var releases = new TextTable("RELEASE", "KUBERNETES", "ETCD", "CPCTL", "CHANNELS", "PUBLISHED", "WITHDRAWN");
             foreach (var one in index.Releases)
+            {
                 releases.Add(
                     one.Name,
                     one.Kubernetes,
@@ -92,6 +93,8 @@ internal sealed class ReleaseHandler(CliServices services, string? caFile = null
                     Rfc3339.Seconds(one.Published!.Value),
                     one.Withdrawn
                 );
+            }
+
             Out.WriteLine();
             releases.Write(Out);
         }

@@ -58,12 +58,16 @@ internal sealed class ReleaseOptions
         command.Validators.Add(result =>
         {
             if (result.GetValue(_kubernetes) is null != result.GetValue(_etcd) is null)
+            {
                 result.AddError("--kubernetes and --etcd belong together.");
+            }
             else if (
                 result.GetValue(_kubernetes) is null
                 && details.FirstOrDefault(option => result.GetResult(option) is { Implicit: false }) is { } detail
             )
+            {
                 result.AddError($"{detail.Name} describes a release: name that with --kubernetes and --etcd.");
+            }
         });
     }
 

@@ -59,7 +59,7 @@ internal sealed class RemoteAccess(TrustAnchors? trust, CredentialsFile? credent
         _http.SendAsync(request, HttpCompletionOption.ResponseHeadersRead, cancellationToken);
 
     /// <param name="what">What a failure means, as in "x can't be fetched".</param>
-    /// <param name="call">May be repeated. Its argument cancels after <see cref="Patience"/>; a call that makes progress puts that off.</param>
+    /// <param name="call">May be repeated. Its argument cancels after <see cref="Patience"/>, unless the call puts that off.</param>
     /// <param name="cancellationToken">Ends it.</param>
     /// <exception cref="CpctlException">Unreachable (4): the server is away, slow or overloaded. Failed (1): it says no.</exception>
     public Task<T> RunAsync<T>(string what, Func<CancellationTokenSource, Task<T>> call, CancellationToken cancellationToken) =>
@@ -72,9 +72,11 @@ internal sealed class RemoteAccess(TrustAnchors? trust, CredentialsFile? credent
                 {
                     return await call(limit);
                 }
-                catch (Exception e) when (!token.IsCancellationRequested && Explain(what, e) is { } explained)
+                catch (Exception e) when (!token.IsCancellationRequested)
                 {
-                    throw explained;
+                    if (Explain(what, e) is { } explained)
+                        throw explained;
+                    throw;
                 }
             },
             e => e is CpctlException { Code: ExitCode.Unreachable },
@@ -94,11 +96,13 @@ internal sealed class RemoteAccess(TrustAnchors? trust, CredentialsFile? credent
     public static void EnsureSuccess(HttpResponseMessage response)
     {
         if (!response.IsSuccessStatusCode)
+        {
             throw new HttpRequestException(
                 $"the server answers {(int)response.StatusCode} {response.StatusCode}",
                 inner: null,
                 response.StatusCode
             );
+        }
     }
 
     private static CpctlException? Explain(string what, Exception failure)

@@ -53,7 +53,9 @@ internal sealed class ReleaseFolder : IDisposable
 
     public async Task MinisignAsync(string line)
     {
-        using var minisign = Process.Start(new ProcessStartInfo("minisign", Arguments(line)) { RedirectStandardOutput = true })!;
+        using var minisign = Process.Start(
+            new ProcessStartInfo("minisign", Arguments(line)) { RedirectStandardOutput = true, UseShellExecute = false }
+        )!;
         await minisign.WaitForExitAsync(TestContext.Current.CancellationToken);
         Assert.Equal(0, minisign.ExitCode);
     }

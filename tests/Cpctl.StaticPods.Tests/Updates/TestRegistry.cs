@@ -9,7 +9,7 @@ using System.Text.Json.Nodes;
 
 namespace Cpctl.StaticPods.Tests.Updates;
 
-/// <summary>Debian's docker-registry with TLS. Tests put images into its storage directly, so that they don't depend on cpctl's client.</summary>
+/// <summary>Debian's docker-registry with TLS. Tests put images into its storage directly, without cpctl's client.</summary>
 internal sealed class TestRegistry : IDisposable
 {
     public const string Anonymous = "anonymous";
@@ -43,7 +43,11 @@ internal sealed class TestRegistry : IDisposable
             {{auth}}
             """;
         _process = Process.Start(
-            new ProcessStartInfo(Script(), ["serve", Write("config.yml", configuration)]) { RedirectStandardError = true }
+            new ProcessStartInfo(Script(), ["serve", Write("config.yml", configuration)])
+            {
+                RedirectStandardError = true,
+                UseShellExecute = false,
+            }
         )!;
         var log = "";
         while (!log.Contains(", tls", StringComparison.Ordinal))

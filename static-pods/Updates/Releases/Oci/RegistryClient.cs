@@ -142,7 +142,10 @@ internal sealed class RegistryClient(RemoteAccess remote, CredentialsFile? crede
             )
             is not { } login
         )
+        {
             return response;
+        }
+
         _logins[name] = login;
         return await OnceAsync();
 

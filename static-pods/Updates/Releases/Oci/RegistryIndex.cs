@@ -54,10 +54,13 @@ internal sealed class RegistryIndex(RegistryClient registry, ArtifactAddress add
         if (manifest.Blobs.FirstOrDefault(blob => blob.Title == title) is not { } file)
             return null;
         if (file.Size > SignedIndex.LargestBytes)
+        {
             throw OciPart.Damaged(
                 registry.Describe(address.Repository),
                 $"{title} has {file.Size} bytes, and at most {SignedIndex.LargestBytes} are accepted"
             );
+        }
+
         using var content = new MemoryStream();
         await registry.ReadBlobAsync(address.Repository, file, content, cancellationToken);
         return content.ToArray();

@@ -106,6 +106,8 @@ internal sealed class ArchiveReader(string path) : IIndexPlace, IImageSource
                 is > 0
                     and var length
         )
+        {
             await target.WriteAsync(buffer.AsMemory(0, length), cancellationToken);
+        }
     }
 }

@@ -52,7 +52,7 @@ internal static class PublishRules
 
     /// <summary>The signature of what is there does not count: its key may be replaced, or its writer may have been interrupted.</summary>
     /// <returns>Whether the target has just this already.</returns>
-    /// <exception cref="CpctlException">Refused (3): the target has a newer index, another one of this sequence, or something else.</exception>
+    /// <exception cref="CpctlException">Refused (3): the target has anything but this index or an older one.</exception>
     public static bool CheckReplacement(string target, SignedIndex? present, SignedIndex next, long sequence)
     {
         if (present is null || present.Content.AsSpan().SequenceEqual(next.Content))

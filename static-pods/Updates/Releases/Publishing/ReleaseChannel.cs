@@ -40,12 +40,15 @@ public sealed class ReleaseChannel : IDisposable
     {
         var present = await new FileIndex(file).ReadAsync(cancellationToken);
         if (present is null && edit.Release is null)
+        {
             throw new CpctlException(
                 ExitCode.BadInput,
                 $"{file} is not changed",
                 "there is no such file",
                 "Check the path. A first index needs --kubernetes and --etcd."
             );
+        }
+
         var index = Apply(edit);
         IReadOnlyList<ImageReport> images = [];
         if (imageRepository is not null && edit.Release is { } given)
@@ -132,12 +135,15 @@ public sealed class ReleaseChannel : IDisposable
         var source = PlaceOf(request.Source, isDirectory: Directory.Exists(request.Source));
         var target = PlaceOf(request.Target, isDirectory: !request.Target.EndsWith(".json", StringComparison.Ordinal));
         if (target is WebIndex)
+        {
             throw new CpctlException(
                 ExitCode.BadInput,
                 $"{request.Target} can't be written",
                 "a web server only gives files",
                 "Publish to the directory that it serves."
             );
+        }
+
         var (signed, index) = await OpenAsync(request.Source, source, request.PublicKeys, cancellationToken);
         var wasThere = await IsThereAsync();
 
@@ -203,12 +209,15 @@ public sealed class ReleaseChannel : IDisposable
     )
     {
         foreach (var key in publicKeys)
+        {
             Explained(
                 () => MinisignKey.Parse(key),
                 ExitCode.BadInput,
                 "--public-key can't be used",
                 "Give the second line of the public key file."
             );
+        }
+
         var signed = await place.ReadAsync(cancellationToken) ?? throw Missing(source);
         var index = Explained(
             () => signed.Open(publicKeys, seen: null, _time.GetUtcNow()),
