@@ -5,6 +5,7 @@ using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Kubernetes;
 using Cpctl.Api.Kubernetes.Resilience;
 using Cpctl.Pki.Joining;
+using Cpctl.StaticPods.Rendering;
 using Cpctl.StaticPods.Rollouts;
 using Cpctl.StaticPods.Status;
 
@@ -52,11 +53,10 @@ public sealed class RequestedMove(IKubernetesClient api, TimeProvider time, Text
         if (dryRun)
             return $"would {change}; the endpoint is {from} now";
 
-        await api.MergePatchAsync(
-            ResourceTypes.ControlPlanes,
-            null,
-            ControlPlane.OnlyName,
-            Patch(spec, kept, isPartial),
+        await RetryPipeline.SpecChange.RunAsync(
+            token => WriteAsync(to, kept, isPartial, token),
+            e => e is KubernetesApiException { IsConflict: true },
+            time,
             cancellationToken
         );
         await news.WriteLineAsync(change);
@@ -101,17 +101,20 @@ public sealed class RequestedMove(IKubernetesClient api, TimeProvider time, Text
         );
     }
 
-    private static JsonObject Patch(ControlPlaneSpec spec, string? kept, bool isPartial)
+    /// <summary>The checks took seconds, and a patch replaces the whole list of names: it starts from the object as it is now.</summary>
+    private async Task<ControlPlane> WriteAsync(string to, string? kept, bool isPartial, CancellationToken cancellationToken)
     {
-        var fields = new JsonObject { ["controlPlaneEndpoint"] = spec.ControlPlaneEndpoint };
+        var present = await _objects.ControlPlaneAsync(cancellationToken);
+        var fields = new JsonObject { ["controlPlaneEndpoint"] = to };
         if (kept is not null)
-            fields["certSANs"] = new JsonArray([.. spec.CertSANs.Append(kept).Select(name => (JsonNode)name)]);
-        var annotations = new JsonObject { [EndpointMove.PartialAnnotation] = isPartial ? spec.ControlPlaneEndpoint : null };
-        return new JsonObject
+            fields["certSANs"] = JsonTree.Strings(present.Spec.CertSANs.Union([kept], StringComparer.Ordinal));
+        var metadata = new JsonObject
         {
-            ["metadata"] = new JsonObject { ["annotations"] = annotations },
-            ["spec"] = fields,
+            ["resourceVersion"] = present.Metadata.ResourceVersion,
+            ["annotations"] = new JsonObject { [EndpointMove.PartialAnnotation] = isPartial ? to : null },
         };
+        var patch = new JsonObject { ["metadata"] = metadata, ["spec"] = fields };
+        return await api.MergePatchAsync(ResourceTypes.ControlPlanes, null, ControlPlane.OnlyName, patch, cancellationToken);
     }
 
     private async Task<string?> MissingAsync(string to, CancellationToken cancellationToken)

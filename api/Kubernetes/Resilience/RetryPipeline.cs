@@ -34,6 +34,9 @@ public sealed record RetryPipeline
     /// <summary>Changing the published signers, which several operators and agents write: read anew and tried at once.</summary>
     public static RetryPipeline SignersChange { get; } = new("signers-change") { Attempts = 5 };
 
+    /// <summary>Adding to a list in the ControlPlane's spec, whose status is written all the time: read anew and tried at once.</summary>
+    public static RetryPipeline SpecChange { get; } = new("spec-change") { Attempts = 10 };
+
     /// <summary>Comparing members' content: a comparison at a moment of compaction says nothing.</summary>
     public static RetryPipeline ContentComparison { get; } = new("content-comparison") { Attempts = 3 };
 
@@ -46,7 +49,7 @@ public sealed record RetryPipeline
     public static RetryPipeline ReleaseTransfer { get; } = new("release-transfer") { Delay = TimeSpan.FromMilliseconds(500), Attempts = 3 };
 
     public static IReadOnlyList<RetryPipeline> All { get; } =
-    [ApiServerStarts, JoinTrust, JoinIdentity, SignersChange, ContentComparison, LocalApiListens, ReleaseTransfer];
+    [ApiServerStarts, JoinTrust, JoinIdentity, SignersChange, SpecChange, ContentComparison, LocalApiListens, ReleaseTransfer];
 
     /// <summary>Its label in metrics.</summary>
     public string Name { get; }

@@ -35,6 +35,9 @@ internal static class StatusPatch
     {
         var patch = JsonSerializer.SerializeToNode(status, ApiJson.Default.ControlPlaneNodeStatus)!.AsObject();
         Clear(patch, Clearable);
+        // An agent that has just started has tried no endpoint yet. Without the last report, a worker counts as one from a backup.
+        if (status.Endpoints.Count == 0)
+            patch.Remove("endpoints");
         foreach (var (name, names) in ClearableParts)
         {
             if (patch[name] is JsonObject part)

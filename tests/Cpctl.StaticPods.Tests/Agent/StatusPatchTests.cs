@@ -59,6 +59,10 @@ public sealed class StatusPatchTests
     }
 
     [Fact]
+    public void Of_NoEndpointTriedYet_KeepsTheLastReport() =>
+        Assert.False(StatusPatch.Of(new ControlPlaneNodeStatus())["status"]!.AsObject().ContainsKey("endpoints"));
+
+    [Fact]
     public void Essence_OnlyWhatGrowsAllTheTimeDiffers_IsTheSame()
     {
         var one = new ControlPlaneNodeStatus
