@@ -13,13 +13,33 @@ internal static class MachineUnits
     public const string Service = "cpctl-machine.service";
     public const string Shutdown = "cpctl-shutdown.service";
 
+    /// <summary>Applies to the scope of every container: systemd also reads drop-ins by the beginning of a unit's name.</summary>
+    private const string Containers = "cri-containerd-.scope.d/20-cpctl.conf";
+
+    /// <summary>
+    /// From a machine's second boot on, the kubelet's slices conflict with shutdown.target. systemd would then stop every container at
+    /// once, the agent's too.
+    /// </summary>
+    private const string KeepContainers = $"""
+        {KubeletUnits.Mark}
+        [Unit]
+        Before={Shutdown}
+
+        """;
+
     /// <returns>Name and text.</returns>
     public static IReadOnlyList<(string Unit, string Text)> All(NodePaths paths)
     {
         var bin = paths.OnNode(paths.BinDirectory);
         // Through a shell: with SELinux, systemd itself starts no program from /var/lib.
         var machine = $"exec {bin}/ld.so --library-path {bin}/lib {bin}/cpctl machine";
-        return [(RequestPath, Watch(paths)), (Service, Serve(paths, machine)), (Shutdown, HandOver(paths, machine))];
+        return
+        [
+            (RequestPath, Watch(paths)),
+            (Service, Serve(paths, machine)),
+            (Shutdown, HandOver(paths, machine)),
+            (Containers, KeepContainers),
+        ];
     }
 
     private static string Watch(NodePaths paths) =>

@@ -236,9 +236,10 @@ internal sealed class ActiveAgent : IDisposable
                 spec => new VirtualAddress(spec, node.Addresses.Split(','), time),
                 new HolderLease(pool, () => memory.State.EtcdEndpoints),
                 new ServerEligibility(
-                    (address, token) => shutdown.IsServingAsync(probe, address, token),
+                    probe.IsReadyAsync,
                     probe.IsListeningAsync,
                     OtherNodes,
+                    () => shutdown is { IsActive: true, HoldsAddress: true },
                     time
                 ),
                 () => memory.State.IsLeaving,

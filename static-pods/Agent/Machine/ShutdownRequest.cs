@@ -1,7 +1,5 @@
-using System.Net;
 using Cpctl.StaticPods.Agent.Reporting;
 using Cpctl.StaticPods.Agent.Slots;
-using Cpctl.StaticPods.ClusterService;
 
 namespace Cpctl.StaticPods.Agent.Machine;
 
@@ -31,15 +29,6 @@ internal sealed class ShutdownRequest(Func<bool> holdsAddress, Wakeup wakeup, Ti
         _wasAsked = true;
         wakeup.Set();
     }
-
-    /// <summary>
-    /// Whether an API server may have the virtual address. The node's own keeps it while it drains: a connection can't move with the
-    /// address, and the server asks its clients to reconnect only when it stops listening.
-    /// </summary>
-    public Task<bool> IsServingAsync(ApiServerProbe probe, string address, CancellationToken cancellationToken) =>
-        IsActive && HoldsAddress && address == IPAddress.Loopback.ToString()
-            ? probe.IsListeningAsync(cancellationToken)
-            : probe.IsReadyAsync(address, cancellationToken);
 
     /// <summary>
     /// Until the address has moved, clients that connect get no answer instead of a refusal. Their TCP asks again after a second, and

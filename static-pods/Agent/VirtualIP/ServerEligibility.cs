@@ -9,11 +9,16 @@ namespace Cpctl.StaticPods.Agent.VirtualIP;
 /// <param name="isReady">Asks the API server at an address; answers within <see cref="ProbeTimeout"/>.</param>
 /// <param name="isListening">Whether the node's own takes connections.</param>
 /// <param name="others">The addresses of the other control-plane nodes.</param>
+/// <param name="isDraining">
+/// The node has the address and shuts down. Its API server keeps the address for as long as it listens: a connection can't move with the
+/// address, and the server asks its clients to reconnect only when it stops listening.
+/// </param>
 /// <param name="time">Clock.</param>
 internal sealed class ServerEligibility(
     Func<string, CancellationToken, Task<bool>> isReady,
     Func<CancellationToken, Task<bool>> isListening,
     Func<IEnumerable<string>> others,
+    Func<bool> isDraining,
     TimeProvider time
 )
 {
@@ -32,7 +37,8 @@ internal sealed class ServerEligibility(
         if (_probe is { IsCompleted: true } ended)
         {
             _probe = null;
-            _readiness = _readiness.After(await ended, time.GetElapsedTime(_probeStart));
+            // A server that has drained does not come back, and the address must have moved when TCP repeats a SYN, after a second.
+            _readiness = isDraining() ? new(await ended) : _readiness.After(await ended, time.GetElapsedTime(_probeStart));
         }
 
         if (_probe is null)
@@ -42,6 +48,9 @@ internal sealed class ServerEligibility(
 
     private async Task<bool> ProbeAsync(CancellationToken cancellationToken)
     {
+        if (isDraining())
+            return await isListening(cancellationToken);
+
         if (await isReady(IPAddress.Loopback.ToString(), cancellationToken))
             return true;
 

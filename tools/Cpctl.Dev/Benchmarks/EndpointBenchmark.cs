@@ -52,7 +52,7 @@ internal sealed class EndpointBenchmark(string? version, IReadOnlyCollection<str
                 "| fault | virtual address | keepalived | local endpoint | two holders: cpctl, keepalived |\n|---|---|---|---|---|"
             );
             var conflicts = 0;
-            foreach (var fault in Faults.Where(fault => names.Contains(fault.Name)))
+            foreach (var fault in Faults.SelectMany(fault => Enumerable.Repeat(fault, names.Count(name => name == fault.Name))))
                 conflicts += await MeasureAsync(cluster, fault, access.User, ledger, cancellationToken);
 
             var lost = LoadVerification.Missing(

@@ -61,6 +61,21 @@ public sealed class AddressHolderTests
     }
 
     [Fact]
+    public void Run_HolderShutsDown_KeepsTheAddressWhileItsServerListensAndMovesItBeforeTcpRepeats()
+    {
+        Pass(TimeSpan.FromSeconds(5));
+        var first = Holder!;
+        (first.IsDraining, first.HasReadyServer) = (true, false);
+        Keeps(first, TimeSpan.FromSeconds(5));
+
+        first.HasRunningServer = false;
+        Pass(TimeSpan.FromMilliseconds(900));
+
+        Assert.NotNull(Holder);
+        Assert.NotSame(first, Holder);
+    }
+
+    [Fact]
     public async Task EndAsync_OfTheHolder_AnotherHasTheAddressAtOnce()
     {
         Pass(TimeSpan.FromSeconds(5));

@@ -30,6 +30,7 @@ internal sealed class SimulatedHolder : IVirtualAddress, IHolderLease
                 (address, _) => Task.FromResult(address == "other" ? isAnyServerReady() : HasReadyServer),
                 _ => Task.FromResult(HasRunningServer),
                 () => ["other"],
+                () => IsDraining,
                 time
             ),
             () => false,
@@ -48,6 +49,8 @@ internal sealed class SimulatedHolder : IVirtualAddress, IHolderLease
     public VirtualIPStatus? Status => _holder.Status;
 
     public bool HasReadyServer { get; set; } = true;
+
+    public bool IsDraining { get; set; }
 
     public bool HasRunningServer { get; set; } = true;
 
