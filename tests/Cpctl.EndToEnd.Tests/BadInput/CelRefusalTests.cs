@@ -3,6 +3,7 @@ using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Tests.Configuration;
 using Cpctl.DevCluster.Nodes;
 using Cpctl.DevCluster.Processes;
+using Cpctl.EndToEnd.Tests.Machines;
 using Cpctl.EndToEnd.Tests.Rollouts;
 using Cpctl.EndToEnd.Tests.Upgrades;
 
@@ -28,8 +29,21 @@ public sealed class CelRefusalTests(SharedCluster cluster)
 
         foreach (var one in CelRuleCase.All)
         {
-            (await TryAsync(one.With(one.Accepted))).EnsureSuccess();
-            var beyond = await TryAsync(one.With(one.Refused));
+            (await TryAsync("controlplane/cluster", one.With(one.Accepted))).EnsureSuccess();
+            await RefusesAsync("controlplane/cluster", one);
+        }
+
+        foreach (var one in CelRuleCase.OfPools)
+        {
+            await new TestPool(First, "checked").ApplyAsync(one.With(one.Accepted)["spec"]!.ToJsonString());
+            await RefusesAsync("nodepool/checked", one);
+        }
+
+        await First.KubectlAsync("delete nodepool/checked");
+
+        async Task RefusesAsync(string target, CelRuleCase one)
+        {
+            var beyond = await TryAsync(target, one.With(one.Refused));
             Assert.True(
                 hasRules ? beyond.Error.Contains(one.Message, StringComparison.Ordinal) : beyond.ExitCode == 0,
                 $"{one}: {beyond.Error}"
@@ -68,13 +82,13 @@ public sealed class CelRefusalTests(SharedCluster cluster)
         Assert.Equal(revision, await edit.SettledAsync());
     }
 
-    private Task<CommandResult> TryAsync(JsonNode patch) =>
+    private Task<CommandResult> TryAsync(string target, JsonNode patch) =>
         First.ExecAsync(
             [
                 "kubectl",
                 "--kubeconfig=/etc/kubernetes/admin.conf",
                 "patch",
-                "controlplane/cluster",
+                target,
                 "--type=merge",
                 "--dry-run=server",
                 "-p",
