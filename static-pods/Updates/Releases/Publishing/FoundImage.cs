@@ -13,6 +13,9 @@ internal sealed record FoundImage(ReleaseImage Image, IImageSource Source, IRead
     /// <summary>A list may lead to another one; more often nobody does that.</summary>
     private const int MostLevels = 3;
 
+    /// <summary>All are kept in memory. An image has one or two for each architecture.</summary>
+    private const int MostManifests = 64;
+
     public ImageReport Report =>
         new(
             $"{Image.Component}:{Image.Tag}",
@@ -41,7 +44,7 @@ internal sealed record FoundImage(ReleaseImage Image, IImageSource Source, IRead
 
             async Task AddAsync(OciManifest manifest, int level)
             {
-                if (level > MostLevels)
+                if (level > MostLevels || manifests.Count >= MostManifests)
                     throw OciPart.Damaged(source.Describe(image.Component), "its manifest leads to too many others");
                 foreach (var part in manifest.Manifests)
                 {
