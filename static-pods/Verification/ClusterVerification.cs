@@ -16,6 +16,9 @@ public sealed class ClusterVerification(IKubernetesClient api, PodExec exec, Tim
 {
     private readonly CheckRunner _runner = new(time, limit);
 
+    /// <summary>How long each check waits unless somebody asks for another time.</summary>
+    public static TimeSpan DefaultLimit { get; } = TimeSpan.FromSeconds(30);
+
     /// <summary>The ClusterRole with the permissions that a verification needs, and no others.</summary>
     public static JsonObject Role => AccessRule.Role();
 

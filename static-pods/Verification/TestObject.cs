@@ -15,6 +15,11 @@ internal sealed record TestObject : IKubeObject
     public JsonObject? Spec { get; set; }
 
     public JsonObject? Status { get; set; }
+
+    /// <summary>Of a binding, as are <see cref="Subjects"/>.</summary>
+    public JsonObject? RoleRef { get; set; }
+
+    public JsonArray? Subjects { get; set; }
 }
 
 /// <summary>The kinds that a verification creates without a record of their own.</summary>
@@ -27,6 +32,9 @@ internal static class TestObjects
     public static ResourceType<TestObject> ServiceAccounts { get; } = Type("", "v1", "ServiceAccount", "serviceaccounts");
 
     public static ResourceType<TestObject> Deployments { get; } = Type("apps", "v1", "Deployment", "deployments");
+
+    public static ResourceType<TestObject> ClusterRoleBindings { get; } =
+        Type("rbac.authorization.k8s.io", "v1", "ClusterRoleBinding", "clusterrolebindings", namespaced: false);
 
     public static ResourceType<TestObject> AccessReviews { get; } =
         Type("authorization.k8s.io", "v1", "SelfSubjectAccessReview", "selfsubjectaccessreviews", namespaced: false);

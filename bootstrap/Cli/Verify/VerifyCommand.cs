@@ -1,17 +1,30 @@
 using System.CommandLine;
+using Cpctl.StaticPods.Verification;
 
 namespace Cpctl.Cli.Verify;
 
 internal static class VerifyCommand
 {
-    private static readonly TimeSpan DefaultTimeout = TimeSpan.FromSeconds(30);
-
     public static Command Create(CliServices services)
     {
         var timeout = DurationOption.Create("--timeout", "How long each check may wait for the cluster. [default: 30s]");
         var printRole = new Option<bool>("--print-role")
         {
             Description = "Print the ClusterRole that this command needs, and do nothing else.",
+        };
+        var conformance = new Option<bool>("--conformance")
+        {
+            Description = "Run Kubernetes' conformance suite instead, and print its log. It takes about two hours.",
+        };
+        var image = new Option<string?>("--image")
+        {
+            Description = "Image of the suite. [default: conformance of the running version, from spec.imageRepository]",
+            HelpName = "IMAGE",
+        };
+        var focus = new Option<string?>("--focus")
+        {
+            Description = "Run only the tests of the suite whose names match.",
+            HelpName = "REGEX",
         };
         var output = CommonOptions.Output();
         var kubeconfig = CommonOptions.Kubeconfig();
@@ -29,24 +42,40 @@ internal static class VerifyCommand
               cpctl verify
               cpctl verify -o json | jq -r '.items[] | select(.outcome == "failed") | .problems[].what'
               cpctl verify --print-role | kubectl apply -f -
+              cpctl verify --conformance > e2e.log
             """
         )
         {
             timeout,
             printRole,
+            conformance,
+            image,
+            focus,
             output,
             kubeconfig,
         };
+        command.Validators.Add(result =>
+        {
+            if (!result.GetValue(conformance) && (result.GetValue(image) ?? result.GetValue(focus)) is not null)
+                result.AddError("--image and --focus need --conformance.");
+        });
+        var handler = new VerifyHandler(services);
         command.SetAction(
             (parsed, cancellationToken) =>
-                parsed.GetValue(printRole)
-                    ? Task.FromResult(new VerifyHandler(services).PrintRole(output.Of(parsed)))
-                    : new VerifyHandler(services).RunAsync(
+                parsed.GetValue(printRole) ? Task.FromResult(handler.PrintRole(output.Of(parsed)))
+                : parsed.GetValue(conformance)
+                    ? handler.ConformanceAsync(
                         parsed.GetValue(kubeconfig),
-                        parsed.GetValue(timeout) ?? DefaultTimeout,
-                        output.Of(parsed),
+                        parsed.GetValue(image),
+                        parsed.GetValue(focus),
                         cancellationToken
                     )
+                : handler.RunAsync(
+                    parsed.GetValue(kubeconfig),
+                    parsed.GetValue(timeout) ?? ClusterVerification.DefaultLimit,
+                    output.Of(parsed),
+                    cancellationToken
+                )
         );
         return command;
     }

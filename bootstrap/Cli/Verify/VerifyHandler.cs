@@ -29,6 +29,20 @@ internal sealed class VerifyHandler(CliServices services)
             return (int)(results.Exists(result => result.Outcome == CheckOutcome.Failed) ? ExitCode.Failed : ExitCode.Done);
         });
 
+    public Task<int> ConformanceAsync(string? kubeconfig, string? image, string? focus, CancellationToken cancellationToken) =>
+        ClusterErrors.ExplainAsync(async () =>
+        {
+            using var api = ClusterConnection.Open(services, kubeconfig);
+            var (hasPassed, log) = await new ConformanceRun(api, services.Time, services.Console.Error).RunAsync(
+                image,
+                focus,
+                cancellationToken
+            );
+            await services.Console.Out.WriteAsync(log);
+            await services.Console.Error.WriteLineAsync($"the conformance suite {(hasPassed ? "passed" : "failed")}");
+            return (int)(hasPassed ? ExitCode.Done : ExitCode.Failed);
+        });
+
     public int PrintRole(OutputFormat format)
     {
         ResultWriter.Write(services.Console.Out, format == OutputFormat.Json ? format : OutputFormat.Yaml, ClusterVerification.Role);

@@ -1,0 +1,36 @@
+using Cpctl.DevCluster.Images;
+
+namespace Cpctl.EndToEnd.Tests.Verification;
+
+/// <summary>Nodes have no image of the conformance suite: kube-proxy without its privileges stands for a suite that fails.</summary>
+[Collection(SingleNodeCluster.Collection)]
+[Trait("Category", "Soak")]
+public sealed class ConformanceTests(SharedCluster cluster)
+{
+    [Fact]
+    public async Task Conformance_ImageIsMissingOrItsProgramFails_SaysSoAndLeavesNothing()
+    {
+        var node = cluster.Nodes[0];
+        var version = (string)(await node.ControlPlaneAsync())["spec"]!["version"]!;
+
+        var missing = await node.CpctlAsync("verify", "--conformance");
+
+        Assert.Equal(1, missing.ExitCode);
+        Assert.Contains($"does not start from {ImageNames.Kubernetes("conformance", version)}", missing.Error, StringComparison.Ordinal);
+        await NothingIsLeftAsync();
+
+        var failing = await node.CpctlAsync("verify", "--conformance", "--image", ImageNames.Kubernetes("kube-proxy", version));
+
+        Assert.Equal(1, failing.ExitCode);
+        Assert.Contains("the conformance suite failed", failing.Error, StringComparison.Ordinal);
+        Assert.NotEmpty(failing.Output);
+        await NothingIsLeftAsync();
+
+        Task NothingIsLeftAsync() =>
+            Eventually.HoldsAsync("namespace and binding are gone", TimeSpan.FromMinutes(2), async () =>
+                Array.Find((await node.KubectlAsync("get namespaces,clusterrolebindings -o name")).Split('\n'), name =>
+                    name.Contains("conformance", StringComparison.Ordinal)
+                )
+            );
+    }
+}
