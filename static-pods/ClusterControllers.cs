@@ -38,7 +38,7 @@ public sealed class ClusterControllers : IDisposable
     /// <param name="reporting">Where events, metrics and problems of the controllers go.</param>
     /// <param name="rules">What other features add to the conditions.</param>
     /// <param name="facts">From the identity of the operator's node and the image it runs from.</param>
-    /// <param name="administrate">Runs work with a client that may apply everything, for that moment.</param>
+    /// <param name="administrate">Runs work with a client that may do everything for that moment, under a name for audit logs.</param>
     /// <param name="paths">Where certificates are.</param>
     /// <param name="time">Clock.</param>
     /// <param name="loggers">One logger for each controller.</param>
@@ -48,7 +48,7 @@ public sealed class ClusterControllers : IDisposable
         OperatorReporting reporting,
         IReadOnlyList<IConditionRule> rules,
         ClusterFacts facts,
-        Func<Func<IObjectClient, Task>, Task> administrate,
+        Func<string, Func<KubernetesClient, Task>, Task> administrate,
         NodePaths paths,
         TimeProvider time,
         ILoggerFactory loggers
@@ -69,7 +69,7 @@ public sealed class ClusterControllers : IDisposable
             new ManifestsController(
                 client,
                 caches,
-                administrate,
+                work => administrate("manifests", work),
                 kubeProxy.ReadSetsAsync,
                 time,
                 loggers.CreateLogger<ManifestsController>()
@@ -125,7 +125,7 @@ public sealed class ClusterControllers : IDisposable
                     recorder,
                     caches,
                     progress,
-                    new IndexSource(client, time).ReadAsync,
+                    UpdateSources.Of(new IndexSource(client, time).ReadAsync, work => administrate("updates", work), time),
                     time,
                     loggers.CreateLogger<UpdateController>()
                 )

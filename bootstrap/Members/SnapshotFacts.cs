@@ -81,21 +81,11 @@ public sealed record SnapshotFacts(ControlPlane ControlPlane, IReadOnlyList<Cont
             _controlPlane is null
                 ? throw new InvalidDataException("there is no ControlPlane object in it: cpctl did not create this cluster")
                 : new SnapshotFacts(
-                    Settled(_controlPlane).WithEndpointInUse(),
+                    EffectiveSpec.Proven(_controlPlane).WithEndpointInUse(),
                     [.. _nodes.OrderBy(node => node.Metadata.Name, StringComparer.Ordinal)],
                     _revision
                 );
     }
-
-    private static ControlPlane Settled(ControlPlane controlPlane) =>
-        EffectiveSpec.Of(
-            controlPlane.Status is { Updates: { Target.CompletedAt: null } updates } status
-                ? controlPlane with
-                {
-                    Status = status with { Updates = updates with { Target = updates.Previous, Previous = null } },
-                }
-                : controlPlane
-        );
 
     private static T Parse<T>(
         ReadOnlySpan<byte> key,

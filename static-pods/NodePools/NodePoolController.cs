@@ -52,6 +52,7 @@ internal sealed partial class NodePoolController : ControlPlaneController
             change.Previous?.Metadata.Generation != change.Object.Metadata.Generation
             || !Annotations(change.Previous).SequenceEqual(Annotations(change.Object))
             || change.Previous?.Status?.Version != change.Object.Status?.Version
+            || change.Object.Spec.Updates is not null
         );
         Follow(caches.Pools);
         Follow(caches.Nodes, change => change.Type == WatchEventType.Deleted || !Equals(Essence(change.Previous), Essence(change.Object)));

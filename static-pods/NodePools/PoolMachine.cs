@@ -16,7 +16,7 @@ internal sealed record PoolMachine(MachineConfiguration Configuration, Dictionar
         var retry = (pool == PoolView.Rest ? cluster.Metadata : pool.Metadata).Annotations?.GetValueOrDefault(Retry);
         var versions = MachineSecrets.NamedBy(pool).Select(name => secrets.GetValueOrDefault(name)?.Metadata.ResourceVersion);
         return new(
-            MachineConfiguration.Of(pool.Spec, KubeletSources.Package(pool.Spec.Kubelet, cluster)?.ToString(), versions.Append(retry)),
+            MachineConfiguration.Of(pool.Spec, KubeletSources.Package(pool.Spec.Kubelet, cluster.Spec)?.ToString(), versions.Append(retry)),
             MachineSecrets.Files(pool.Spec.Machine ?? new(), secrets)
         );
     }

@@ -6,6 +6,7 @@ using Cpctl.StaticPods.Machines.Service;
 using Cpctl.StaticPods.Nodes;
 using Cpctl.StaticPods.Rendering;
 using Cpctl.StaticPods.Status;
+using Cpctl.StaticPods.Updates;
 using Cpctl.StaticPods.Upgrades;
 
 namespace Cpctl.StaticPods.NodePools;
@@ -66,20 +67,24 @@ internal sealed record PoolView(
             pool,
             nodes,
             problems,
-            Next(PoolKubelet.IdOf(kubelet), members, KubeletSources.Delay(pool.Spec.Kubelet, cluster.Spec, cluster.Status?.Version)),
+            Next(PoolKubelet.IdOf(kubelet), members, KubeletSourceSpec.ImageType),
             kubelet,
             machine,
-            Next(
-                machine.Configuration.Id,
-                [.. nodes.Zip(members, PoolMachine.Member)],
-                KubeletSources.PackageDelay(pool.Spec.Kubelet, cluster)
-            )
+            Next(machine.Configuration.Id, [.. nodes.Zip(members, PoolMachine.Member)], KubeletSourceSpec.PackageType)
         );
 
-        PoolStep Next(string? wanted, PoolMember[] of, string? delay) =>
-            problems.Count > 0 ? new PoolStep.Wait("its nodes keep what they have")
-            : delay is not null ? new PoolStep.Wait(delay)
-            : PoolPlan.Next(wanted, pool.Spec.MaxUnavailable, PauseAnnotation.IsRolloutPaused(cluster), of);
+        // A kubelet from an image comes with the kubelet's settings, one from a package with the machine's.
+        PoolStep Next(string? wanted, PoolMember[] of, string source)
+        {
+            return problems.Count > 0 ? new PoolStep.Wait("its nodes keep what they have")
+                : KubeletSources.Of(pool.Spec.Kubelet, cluster.Spec)?.Type != source ? Plan(of)
+                : KubeletSources.Delay(pool.Spec.Kubelet, cluster.Spec, cluster.Status?.Version) is { } delay ? new PoolStep.Wait(delay)
+                : UpdateGate.UnderWay(cluster) is null ? Plan(of)
+                : DuringUpdate(Plan, of, UpdateGate.ForKubelets(cluster, kubeNodes, now));
+
+            PoolStep Plan(PoolMember[] some) =>
+                PoolPlan.Next(wanted, pool.Spec.MaxUnavailable, PauseAnnotation.IsRolloutPaused(cluster), some);
+        }
     }
 
     /// <param name="kubeNodes">Every Node.</param>
@@ -104,6 +109,23 @@ internal sealed record PoolView(
         };
     }
 
+    /// <summary>Why the node's agent gave its last change up; null when it did not.</summary>
+    public static string? FailureOf(ControlPlaneNode node) =>
+        node.Status?.Phase is AgentPhases.Failed or AgentPhases.FallingBack
+            ? node.Status.FailureReason ?? "its agent gives no reason"
+            : null;
+
+    /// <summary>
+    /// An update looks between nodes, so control-plane nodes take turns as workers do. A node that has just joined does not wait for it.
+    /// </summary>
+    private static PoolStep DuringUpdate(Func<PoolMember[], PoolStep> plan, PoolMember[] members, string? gate)
+    {
+        var step = plan([.. members.Select(node => node with { IsControlPlane = false })]);
+        return step is not PoolStep.Give || gate is null ? step
+            : plan([.. members.Where(node => node.Given is null or MachineConfiguration.NoneId)]) is PoolStep.Give joined ? joined
+            : new PoolStep.Wait(gate);
+    }
+
     private static PoolMember Member(ControlPlaneNode node, IReadOnlyList<KubeNode> kubeNodes, DateTimeOffset now) =>
         new(
             node.Metadata.Name!,
@@ -112,9 +134,7 @@ internal sealed record PoolView(
             node.Status?.PoolKubeletId,
             kubeNodes.FirstOrDefault(other => other.Metadata.Name == node.Metadata.Name)?.IsReady() == true,
             !AgentLiveness.IsSilent(node, now),
-            node.Status?.Phase is AgentPhases.Failed or AgentPhases.FallingBack
-                ? node.Status.FailureReason ?? "its agent gives no reason"
-                : null
+            FailureOf(node)
         )
         {
             IsCordoned = node.Spec.Drain is not null,

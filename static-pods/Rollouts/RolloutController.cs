@@ -8,6 +8,7 @@ using Cpctl.Etcd.Membership;
 using Cpctl.StaticPods.Nodes;
 using Cpctl.StaticPods.Rendering;
 using Cpctl.StaticPods.Revisions;
+using Cpctl.StaticPods.Updates;
 using Microsoft.Extensions.Logging;
 
 namespace Cpctl.StaticPods.Rollouts;
@@ -117,6 +118,7 @@ public sealed partial class RolloutController : ControlPlaneController
     )
     {
         var state = State(controlPlane, current);
+        state = state with { UpdateDelay = UpdateGate.ForRollout(controlPlane, state.Done, _time.GetUtcNow()) };
         return RolloutPlan.Next(
             state.Outdated.Any(state.RestartsEtcd) ? await WithEtcdAsync(state, controlPlane, current, cancellationToken) : state
         );

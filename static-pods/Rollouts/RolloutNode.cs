@@ -45,6 +45,9 @@ public sealed record RolloutNode
     /// <summary>Its agent was heard of after the target was set: if it is silent now, the target may be why.</summary>
     public bool SawTarget { get; init; }
 
+    /// <summary>Its machine is going down, although its etcd may still answer.</summary>
+    public bool IsShuttingDown { get; init; }
+
     public bool LeadsEtcd { get; init; }
 
     /// <summary>Its member; null while it has none.</summary>
@@ -112,6 +115,7 @@ internal static class NodeReader
             IsHeldUp = !kubeletRuns && status.Phase == AgentPhases.Waiting,
             Reachable = !AgentLiveness.IsSilent(node, now),
             SawTarget = SawTarget(node),
+            IsShuttingDown = status.Phase is AgentPhases.ShuttingDown or AgentPhases.ShutDown,
             Restart = restart.Id,
             RestartIsAllowed = restart.Id is not null && restart.Id == node.Spec.AllowedRestart,
             RestartStopsEtcd = restart.StopsEtcd,

@@ -18,7 +18,7 @@ public static class RolloutPlan
         if (state.Latest == 0)
             return new RolloutStep.Wait("there is no revision yet");
 
-        return Joining(state) ?? Failure(state) ?? Finished(state) ?? Obstacle(state) ?? Advance(state);
+        return Joining(state) ?? Failure(state) ?? Finished(state) ?? Obstacle(state) ?? state.UpdateDelay ?? Advance(state);
     }
 
     /// <summary>
@@ -135,6 +135,12 @@ public static class RolloutPlan
     /// <summary>What the members say of a restart of the node's etcd.</summary>
     internal static GateDecision MayRestart(RolloutState state, RolloutNode node)
     {
+        if (
+            state.Nodes.FirstOrDefault(other => other.Name != node.Name && other is { IsShuttingDown: true, Reachable: true }) is
+            { } leaving
+        )
+            return GateDecision.Refuse($"{leaving.Name} is shutting down");
+
         if (state.Etcd is not { } etcd)
             return GateDecision.Refuse("etcd has not been checked yet");
 
@@ -169,8 +175,10 @@ public abstract record RolloutStep(string Reason)
     /// <param name="Refusal">The gate's rule when it is the gate that says no.</param>
     public sealed record Wait(string Reason, GateRule Refusal = GateRule.None) : RolloutStep(Reason);
 
-    /// <summary>Nothing until the user resumes the rollout.</summary>
-    public sealed record Paused(string Reason) : RolloutStep(Reason);
+    /// <summary>Nothing until the user resumes the rollout, or until an update may go on.</summary>
+    /// <param name="Reason">A clause for people.</param>
+    /// <param name="IsByUpdate">An automatic update is held, or outside its window.</param>
+    public sealed record Paused(string Reason, bool IsByUpdate = false) : RolloutStep(Reason);
 
     /// <summary>Nothing until the user acts: the latest revision failed.</summary>
     public sealed record Stopped(string Node, long Revision, string Reason, string? MissingImage = null) : RolloutStep(Reason);

@@ -21,6 +21,12 @@ public sealed record RolloutState
 
     public bool Paused { get; init; }
 
+    /// <summary>Why an automatic update lets no further node begin; null when it does, or there is none.</summary>
+    public RolloutStep? UpdateDelay { get; init; }
+
+    /// <summary>How many nodes have committed the latest revision.</summary>
+    public int Done => Nodes.Count(node => node.IsCommitted && node.Target == Latest);
+
     public bool AllowOutage { get; init; }
 
     /// <summary>The members as they answered just now; null when nobody looked, because no node's etcd is concerned.</summary>

@@ -69,6 +69,8 @@ public static class ConditionReasons
     public const string NotUpgradeable = "NotUpgradeable";
     public const string NoRecentBackup = "NoRecentBackup";
     public const string OutsideWindow = "OutsideWindow";
+    public const string RemovedApiInUse = "RemovedApiInUse";
+    public const string KubeletsBehind = "KubeletsBehind";
 
     // SpecValid
     public const string Invalid = "Invalid";

@@ -35,11 +35,8 @@ internal static class ProgressingRule
                 ConditionReasons.AsExpected,
                 $"every node runs revision {inputs.Latest}"
             ),
-            { Step: RolloutStep.Paused paused } when PauseAnnotation.IsRolloutPaused(inputs.ControlPlane) => Verdict.False(
-                ConditionTypes.Progressing,
-                ConditionReasons.Paused,
-                paused.Reason
-            ),
+            { Step: RolloutStep.Paused paused } when paused.IsByUpdate || PauseAnnotation.IsRolloutPaused(inputs.ControlPlane) =>
+                Verdict.False(ConditionTypes.Progressing, ConditionReasons.Paused, paused.Reason),
             { Step: RolloutStep.Paused } => RollingOut(inputs, "the rollout is no longer paused"),
             { Step: RolloutStep.Stopped stopped } when stopped.Revision >= inputs.Latest => Verdict.False(
                 ConditionTypes.Progressing,

@@ -3,7 +3,7 @@ using Cpctl.StaticPods.Updates;
 
 namespace Cpctl.StaticPods.Status;
 
-/// <summary>Whether there is a newer patch release. Without spec.updates nobody looks.</summary>
+/// <summary>Whether there is a newer release. Without spec.updates nobody looks.</summary>
 internal sealed class UpdateAvailableRule : IConditionRule
 {
     private const string Type = ConditionTypes.UpdateAvailable;
@@ -13,10 +13,10 @@ internal sealed class UpdateAvailableRule : IConditionRule
             ? null
             : controlPlane.Status?.Updates switch
             {
-                { Target: { CompletedAt: null } target } => Verdict.True(
+                { Target: { FinishedAt: null } target } => Verdict.True(
                     Type,
                     ConditionReasons.ReleaseInstalling,
-                    $"release {ReleaseText.Of(target)} is being installed"
+                    $"release {ReleaseText.Of(target)} is being installed{(target.CompletedAt is null ? "" : ": the control plane runs it, and kubelets follow")}"
                 ),
                 { Available: { } release } => Verdict.True(
                     Type,
@@ -28,7 +28,7 @@ internal sealed class UpdateAvailableRule : IConditionRule
                 _ => Verdict.False(
                     Type,
                     ConditionReasons.AsExpected,
-                    $"channel {updates.Channel} has no later patch release than the versions that run"
+                    $"channel {updates.Channel} has no later {(updates.Automatic == AutomaticUpdates.Minor ? "" : "patch ")}release than the versions that run"
                 ),
             };
 

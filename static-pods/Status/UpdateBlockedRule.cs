@@ -13,7 +13,7 @@ internal sealed class UpdateBlockedRule : IConditionRule
         : Verdict.False(
             Type,
             ConditionReasons.AsExpected,
-            updates.Automatic == AutomaticUpdates.Patch
+            updates.Automatic != AutomaticUpdates.None
                 ? "nothing prevents updates"
                 : $"spec.updates.automatic is {updates.Automatic}: you install releases by changing the versions of the spec"
         );

@@ -1,3 +1,4 @@
+using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
 
 namespace Cpctl.StaticPods.Updates;
@@ -5,9 +6,11 @@ namespace Cpctl.StaticPods.Updates;
 /// <summary>A release in words: its name, and the versions in it.</summary>
 internal static class ReleaseText
 {
-    public static string Of(AvailableRelease release) => Of(release.Name, release.Kubernetes, release.Etcd);
+    public static string Of(AvailableRelease release) => Of(release.Name, release.Kubernetes, release.Etcd, release.Cpctl);
 
-    public static string Of(UpdateTarget target) => Of(target.Name, target.Kubernetes, target.Etcd);
+    public static string Of(UpdateTarget target) =>
+        Of(target.Name, target.Kubernetes, target.Etcd, ImageTag.Version(target.CpctlImage ?? "")?.ToString());
 
-    private static string Of(string name, string kubernetes, string etcd) => $"{name} (Kubernetes {kubernetes}, etcd {etcd})";
+    private static string Of(string name, string kubernetes, string etcd, string? cpctl) =>
+        $"{name} (Kubernetes {kubernetes}, etcd {etcd}{(cpctl is null ? "" : $", cpctl {cpctl}")})";
 }

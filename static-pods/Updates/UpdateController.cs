@@ -1,58 +1,63 @@
-using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Contract.Text;
 using Cpctl.Api.Kubernetes;
 using Cpctl.Api.Kubernetes.Runtime;
-using Cpctl.StaticPods.Rendering;
+using Cpctl.StaticPods.Nodes;
 using Cpctl.StaticPods.Rollouts;
-using Cpctl.StaticPods.Updates.Releases;
-using Cpctl.StaticPods.Upgrades;
-using Cpctl.StaticPods.Upgrades.Facts;
 using Microsoft.Extensions.Logging;
 
 namespace Cpctl.StaticPods.Updates;
 
 /// <summary>
-/// Looks for releases, and chooses the one that nodes run, as <see cref="UpdateDecision"/> decides. It writes status.updates alone:
-/// revisions and rollouts do the rest, as after an edit. Runs in the operator that leads.
+/// Looks for releases, chooses the one that nodes run and verifies the cluster on the way, as <see cref="UpdateDecision"/> decides. It
+/// writes status.updates alone: revisions, rollouts and pools do the rest, as after an edit. Runs in the operator that leads.
 /// </summary>
-internal sealed class UpdateController : ControlPlaneController
+internal sealed partial class UpdateController : ControlPlaneController
 {
     private static readonly TimeSpan Debounce = TimeSpan.FromMilliseconds(250);
 
     /// <summary>Windows, and the age of backups and releases, make no event.</summary>
     private static readonly TimeSpan LookAfter = TimeSpan.FromMinutes(1);
 
+    /// <summary>A plan lists all nodes, and all objects of the APIs that go away.</summary>
+    private static readonly TimeSpan PlanAgain = TimeSpan.FromMinutes(10);
+
+    private static readonly TimeSpan VerifyAgain = TimeSpan.FromSeconds(5);
+
     private readonly ClusterCaches _caches;
     private readonly RolloutProgress _progress;
+    private readonly UpdateSources _sources;
     private readonly IndexWatch _index;
+    private readonly UpdateVerifier _verifier;
     private readonly UpdateReporter _reporter;
-    private readonly UpgradeFactsReader _facts;
     private readonly TimeProvider _time;
-    private (string Release, DateTimeOffset Look, string? Refusal)? _plan;
+    private readonly ILogger _logger;
+    private ((string Release, DateTimeOffset Look, int Kubelets) Of, long At, IReadOnlyList<UpdateObstacle> Objections)? _plan;
 
-    /// <summary>The caches are run by whoever composes the operator; <paramref name="read"/> is as in <see cref="IndexWatch"/>.</summary>
+    /// <summary>The caches are run by whoever composes the operator.</summary>
     public UpdateController(
         IKubernetesClient client,
         EventRecorder recorder,
         ClusterCaches caches,
         RolloutProgress progress,
-        Func<UpdatesSpec, CancellationToken, Task<SignedIndex>> read,
+        UpdateSources sources,
         TimeProvider time,
         ILogger<UpdateController> logger
     )
         : base("updates", caches.ControlPlanes, Debounce, time, logger)
     {
-        _caches = caches;
-        _progress = progress;
-        _index = new IndexWatch(read, time, logger);
+        (_caches, _progress, _sources, _time, _logger) = (caches, progress, sources, time, logger);
+        _index = new IndexWatch(sources.ReadIndex, time, logger);
+        _verifier = new UpdateVerifier(sources.Verify, time);
         _reporter = new UpdateReporter(client, recorder);
-        _facts = new UpgradeFactsReader(client);
-        _time = time;
         Follow(caches.ControlPlanes, change => change.Object.Spec.Updates is not null || change.Object.Status?.Updates is not null);
-        Read(caches.Nodes);
+        Follow(caches.Nodes, _ => IsUnderWay());
+        Follow(caches.KubeNodes, _ => IsUnderWay());
+        Read(caches.Pools);
         Read(caches.RevisionSecrets);
         progress.Subscribe(LookAgain);
+
+        bool IsUnderWay() => caches.ControlPlanes.Get(null, ControlPlane.OnlyName)?.Status?.Updates?.Target is { FinishedAt: null };
     }
 
     protected override async Task<ReconcileResult> ReconcileAsync(ControlPlane controlPlane, CancellationToken cancellationToken)
@@ -63,26 +68,30 @@ internal sealed class UpdateController : ControlPlaneController
             return ReconcileResult.Done;
         }
 
-        // SpecValid tells of it, and the next edit is looked at.
-        if (ControlPlaneRules.Check(controlPlane.Spec).Any(problem => problem.Path.StartsWith("spec.updates", StringComparison.Ordinal)))
+        if (!UpdateWindows.AreValid(controlPlane.Spec))
             return ReconcileResult.Done;
 
-        var now = _time.GetUtcNow();
-        var known = Known(controlPlane.Status?.Updates, updates, now);
+        var known = Known(controlPlane.Status?.Updates, updates, _time.GetUtcNow());
         var look = await _index.LookAsync(controlPlane, known.Sequence, cancellationToken);
         if (look.Index is { } index)
             known = known with { Sequence = index.Sequence, LastLookAt = Rfc3339.WholeSecond(look.At) };
-        var situation = Situation(controlPlane, known, look, now);
-        var next = UpdateDecision.Next(situation with { Refusal = await RefusalAsync(situation, look.At, cancellationToken) });
-        if (next.Target is { CompletedAt: null } target && target.SetAt != known.Target?.SetAt)
-        {
-            // What is known of the plan may be an hour old.
-            _plan = null;
-            next = UpdateDecision.Next(situation with { Refusal = await RefusalAsync(situation, look.At, cancellationToken) });
-        }
+        var situation = Situation(controlPlane, known, look);
+        var step = UpdateProgress.DueVerification(situation) is { } changed ? VerificationStep.Of(known.Target!, changed) : null;
+        var next = await DecideAsync(
+            situation with
+            {
+                Verification = step is null ? null : _verifier.ResultOf(step),
+            },
+            look.At,
+            cancellationToken
+        );
+        if (await _reporter.ReportAsync(controlPlane, next, cancellationToken) || step is null)
+            return ReconcileResult.After(LookAfter);
 
-        await _reporter.ReportAsync(controlPlane, next, cancellationToken);
-        return ReconcileResult.After(LookAfter);
+        // The next look judges the result, with the objects as they are by then.
+        await VerifyAsync(known.Target!, step, cancellationToken);
+        LookAgain();
+        return ReconcileResult.Done;
     }
 
     /// <summary>Another source has numbers of its own. What nodes run, and what failed on them, stays true.</summary>
@@ -98,40 +107,62 @@ internal sealed class UpdateController : ControlPlaneController
                 Failed = status?.Failed ?? [],
             };
 
-    private UpdateSituation Situation(ControlPlane controlPlane, UpdatesStatus known, IndexLook look, DateTimeOffset now)
+    private UpdateSituation Situation(ControlPlane controlPlane, UpdatesStatus known, IndexLook look)
     {
-        var nodes = NodeReader.Read(_caches.Nodes.List(), controlPlane, now);
-        var latest = _caches.Revisions.Latest();
+        var (all, now) = (_caches.Nodes.List(), _time.GetUtcNow());
+        var nodes = NodeReader.Read(all, controlPlane, now);
         return new UpdateSituation
         {
             ControlPlane = controlPlane,
             Status = known,
             Index = look.Index,
             IndexProblem = look.Problem,
-            Release = look.Index is { } index ? ReleaseChoice.Of(index, controlPlane.Spec, known.Failed, now) : null,
-            Outcome = TargetOutcome.Of(
-                controlPlane.Spec,
-                latest is null ? null : (latest.Number, NodeSettings.Of(latest)),
-                nodes,
-                _progress.Step
-            ),
+            Release = look.Index is { } index ? ReleaseChoice.Of(index, controlPlane, known.Failed, now) : null,
+            Outcome = TargetOutcome.Of(controlPlane.Spec, _caches.Revisions, nodes, _progress.Step),
+            Kubelets = KubeletOutcome.Of(controlPlane.Spec, _caches.Pools.List(), all, _caches.KubeNodes.List(), now),
             Nodes = nodes.Count,
             Now = now,
         };
     }
 
-    /// <summary>Reading what a plan is made of takes a list of all nodes: it is done once for each look at the index.</summary>
-    private async Task<string?> RefusalAsync(UpdateSituation situation, DateTimeOffset look, CancellationToken cancellationToken)
+    /// <summary>An earlier plan is good enough to say why a release waits, and never to begin it.</summary>
+    private async Task<UpdatesStatus> DecideAsync(UpdateSituation situation, DateTimeOffset look, CancellationToken cancellationToken)
     {
-        if (situation is not { Release: { } release, Status.Target: null or { CompletedAt: not null } })
-            return null;
-        if (_plan is { } known && known.Release == release.Name && known.Look == look)
-            return known.Refusal;
-        var target = UpdateDecision.TargetOf(release, situation);
-        var plan = UpgradePlan.Of(await _facts.ReadAsync(spec => spec, target, cancellationToken));
-        var refused = plan.Findings.Where(finding => finding.Level == UpgradeFindingLevel.Refused).ToArray();
-        var refusal = refused.Length == 0 ? null : string.Join("; ", refused.Select(finding => $"{finding.About}: {finding.Text}"));
-        _plan = (release.Name, look, refusal);
-        return refusal;
+        if (situation.Release is not { } release || !UpdateDecision.MayChoose(situation))
+            return UpdateDecision.Next(situation);
+
+        var of = (release.Name, look, situation.Kubelets.Changed);
+        if (_plan is { } earlier && earlier.Of == of && _time.GetElapsedTime(earlier.At) < PlanAgain)
+        {
+            var waiting = UpdateDecision.Next(situation with { Objections = earlier.Objections });
+            if (waiting.Target is not { CompletedAt: null })
+                return waiting;
+        }
+
+        var plan = await _sources.Plan(ReleaseTargets.Of(release, situation.ControlPlane, situation.Now), cancellationToken);
+        _plan = (of, _time.GetTimestamp(), UpdateObstacles.Of(plan));
+        return UpdateDecision.Next(situation with { Objections = _plan.Value.Objections });
     }
+
+    private async Task VerifyAsync(UpdateTarget target, VerificationStep step, CancellationToken cancellationToken)
+    {
+        if (_verifier.ResultOf(step) is not null)
+            await Task.Delay(VerifyAgain, _time, cancellationToken);
+        var result = await _verifier.RunAsync(step, node => IsExcused(node, target), cancellationToken);
+        var found = result.Problems.Count == 0 ? "every check passed" : string.Join("; ", result.Problems.Select(problem => problem.Text));
+        LogVerified(_logger, target.Name, step.Changed, found);
+    }
+
+    /// <summary>A machine that is off, or has joined since the update began, says nothing about the release.</summary>
+    private bool IsExcused(string name, UpdateTarget target) =>
+        (_caches.KubeNodes.Get(null, name), _caches.Nodes.Get(null, name)) switch
+        {
+            (null, _) => true,
+            ({ } node, _) when node.Metadata.CreationTimestamp > target.SetAt => true,
+            ({ } node, null) => !node.IsReady(),
+            (_, { } member) => AgentLiveness.IsSilent(member, _time.GetUtcNow()),
+        };
+
+    [LoggerMessage(4201, LogLevel.Information, "Update to {Release}, verified with {Changed} changed: {Result}")]
+    private static partial void LogVerified(ILogger logger, string release, int changed, string result);
 }

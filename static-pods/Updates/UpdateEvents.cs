@@ -15,10 +15,7 @@ internal static class UpdateEvents
         if (after.Failed.Count > (before?.Failed.Count ?? 0))
         {
             var failed = after.Failed[^1];
-            yield return EventText.Warning(
-                EventReasons.UpdateFailed,
-                $"release {failed.Name} failed; nodes return to the versions before: {failed.Message}"
-            );
+            yield return EventText.Warning(EventReasons.UpdateFailed, $"release {failed.Name} failed: {failed.Message}");
             yield break;
         }
 
@@ -35,7 +32,7 @@ internal static class UpdateEvents
             yield break;
         if (target.CompletedAt is null && target.SetAt != before?.Target?.SetAt)
             yield return EventText.Normal(EventReasons.UpdateBegun, $"begins to install release {ReleaseText.Of(target)}");
-        else if (target.CompletedAt is not null && before?.Target is { CompletedAt: null })
-            yield return EventText.Normal(EventReasons.UpdateInstalled, $"every control-plane node runs release {ReleaseText.Of(target)}");
+        else if (target.FinishedAt is not null && before?.Target is { FinishedAt: null } last && last.SetAt == target.SetAt)
+            yield return EventText.Normal(EventReasons.UpdateInstalled, $"release {ReleaseText.Of(target)} is installed");
     }
 }

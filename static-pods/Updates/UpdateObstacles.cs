@@ -2,6 +2,7 @@ using System.Globalization;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Contract.Text;
 using Cpctl.StaticPods.Status;
+using Cpctl.StaticPods.Upgrades;
 
 namespace Cpctl.StaticPods.Updates;
 
@@ -14,58 +15,76 @@ internal static class UpdateObstacles
     /// <summary>Control-plane nodes of which none can restart its etcd without an outage of the others.</summary>
     private const int NeedsConsent = 2;
 
+    private const int MostNodesNamed = 5;
+
+    public static UpdateObstacle Held => Of(ConditionReasons.UpdatesHeld, "spec.updates.hold is true");
+
+    public static UpdateObstacle Of(string reason, string message) => new() { Reason = reason, Message = message };
+
+    /// <summary>
+    /// A person may decide to upgrade although an API that goes away is in use. Nobody is asked here, so that is an obstacle.
+    /// </summary>
+    public static IReadOnlyList<UpdateObstacle> Of(UpgradePlan plan) =>
+        [
+            .. plan.Findings.Where(finding => finding.Level == UpgradeFindingLevel.Refused).Select(As(ConditionReasons.UpgradeRefused)),
+            .. plan.Apis.Where(use => use.IsUsedByClients).Select(UpgradeFindings.Api).Select(As(ConditionReasons.RemovedApiInUse)),
+        ];
+
     public static IEnumerable<UpdateObstacle> Of(UpdateSituation situation, Release release)
     {
         var (controlPlane, updates, now) = (situation.ControlPlane, situation.ControlPlane.Spec.Updates!, situation.Now);
         if (ReleaseChoice.Failure(release, situation.Status.Failed, now) is { } failed)
         {
-            var again = ReleaseChoice.TriedAgain(failed) is { } from
-                ? $"is tried again from {Rfc3339.Seconds(from)} on"
-                : "is not tried again";
-            yield return Obstacle(
-                ConditionReasons.ReleaseFailed,
-                $"release {failed.Name} failed in this cluster and {again}: {failed.Message}"
-            );
+            var again = failed.RetryAt is { } from ? $"is tried again from {Rfc3339.Seconds(from)} on" : "is not tried again";
+            yield return Of(ConditionReasons.ReleaseFailed, $"release {failed.Name} failed in this cluster and {again}: {failed.Message}");
         }
 
         if (updates.Hold)
-            yield return Obstacle(ConditionReasons.UpdatesHeld, "spec.updates.hold is true");
+            yield return Held;
 
         // Nodes would change when it is resumed, whatever the windows say.
         if (PauseAnnotation.IsRolloutPaused(controlPlane))
-            yield return Obstacle(ConditionReasons.UpdatesHeld, "the rollout is paused");
+            yield return Of(ConditionReasons.UpdatesHeld, "the rollout is paused");
 
         if (!ReleaseChoice.IsOldEnough(release, updates, now))
         {
-            yield return Obstacle(
+            yield return Of(
                 ConditionReasons.ReleaseTooNew,
                 $"release {release.Name} is installed from {Rfc3339.Seconds(release.Published!.Value + GoDuration.Parse(updates.SoakDuration))} on (spec.updates.soakDuration is {updates.SoakDuration})"
             );
         }
 
-        if (situation.Refusal is { } refusal)
-            yield return Obstacle(ConditionReasons.UpgradeRefused, refusal);
+        foreach (var objection in situation.Objections)
+            yield return objection;
+
+        if (situation.Kubelets.Behind is { Count: > 0 } behind && ReleaseChoice.IsOtherMinor(release.Kubernetes, controlPlane.Spec.Version))
+        {
+            yield return Of(
+                ConditionReasons.KubeletsBehind,
+                $"the next minor version waits until the kubelet of {string.Join(", ", behind.Take(MostNodesNamed))} runs {controlPlane.Spec.Version}"
+            );
+        }
 
         if (
             situation.Nodes == NeedsConsent
             && !controlPlane.Spec.Rollout.AllowOutage
-            && EffectiveSpec.IsLater(release.Etcd, controlPlane.Spec.EtcdVersion)
+            && ReleaseChoice.IsNext(release.Etcd, controlPlane.Spec.EtcdVersion, controlPlane.Spec)
         )
         {
-            yield return Obstacle(
+            yield return Of(
                 ConditionReasons.UpgradeRefused,
                 $"etcd {release.Etcd} can't be installed on two control-plane nodes without stopping writes: join a third node, or set spec.rollout.allowOutage"
             );
         }
 
         if (NotUpgradeable(controlPlane) is { } reason)
-            yield return Obstacle(ConditionReasons.NotUpgradeable, reason);
+            yield return Of(ConditionReasons.NotUpgradeable, reason);
 
         if (Backup(controlPlane, now) is { } backup)
-            yield return Obstacle(ConditionReasons.NoRecentBackup, backup);
+            yield return Of(ConditionReasons.NoRecentBackup, backup);
 
         if (Window(situation, updates.Windows) is { } window)
-            yield return Obstacle(ConditionReasons.OutsideWindow, window);
+            yield return Of(ConditionReasons.OutsideWindow, window);
     }
 
     /// <summary>
@@ -92,9 +111,7 @@ internal static class UpdateObstacles
     {
         if (windows.Count == 0)
             return null;
-        var next = UpdateWindows.NextOpening(windows, situation.Now) is { } opening
-            ? $"the next window opens {Rfc3339.Seconds(opening)}"
-            : "no window opens any more";
+        var next = UpdateWindows.Next(windows, situation.Now);
         if (UpdateWindows.OpenUntil(windows, situation.Now) is not { } closes)
             return next;
 
@@ -108,5 +125,5 @@ internal static class UpdateObstacles
             );
     }
 
-    private static UpdateObstacle Obstacle(string reason, string message) => new() { Reason = reason, Message = message };
+    private static Func<UpgradeFinding, UpdateObstacle> As(string reason) => finding => Of(reason, $"{finding.About}: {finding.Text}");
 }

@@ -15,20 +15,27 @@ internal sealed class UpdateReporter(IKubernetesClient client, EventRecorder rec
     /// <param name="controlPlane">With the status of before.</param>
     /// <param name="status">Null removes it.</param>
     /// <param name="cancellationToken">Stops writing.</param>
-    public async Task ReportAsync(ControlPlane controlPlane, UpdatesStatus? status, CancellationToken cancellationToken)
+    /// <returns>Whether it had changed.</returns>
+    public async Task<bool> ReportAsync(ControlPlane controlPlane, UpdatesStatus? status, CancellationToken cancellationToken)
     {
         var (before, patch) = (controlPlane.Status?.Updates, Patch(status));
         if (JsonNode.DeepEquals(Patch(before), patch))
-            return;
+            return false;
         await client.MergePatchStatusAsync(
             ResourceTypes.ControlPlanes,
             null,
             ControlPlane.OnlyName,
-            new JsonObject { ["status"] = new JsonObject { ["updates"] = patch } },
+            new JsonObject
+            {
+                // A decision from an outdated cache could take the last one back.
+                ["metadata"] = new JsonObject { ["resourceVersion"] = controlPlane.Metadata.ResourceVersion },
+                ["status"] = new JsonObject { ["updates"] = patch },
+            },
             cancellationToken
         );
         foreach (var news in UpdateEvents.Of(before, status))
             await recorder.RecordAsync(controlPlane, news.Severity, news.Reason, news.Message, cancellationToken);
+        return true;
     }
 
     /// <summary>What a merge makes of it: a field that is gone is written as null.</summary>
@@ -40,7 +47,12 @@ internal sealed class UpdateReporter(IKubernetesClient client, EventRecorder rec
         foreach (var field in Optional)
             json.TryAdd(field, null);
         foreach (var target in new[] { json["target"], json["previous"] }.OfType<JsonObject>())
-            target.TryAdd("completedAt", null);
+        {
+            foreach (var property in ApiJson.Default.UpdateTarget.Properties)
+                target.TryAdd(property.Name, null);
+        }
+
+        (json["available"] as JsonObject)?.TryAdd("cpctl", null);
         return json;
     }
 }

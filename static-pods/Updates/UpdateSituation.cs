@@ -20,11 +20,16 @@ internal sealed record UpdateSituation
     /// <summary>As <see cref="ReleaseChoice"/> finds it; null when the cluster runs the newest.</summary>
     public Release? Release { get; init; }
 
-    /// <summary>What `cpctl upgrade plan` refuses about it; null for nothing.</summary>
-    public string? Refusal { get; init; }
+    /// <summary>What `cpctl upgrade plan` holds against it.</summary>
+    public IReadOnlyList<UpdateObstacle> Objections { get; init; } = [];
 
     /// <summary>Of the present target.</summary>
     public required TargetOutcome Outcome { get; init; }
+
+    public KubeletOutcome Kubelets { get; init; } = new();
+
+    /// <summary>What the verification that is due has found; null when none is due, or it has yet to run.</summary>
+    public VerificationResult? Verification { get; init; }
 
     /// <summary>How many control-plane nodes there are.</summary>
     public required int Nodes { get; init; }

@@ -1,10 +1,20 @@
+using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Contract.Text;
 
 namespace Cpctl.StaticPods.Updates;
 
-/// <summary>When updates may begin. Pure.</summary>
+/// <summary>When updates may change nodes. Pure.</summary>
 internal static class UpdateWindows
 {
+    /// <summary>Whether spec.updates can be acted on. If not, SpecValid says why.</summary>
+    public static bool AreValid(ControlPlaneSpec spec) =>
+        !ControlPlaneRules.Check(spec).Any(problem => problem.Path.StartsWith("spec.updates", StringComparison.Ordinal));
+
+    /// <summary>When the next one opens, as a clause.</summary>
+    public static string Next(IEnumerable<UpdateWindow> windows, DateTimeOffset now) =>
+        NextOpening(windows, now) is { } opening ? $"the next window opens {Rfc3339.Seconds(opening)}" : "no window opens any more";
+
     /// <summary>When the window closes that is open now, the latest when several are; null when none is.</summary>
     /// <param name="windows">Valid ones.</param>
     /// <param name="now">The clock.</param>

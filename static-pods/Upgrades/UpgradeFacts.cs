@@ -93,7 +93,29 @@ public sealed record NodeKubelet(string Node, string Version)
 /// <param name="Requested">The API server that was asked has had requests for it since it started; by whom, it does not say.</param>
 public sealed record ApiUse(RemovedApi Api, int Objects, bool Requested)
 {
+    /// <summary>The field managers that wrote these objects, such as helm.</summary>
+    public IReadOnlyList<string> Writers { get; init; } = [];
+
+    /// <summary>
+    /// The API group serves its replacement. Kubernetes' own controllers watch each resource in its group's preferred version, so requests
+    /// for this one then come from other clients.
+    /// </summary>
+    public bool IsSuperseded { get; init; }
+
     public bool IsUsed => Objects > 0 || Requested;
+
+    /// <summary>Something other than Kubernetes itself depends on it.</summary>
+    public bool IsUsedByClients => Objects > 0 || (Requested && IsSuperseded);
+
+    /// <summary>How it is used, as a clause.</summary>
+    public string How()
+    {
+        var by = Writers.Count == 0 ? "" : $" by {string.Join(", ", Writers)}";
+        var written = $"{Objects} {(Objects == 1 ? "object was" : "objects were")} written in it{by}";
+        return Objects == 0 ? "clients request it"
+            : Requested ? $"{written}, and clients request it"
+            : written;
+    }
 }
 
 /// <summary>Whether a node has an image of the wanted versions.</summary>

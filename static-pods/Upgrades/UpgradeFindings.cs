@@ -149,23 +149,15 @@ internal static class UpgradeFindings
                     "Upgrade it to 2.0 or newer before the kubelet."
                 ));
 
-    private static UpgradeFinding Api(ApiUse use)
-    {
-        var how = (use.Objects, use.Requested) switch
-        {
-            (0, _) => "clients request it",
-            (var count, false) => $"{count} {(count == 1 ? "object was" : "objects were")} written in it",
-            var (count, _) => $"{count} {(count == 1 ? "object was" : "objects were")} written in it, and clients request it",
-        };
-        return new(
+    public static UpgradeFinding Api(ApiUse use) =>
+        new(
             UpgradeFindingLevel.Warning,
             $"{use.Api.ApiVersion} {use.Api.Resource}",
-            $"v1.{use.Api.RemovedIn} no longer serves it; {how}",
+            $"v1.{use.Api.RemovedIn} no longer serves it; {use.How()}",
             use.Api.Instead is { } instead
                 ? $"Change manifests and clients to {instead} first. Stored objects stay."
                 : "There is no replacement: remove the objects and whatever creates them."
         );
-    }
 
     private static UpgradeFinding Missing(IGrouping<string, ImagePresence> image, string kubeProxy) =>
         new(

@@ -1383,7 +1383,7 @@ spec:
                 type: object
                 description: >-
                   Where the operator finds new releases, and when it installs them by itself. The versions of this spec
-                  stay as they are; nodes run the later patch release. If absent, nodes run exactly the versions of this spec.
+                  stay as they are; nodes run the later release. If absent, nodes run exactly the versions of this spec.
                 required: [source, publicKeys]
                 properties:
                   source:
@@ -1420,12 +1420,14 @@ spec:
                     type: string
                     description: >-
                       Releases that the operator installs by itself. `Patch` installs later patch releases of the minor
-                      versions that run. With `None`, condition UpdateAvailable only names them.
+                      versions that run. `Minor` then goes on to the next minor version, one at a time. With `None`,
+                      condition UpdateAvailable only names patch releases, and an update that has not reached every
+                      control-plane node is taken back.
                     default: Patch
-                    enum: [None, Patch]
+                    enum: [None, Patch, Minor]
                   windows:
                     type: array
-                    description: When updates may begin. If empty, at any time.
+                    description: When updates may change nodes. If empty, at any time.
                     default: []
                     maxItems: 16
                     items:
@@ -1442,7 +1444,8 @@ spec:
                           type: string
                           description: >-
                             How long it stays open. An update begins only if every control-plane node has
-                            `spec.rollout.verifyTimeout` before it closes.
+                            `spec.rollout.verifyTimeout` before it closes. When it closes, the update finishes its node
+                            and waits for the next window.
                           pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                           maxLength: 64
                         timeZone:
@@ -1453,7 +1456,7 @@ spec:
                           maxLength: 64
                   hold:
                     type: boolean
-                    description: If true, no update begins. One that is under way continues; `cpctl rollout pause` stops it.
+                    description: If true, no update begins. One that is under way finishes its node and waits.
                     default: false
                   soakDuration:
                     type: string
@@ -1844,6 +1847,9 @@ spec:
                       etcd:
                         type: string
                         description: Its version of etcd.
+                      cpctl:
+                        type: string
+                        description: Its version of cpctl.
                       securityFixes:
                         type: array
                         description: Vulnerabilities that it corrects.
@@ -1889,17 +1895,39 @@ spec:
                         type: string
                         format: date-time
                         description: When the operator chose it.
+                      cpctlImage:
+                        type: string
+                        description: Image of agent and operator.
+                      kubeletTag:
+                        type: string
+                        description: Version that kubelets keep, because those of the release failed.
+                      verified:
+                        type: integer
+                        format: int32
+                        description: >-
+                          How many control-plane nodes, and then kubelets, had changed when the cluster last passed its
+                          verification.
+                      knownProblems:
+                        type: array
+                        description: Checks that failed before any node had changed. They do not count against the release.
+                        items:
+                          type: string
+                          description: A check, and the node on which it failed.
                       completedAt:
                         type: string
                         format: date-time
                         description: When every control-plane node ran it.
+                      finishedAt:
+                        type: string
+                        format: date-time
+                        description: When the kubelets had followed.
                   previous:
                     type: object
                     description: Release to which nodes return if the target fails.
                     properties: *updateTarget
                   failed:
                     type: array
-                    description: Releases that failed in this cluster. Only one whose images could not be pulled is tried again.
+                    description: Releases that failed in this cluster.
                     items:
                       type: object
                       description: A failed release.
@@ -1914,9 +1942,10 @@ spec:
                         message:
                           type: string
                           description: Node and cause.
-                        missingImage:
+                        retryAt:
                           type: string
-                          description: Image of a static pod that could not be pulled, if that is why the release failed.
+                          format: date-time
+                          description: When it is tried again, if an image or package may only have been missing.
   # Stored, and requested by cpctl itself; docs/decisions/api-versions.md says why.
   - name: v1alpha1
     served: true

@@ -82,6 +82,13 @@ public sealed record ControlPlaneSpec
 
     /// <summary>Null looks for no releases: versions are those of this spec.</summary>
     public UpdatesSpec? Updates { get; set; }
+
+    /// <summary>
+    /// Version, and perhaps @digest, of the kubelets that follow the API servers. No field of the API: <see cref="EffectiveSpec"/> sets it.
+    /// Null means <see cref="Version"/>.
+    /// </summary>
+    [JsonIgnore]
+    public string? KubeletTag { get; set; }
 }
 
 /// <summary>Address ranges and DNS domain; immutable after bootstrap.</summary>

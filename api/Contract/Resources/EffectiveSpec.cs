@@ -1,3 +1,5 @@
+using Cpctl.Api.Contract.Configuration;
+
 namespace Cpctl.Api.Contract.Resources;
 
 /// <summary>
@@ -15,7 +17,18 @@ public static class EffectiveSpec
                 Spec = spec,
             };
 
-    /// <summary>Later patch versions of the same minor versions count, and the digests that belong to them.</summary>
+    /// <summary>Without an update that has yet to reach every control-plane node: for workers, new nodes and restores.</summary>
+    public static ControlPlane Proven(ControlPlane controlPlane) =>
+        Of(
+            controlPlane.Status is { Updates: { Target.CompletedAt: null } updates } status
+                ? controlPlane with
+                {
+                    Status = status with { Updates = updates with { Target = updates.Previous, Previous = null } },
+                }
+                : controlPlane
+        );
+
+    /// <summary>Later versions count, and the digests that belong to them.</summary>
     /// <param name="spec">The user's.</param>
     /// <param name="target">What was chosen; null for nothing.</param>
     public static ControlPlaneSpec Of(ControlPlaneSpec spec, UpdateTarget? target)
@@ -24,8 +37,11 @@ public static class EffectiveSpec
             return spec;
         var raised = WithVersions(spec, target);
         var (isKubernetes, isEtcd) = (IsSame(raised.Version, target.Kubernetes), IsSame(raised.EtcdVersion, target.Etcd));
+        // Whoever writes the version into the spec asks for its kubelet, too.
+        var kept = isKubernetes && raised.Version != spec.Version ? target.KubeletTag : null;
         return raised with
         {
+            KubeletTag = spec.KubeletTag ?? kept ?? Tag("kubelet", isKubernetes, raised.Version),
             Images = raised.Images with
             {
                 Etcd = raised.Images.Etcd ?? Pinned("etcd", isEtcd, raised.EtcdVersion),
@@ -36,10 +52,11 @@ public static class EffectiveSpec
             },
         };
 
+        string? Tag(string component, bool isTarget, string version) =>
+            isTarget && DigestOf(component, target.Images) is { } digest ? version + digest : null;
+
         string? Pinned(string component, bool isTarget, string version) =>
-            isTarget && target.Images.FirstOrDefault(image => image.StartsWith(component + "@", StringComparison.Ordinal)) is { } image
-                ? $"{spec.ImageRepository}/{component}:{version}{image[component.Length..]}"
-                : null;
+            Tag(component, isTarget, version) is { } tag ? $"{spec.ImageRepository}/{component}:{tag}" : null;
     }
 
     /// <summary>The versions alone: what can be written into a spec that people go on with.</summary>
@@ -48,20 +65,28 @@ public static class EffectiveSpec
         if (spec.Updates is null || target is null)
             return spec;
         var kubernetes = IsLater(target.Kubernetes, spec.Version) ? spec with { Version = target.Kubernetes } : spec;
-        return IsLater(target.Etcd, kubernetes.EtcdVersion)
-            ? kubernetes with
-            {
-                Etcd = kubernetes.Etcd with { Version = target.Etcd },
-            }
-            : kubernetes;
+        // An etcd that follows Kubernetes does not follow an update: the release says which one it was tested with.
+        var etcd = IsLater(target.Etcd, spec.EtcdVersion) ? target.Etcd : spec.EtcdVersion;
+        var cpctl =
+            target.CpctlImage is { } image && (spec.Images.Cpctl is not { } own || IsLaterImage(image, own)) ? image : spec.Images.Cpctl;
+        return kubernetes with
+        {
+            Etcd = etcd == kubernetes.EtcdVersion ? spec.Etcd : spec.Etcd with { Version = etcd },
+            Images = spec.Images with { Cpctl = cpctl },
+        };
     }
 
-    /// <summary>Whether a version is a later patch release of the same minor version.</summary>
-    public static bool IsLater(string version, string than) =>
-        (ReleaseVersion.TryParse(version), ReleaseVersion.TryParse(than)) is ({ } one, { } other)
-        && (one.Major, one.Minor) == (other.Major, other.Minor)
-        && one.Patch > other.Patch;
+    /// <summary>False also when either text is no version.</summary>
+    public static bool IsLater(string? version, string? than) =>
+        (ReleaseVersion.TryParse(version), ReleaseVersion.TryParse(than)) is ({ } one, { } other) && one > other;
 
-    private static bool IsSame(string one, string other) =>
+    /// <summary>Whether both name the same release, whatever follows their numbers.</summary>
+    public static bool IsSame(string? one, string? other) =>
         ReleaseVersion.TryParse(one) is { } version && version == ReleaseVersion.TryParse(other);
+
+    /// <summary>@sha256:… of a component among <see cref="Release.Images"/>; null when it is not pinned.</summary>
+    public static string? DigestOf(string component, IEnumerable<string> images) =>
+        images.FirstOrDefault(image => image.StartsWith(component + "@", StringComparison.Ordinal))?[component.Length..];
+
+    private static bool IsLaterImage(string image, string than) => IsLater(ImageTag.Of(image), ImageTag.Of(than));
 }

@@ -18,10 +18,10 @@ public sealed record UpdatesSpec
     /// <summary>One of <see cref="AutomaticUpdates"/>.</summary>
     public string Automatic { get; set; } = AutomaticUpdates.Patch;
 
-    /// <summary>When updates may begin; empty for any time.</summary>
+    /// <summary>When updates may change nodes; empty for any time.</summary>
     public IReadOnlyList<UpdateWindow> Windows { get; set; } = [];
 
-    /// <summary>True begins none.</summary>
+    /// <summary>True changes no further node.</summary>
     public bool Hold { get; set; }
 
     /// <summary>Go duration; a younger release waits.</summary>
@@ -33,9 +33,12 @@ public static class AutomaticUpdates
 {
     public const string None = "None";
     public const string Patch = "Patch";
+
+    /// <summary>Patch releases, and then the next minor version.</summary>
+    public const string Minor = "Minor";
 }
 
-/// <summary>Times at which updates may begin.</summary>
+/// <summary>Times at which updates may change nodes.</summary>
 public sealed record UpdateWindow
 {
     /// <summary>Cron, five fields: when it opens.</summary>

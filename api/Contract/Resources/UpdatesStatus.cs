@@ -24,10 +24,10 @@ public sealed record UpdatesStatus
     /// <summary>The release to whose versions those of the spec are raised; null for none. See <see cref="EffectiveSpec"/>.</summary>
     public UpdateTarget? Target { get; set; }
 
-    /// <summary>The target before, to which the cluster returns when this one fails; null for the spec's own versions.</summary>
+    /// <summary>What ran before the target: the cluster returns to it when the target fails.</summary>
     public UpdateTarget? Previous { get; set; }
 
-    /// <summary>Releases that failed in this cluster, oldest first. Only what lacked an image is tried again.</summary>
+    /// <summary>Releases that failed in this cluster, oldest first.</summary>
     public IReadOnlyList<FailedRelease> Failed { get; set; } = [];
 }
 
@@ -41,6 +41,9 @@ public sealed record AvailableRelease
 
     /// <summary>As spec.etcd.version.</summary>
     public string Etcd { get; set; } = "";
+
+    /// <summary>As <see cref="Release.Cpctl"/>.</summary>
+    public string? Cpctl { get; set; }
 
     public IReadOnlyList<string> SecurityFixes { get; set; } = [];
 }
@@ -69,13 +72,31 @@ public sealed record UpdateTarget
     /// <summary>As <see cref="Release.Images"/>.</summary>
     public IReadOnlyList<string> Images { get; set; } = [];
 
+    /// <summary>As spec.images.cpctl; null leaves cpctl as it is.</summary>
+    public string? CpctlImage { get; set; }
+
+    /// <summary>Version, and perhaps @digest, that kubelets keep because those of the release failed; null when they follow it.</summary>
+    public string? KubeletTag { get; set; }
+
     public DateTimeOffset? SetAt { get; set; }
+
+    /// <summary>
+    /// How many nodes had changed when the cluster last passed its verification: control-plane nodes, and from <see cref="CompletedAt"/> on
+    /// kubelets. Null until the cluster has been verified as it was before.
+    /// </summary>
+    public int? Verified { get; set; }
+
+    /// <summary>Checks that failed before any node had changed, as CHECK or CHECK/NODE. They do not count against the release.</summary>
+    public IReadOnlyList<string> KnownProblems { get; set; } = [];
 
     /// <summary>When every control-plane node ran it; null until then.</summary>
     public DateTimeOffset? CompletedAt { get; set; }
+
+    /// <summary>When the kubelets had followed, too; null until then.</summary>
+    public DateTimeOffset? FinishedAt { get; set; }
 }
 
-/// <summary>A release that a node gave up.</summary>
+/// <summary>A release that a node gave up, or with which the cluster failed its verification.</summary>
 public sealed record FailedRelease
 {
     public string Name { get; set; } = "";
@@ -84,6 +105,6 @@ public sealed record FailedRelease
 
     public string Message { get; set; } = "";
 
-    /// <summary>The image that could not be pulled, if that was the cause.</summary>
-    public string? MissingImage { get; set; }
+    /// <summary>From when on it is tried again, because its image or package may only have been missing; null for never.</summary>
+    public DateTimeOffset? RetryAt { get; set; }
 }

@@ -42,6 +42,8 @@ internal sealed class LeaderControllers : IDisposable
     {
         var (paths, time) = (services.Paths, services.Time);
         SignerSet Signers() => SignerSet.TryLoad(paths) ?? throw new InvalidOperationException($"{paths.SignersFile} is missing");
+        Task AdministrateAsync(string user, Func<KubernetesClient, Task> work) =>
+            new ClusterOfNode(paths, identity).AdministrateAsync(OperatorAccess.Of(paths, identity), user, work, time, loggers);
         _identities = new NodeIdentityController(client, Signers, identity.Endpoint, time, loggers.CreateLogger<NodeIdentityController>());
 
         // Bootstrap writes the image into the ControlPlane object; facts name none beside it.
@@ -53,8 +55,7 @@ internal sealed class LeaderControllers : IDisposable
             new OperatorReporting(recorder, metrics.Meter, metrics.Leads, state),
             BackupController.Conditions,
             facts,
-            work =>
-                new ClusterOfNode(paths, identity).AdministrateAsync(OperatorAccess.Of(paths, identity), "manifests", work, time, loggers),
+            AdministrateAsync,
             paths,
             time,
             loggers
@@ -78,14 +79,7 @@ internal sealed class LeaderControllers : IDisposable
                 new StoredValues(EtcdCredentialFiles.Operator(paths), () =>
                     KnownEndpoints.Of(caches.Nodes.List(), caches.ControlPlanes.Get(null, ControlPlane.OnlyName))
                 ),
-                work =>
-                    new ClusterOfNode(paths, identity).AdministrateAsync(
-                        OperatorAccess.Of(paths, identity),
-                        "encryption",
-                        work,
-                        time,
-                        loggers
-                    )
+                work => AdministrateAsync("encryption", work)
             ),
             number => caches.Revisions.Find(number) is { } revision ? RevisionKeys.Of(revision) : null,
             new OperatorNode(identity.Name, () => SealingKey.LoadOrCreate(paths), Signers, identity.Endpoint),
@@ -119,14 +113,7 @@ internal sealed class LeaderControllers : IDisposable
             ),
             new StorageMigrationController(
                 client,
-                work =>
-                    new ClusterOfNode(paths, identity).AdministrateAsync(
-                        OperatorAccess.Of(paths, identity),
-                        "storage-migration",
-                        work,
-                        time,
-                        loggers
-                    ),
+                work => AdministrateAsync("storage-migration", work),
                 time,
                 loggers.CreateLogger<StorageMigrationController>()
             ),

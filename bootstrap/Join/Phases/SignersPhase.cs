@@ -129,7 +129,7 @@ internal sealed class SignersPhase(Joining joining) : IPhase
             {
                 return "there is no ControlPlane object yet";
             }
-            joining.ControlPlane = controlPlane.WithEndpointInUse();
+            joining.ControlPlane = EffectiveSpec.Proven(controlPlane).WithEndpointInUse();
             if (joining.IsWorker)
                 return null;
             using var key = SealingKey.LoadOrCreate(joining.Staging.Paths);

@@ -45,8 +45,7 @@ internal static class ApplyPlan
                 $"{Lacks(node, image)}: {node.ImageProblem?.Reason ?? "no reason is known"}"
             )
             {
-                // The kubelet's image also counts as missing when it was pulled and contains no kubelet.
-                MissingImage = image == node.Target.KubeletProgram?.Image ? null : image,
+                MissingImage = image,
             };
         }
 

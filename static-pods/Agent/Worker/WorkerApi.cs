@@ -66,7 +66,7 @@ internal sealed class WorkerApi : IAgentApi
             logger
         )
         {
-            Transform = EffectiveSpec.Of,
+            Transform = EffectiveSpec.Proven,
         };
         _controlPlanes.Subscribe(change =>
         {

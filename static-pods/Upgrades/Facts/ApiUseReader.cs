@@ -14,6 +14,8 @@ internal sealed class ApiUseReader(IKubernetesClient api)
     /// <summary>Objects that API servers keep up to date by themselves.</summary>
     private const string KeptByServer = "apf.kubernetes.io/autoupdate-spec";
 
+    private const int MostWritersNamed = 5;
+
     private readonly ServedApis _served = new(api);
 
     public async Task<IReadOnlyList<ApiUse>> ReadAsync(IReadOnlyList<RemovedApi> apis, CancellationToken cancellationToken)
@@ -24,22 +26,22 @@ internal sealed class ApiUseReader(IKubernetesClient api)
         var uses = new List<ApiUse>();
         foreach (var removed in apis)
         {
-            if (await CountAsync(removed, cancellationToken) is { } objects)
-                uses.Add(new ApiUse(removed, objects, requested.Contains((removed.Group, removed.Version, removed.Resource))));
+            if (await UseAsync(removed, cancellationToken) is { } use)
+                uses.Add(use with { Requested = requested.Contains((removed.Group, removed.Version, removed.Resource)) });
         }
 
         return uses;
     }
 
     /// <returns>Null when this cluster does not serve it even now.</returns>
-    private async Task<int?> CountAsync(RemovedApi removed, CancellationToken cancellationToken)
+    private async Task<ApiUse?> UseAsync(RemovedApi removed, CancellationToken cancellationToken)
     {
         if (await _served.VerbsAsync(removed.ApiVersion, removed.Resource, cancellationToken) is not { } verbs)
             return null;
 
         // Reviews are asked and never stored.
         if (!verbs.Contains("list", StringComparer.Ordinal))
-            return 0;
+            return new(removed, 0, Requested: false);
 
         // An object tells in every version in which one it was written; asked for in the newer one, this look is no use of the old one
         // itself.
@@ -47,21 +49,32 @@ internal sealed class ApiUseReader(IKubernetesClient api)
             removed.Instead is { } instead && await _served.VerbsAsync(instead, removed.Resource, cancellationToken) is not null
                 ? instead
                 : removed.ApiVersion;
-        var count = 0;
+        var (count, writers) = (0, new SortedSet<string>(StringComparer.Ordinal));
         await foreach (var item in RawList.ItemsAsync(api, $"/apis/{version}/{removed.Resource}", cancellationToken))
         {
-            if (IsWrittenIn(item, removed.ApiVersion))
-                count++;
+            var own = WritersIn(item, removed.ApiVersion);
+            count += own.Count > 0 ? 1 : 0;
+            writers.UnionWith(own);
         }
 
-        return count;
+        return new(removed, count, Requested: false)
+        {
+            Writers = [.. writers.Take(MostWritersNamed)],
+            IsSuperseded = version != removed.ApiVersion && version.StartsWith($"{removed.Group}/", StringComparison.Ordinal),
+        };
     }
 
-    internal static bool IsWrittenIn(JsonObject item, string apiVersion) =>
-        item["metadata"]?["annotations"]?[KeptByServer] is null
-        && (item["metadata"]?["managedFields"]?.AsArray() ?? []).Any(entry =>
-            (string?)entry?["apiVersion"] == apiVersion && !OwnComponents.Contains((string?)entry["manager"], StringComparer.Ordinal)
-        );
+    /// <summary>The field managers, other than Kubernetes' own, that have written an object in a version.</summary>
+    internal static IReadOnlyList<string> WritersIn(JsonObject item, string apiVersion) =>
+        item["metadata"]?["annotations"]?[KeptByServer] is not null
+            ? []
+            :
+            [
+                .. (item["metadata"]?["managedFields"]?.AsArray() ?? [])
+                    .Where(entry => (string?)entry?["apiVersion"] == apiVersion)
+                    .Select(entry => (string?)entry!["manager"] ?? "unknown")
+                    .Except(OwnComponents, StringComparer.Ordinal),
+            ];
 }
 
 /// <summary>An API that the wanted version no longer serves, and who uses it.</summary>

@@ -196,7 +196,10 @@ public sealed class CrdSchemaTests
         }
         else if (info.Kind == JsonTypeInfoKind.Object)
         {
-            var inRecord = info.Properties.ToDictionary(property => property.Name, property => property.PropertyType);
+            // A property that is ignored has no getter here.
+            var inRecord = info
+                .Properties.Where(property => property.Get is not null)
+                .ToDictionary(property => property.Name, property => property.PropertyType);
             var inSchema = schema.Properties.ToDictionary(property => property.Name, property => property.Schema);
             differences.AddRange(inRecord.Keys.Except(inSchema.Keys).Select(name => $"{path}.{name}: only in the record"));
             differences.AddRange(inSchema.Keys.Except(inRecord.Keys).Select(name => $"{path}.{name}: only in the schema"));

@@ -20,9 +20,9 @@ public sealed class EffectiveSpecTests
     [InlineData("v1.30.4", "3.5.31", "v1.30.4", "3.5.31")]
     [InlineData("v1.30.5", "3.5.32", "v1.30.5", "3.5.32")]
     [InlineData("v1.31.0", "3.6.11", "v1.31.0", "3.6.11")]
-    [InlineData("v1.29.9", "3.4.44", "v1.29.9", "3.4.44")]
+    [InlineData("v1.29.9", "3.4.44", "v1.30.4", "3.5.31-0")]
     [InlineData("no version", "none", "no version", "none")]
-    public void Of_Versions_AreRaisedToLaterPatchesOnly(string kubernetes, string? etcd, string expected, string expectedEtcd)
+    public void Of_Versions_AreRaisedAndNeverLowered(string kubernetes, string? etcd, string expected, string expectedEtcd)
     {
         var spec = EffectiveSpec.Of(Spec(kubernetes, etcd), Target);
 
@@ -30,6 +30,33 @@ public sealed class EffectiveSpecTests
         var again = EffectiveSpec.Of(spec, Target);
         Assert.Equal((spec.Version, spec.EtcdVersion, spec.Images), (again.Version, again.EtcdVersion, again.Images));
     }
+
+    [Fact]
+    public void Of_EtcdThatFollowsKubernetes_IsTheReleasesAndNotTheNextDefault() =>
+        Assert.Equal("3.5.33", EffectiveSpec.Of(Spec("v1.33.1", null), new() { Kubernetes = "v1.34.0", Etcd = "3.5.33" }).EtcdVersion);
+
+    [Theory]
+    [InlineData(null, "r/cpctl:0.2.0")]
+    [InlineData("r/cpctl:0.1.0-5f1e", "r/cpctl:0.2.0")]
+    [InlineData("r/cpctl:0.3.0", "r/cpctl:0.3.0")]
+    [InlineData("r/cpctl:mine", "r/cpctl:mine")]
+    public void Of_ImageOfCpctl_IsRaisedAndNeverLowered(string? written, string expected)
+    {
+        var spec = Spec("v1.30.2", null) with { Images = new ImagesSpec { Cpctl = written } };
+
+        Assert.Equal(expected, EffectiveSpec.Of(spec, Target with { CpctlImage = "r/cpctl:0.2.0" }).Images.Cpctl);
+    }
+
+    [Theory]
+    [InlineData("v1.30.2", "v1.30.3", "v1.30.3")]
+    [InlineData("v1.30.2", null, $"v1.30.4@{Digest}")]
+    [InlineData("v1.30.4", "v1.30.3", $"v1.30.4@{Digest}")]
+    [InlineData("v1.30.5", "v1.30.3", null)]
+    public void Of_KubeletsThatFailed_StayBehindUntilTheSpecNamesTheVersion(string written, string? kept, string? expected) =>
+        Assert.Equal(
+            expected,
+            EffectiveSpec.Of(Spec(written, null), Target with { KubeletTag = kept, Images = [$"kubelet@{Digest}"] }).KubeletTag
+        );
 
     [Fact]
     public void Of_Digests_BelongToTheTargetsVersions()

@@ -37,6 +37,14 @@ public sealed class RestartPlanTests
     }
 
     [Fact]
+    public void Next_AnotherNodeIsShuttingDown_EtcdWaitsAlthoughEveryMemberAnswers()
+    {
+        var state = State("e - -");
+        state = state with { Nodes = [.. state.Nodes.Take(2), state.Nodes[2] with { IsShuttingDown = true }] };
+        Assert.Equal(new(null, "the restart of cp1 waits: cp3 is shutting down"), RestartPlan.Next(state));
+    }
+
+    [Fact]
     public void Next_RolloutIsUnderWay_Waits()
     {
         var state = State("e - -");

@@ -11,6 +11,10 @@ internal static class Situations
 
     public static UpdatesSpec Updates { get; } = new() { Source = "https://r.example/index.json", PublicKeys = ["RW"] };
 
+    public static UpdatesSpec Minors { get; } = Updates with { Automatic = AutomaticUpdates.Minor };
+
+    public static VerificationResult Passed { get; } = new([], 1, TimeSpan.FromSeconds(9));
+
     public static Release Next { get; } = TestPublisher.Release("v1.30.3", Now);
 
     public static ControlPlane ControlPlane(UpdatesSpec? updates = null, BackupStatus? backup = null, string upgradeable = "True") =>
@@ -20,6 +24,7 @@ internal static class Situations
             {
                 Version = "v1.30.2",
                 Etcd = new EtcdSpec { Version = "3.5.30" },
+                Images = new ImagesSpec { Cpctl = "r.example:5000/cpctl:0.1.0-5f1e" },
                 Updates = updates ?? Updates,
                 Backup = new BackupSpec(),
             },
@@ -38,6 +43,9 @@ internal static class Situations
             },
         };
 
+    /// <summary>Right after the release has been chosen.</summary>
+    public static UpdatesStatus Begun(Release release) => UpdateDecision.Next(Of(ControlPlane(Minors), null, null, release));
+
     public static UpdateSituation Of(
         ControlPlane controlPlane,
         UpdatesStatus? status = null,
@@ -47,13 +55,14 @@ internal static class Situations
     {
         var index = TestPublisher.Index(Now, 1, releases.Length == 0 ? [Next] : releases);
         status ??= new UpdatesStatus();
+        controlPlane = EffectiveSpec.Of(controlPlane with { Status = controlPlane.Status! with { Updates = status } });
         return new UpdateSituation
         {
             ControlPlane = controlPlane,
             Status = status,
             Index = index,
-            Release = ReleaseChoice.Of(index, controlPlane.Spec, status.Failed, Now),
-            Outcome = outcome ?? new TargetOutcome(false, null),
+            Release = ReleaseChoice.Of(index, controlPlane, status.Failed, Now),
+            Outcome = outcome ?? new(),
             Nodes = 3,
             Now = Now,
         };

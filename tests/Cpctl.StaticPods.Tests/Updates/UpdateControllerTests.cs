@@ -6,6 +6,7 @@ using Cpctl.StaticPods.Rollouts;
 using Cpctl.StaticPods.Tests.Rendering;
 using Cpctl.StaticPods.Tests.Testing;
 using Cpctl.StaticPods.Updates;
+using Cpctl.StaticPods.Verification;
 using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Cpctl.StaticPods.Tests.Updates;
@@ -18,6 +19,7 @@ public sealed class UpdateControllerTests
     private readonly Cluster _cluster;
     private readonly List<Release> _releases = [];
     private long _sequence = 1;
+    private int _verifications;
 
     public UpdateControllerTests() =>
         _cluster = new Cluster(
@@ -35,7 +37,7 @@ public sealed class UpdateControllerTests
     private UpdatesStatus Updates => _cluster.ControlPlane.Status!.Updates!;
 
     [Fact]
-    public async Task Reconcile_NodeCannotPullAnImage_RecordsItWithTheRelease()
+    public async Task Reconcile_NodeCannotPullAnImage_TriesTheReleaseAgainLater()
     {
         await SettleAsync(1);
         Publish("v1.20.3");
@@ -49,7 +51,7 @@ public sealed class UpdateControllerTests
         await _cluster.ReconcileRolloutAsync();
         await ReconcileAsync();
 
-        Assert.Equal("r.example/etcd:1", Updates.Failed.Single().MissingImage);
+        Assert.Equal(Updates.Failed.Single().At!.Value.AddDays(1), Updates.Failed[0].RetryAt);
     }
 
     [Fact]
@@ -70,7 +72,7 @@ public sealed class UpdateControllerTests
         Assert.IsType<RolloutStep.Stopped>(_cluster.Progress.Step);
         await ReconcileAsync();
 
-        Assert.Equal((null, "v1.20.3"), (Updates.Target, Updates.Failed.Single().Name));
+        Assert.Equal(("v1.20.2", "v1.20.3"), (Updates.Target?.Name, Updates.Failed.Single().Name));
         Assert.Contains("kube-apiserver: exit code 1", Updates.Failed[0].Message, StringComparison.Ordinal);
         await _cluster.ReconcileRevisionsAsync();
         var (first, back) = (_cluster.Revisions()[0], _cluster.Revisions()[^1]);
@@ -79,15 +81,16 @@ public sealed class UpdateControllerTests
 
         await SettleAsync(3);
         await ReconcileAsync();
-        Assert.Equal((null, "ReleaseFailed"), (Updates.Target, Updates.Blocked?.Reason));
+        Assert.Equal(("v1.20.2", "ReleaseFailed"), (Updates.Target?.Name, Updates.Blocked?.Reason));
         Publish("v1.20.4");
         await ReconcileAsync();
         Assert.Equal("v1.20.4", Updates.Target?.Name);
         await _cluster.ReconcileRevisionsAsync();
+        await ReconcileAsync();
         await SettleAsync(4);
         await ReconcileAsync();
 
-        Assert.NotNull(Updates.Target!.CompletedAt);
+        Assert.NotNull(Updates.Target!.FinishedAt);
         Assert.Equal("v1.20.4", _cluster.ControlPlane.Status!.Version);
         Assert.Equal(
             [
@@ -100,6 +103,30 @@ public sealed class UpdateControllerTests
             ],
             _cluster.Kubernetes.EventReasons.Where(reason => reason.StartsWith("Update", StringComparison.Ordinal))
         );
+    }
+
+    [Fact]
+    public async Task Rollout_OfAnUpdate_TellsEachNodeOnlyAfterAVerification()
+    {
+        await SettleAsync(1);
+        Publish("v1.20.3");
+        await ReconcileAsync(looks: 1);
+        await _cluster.ReconcileRevisionsAsync();
+
+        Assert.Equal((1, 1), await TargetsAsync());
+        await ReconcileAsync();
+        Assert.Equal((2, 1), await TargetsAsync());
+        _cluster.PutNode("cp1", target: 2, runs: 2);
+        Assert.Equal((2, 1), await TargetsAsync());
+        await ReconcileAsync();
+        Assert.Equal((2, 2), await TargetsAsync());
+        Assert.Equal(2, _verifications);
+
+        async Task<(long, long)> TargetsAsync()
+        {
+            await _cluster.ReconcileRolloutAsync();
+            return (_cluster.Node("cp1").Spec.TargetRevision, _cluster.Node("cp2").Spec.TargetRevision);
+        }
     }
 
     [Fact]
@@ -181,21 +208,37 @@ public sealed class UpdateControllerTests
         await _cluster.ReconcileStatusAsync();
     }
 
-    private Task ReconcileAsync(TestPublisher? publisher = null) =>
-        _cluster.WithAsync(async caches =>
-        {
-            using var controller = new UpdateController(
-                _cluster.Kubernetes,
-                new EventRecorder(_cluster.Kubernetes, "cpctl-operator", "cp1", _cluster.Time, NullLogger.Instance),
-                caches,
-                _cluster.Progress,
-                (_, _) =>
-                    Task.FromResult(
-                        (publisher ?? _publisher).Sign(TestPublisher.Index(_cluster.Time.GetUtcNow(), _sequence++, [.. _releases]))
-                    ),
-                _cluster.Time,
-                NullLogger<UpdateController>.Instance
-            );
+    /// <summary>Each look is that of a new operator, which knows nothing but the status.</summary>
+    private async Task ReconcileAsync(TestPublisher? publisher = null, int looks = 5)
+    {
+        var index = (publisher ?? _publisher).Sign(TestPublisher.Index(_cluster.Time.GetUtcNow(), _sequence++, [.. _releases]));
+        var sources = new UpdateSources(
+            (_, _) => Task.FromResult(index),
+            (target, cancellationToken) => UpdateSources.PlanAsync(_cluster.Kubernetes, target, cancellationToken),
+            _ =>
+            {
+                _verifications++;
+                return Task.FromResult<IReadOnlyList<CheckResult>>([]);
+            }
+        );
+        for (var look = 0; look < looks; look++)
+            await _cluster.WithAsync(caches => LookAsync(caches, sources));
+    }
+
+    private async Task LookAsync(ClusterCaches caches, UpdateSources sources)
+    {
+        using var controller = new UpdateController(
+            _cluster.Kubernetes,
+            new EventRecorder(_cluster.Kubernetes, "cpctl-operator", "cp1", _cluster.Time, NullLogger.Instance),
+            caches,
+            _cluster.Progress,
+            sources,
+            _cluster.Time,
+            NullLogger<UpdateController>.Instance
+        );
+        var verified = _verifications;
+        await controller.ReconcileAsync(TestContext.Current.CancellationToken);
+        if (_verifications > verified)
             await controller.ReconcileAsync(TestContext.Current.CancellationToken);
-        });
+    }
 }

@@ -1,6 +1,7 @@
 using Cpctl.Api.Contract.Resources;
 using Cpctl.StaticPods.Status;
 using Cpctl.StaticPods.Updates;
+using Cpctl.StaticPods.Upgrades;
 
 namespace Cpctl.StaticPods.Tests.Updates;
 
@@ -17,6 +18,7 @@ public sealed class UpdateDecisionTests
         Kubernetes = "v1.30.2",
         Etcd = "3.5.30",
         CompletedAt = Now.AddDays(-9),
+        FinishedAt = Now.AddDays(-9),
     };
 
     [Fact]
@@ -31,7 +33,7 @@ public sealed class UpdateDecisionTests
             ("v1.30.3", "v1.30.3", "3.5.30", Now, null),
             (next.Target!.Name, next.Target.Kubernetes, next.Target.Etcd, next.Target.SetAt, next.Target.CompletedAt)
         );
-        Assert.Equal(Running, next.Previous);
+        Assert.Equivalent(Running, next.Previous);
     }
 
     public static TheoryData<string, string, ControlPlane> Obstacles =>
@@ -94,18 +96,17 @@ public sealed class UpdateDecisionTests
     [InlineData("3.5.31", "3.5.31", "3.5.31", "etcd@new")]
     [InlineData("3.5.31", "3.5.30", "3.5.31", "etcd@old")]
     [InlineData("3.5.31", "3.6.11", "3.5.31", "etcd@old")]
-    [InlineData("3.5.29", "3.5.29", "3.5.29", "etcd@new")]
-    public void Next_ReleaseAfterAnother_NeverReturnsEtcdToAnOlderPatch(string present, string offered, string chosen, string image)
+    [InlineData("3.5.29", "3.5.29", "3.5.30", null)]
+    public void Next_ReleaseAfterAnother_NeverReturnsEtcdToAnOlderPatch(string present, string offered, string chosen, string? image)
     {
         var running = Running with { Etcd = present, Images = ["etcd@old", "kube-apiserver@old"] };
         var status = new UpdatesStatus { Target = running };
         var controlPlane = Situations.ControlPlane();
-        controlPlane = EffectiveSpec.Of(controlPlane with { Status = controlPlane.Status! with { Updates = status } });
         var release = Situations.Next with { Etcd = offered, Images = ["etcd@new"] };
 
         var target = UpdateDecision.Next(Situations.Of(controlPlane, status, null, release)).Target!;
 
-        Assert.Equal(("v1.30.3", chosen, image), (target.Kubernetes, target.Etcd, Assert.Single(target.Images)));
+        Assert.Equal(("v1.30.3", chosen, image), (target.Kubernetes, target.Etcd, target.Images.SingleOrDefault()));
     }
 
     [Fact]
@@ -124,7 +125,9 @@ public sealed class UpdateDecisionTests
         var controlPlane = Situations.ControlPlane();
         controlPlane.Spec.Version = "v1.31.0";
 
-        var next = UpdateDecision.Next(Situations.Of(controlPlane, status, new TargetOutcome(false, "revision 3 failed on cp1")));
+        var next = UpdateDecision.Next(
+            Situations.Of(controlPlane, status, new TargetOutcome { Failure = new("revision 3 failed on cp1") })
+        );
 
         Assert.Equal((status.Target, 0), (next.Target, next.Failed.Count));
     }
@@ -135,7 +138,12 @@ public sealed class UpdateDecisionTests
         var controlPlane = Situations.ControlPlane(Updates with { Hold = true }, new BackupStatus(), "False");
         controlPlane.Spec.Backup = null;
 
-        var next = UpdateDecision.Next(Situations.Of(controlPlane) with { Refusal = "spec.images.apiServer: is an image of v1.30.2" });
+        var next = UpdateDecision.Next(
+            Situations.Of(controlPlane) with
+            {
+                Objections = [new() { Message = "spec.images.apiServer: is an image of v1.30.2" }],
+            }
+        );
 
         Assert.Equal(
             "spec.updates.hold is true; spec.images.apiServer: is an image of v1.30.2; there is a problem; spec.backup is not set, and updates need a verified backup that is at most a day old",
@@ -166,39 +174,6 @@ public sealed class UpdateDecisionTests
     }
 
     [Fact]
-    public void Next_TargetFailed_ReturnsToTheOneBeforeAndRemembersIt()
-    {
-        var status = new UpdatesStatus
-        {
-            Target = new() { Name = "v1.30.3", SetAt = Now },
-            Previous = Running,
-        };
-
-        var next = UpdateDecision.Next(
-            Situations.Of(Situations.ControlPlane(), status, new TargetOutcome(false, "revision 2 failed on cp1: exit code 1"))
-        );
-
-        Assert.Equal((Running, null), (next.Target, next.Previous));
-        Assert.Equal(
-            "v1.30.3: revision 2 failed on cp1: exit code 1",
-            string.Join("", next.Failed.Select(one => $"{one.Name}: {one.Message}"))
-        );
-    }
-
-    [Fact]
-    public void Next_TargetUnderWay_WaitsForItsEnd()
-    {
-        var status = new UpdatesStatus
-        {
-            Target = new() { Name = "v1.30.3", SetAt = Now },
-        };
-
-        Assert.Equal(status.Target, UpdateDecision.Next(Situations.Of(Situations.ControlPlane(), status)).Target);
-        var done = UpdateDecision.Next(Situations.Of(Situations.ControlPlane(), status, new TargetOutcome(true, null)));
-        Assert.Equal(Now, done.Target!.CompletedAt);
-    }
-
-    [Fact]
     public void Next_ReleaseFailedBefore_IsNeverTriedAgainButALaterOneIs()
     {
         var status = new UpdatesStatus { Failed = [Failed] };
@@ -212,12 +187,12 @@ public sealed class UpdateDecisionTests
     }
 
     [Theory]
-    [InlineData(23, "r.example/etcd:1", false)]
-    [InlineData(25, "r.example/etcd:1", true)]
-    [InlineData(25, null, false)]
-    public void Next_ReleaseFailedBefore_IsTriedAgainADayLaterIfItsImageWasMissing(int hours, string? image, bool isTried)
+    [InlineData(1, false)]
+    [InlineData(-1, true)]
+    [InlineData(null, false)]
+    public void Next_ReleaseFailedBefore_IsTriedAgainWhenItsTimeHasCome(int? hours, bool isTried)
     {
-        var failed = Failed with { At = Now.AddHours(-hours), MissingImage = image };
+        var failed = Failed with { RetryAt = Now + (hours * TimeSpan.FromHours(1)) };
 
         var next = UpdateDecision.Next(Situations.Of(Situations.ControlPlane(), new() { Failed = [failed] }));
 
@@ -253,6 +228,8 @@ public sealed class UpdateDecisionTests
                 { "v1.30.4", [TestPublisher.Release("v1.30.4", Now) with { Published = Now }] },
                 { "etcd", [TestPublisher.Release("v1.30.2", Now, "3.5.31") with { Name = "etcd" }] },
                 { null, [TestPublisher.Release("v1.30.2", Now, "3.6.11")] },
+                { "v1.30.2", [old with { Cpctl = "0.2.0" }] },
+                { null, [old with { Cpctl = "0.1.0" }] },
             };
         }
     }
@@ -260,7 +237,59 @@ public sealed class UpdateDecisionTests
     [Theory]
     [MemberData(nameof(Choices))]
     public void Choice_OfReleases_IsTheNewestPatchThatIsOldEnough(string? name, Release[] releases) =>
-        Assert.Equal(name, ReleaseChoice.Of(TestPublisher.Index(Now, 1, releases), Situations.ControlPlane().Spec, [], Now)?.Name);
+        Assert.Equal(name, ReleaseChoice.Of(TestPublisher.Index(Now, 1, releases), Situations.ControlPlane(), [], Now)?.Name);
+
+    [Theory]
+    [InlineData("v1.31.0 v1.31.4 v1.32.0", "", "v1.31.4")]
+    [InlineData("v1.30.3 v1.31.4", "", "v1.30.3")]
+    [InlineData("v1.30.3 v1.31.4", "v1.30.3", "v1.31.4")]
+    [InlineData("v1.32.0 v2.31.0", "", null)]
+    public void Choice_WithMinors_TakesPatchesFirstAndSkipsNoMinor(string offered, string failed, string? chosen)
+    {
+        var index = TestPublisher.Index(Now, 1, [.. offered.Split(' ').Select(version => TestPublisher.Release(version, Now))]);
+
+        Assert.Equal(chosen, ReleaseChoice.Of(index, Situations.ControlPlane(Situations.Minors), [new() { Name = failed }], Now)?.Name);
+    }
+
+    [Theory]
+    [InlineData("v1.30.3", null)]
+    [InlineData("v1.31.0", ConditionReasons.KubeletsBehind)]
+    public void Next_KubeletsAreBehind_OnlyTheNextMinorWaits(string version, string? reason)
+    {
+        var situation = Situations.Of(Situations.ControlPlane(Situations.Minors), null, null, TestPublisher.Release(version, Now));
+
+        Assert.Equal(reason, UpdateDecision.Next(situation with { Kubelets = new() { Behind = ["w1"] } }).Blocked?.Reason);
+    }
+
+    [Theory]
+    [InlineData(2, false, false, "v1.22 no longer serves it; 2 objects were written in it by helm")]
+    [InlineData(0, true, true, "v1.22 no longer serves it; clients request it")]
+    [InlineData(0, true, false, null)]
+    [InlineData(0, false, true, null)]
+    public void Obstacles_RemovedApi_CountsUnlessOnlyKubernetesMayUseIt(int objects, bool requested, bool isSuperseded, string? text)
+    {
+        var api = RemovedApiTable.Between(21, 22).First();
+        var use = new ApiUse(api, objects, requested) { Writers = ["helm"], IsSuperseded = isSuperseded };
+
+        var obstacle = UpdateObstacles.Of(new UpgradePlan([], [], [use], [])).SingleOrDefault();
+
+        Assert.Equal(text is null ? null : $"{api.ApiVersion} {api.Resource}: {text}", obstacle?.Message);
+    }
+
+    [Fact]
+    public void Next_ReleaseWithCpctl_TakesItFromTheRepositoryOfTheRunningOne() =>
+        Assert.Equal(
+            "r.example:5000/cpctl:0.2.0@sha256:aa",
+            Situations.Begun(Situations.Next with { Cpctl = "0.2.0", Images = ["cpctl@sha256:aa"] }).Target!.CpctlImage
+        );
+
+    [Fact]
+    public void Next_SpecNamesALaterCpctl_ForgetsThatOfTheRelease()
+    {
+        var status = new UpdatesStatus { Target = Running with { CpctlImage = "r.example:5000/cpctl:0.0.9" } };
+
+        Assert.Null(UpdateDecision.Next(Situations.Of(Situations.ControlPlane(), status)).Target!.CpctlImage);
+    }
 
     [Fact]
     public void MissingSecurityFixes_AreThoseOfLaterPatchesOfAnyChannel()
@@ -284,6 +313,6 @@ public sealed class UpdateDecisionTests
             }
         );
 
-        Assert.Equal(["CVE-2", "CVE-3"], ReleaseChoice.MissingSecurityFixes(index, Situations.ControlPlane().Spec));
+        Assert.Equal(["CVE-2", "CVE-3"], ReleaseChoice.MissingSecurityFixes(index, Situations.ControlPlane()));
     }
 }

@@ -19,7 +19,12 @@ public sealed class UpdateProperties
         var (status, releases, isHeld) = (new UpdatesStatus(), new List<Release>(), false);
         foreach (var (what, which) in history)
         {
-            var outcome = new TargetOutcome(what == 0, what == 1 ? "it ended" : null);
+            var outcome = new TargetOutcome
+            {
+                Changed = what == 0 ? 3 : 0,
+                IsInstalled = what == 0,
+                Failure = what == 1 ? new("it ended") : null,
+            };
             isHeld = what == 2 ? !isHeld : isHeld;
             var name = $"v1.30.{which}";
             if (what == 3 && releases.TrueForAll(release => release.Name != name))
@@ -28,9 +33,11 @@ public sealed class UpdateProperties
                 releases.RemoveAll(release => release.Name == name);
 
             var controlPlane = Situations.ControlPlane(Situations.Updates with { Hold = isHeld });
-            controlPlane = EffectiveSpec.Of(controlPlane with { Status = controlPlane.Status! with { Updates = status } });
             var next = UpdateDecision.Next(
-                Situations.Of(controlPlane, status, outcome, [.. releases, TestPublisher.Release("v1.30.1", Situations.Now)])
+                Situations.Of(controlPlane, status, outcome, [.. releases, TestPublisher.Release("v1.30.1", Situations.Now)]) with
+                {
+                    Verification = Situations.Passed,
+                }
             );
             if (Violation(status, next, isHeld) is { } violation)
                 return violation;
@@ -42,7 +49,7 @@ public sealed class UpdateProperties
 
     private static string? Violation(UpdatesStatus before, UpdatesStatus next, bool isHeld)
     {
-        var isNew = next.Target is { CompletedAt: null } && next.Target != before.Target;
+        var isNew = next.Target is { CompletedAt: null } && next.Target.Name != before.Target?.Name;
         return isNew && before.Target is { CompletedAt: null } ? $"{next.Target!.Name} replaces {before.Target.Name}, which is under way"
             : isNew && before.Failed.Any(failed => failed.Name == next.Target!.Name) ? $"{next.Target!.Name} is tried again"
             : isNew && isHeld ? $"{next.Target!.Name} begins although updates are held"

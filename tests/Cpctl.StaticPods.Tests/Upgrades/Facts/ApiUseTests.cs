@@ -23,10 +23,10 @@ public sealed class ApiUseTests
     [InlineData("kubectl-client-side-apply", "networking.k8s.io/v1beta1", true)]
     [InlineData("kube-controller-manager", "networking.k8s.io/v1beta1", false)]
     [InlineData("kubectl-client-side-apply", "networking.k8s.io/v1", false)]
-    public void IsWrittenIn_Object_RemembersWhoWroteInWhichVersion(string manager, string version, bool expected) =>
+    public void WritersIn_Object_RemembersWhoWroteInWhichVersion(string manager, string version, bool isNamed) =>
         Assert.Equal(
-            expected,
-            ApiUseReader.IsWrittenIn(
+            isNamed ? [manager] : [],
+            ApiUseReader.WritersIn(
                 JsonNode
                     .Parse($$"""{"metadata": {"managedFields": [{"manager": "{{manager}}", "apiVersion": "{{version}}"} ] } }""")!
                     .AsObject(),
@@ -35,9 +35,9 @@ public sealed class ApiUseTests
         );
 
     [Fact]
-    public void IsWrittenIn_ObjectThatServersKeep_IsNobodysUse() =>
-        Assert.False(
-            ApiUseReader.IsWrittenIn(
+    public void WritersIn_ObjectThatServersKeep_IsNobodysUse() =>
+        Assert.Empty(
+            ApiUseReader.WritersIn(
                 JsonNode
                     .Parse(
                         """{"metadata": {"annotations": {"apf.kubernetes.io/autoupdate-spec": "true"}, "managedFields": [{"manager": "x", "apiVersion": "a/v1"}]}}"""

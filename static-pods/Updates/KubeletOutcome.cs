@@ -1,0 +1,84 @@
+using Cpctl.Api.Contract.Resources;
+using Cpctl.StaticPods.Drains;
+using Cpctl.StaticPods.Machines;
+using Cpctl.StaticPods.NodePools;
+using Cpctl.StaticPods.Nodes;
+using Cpctl.StaticPods.Rendering;
+
+namespace Cpctl.StaticPods.Updates;
+
+/// <summary>
+/// How far the kubelets that follow the API servers are. A node that is off counts for nothing: it follows when it is back.
+/// </summary>
+internal sealed record KubeletOutcome
+{
+    /// <summary>How many kubelets, of any source, have the version of the API servers.</summary>
+    public int Changed { get; init; }
+
+    /// <summary>Nodes that have not proved a kubelet of that version.</summary>
+    public IReadOnlyList<string> Behind { get; init; } = [];
+
+    /// <summary>A node is drained and changes its kubelet: pods may find no place.</summary>
+    public bool IsBusy { get; init; }
+
+    /// <summary>Which node gave the kubelet up, and why; null while none has.</summary>
+    public ReleaseFailure? Failure { get; init; }
+
+    /// <summary>Drains that need a person; null for none.</summary>
+    public string? BlockedDrains { get; init; }
+
+    public static int CountChanged(ControlPlaneSpec spec, IEnumerable<KubeNode> nodes) => nodes.Count(node => HasVersion(node, spec));
+
+    /// <param name="spec">The effective one.</param>
+    public static KubeletOutcome Of(
+        ControlPlaneSpec spec,
+        IReadOnlyList<NodePool> pools,
+        IReadOnlyList<ControlPlaneNode> nodes,
+        IReadOnlyList<KubeNode> kubeNodes,
+        DateTimeOffset now
+    )
+    {
+        var following = pools
+            .Append(PoolView.Rest)
+            .Where(pool => KubeletSources.Follows(pool.Spec.Kubelet, spec))
+            .Select(pool => pool.Metadata.Name)
+            .ToHashSet(StringComparer.Ordinal);
+        var followers = nodes
+            .Where(node => following.Contains(node.Spec.Pool) && node.Spec.Leave != true && !AgentLiveness.IsSilent(node, now))
+            .OrderBy(node => node.Metadata.Name, StringComparer.Ordinal)
+            .ToArray();
+        var changed = kubeNodes.Where(node => HasVersion(node, spec)).Select(node => node.Metadata.Name).ToHashSet(StringComparer.Ordinal);
+        var version = ReleaseVersion.TryParse(spec.Version);
+        return new()
+        {
+            Changed = changed.Count,
+            Behind =
+            [
+                .. followers.Where(node => !changed.Contains(node.Metadata.Name) || !HasProved(node)).Select(node => node.Metadata.Name!),
+            ],
+            IsBusy = followers.Any(node => node.Spec.Drain?.State == NodeDrain.Done),
+            Failure = followers.Select(node => FailureOf(node, version)).FirstOrDefault(failure => failure is not null),
+            BlockedDrains = DrainProgress.Blocked(followers),
+        };
+    }
+
+    private static bool HasVersion(KubeNode node, ControlPlaneSpec spec) =>
+        EffectiveSpec.IsSame(node.Status?.NodeInfo?.KubeletVersion, spec.Version);
+
+    private static bool HasProved(ControlPlaneNode node) =>
+        PoolKubelet.IdOf(node.Spec.PoolKubelet) == node.Status?.PoolKubeletId && !MachineProgress.IsUnderWay(node);
+
+    private static ReleaseFailure? FailureOf(ControlPlaneNode node, ReleaseVersion? version)
+    {
+        var package = node.Spec.PoolMachine is { } machine ? MachineConfiguration.Read(machine)?.KubeletPackage : null;
+        var what = $"kubelet v{version} failed on {node.Metadata.Name}";
+        // A package source that lags behind, or a package manager that is busy, looks like any other failure of the machine.
+        if (ReleaseVersion.TryParse(package) == version)
+            return MachineProgress.Failure(node) is { } problem ? new($"{what}: {problem}", MayBeMissing: true) : null;
+
+        return
+            PoolKubelet.Read(node.Spec.PoolKubelet)?.Program?.Version == version && !HasProved(node) && PoolView.FailureOf(node) is { } why
+            ? new($"{what}: {why}", MayBeMissing: node.Status?.MissingImage is not null)
+            : null;
+    }
+}

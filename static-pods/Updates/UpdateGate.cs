@@ -1,0 +1,57 @@
+using Cpctl.Api.Contract.Resources;
+using Cpctl.StaticPods.Rollouts;
+using Cpctl.StaticPods.Status;
+
+namespace Cpctl.StaticPods.Updates;
+
+/// <summary>
+/// Whether an update that is under way may change a further node. Rollouts and pools ask with what they see themselves, so that no node
+/// slips through before the update has noticed the last one. The way back is never held up. Pure.
+/// </summary>
+internal static class UpdateGate
+{
+    /// <summary>Every other change of the spec waits with the update, because its revision contains the release.</summary>
+    private const string Cancel = "to take it back, set spec.updates.automatic to None";
+
+    /// <param name="controlPlane">With the effective spec.</param>
+    /// <param name="done">How many control-plane nodes have committed the latest revision.</param>
+    /// <param name="now">The clock.</param>
+    /// <returns>Null when the next control-plane node may begin.</returns>
+    public static RolloutStep? ForRollout(ControlPlane controlPlane, int done, DateTimeOffset now) =>
+        UnderWay(controlPlane) is not { CompletedAt: null } target ? null
+        : Pause(controlPlane.Spec, now) is { } pause
+            ? new RolloutStep.Paused($"{Waits(target, pause.Message)} ({Cancel})", IsByUpdate: true)
+        : target.Verified is not { } verified || done > verified ? new RolloutStep.Wait(Verifies(target))
+        : null;
+
+    /// <returns>Why no further kubelet may change, as a clause; null when one may.</returns>
+    public static string? ForKubelets(ControlPlane controlPlane, IReadOnlyList<KubeNode> nodes, DateTimeOffset now) =>
+        UnderWay(controlPlane) is not { } target ? null
+        : target.CompletedAt is null ? $"kubelets change when the control plane runs release {target.Name}"
+        : Pause(controlPlane.Spec, now) is { } pause ? Waits(target, pause.Message)
+        : IsVerificationDue(target, KubeletOutcome.CountChanged(controlPlane.Spec, nodes)) ? Verifies(target)
+        : null;
+
+    /// <summary>After the first kubelet, and whenever their number has doubled: each verification starts a pod on every node.</summary>
+    public static bool IsVerificationDue(UpdateTarget target, int kubelets) => kubelets >= Math.Max(1, 2 * (target.Verified ?? 0));
+
+    /// <summary>The target, until it is finished or somebody has asked for a later version.</summary>
+    public static UpdateTarget? UnderWay(ControlPlane controlPlane) =>
+        controlPlane is { Spec.Updates: not null, Status.Updates.Target: { FinishedAt: null } target }
+        && !EffectiveSpec.IsLater(controlPlane.Spec.Version, target.Kubernetes)
+            ? target
+            : null;
+
+    /// <summary>Null when updates may change nodes now.</summary>
+    public static UpdateObstacle? Pause(ControlPlaneSpec spec, DateTimeOffset now) =>
+        spec.Updates is not { } updates ? null
+        : updates.Hold ? UpdateObstacles.Held
+        : updates.Windows.Count == 0 ? null
+        : !UpdateWindows.AreValid(spec) ? UpdateObstacles.Of(ConditionReasons.OutsideWindow, "spec.updates is invalid")
+        : UpdateWindows.OpenUntil(updates.Windows, now) is not null ? null
+        : UpdateObstacles.Of(ConditionReasons.OutsideWindow, UpdateWindows.Next(updates.Windows, now));
+
+    private static string Waits(UpdateTarget target, string why) => $"the update to {target.Name} waits: {why}";
+
+    private static string Verifies(UpdateTarget target) => $"the update to {target.Name} verifies the cluster first";
+}

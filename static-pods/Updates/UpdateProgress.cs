@@ -1,0 +1,140 @@
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Contract.Text;
+using Cpctl.StaticPods.Status;
+
+namespace Cpctl.StaticPods.Updates;
+
+/// <summary>
+/// The next step of an update that is under way: the cluster is verified as it is, then after each control-plane node, then as kubelets
+/// follow. Holds always: only what has become worse counts against a release, and nothing returns to a version that can't read the stored
+/// data. Pure.
+/// </summary>
+internal static class UpdateProgress
+{
+    private const int MostProblemsNamed = 3;
+
+    /// <summary>Mirrors get new images and packages within a day.</summary>
+    private static readonly TimeSpan RetryAfter = TimeSpan.FromDays(1);
+
+    /// <summary>For how many changed nodes the cluster is to be verified now; null when no verification is due.</summary>
+    public static int? DueVerification(UpdateSituation situation)
+    {
+        var (nodes, kubelets) = (situation.Outcome, situation.Kubelets);
+        return UpdateGate.UnderWay(situation.ControlPlane) switch
+        {
+            null => null,
+            _ when nodes.IsBusy || FailureOf(situation) is not null => null,
+            { Verified: null } => 0,
+            { CompletedAt: null } target => nodes.Changed > target.Verified ? nodes.Changed : null,
+            _ when kubelets.IsBusy => null,
+            var target when UpdateGate.IsVerificationDue(target, kubelets.Changed) => kubelets.Changed,
+            var target => kubelets.Behind.Count == 0 && kubelets.Changed > target.Verified ? kubelets.Changed : null,
+        };
+    }
+
+    /// <param name="status">With a target that is not finished.</param>
+    /// <param name="situation">What became of it.</param>
+    public static UpdatesStatus Next(UpdatesStatus status, UpdateSituation situation)
+    {
+        var (target, now) = (status.Target!, Rfc3339.WholeSecond(situation.Now));
+        // Somebody has asked for a later version meanwhile: what fails now is theirs.
+        if (UpdateGate.UnderWay(situation.ControlPlane) is null)
+            return situation.Outcome.IsInstalled ? status with { Target = target with { CompletedAt = now, FinishedAt = now } } : status;
+
+        if (FailureOf(situation) is { } failure)
+            return GiveUp(status, failure, situation);
+
+        if (target.CompletedAt is null && situation.ControlPlane.Spec.Updates!.Automatic == AutomaticUpdates.None)
+            return status with { Target = Retreat(target, status.Previous, new("it is cancelled"), situation).Target, Previous = null };
+
+        if (DueVerification(situation) is { } changed)
+            return situation.Verification is { } result ? Judge(status, changed, result, situation) : status;
+
+        return target switch
+        {
+            { CompletedAt: null } when situation.Outcome.IsInstalled && target.Verified is not null => status with
+            {
+                Target = target with { CompletedAt = now, Verified = situation.Kubelets.Changed },
+            },
+            { CompletedAt: not null } when situation is { Kubelets: { Behind: [], IsBusy: false }, Outcome.IsBusy: false } => status with
+            {
+                Target = target with { FinishedAt = now },
+            },
+            _ => status with { Blocked = Obstacle(situation) },
+        };
+    }
+
+    private static ReleaseFailure? FailureOf(UpdateSituation situation) =>
+        situation.Index?.Releases.FirstOrDefault(release => release.Name == situation.Status.Target?.Name)?.Withdrawn is { } why
+            ? new($"its publisher has withdrawn it: {why}")
+        : situation.Status.Target?.CompletedAt is null ? situation.Outcome.Failure
+        : situation.Kubelets.Failure;
+
+    private static UpdateObstacle? Obstacle(UpdateSituation situation) =>
+        UpdateGate.Pause(situation.ControlPlane.Spec, situation.Now)
+        ?? (situation.Kubelets.BlockedDrains is { } drains ? UpdateObstacles.Of(ConditionReasons.DrainBlocked, drains) : null);
+
+    /// <summary>The cluster has as long to pass as a node has to become healthy.</summary>
+    private static UpdatesStatus Judge(UpdatesStatus status, int changed, VerificationResult result, UpdateSituation situation)
+    {
+        var target = status.Target!;
+        var problems = result
+            .Problems.Where(problem => !problem.IsExcused && !target.KnownProblems.Contains(problem.Key, StringComparer.Ordinal))
+            .ToArray();
+        var limit = GoDuration.Parse(situation.ControlPlane.Spec.Rollout.VerifyTimeout);
+        if (problems.Length > 0 && (result.Attempts < 2 || result.Elapsed < limit))
+            return status;
+
+        if (target.Verified is null)
+            return status with
+            {
+                Target = target with { Verified = changed, KnownProblems = [.. result.Problems.Select(problem => problem.Key)] },
+            };
+
+        if (problems.Length == 0)
+            return status with { Target = target with { Verified = changed } };
+
+        var with = target.CompletedAt is null ? $"{changed} of {situation.Nodes} control-plane nodes" : $"{changed} of its kubelets";
+        var named = string.Join("; ", problems.Take(MostProblemsNamed).Select(problem => problem.Text));
+        return GiveUp(status, new($"with {with} changed, the cluster fails its verification: {named}"), situation);
+    }
+
+    private static UpdatesStatus GiveUp(UpdatesStatus status, ReleaseFailure failure, UpdateSituation situation)
+    {
+        var (next, consequence) = Retreat(status.Target!, status.Previous, failure, situation);
+        var failed = new FailedRelease
+        {
+            Name = status.Target!.Name,
+            At = Rfc3339.WholeSecond(situation.Now),
+            Message = $"{failure.Message} ({consequence})",
+            RetryAt = failure.MayBeMissing ? Rfc3339.WholeSecond(situation.Now) + RetryAfter : null,
+        };
+        return status with { Target = next, Previous = null, Failed = [.. status.Failed, failed] };
+    }
+
+    /// <summary>As far back as stored data allows. A minor version may write its own format as soon as the last node runs it.</summary>
+    private static (UpdateTarget? Target, string Consequence) Retreat(
+        UpdateTarget target,
+        UpdateTarget? before,
+        ReleaseFailure failure,
+        UpdateSituation situation
+    )
+    {
+        if (before is null)
+            return (null, "nodes return to the versions of the spec");
+
+        var isEverywhere = target.CompletedAt is not null || situation.Outcome.IsEverywhere;
+        var isOfKubelet = target.CompletedAt is not null && situation.Kubelets.Failure is not null;
+        if (isOfKubelet || (isEverywhere && ReleaseChoice.IsOtherMinor(target.Kubernetes, before.Kubernetes)))
+        {
+            var kept = ReleaseTargets.WithoutKubelets(target, before, situation.Now);
+            return (kept, $"the control plane keeps the release, and kubelets run {kept.KubeletTag!.Split('@')[0]}");
+        }
+
+        // A node that lacks an image has stopped nothing.
+        var mayBeEverywhere = isEverywhere || (situation.Outcome.HasReachedAll && !failure.MayBeMissing);
+        return mayBeEverywhere && ReleaseChoice.IsOtherMinor(target.Etcd, before.Etcd)
+            ? (ReleaseTargets.WithEtcdOf(target, before), $"nodes return to {before.Name}, but keep etcd {target.Etcd}")
+            : (before, $"nodes return to {before.Name}");
+    }
+}

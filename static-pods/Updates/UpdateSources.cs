@@ -1,0 +1,51 @@
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Kubernetes;
+using Cpctl.StaticPods.Updates.Releases;
+using Cpctl.StaticPods.Upgrades;
+using Cpctl.StaticPods.Upgrades.Facts;
+using Cpctl.StaticPods.Verification;
+
+namespace Cpctl.StaticPods.Updates;
+
+/// <summary>What updates learn from outside the operator's caches.</summary>
+/// <param name="ReadIndex">As in <see cref="IndexWatch"/>.</param>
+/// <param name="Plan">What `cpctl upgrade plan` says of a target.</param>
+/// <param name="Verify">What `cpctl verify` finds.</param>
+internal sealed record UpdateSources(
+    Func<UpdatesSpec, CancellationToken, Task<SignedIndex>> ReadIndex,
+    Func<UpdateTarget, CancellationToken, Task<UpgradePlan>> Plan,
+    Func<CancellationToken, Task<IReadOnlyList<CheckResult>>> Verify
+)
+{
+    /// <summary>Plans list objects of every kind, and checks run pods: the operator's own role allows neither.</summary>
+    /// <param name="readIndex">Fetches the index.</param>
+    /// <param name="administrate">Runs work with a client that may do everything, for that moment.</param>
+    /// <param name="time">Clock.</param>
+    public static UpdateSources Of(
+        Func<UpdatesSpec, CancellationToken, Task<SignedIndex>> readIndex,
+        Func<Func<KubernetesClient, Task>, Task> administrate,
+        TimeProvider time
+    )
+    {
+        return new(
+            readIndex,
+            (target, cancellationToken) => WithAsync(api => PlanAsync(api, target, cancellationToken)),
+            cancellationToken =>
+                WithAsync<IReadOnlyList<CheckResult>>(async api =>
+                    await new ClusterVerification(api, api.ExecAsync, time, ClusterVerification.DefaultLimit)
+                        .RunAsync(cancellationToken)
+                        .ToListAsync(cancellationToken)
+                )
+        );
+
+        async Task<T> WithAsync<T>(Func<KubernetesClient, Task<T>> work)
+        {
+            T result = default!;
+            await administrate(async api => result = await work(api));
+            return result;
+        }
+    }
+
+    public static async Task<UpgradePlan> PlanAsync(IKubernetesClient api, UpdateTarget target, CancellationToken cancellationToken) =>
+        UpgradePlan.Of(await new UpgradeFactsReader(api).ReadAsync(spec => spec, target, cancellationToken));
+}
