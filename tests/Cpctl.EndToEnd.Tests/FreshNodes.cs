@@ -1,6 +1,7 @@
 using System.Text.Json.Nodes;
 using Cpctl.DevCluster;
 using Cpctl.DevCluster.Clusters;
+using Cpctl.DevCluster.Images;
 using Cpctl.DevCluster.Installation;
 using Cpctl.DevCluster.Nodes;
 
@@ -64,6 +65,9 @@ public sealed class FreshNodes : IAsyncLifetime, ICollectionFixture<FreshNodes>
             }
         }
     }
+
+    /// <summary>Puts images on every node.</summary>
+    public Task ImportAsync(params ImageArchive[] images) => _cluster.ImportAsync(images, TestContext.Current.CancellationToken);
 
     /// <summary>HOST:PORT of the load balancer.</summary>
     public string Endpoint => _cluster.LoadBalancer.Address + ":6443";

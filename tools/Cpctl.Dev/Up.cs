@@ -1,3 +1,4 @@
+using System.Text.Json.Nodes;
 using Cpctl.DevCluster;
 using Cpctl.DevCluster.Clusters;
 using Cpctl.DevCluster.Installation;
@@ -15,7 +16,10 @@ internal sealed class Up(Toolchain toolchain, int nodes, int workers, bool withR
         using var cluster = new Cluster(ClusterSettings.Development, progress);
         progress.Say($"Kubernetes {toolchain.Kubernetes.Version}, etcd {toolchain.Etcd.Version}, {toolchain.CpctlImage!.Name}");
         if (withRegistry)
-            await cluster.AddRegistryAsync(toolchain, cancellationToken);
+        {
+            var kubelet = await Toolchain.KubeletImageAsync(toolchain.Kubernetes, progress, cancellationToken);
+            await cluster.AddRegistryAsync(toolchain with { Images = [.. toolchain.Images, kubelet] }, cancellationToken);
+        }
         if (nodes + workers > 1 && !withVirtualAddress)
             await cluster.AddLoadBalancerAsync(toolchain, cancellationToken);
         var controlPlane = await MachinesAsync(cluster, "cp", nodes, cancellationToken);
@@ -26,7 +30,7 @@ internal sealed class Up(Toolchain toolchain, int nodes, int workers, bool withR
             VirtualAddress = withVirtualAddress ? cluster.Settings.VirtualAddress : null,
         };
         var first = controlPlane[0];
-        await installer.BootstrapAsync(first, cancellationToken: cancellationToken);
+        await installer.BootstrapAsync(first, withRegistry ? TakeKubeletsFromImage : null, cancellationToken);
         await Task.WhenAll(
             installer.JoinAsync(first, await MissingAsync(controlPlane.Skip(1), cancellationToken), cancellationToken: cancellationToken),
             installer.JoinAsync(first, await MissingAsync(workerNodes, cancellationToken), worker: true, cancellationToken)
@@ -38,6 +42,9 @@ internal sealed class Up(Toolchain toolchain, int nodes, int workers, bool withR
         Say(await installer.EndpointAsync(first, cancellationToken), HostTools.LinkKubectl(toolchain.Kubernetes));
         return 0;
     }
+
+    private static void TakeKubeletsFromImage(JsonObject file) =>
+        file["spec"]!["kubelet"]!["source"] = new JsonObject { ["type"] = "Image" };
 
     private async Task<IReadOnlyList<Node>> MachinesAsync(Cluster cluster, string kind, int count, CancellationToken cancellationToken)
     {

@@ -17,7 +17,8 @@ public static class DevPaths
 
     public static string Tool(string path) => Path.Combine(Repository, "tools", path);
 
-    internal static string? Variable(string name) => Environment.GetEnvironmentVariable(name) is { Length: > 0 } value ? value : null;
+    /// <summary>Of the environment; null when it is empty.</summary>
+    public static string? Variable(string name) => Environment.GetEnvironmentVariable(name) is { Length: > 0 } value ? value : null;
 
     private static string FindRepository()
     {

@@ -41,6 +41,13 @@ public sealed record Toolchain(
         CancellationToken cancellationToken
     ) => new ImageFactory(progress, cancellationToken).KubernetesImagesAsync(kubernetes);
 
+    /// <summary>The image from which nodes take a release's kubelet.</summary>
+    public static Task<ImageArchive> KubeletImageAsync(
+        KubernetesRelease kubernetes,
+        Progress progress,
+        CancellationToken cancellationToken
+    ) => new ImageFactory(progress, cancellationToken).KubeletImageAsync(kubernetes);
+
     /// <summary>Makes what is missing; seconds when everything is in the caches.</summary>
     /// <param name="version">Kubernetes version; null for the default or what KUBE_BIN_DIR holds.</param>
     /// <param name="withCpctl">False leaves the product out (the baseline of benchmarks).</param>

@@ -1,158 +1,191 @@
-using System.Globalization;
 using System.Text.Json.Nodes;
-using Cpctl.DevCluster.Images;
-using Cpctl.DevCluster.Installation;
-using Cpctl.DevCluster.Nodes;
-using Cpctl.EndToEnd.Tests.Rollouts;
+using Cpctl.DevCluster;
+using Cpctl.DevCluster.Load;
+using Cpctl.DevCluster.Releases;
 
 namespace Cpctl.EndToEnd.Tests.Upgrades;
 
-/// <summary>
-/// An index gains a release whose scheduler is broken, and then a good one. The first is stopped at one node, taken back and remembered;
-/// the second gets everywhere. Both are the present release under other names.
-/// </summary>
-[Collection(SharedCluster.Collection)]
-[Trait("Category", "Soak")]
-public sealed class AutomaticUpdateTests(SharedCluster cluster)
+/// <summary>An index gains releases, good ones and bad ones, and the cluster installs or leaves them by itself.</summary>
+[Collection(FreshNodes.Collection)]
+public sealed class AutomaticUpdateTests(FreshNodes fresh)
 {
-    private static readonly string[] Programs = [.. ImageNames.KubernetesComponents, ImageNames.KubeProxy];
+    /// <summary>Folders with the binaries of the following minor versions, with colons between them.</summary>
+    private const string NextMinors = "KUBE_NEXT_BIN_DIRS";
 
-    private int _published;
+    /// <summary>Kubernetes 1.22 no longer serves its API version.</summary>
+    private const string OldIngress = """
+        apiVersion: extensions/v1beta1
+        kind: Ingress
+        metadata: {name: web}
+        spec: {backend: {serviceName: web, servicePort: 80}}
+        """;
 
-    private Node First => cluster.Nodes[0];
+    private static readonly LoadOptions Load = new() { EtcdWritesPerSecond = 20, ApiRequestsPerSecond = 2 };
 
-    private ControlPlaneEdit Edit => cluster.Edit();
+    private string Installed => fresh.Toolchain.Kubernetes.Version;
 
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task Index_GainsABadReleaseThenAGoodOne_OnlyTheGoodOneStays()
-    {
-        var before = (string)(await Edit.ReadAsync(Cancellation))["status"]!["version"]!;
-        var (bad, good) = (Later(before, 1), Later(before, 2));
-        using var server = await ReleaseServer.StartAsync(First.Address[..First.Address.LastIndexOf('.')] + ".1");
-        try
+    [Trait("Category", "Nodes")]
+    [Trait("Matrix", "Representative")]
+    public Task PatchRelease_OnOneNode_ReachesKubernetesCpctlAndKubelet() => UpdatedCluster.RunAsync(fresh, ["cp1"], "5m", async cluster =>
         {
-            await NameImagesAsync(before, bad, good);
-            await BackUpAsync();
-            var settled = await ApplyAsync(
-                RolloutSteps.Impatient(
-                    new JsonObject
-                    {
-                        ["updates"] = new JsonObject { ["source"] = server.Url, ["publicKeys"] = new JsonArray(server.PublicKey) },
-                    }
-                )
-            );
-            var serving = await ServingAsync();
+            await cluster.InstallsAsync(await cluster.PublishPatchAsync());
 
-            await PublishAsync(server, bad);
-            await Eventually.HoldsAsync($"{bad} is remembered as failed", RolloutSteps.Patience, async () =>
-                (string?)(await FailedAsync())?["name"] == bad ? null : await WhyAsync()
-            );
-            var failed = (string)(await FailedAsync())!["message"]!;
-            await Edit.WaitForRolloutAsync(settled + 1, RolloutSteps.Patience, Cancellation);
-            Assert.Equal(before, (string?)(await Edit.ReadAsync(Cancellation))["status"]!["version"]);
-            Assert.Contains($" on {Assert.Single(await TouchedAsync(serving))}: ", failed, StringComparison.Ordinal);
+            var controlPlane = await cluster.First.ControlPlaneAsync();
+            Assert.Equal(Installed, (string?)controlPlane["spec"]!["version"]);
+            Assert.EndsWith("/cpctl:9.0.0", (string?)controlPlane["status"]!["cpctlImage"], StringComparison.Ordinal);
+            Assert.Empty(controlPlane["status"]!["updates"]!["target"]!["knownProblems"]!.AsArray());
+        });
 
-            await PublishAsync(server, good);
-            await Eventually.HoldsAsync($"every node runs {good}", RolloutSteps.Patience, async () =>
-                (await UpdatesAsync())?["target"]?["completedAt"] is not null ? null : await WhyAsync()
-            );
-            var controlPlane = await Edit.ReadAsync(Cancellation);
-            Assert.Equal((good, before), ((string?)controlPlane["status"]!["version"], (string?)controlPlane["spec"]!["version"]));
-        }
-        finally
+    [Fact]
+    [Trait("Category", "Soak")]
+    public Task Releases_OnFiveNodesUnderLoad_ABadOneStopsAtTheFirstAndAGoodOneCostsNoRequest() =>
+        UpdatedCluster.RunAsync(fresh, ["cp1", "cp2", "cp3", "w1", "w2"], "90s", async cluster =>
         {
-            // Without updates the spec's versions count again: nodes that join later have no other images.
-            await Edit.PatchAsync(RolloutSteps.Patient(new JsonObject { ["updates"] = null, ["backup"] = null }), Cancellation);
-            await First.KubectlAsync("delete etcdbackups --all");
-            await Eventually.HoldsAsync($"every node runs {before} again", RolloutSteps.Patience, async () =>
-                (string?)(await Edit.ReadAsync(Cancellation))["status"]!["version"] == before ? null : await WhyAsync()
-            );
-            await Edit.SettledAsync();
-        }
-    }
+            await using var load = await ClusterLoad.StartAsync(cluster.ControlPlane, fresh.Endpoint.Split(':')[0], Load, Cancellation);
+            var (from, before) = (load.Clock.Now, await ProcessesAsync(cluster));
 
-    private static string Later(string version, int patches)
-    {
-        var patch = version.LastIndexOf('.') + 1;
-        return string.Create(
-            CultureInfo.InvariantCulture,
-            $"{version[..patch]}{int.Parse(version[patch..], CultureInfo.InvariantCulture) + patches}"
-        );
-    }
+            var reason = await cluster.GivesUpAsync(await cluster.PublishPatchAsync(broken: "kube-scheduler"));
+            await cluster.RunsAsync(Installed, Installed);
+            var touched = Assert.Single(await ProcessesAsync(cluster), node => node.Value != before[node.Key]);
+            Assert.Contains($" on {touched.Key}: ", reason, StringComparison.Ordinal);
 
-    private async Task NameImagesAsync(string before, string bad, string good)
-    {
-        var tags = new List<string>();
-        foreach (var program in Programs)
+            await cluster.SetAsync("windows", Window("0 0 29 2 *"));
+            var good = await cluster.PublishPatchAsync();
+            await cluster.UntilAsync("it waits for a window", updates => (string?)updates["blocked"]?["reason"] == "OutsideWindow");
+            await cluster.SetAsync("windows", Window("* * * * *"));
+            await cluster.InstallsAsync(good);
+
+            var report = await load.StopAsync(from, Cancellation);
+            NothingIsLost.In(report);
+            foreach (var way in report.Api)
+                Log.Progress.Say(
+                    $"{way.Name}: {way.Failures.Count} of {way.Requests} failed, longest gap {way.WriteGap?.Length.TotalSeconds:0.0} s"
+                );
+            Assert.Empty(report.Api.Where(way => way.Name is "load balancer" or "service").SelectMany(way => way.Failures));
+        });
+
+    [Fact]
+    [Trait("Category", "Soak")]
+    public Task Update_WindowClosedHeldAndOperatorsKilled_FinishesItsNodeAndGoesOnLater() =>
+        UpdatedCluster.RunAsync(fresh, ["cp1", "cp2", "cp3"], "5m", async cluster =>
         {
-            var present = ImageNames.Kubernetes(program, before);
-            tags.Add(Tag(program == "kube-scheduler" ? ImageNames.Pause : present, ImageNames.Kubernetes(program, bad)));
-            tags.Add(Tag(present, ImageNames.Kubernetes(program, good)));
-        }
+            var version = await cluster.PublishPatchAsync();
+            await StopsAfterAsync(1, "windows", Window("0 0 29 2 *"), "OutsideWindow");
+            await StopsAfterAsync(2, "hold", true, "UpdatesHeld");
+            await cluster.UntilAsync("kubelets follow", updates => updates["target"]?["completedAt"] is not null);
+            await KillOperatorsAsync();
+            await cluster.InstallsAsync(version);
 
-        foreach (var node in cluster.Nodes)
-            await node.BashAsync(string.Join(" && ", tags));
-
-        static string Tag(string image, string name) => $"ctr -n k8s.io images tag --force {image} {name}";
-    }
-
-    private async Task BackUpAsync()
-    {
-        await Edit.SettledAsync();
-        await ApplyAsync(
-            new JsonObject
+            async Task StopsAfterAsync(int nodes, string field, JsonNode value, string reason)
             {
-                ["backup"] = new JsonObject
-                {
-                    ["plaintext"] = true,
-                    ["destination"] = new JsonObject { ["directory"] = "/srv/backups" },
-                },
+                await Eventually.HoldsAsync($"node {nodes} begins", TimeSpan.FromMinutes(5), async () =>
+                    await ToldAsync() == nodes ? null : "not yet"
+                );
+                await cluster.SetAsync(field, value);
+                await KillOperatorsAsync();
+                await cluster.UntilAsync(reason, updates =>
+                    (int?)updates["target"]?["verified"] == nodes && (string?)updates["blocked"]?["reason"] == reason
+                );
+                await cluster.Edit.SaysAsync("Progressing", "False", $"the update to {version} waits");
+                Assert.Equal(nodes, await ToldAsync());
+                await cluster.SetAsync(field, null);
             }
-        );
-        await First.ApplyAsync("apiVersion: cpctl.dev/v1beta1\nkind: EtcdBackup\nmetadata: {name: before-updates}\nspec: {}");
-        await Eventually.HoldsAsync("there is a verified backup", RolloutSteps.Patience, async () =>
-            (await Edit.ReadAsync(Cancellation))["status"]?["backup"]?["lastVerifiedAt"] is null ? "not yet" : null
-        );
-    }
 
-    /// <summary>A change that makes a revision.</summary>
-    /// <returns>The revision, once every node runs it.</returns>
-    private async Task<long> ApplyAsync(JsonObject spec)
+            async Task<int> ToldAsync()
+            {
+                var updates = (await cluster.First.ControlPlaneAsync())["status"]!["updates"];
+                var revisions = await cluster.Edit.RevisionsAsync(Cancellation);
+                var newest = revisions.Max(node => node.Target);
+                return updates?["target"]?["verified"] is null ? 0 : revisions.Count(node => node.Target == newest);
+            }
+
+            Task KillOperatorsAsync() =>
+                Task.WhenAll(cluster.ControlPlane.Select(node => node.BashAsync("pkill -KILL -f 'cpctl operato[r]' || true")));
+        });
+
+    [Fact]
+    [Trait("Category", "Soak")]
+    public Task Releases_ThatBreakEachPart_AreLeftAndTheNextOneIsInstalled() =>
+        UpdatedCluster.RunAsync(fresh, ["cp1", "w1"], "40s", async cluster =>
+        {
+            foreach (var component in new[] { "kube-apiserver", "etcd", "cpctl" })
+            {
+                Assert.Contains(
+                    component,
+                    await cluster.GivesUpAsync(await cluster.PublishPatchAsync(component)),
+                    StringComparison.Ordinal
+                );
+                await cluster.RunsAsync(Installed, Installed);
+            }
+
+            // This kubelet is healthy and starts pods: only a verification finds that it serves no logs.
+            var silent = await cluster.PublishPatchAsync(misspelt: "containerLogs");
+            Assert.Contains("fails its verification: logs/cp1", await cluster.GivesUpAsync(silent), StringComparison.Ordinal);
+            await cluster.RunsAsync(Installed, Installed);
+
+            var crashing = await cluster.PublishPatchAsync(misspelt: "hostname-override");
+            Assert.Contains($"kubelet {crashing} failed on cp1", await cluster.GivesUpAsync(crashing), StringComparison.Ordinal);
+            await cluster.RunsAsync(crashing, Installed);
+
+            await cluster.InstallsAsync(await cluster.PublishPatchAsync());
+        });
+
+    /// <summary>With other releases than renamed ones, this is the test of real minor versions.</summary>
+    [Fact]
+    [Trait("Category", "Soak")]
+    public Task Minors_AreInstalledOneByOne_AndARemovedApiInUseStopsThem() =>
+        UpdatedCluster.RunAsync(fresh, ["cp1", "w1", "w2"], "5m", async cluster =>
+        {
+            var minors = await MinorsAsync();
+            var isRemoved = minors.Exists(release => release.Version.StartsWith("v1.22.", StringComparison.Ordinal));
+            await cluster.First.KubectlAsync($"create deployment web --replicas=2 --image={SharedCluster.PauseImage}");
+            await cluster.First.KubectlAsync("create poddisruptionbudget web --selector=app=web --min-available=1");
+            if (isRemoved)
+                await cluster.First.ApplyAsync(OldIngress);
+            foreach (var release in minors)
+                await cluster.PublishAsync(release);
+
+            await cluster.SetAsync("automatic", "Minor");
+
+            if (isRemoved)
+            {
+                await cluster.UntilAsync("the Ingress stops it", updates => (string?)updates["blocked"]?["reason"] == "RemovedApiInUse");
+                await cluster.Edit.SaysAsync("UpdateBlocked", "True", "1 object was written in it by kubectl-client-side-apply");
+                await cluster.First.KubectlAsync("delete ingresses.v1.networking.k8s.io web");
+                await cluster.SetAsync("soakDuration", "0");
+            }
+
+            await cluster.InstallsAsync(minors[^1].Version);
+            Assert.All(await cluster.First.ListAsync("nodes"), node => Assert.Null(node["spec"]?["unschedulable"]));
+        });
+
+    private async Task<List<KubernetesRelease>> MinorsAsync()
     {
-        var newest = (await Edit.NumbersAsync(Cancellation))[^1];
-        await Edit.PatchAsync(spec, Cancellation);
-        return (await Edit.WaitForRolloutAsync(newest, RolloutSteps.Patience, Cancellation))[0].Current!.Value;
+        var releases = new List<KubernetesRelease>();
+        foreach (var folder in DevPaths.Variable(NextMinors)?.Split(':') ?? [])
+            releases.Add(await KubernetesRelease.ReadAsync(folder, Cancellation));
+        var parts = Installed.Split('.');
+        return releases.Count > 0
+            ? releases
+            :
+            [
+                await fresh.Toolchain.Kubernetes.RenamedAsync(
+                    $"{KubernetesRelease.NextPatch($"{parts[0]}.{parts[1]}")}.{parts[2]}",
+                    Cancellation
+                ),
+            ];
     }
 
-    /// <summary>With the commands that a publisher uses. The edit has the operator look now, and not within the hour.</summary>
-    private async Task PublishAsync(ReleaseServer server, string version)
+    private static JsonArray Window(string schedule) => new(new JsonObject { ["schedule"] = schedule, ["duration"] = "1h" });
+
+    private static async Task<Dictionary<string, string>> ProcessesAsync(UpdatedCluster cluster)
     {
-        var etcd = cluster.EtcdImage[(cluster.EtcdImage.LastIndexOf(':') + 1)..];
-        var index = await First.BashAsync(
-            $"cd /root && cpctl release index $(ls index.json 2> /dev/null) --kubernetes {version} --etcd {etcd} > next.json && mv next.json index.json && cat index.json"
-        );
-        await server.PublishAsync(index);
-        await Edit.PatchAsync(new JsonObject { ["updates"] = new JsonObject { ["soakDuration"] = $"{++_published}ms" } }, Cancellation);
+        var processes = new Dictionary<string, string>(StringComparer.Ordinal);
+        foreach (var node in cluster.ControlPlane)
+            processes[node.Name] = await node.BashAsync("pgrep -x 'kube-apiserver|etcd'");
+        return processes;
     }
-
-    /// <summary>Nodes on which something runs that did not run before.</summary>
-    private async Task<string[]> TouchedAsync(Dictionary<string, string[]> before) =>
-        [.. (await ServingAsync()).Where(node => node.Value.Except(before[node.Key]).Any()).Select(node => node.Key)];
-
-    private async Task<Dictionary<string, string[]>> ServingAsync()
-    {
-        var serving = new Dictionary<string, string[]>(StringComparer.Ordinal);
-        foreach (var node in cluster.Nodes)
-            serving[node.Name] = (await node.BashAsync("pgrep -x 'kube-apiserver|kube-scheduler|etcd'")).Split('\n');
-        return serving;
-    }
-
-    private async Task<JsonNode?> UpdatesAsync() => (await Edit.ReadAsync(Cancellation))["status"]?["updates"];
-
-    private async Task<JsonNode?> FailedAsync() => (await UpdatesAsync())?["failed"]?.AsArray().FirstOrDefault();
-
-    private async Task<string> WhyAsync() =>
-        $"{(await UpdatesAsync())?.ToJsonString()} {(await Edit.ConditionAsync("Progressing"))?.ToJsonString()}";
 }

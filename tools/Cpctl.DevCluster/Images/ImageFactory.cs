@@ -105,6 +105,10 @@ internal sealed class ImageFactory(Progress progress, CancellationToken cancella
         return await WriteAsync(recipe, $"{ImageNames.KubeProxy}-{Fingerprint.OfText(root + Fingerprint.OfFiles(program))}");
     }
 
+    /// <summary>The image from which nodes take the release's kubelet.</summary>
+    public Task<ImageArchive> KubeletImageAsync(KubernetesRelease kubernetes) =>
+        ProgramImageAsync(ImageNames.Kubernetes("kubelet", kubernetes.Version), [kubernetes.Binary("kubelet")], "kubelet");
+
     /// <summary>The image of one etcd release.</summary>
     public Task<ImageArchive> EtcdImageAsync(EtcdRelease etcd) =>
         ProgramImageAsync(

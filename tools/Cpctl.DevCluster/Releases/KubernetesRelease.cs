@@ -57,26 +57,47 @@ public sealed record KubernetesRelease(string Folder, string Version)
         return await ReadAsync(folder, cancellationToken);
     }
 
+    /// <summary>The same programs under the next patch version.</summary>
+    public Task<KubernetesRelease> NextPatchAsync(CancellationToken cancellationToken) =>
+        RenamedAsync(NextPatch(Version), cancellationToken);
+
     /// <summary>
-    /// The same programs under the next patch version: what a build of the same source with another KUBE_GIT_VERSION gives, without the
-    /// build. Versions are texts of one length in the program, so that replacing them moves nothing.
+    /// The same programs under another version: what a build of the same source with another KUBE_GIT_VERSION gives, without the build.
     /// </summary>
-    public async Task<KubernetesRelease> NextPatchAsync(CancellationToken cancellationToken)
+    /// <param name="version">As long as <see cref="Version"/>, so that replacing it in a program moves nothing.</param>
+    public Task<KubernetesRelease> RenamedAsync(string version, CancellationToken cancellationToken) =>
+        CopyAsync(
+            $"{version}-of-{Version}",
+            [.. ImageNames.KubernetesComponents, "kubelet", .. HasKubeProxy ? [ImageNames.KubeProxy] : Array.Empty<string>()],
+            [(Version, version)],
+            cancellationToken
+        );
+
+    /// <summary>The kubelet alone under another version.</summary>
+    /// <param name="version">As for <see cref="RenamedAsync"/>.</param>
+    /// <param name="misspelt">A word that the program has in upper case then, so that what it names does not work; null for none.</param>
+    public Task<KubernetesRelease> KubeletAsync(string version, string? misspelt, CancellationToken cancellationToken) =>
+        CopyAsync(
+            $"{version}-of-{Version}{misspelt}",
+            ["kubelet"],
+            misspelt is null ? [(Version, version)] : [(Version, version), (misspelt, misspelt.ToUpperInvariant())],
+            cancellationToken
+        );
+
+    private async Task<KubernetesRelease> CopyAsync(
+        string name,
+        string[] programs,
+        (string Old, string New)[] changes,
+        CancellationToken cancellationToken
+    )
     {
-        var next = NextPatch(Version);
-        var folder = Path.Combine(DevPaths.Cache, "kubernetes", $"{next}-of-{Version}");
-        Directory.CreateDirectory(folder);
-        string[] programs =
-        [
-            .. ImageNames.KubernetesComponents,
-            "kubelet",
-            .. HasKubeProxy ? [ImageNames.KubeProxy] : Array.Empty<string>(),
-        ];
+        var folder = Directory.CreateDirectory(Path.Combine(DevPaths.Cache, "kubernetes", name)).FullName;
         foreach (var program in programs.Where(program => !File.Exists(Path.Combine(folder, program))))
         {
             var content = await File.ReadAllBytesAsync(Binary(program), cancellationToken);
-            Replace(content, Encoding.ASCII.GetBytes(Version), Encoding.ASCII.GetBytes(next));
-            var beside = Path.Combine(folder, $"{program}.{Environment.ProcessId}");
+            foreach (var (old, next) in changes)
+                Replace(content, Encoding.ASCII.GetBytes(old), Encoding.ASCII.GetBytes(next));
+            var beside = Path.Combine(folder, $"{program}.{Guid.NewGuid():N}");
             await File.WriteAllBytesAsync(beside, content, cancellationToken);
             File.SetUnixFileMode(beside, File.GetUnixFileMode(Binary(program)));
             File.Move(beside, Path.Combine(folder, program), overwrite: true);
@@ -84,7 +105,8 @@ public sealed record KubernetesRelease(string Folder, string Version)
         return await ReadAsync(folder, cancellationToken);
     }
 
-    internal static string NextPatch(string version)
+    /// <exception cref="InvalidOperationException">The next version is longer.</exception>
+    public static string NextPatch(string version)
     {
         var dot = version.LastIndexOf('.');
         var next = $"{version[..dot]}.{int.Parse(version[(dot + 1)..], CultureInfo.InvariantCulture) + 1}";

@@ -1,0 +1,165 @@
+using System.Text.Json.Nodes;
+using Cpctl.DevCluster;
+using Cpctl.DevCluster.Images;
+using Cpctl.DevCluster.Installation;
+using Cpctl.DevCluster.Nodes;
+using Cpctl.DevCluster.Releases;
+
+namespace Cpctl.EndToEnd.Tests.Upgrades;
+
+/// <summary>A new cluster that follows an index of releases and takes its kubelets from images, and the publisher of that index.</summary>
+internal sealed class UpdatedCluster(FreshNodes fresh, Node[] nodes, ReleaseServer server)
+{
+    private static readonly TimeSpan Limit = TimeSpan.FromMinutes(15);
+
+    private string _newest = fresh.Toolchain.Kubernetes.Version;
+    private int _published;
+    private string _told = "";
+
+    public Node First => nodes[0];
+
+    public Node[] ControlPlane => Array.FindAll(nodes, node => node.Name.StartsWith("cp", StringComparison.Ordinal));
+
+    public ControlPlaneEdit Edit => new(First);
+
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
+
+    /// <param name="names">Control-plane nodes begin with cp.</param>
+    /// <param name="verifyTimeout">How long a bad release takes to show.</param>
+    public static Task RunAsync(FreshNodes fresh, string[] names, string verifyTimeout, Func<UpdatedCluster, Task> test) =>
+        fresh.WithNodesAsync(names, async nodes =>
+        {
+            using var server = await ReleaseServer.StartAsync(nodes[0].Address[..nodes[0].Address.LastIndexOf('.')] + ".1");
+            var cluster = new UpdatedCluster(fresh, nodes, server);
+            await cluster.InstallAsync(verifyTimeout);
+            await test(cluster);
+        });
+
+    /// <summary>Publishes the next patch release: the present programs under other names, with a later cpctl.</summary>
+    /// <param name="broken">A component whose image has no such program.</param>
+    /// <param name="misspelt">A word that the kubelet does not know.</param>
+    /// <returns>Its version.</returns>
+    public async Task<string> PublishPatchAsync(string? broken = null, string? misspelt = null)
+    {
+        var toolchain = fresh.Toolchain;
+        var version = _newest = KubernetesRelease.NextPatch(_newest);
+        var (cpctl, etcd) = (
+            $"9.0.{_published}",
+            broken == "etcd" ? KubernetesRelease.NextPatch(toolchain.Etcd.Version) : toolchain.Etcd.Version
+        );
+        (string Component, string Present, string Tag)[] images =
+        [
+            .. ImageNames
+                .KubernetesComponents.Append(ImageNames.KubeProxy)
+                .Select(program => (program, ImageNames.Kubernetes(program, toolchain.Kubernetes.Version), version)),
+            ("cpctl", toolchain.CpctlImage!.Name, cpctl),
+            .. broken == "etcd" ? [("etcd", "", etcd)] : Array.Empty<(string, string, string)>(),
+        ];
+        var tags = images.Select(image =>
+            $"ctr -n k8s.io images tag --force {(image.Component == broken ? ImageNames.Pause : image.Present)} {ImageNames.Repository}/{image.Component}:{image.Tag}"
+        );
+        await Task.WhenAll(nodes.Select(node => node.BashAsync(string.Join(" && ", tags))));
+        if (broken is null)
+            await ImportKubeletAsync(await toolchain.Kubernetes.KubeletAsync(version, misspelt, Cancellation));
+        await PublishAsync($"--kubernetes {version} --etcd {etcd} --cpctl {cpctl}");
+        return version;
+    }
+
+    /// <summary>Publishes other programs.</summary>
+    public async Task PublishAsync(KubernetesRelease release)
+    {
+        await fresh.ImportAsync([.. await Toolchain.KubernetesImagesAsync(release, Log.Progress, Cancellation)]);
+        await ImportKubeletAsync(release);
+        await PublishAsync($"--kubernetes {release.Version} --etcd {fresh.Toolchain.Etcd.Version}");
+    }
+
+    public Task SetAsync(string field, JsonNode? value) => Edit.SetAsync("updates", field, value, Cancellation);
+
+    /// <summary>Waits until the update has ended, and every API server and kubelet has the version.</summary>
+    public async Task InstallsAsync(string version)
+    {
+        await UntilAsync($"{version} is installed", updates =>
+        {
+            Assert.DoesNotContain(updates["failed"]?.AsArray() ?? [], failed => (string?)failed!["name"] == version);
+            return (string?)updates["target"]?["name"] == version && updates["target"]!["finishedAt"] is not null;
+        });
+        await RunsAsync(version, version);
+    }
+
+    /// <returns>Why, as the status remembers it.</returns>
+    public async Task<string> GivesUpAsync(string version)
+    {
+        JsonNode? failed = null;
+        await UntilAsync($"{version} is given up", updates =>
+            (failed = updates["failed"]?.AsArray().FirstOrDefault(one => (string?)one!["name"] == version)) is not null
+        );
+        Log.Progress.Say($"{version}: {failed!["message"]}");
+        return (string)failed["message"]!;
+    }
+
+    /// <summary>Waits until the control plane is at rest with these versions.</summary>
+    public Task RunsAsync(string servers, string kubelets) =>
+        Eventually.HoldsAsync($"API servers run {servers} and kubelets {kubelets}", Limit, async () =>
+        {
+            var status = (await Edit.ReadAsync(Cancellation))["status"]!;
+            var versions = (await First.ListAsync("nodes"))
+                .Select(node => (string?)node["status"]!["nodeInfo"]!["kubeletVersion"])
+                .Distinct();
+            var found = $"{status["version"]} {string.Join(',', versions)} {ConditionOf(status, "Upgradeable")?["message"]}";
+            return found.StartsWith($"{servers} {kubelets} every node is healthy", StringComparison.Ordinal) ? null : found;
+        });
+
+    /// <summary>Waits for a state of status.updates, and logs each step on the way.</summary>
+    public Task UntilAsync(string what, Func<JsonNode, bool> holds) => Eventually.HoldsAsync(what, Limit, async () =>
+        {
+            var status = (await Edit.ReadAsync(Cancellation))["status"]!;
+            var (updates, target) = (status["updates"], status["updates"]?["target"]);
+            var stage =
+                target is null || target["finishedAt"] is not null ? "at rest"
+                : target["completedAt"] is null ? "control plane"
+                : "kubelets";
+            var now =
+                $"{target?["name"]}, {stage}, verified {target?["verified"]}: {ConditionOf(status, "Progressing")?["message"]}; {updates?["blocked"]?["message"]}";
+            if (now != _told)
+                Log.Progress.Say(_told = now);
+            return updates is not null && holds(updates) ? null : now;
+        });
+
+    private static JsonNode? ConditionOf(JsonNode status, string type) =>
+        status["conditions"]?.AsArray().FirstOrDefault(condition => (string?)condition!["type"] == type);
+
+    private async Task InstallAsync(string verifyTimeout)
+    {
+        await fresh.AddLoadBalancerAsync();
+        await ImportKubeletAsync(fresh.Toolchain.Kubernetes);
+        await fresh.Installer.BootstrapAsync(First, Configure, Cancellation);
+        await fresh.Installer.JoinAsync(First, ControlPlane[1..], cancellationToken: Cancellation);
+        await fresh.Installer.JoinAsync(First, nodes.Except(ControlPlane), worker: true, Cancellation);
+        await First.ApplyAsync("apiVersion: cpctl.dev/v1beta1\nkind: EtcdBackup\nmetadata: {name: before-updates}\nspec: {}");
+        await Eventually.HoldsAsync("every kubelet comes from the image", Limit, async () =>
+            (await First.ListAsync("controlplanenodes"))
+                .Where(node => node["status"]?["kubelet"]?["image"] is null || node["status"]!["poolKubeletId"] is null)
+                .Select(node => $"{node["metadata"]!["name"]}: {node["status"]?["phase"]} {node["status"]?["failureReason"]}")
+                .FirstOrDefault()
+        );
+
+        void Configure(JsonObject file)
+        {
+            var spec = file["spec"]!;
+            spec["kubelet"]!["source"] = new JsonObject { ["type"] = "Image" };
+            spec["rollout"] = new JsonObject { ["verifyTimeout"] = verifyTimeout, ["minReadySeconds"] = 1 };
+            spec["backup"] = JsonNode.Parse("""{"plaintext": true, "destination": {"directory": "/srv/backups"}}""");
+            spec["updates"] = new JsonObject { ["source"] = server.Url, ["publicKeys"] = new JsonArray(server.PublicKey) };
+        }
+    }
+
+    private async Task ImportKubeletAsync(KubernetesRelease release) =>
+        await fresh.ImportAsync(await Toolchain.KubeletImageAsync(release, Log.Progress, Cancellation));
+
+    /// <summary>The edit has the operator look now, and not within the hour.</summary>
+    private async Task PublishAsync(string options)
+    {
+        await server.PublishAsync(await First.BashAsync($"cd /root && cpctl release build index.json {options} >&2 && cat index.json"));
+        await SetAsync("soakDuration", $"{++_published}ms");
+    }
+}
