@@ -139,7 +139,9 @@ public static class RolloutPlan
             state.Nodes.FirstOrDefault(other => other.Name != node.Name && other is { IsShuttingDown: true, Reachable: true }) is
             { } leaving
         )
+        {
             return GateDecision.Refuse($"{leaving.Name} is shutting down");
+        }
 
         if (state.Etcd is not { } etcd)
             return GateDecision.Refuse("etcd has not been checked yet");

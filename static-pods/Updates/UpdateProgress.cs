@@ -86,10 +86,12 @@ internal static class UpdateProgress
             return status;
 
         if (target.Verified is null)
+        {
             return status with
             {
                 Target = target with { Verified = changed, KnownProblems = [.. result.Problems.Select(problem => problem.Key)] },
             };
+        }
 
         if (problems.Length == 0)
             return status with { Target = target with { Verified = changed } };

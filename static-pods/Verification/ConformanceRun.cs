@@ -100,7 +100,9 @@ public sealed class ConformanceRun(IKubernetesClient api, TimeProvider time, Tex
                 cancellationToken
             )
         )
+        {
             await news.WriteLineAsync("an earlier command has started the suite: waiting for that run");
+        }
     }
 
     /// <summary>It belongs to the namespace, so that the permission ends with it, whoever deletes it.</summary>

@@ -61,9 +61,11 @@ public sealed class AutomaticUpdateTests(FreshNodes fresh)
             var report = await load.StopAsync(from, Cancellation);
             NothingIsLost.In(report);
             foreach (var way in report.Api)
+            {
                 Log.Progress.Say(
                     $"{way.Name}: {way.Failures.Count} of {way.Requests} failed, longest gap {way.WriteGap?.Length.TotalSeconds:0.0} s"
                 );
+            }
             Assert.Empty(report.Api.Where(way => way.Name is "load balancer" or "service").SelectMany(way => way.Failures));
         });
 
