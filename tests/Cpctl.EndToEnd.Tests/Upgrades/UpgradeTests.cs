@@ -17,8 +17,12 @@ namespace Cpctl.EndToEnd.Tests.Upgrades;
 public sealed class UpgradeTests(SharedCluster cluster)
 {
     private const int WritesPerSecond = 20;
-    private static readonly TimeSpan OfOneNode = TimeSpan.FromMinutes(3);
-    private static readonly TimeSpan OfAllNodes = TimeSpan.FromMinutes(6);
+
+    /// <summary>
+    /// This test runs beside the unit tests, which take half of the processors: an API server then needs minutes to start.
+    /// </summary>
+    private static readonly TimeSpan OfOneNode = TimeSpan.FromMinutes(7);
+    private static readonly TimeSpan OfAllNodes = TimeSpan.FromMinutes(10);
     private static readonly string[] Components = ["kube-apiserver", "kube-controller-manager", "kube-scheduler"];
 
     private ControlPlaneEdit Edit => cluster.Edit();
