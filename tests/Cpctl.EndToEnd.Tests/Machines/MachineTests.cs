@@ -27,7 +27,7 @@ public sealed class MachineTests(SharedCluster cluster)
     {
         var (first, node) = (cluster.Nodes[0], cluster.Nodes[2]);
         var pool = new TestPool(first, "configured");
-        var (before, etcd) = (await node.BashAsync(Look), await node.BashAsync("pgrep -x etcd"));
+        var (before, etcd) = (await node.BashAsync(Look), await node.BashAsync("pgrep --oldest -x etcd"));
         await first.KubectlAsync("create secret generic shipper -n cpctl-system --from-literal=token=for-root-only");
         await pool.ApplyAsync(Spec);
 
@@ -39,7 +39,7 @@ public sealed class MachineTests(SharedCluster cluster)
             "640 root:adm\nfor-root-only",
             (await node.BashAsync("stat -c '%a %U:%G' /etc/shipper/token; cat /etc/shipper/token")).Trim()
         );
-        Assert.Equal(etcd, await node.BashAsync("pgrep -x etcd"));
+        Assert.Equal(etcd, await node.BashAsync("pgrep --oldest -x etcd"));
         Assert.Matches(
             "file /etc/shipper/token +Secret shipper, key token +NodePool configured",
             (await first.CpctlAsync("node", "describe", node.Name)).Output
