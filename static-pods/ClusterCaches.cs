@@ -80,4 +80,10 @@ public sealed class ClusterCaches
 
     /// <summary>To be run all the time.</summary>
     public IReadOnlyList<IController> All => [ControlPlanes, Nodes, RevisionSecrets, KubeNodes, Pools, Backups, ConfigMaps, OtherSecrets];
+
+    /// <summary>
+    /// The etcd of the revision that the status calls the latest. Null while that one is deleted: the one before it is nobody's wish.
+    /// </summary>
+    public ReleaseVersion? WantedEtcd() =>
+        ControlPlanes.Get(null, ControlPlane.OnlyName)?.Status?.LatestRevision is { } latest ? Revisions.EtcdOf(latest) : null;
 }

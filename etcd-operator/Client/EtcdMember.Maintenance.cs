@@ -1,3 +1,4 @@
+using Cpctl.Api.Contract.Resources;
 using Etcdserverpb;
 
 namespace Cpctl.Etcd.Client;
@@ -90,6 +91,23 @@ public sealed partial class EtcdMember
         {
             return e.Reason.Contains("downgrade job in progress", StringComparison.Ordinal);
         }
+    }
+
+    /// <summary>
+    /// Has every member prepare its data for the minor release of <paramref name="to"/>, which takes some seconds. The leader ends the
+    /// downgrade when all members run that release.
+    /// </summary>
+    public async Task EnableDowngradeAsync(ReleaseVersion to, CancellationToken cancellationToken)
+    {
+        var request = new DowngradeRequest { Action = DowngradeRequest.Types.DowngradeAction.Enable, Version = $"{to with { Patch = 0 }}" };
+        await CallAsync(o => _maintenance.DowngradeAsync(request, o), _timeouts.Change, cancellationToken);
+    }
+
+    /// <summary>Ends a downgrade: the data is written for the oldest member's release again.</summary>
+    public async Task CancelDowngradeAsync(CancellationToken cancellationToken)
+    {
+        var request = new DowngradeRequest { Action = DowngradeRequest.Types.DowngradeAction.Cancel };
+        await CallAsync(o => _maintenance.DowngradeAsync(request, o), _timeouts.Change, cancellationToken);
     }
 
     private static EtcdAlarmKind ToKind(AlarmType type) =>

@@ -55,7 +55,10 @@ public sealed partial class EtcdMember : IDisposable
             answer.IsLearner,
             header.Revision,
             [.. answer.Errors]
-        );
+        )
+        {
+            Storage = StorageState.Of(answer),
+        };
     }
 
     /// <summary>

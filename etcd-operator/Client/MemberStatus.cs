@@ -28,5 +28,8 @@ public sealed record MemberStatus(
     IReadOnlyList<string> Errors
 )
 {
+    /// <summary>Null before etcd 3.6.</summary>
+    public StorageState? Storage { get; init; }
+
     public bool IsLeader => Leader != 0 && Leader == MemberId;
 }

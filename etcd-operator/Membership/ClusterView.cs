@@ -64,6 +64,16 @@ public sealed record ClusterView
         }
     }
 
+    /// <summary>The minor release to which a downgrade is enabled, by the members of 3.6 or later; null when none is.</summary>
+    public ReleaseVersion? DowngradeTo =>
+        Voters
+            .Where(voter => voter is { IsHealthy: true, Status.Storage: not null })
+            .MaxBy(voter => voter.Status!.RaftAppliedIndex)
+            ?.Status!.Storage!.DowngradeTo;
+
+    /// <summary>No member says that its data is written for a later minor release. Members before 3.6 do not say.</summary>
+    public bool IsReadableBy(ReleaseVersion release) => !Members.Any(m => m.Status?.Storage?.Version.IsNewerMinorThan(release) == true);
+
     /// <summary>The same view with what the operator has found out and published.</summary>
     public ClusterView Knowing(EtcdClusterStatus? published) =>
         this with

@@ -4,7 +4,10 @@ using Cpctl.Etcd.Client;
 
 namespace Cpctl.Etcd.Membership;
 
-/// <summary>Asks now and then whether somebody has enabled a downgrade of the cluster: a read through a quorum.</summary>
+/// <summary>
+/// Asks now and then whether somebody has enabled a downgrade of a cluster of 3.5, whose members would not start again: a read through a
+/// quorum. Later releases tell it in their status, and <see cref="DowngradeStep"/> decides.
+/// </summary>
 internal sealed class DowngradeWatch(EtcdMemberPool pool, TimeProvider time)
 {
     private static readonly TimeSpan Fresh = TimeSpan.FromSeconds(30);
@@ -16,6 +19,10 @@ internal sealed class DowngradeWatch(EtcdMemberPool pool, TimeProvider time)
     /// </returns>
     public async Task<string?> LookAsync(ClusterView view, CancellationToken cancellationToken)
     {
+        // Counts as a look: when the last member has gone back to 3.5, the leader needs some seconds to end the downgrade.
+        if (view.Voters.Any(voter => voter.Status?.Storage is not null))
+            _last = (null, time.GetTimestamp());
+
         if ((_last is { } last && time.GetElapsedTime(last.At) < Fresh) || !view.IsLinearizable || view.Leader is not { } leader)
             return _last?.Target;
 

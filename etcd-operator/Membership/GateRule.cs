@@ -37,4 +37,7 @@ public enum GateRule
 
     /// <summary>There are too few voters to spare one.</summary>
     NoVoterToSpare,
+
+    /// <summary>The members have yet to prepare their data for the older release.</summary>
+    DowngradePending,
 }

@@ -17,6 +17,7 @@ public sealed class MembershipController : IController
     private readonly EventRecorder _events;
     private readonly Informer<ControlPlane> _controlPlanes;
     private readonly Informer<ControlPlaneNode> _nodes;
+    private readonly Func<ReleaseVersion?> _release;
     private readonly EtcdCredentialFiles _credentials;
     private readonly MembershipOptions _options;
     private readonly TimeProvider _time;
@@ -26,11 +27,13 @@ public sealed class MembershipController : IController
     );
 
     /// <summary>The informers are run by whoever composes the operator, also while it does not lead.</summary>
+    /// <remarks><paramref name="release"/> gives the etcd that every node is to run; null while that is not known.</remarks>
     public MembershipController(
         IKubernetesClient client,
         EventRecorder events,
         Informer<ControlPlane> controlPlanes,
         Informer<ControlPlaneNode> nodes,
+        Func<ReleaseVersion?> release,
         EtcdCredentialFiles credentials,
         TimeProvider time,
         ILogger<MembershipController> logger,
@@ -41,6 +44,7 @@ public sealed class MembershipController : IController
         _events = events;
         _controlPlanes = controlPlanes;
         _nodes = nodes;
+        _release = release;
         _credentials = credentials;
         _options = options ?? MembershipOptions.Default;
         _time = time;
@@ -60,7 +64,12 @@ public sealed class MembershipController : IController
         var round = new MembershipRound(_client, _events, pool, _options.Limits, _time, _logger);
         while (!cancellationToken.IsCancellationRequested)
         {
-            var outcome = await round.RunAsync(_controlPlanes.Get(null, ControlPlane.OnlyName), _nodes.List(), cancellationToken);
+            var outcome = await round.RunAsync(
+                _controlPlanes.Get(null, ControlPlane.OnlyName),
+                _nodes.List(),
+                _release(),
+                cancellationToken
+            );
             if (outcome != RoundOutcome.Changed)
                 await PauseAsync(outcome == RoundOutcome.Pending ? _options.Busy : _options.Idle, cancellationToken);
         }

@@ -31,6 +31,12 @@ internal sealed class MembershipExecutor(EtcdMemberPool pool, TimeProvider time)
                 await _proof.RunAsync(view, remove.MemberId, cancellationToken);
                 await Leader(view).RemoveAsync(remove.MemberId, cancellationToken);
                 break;
+            case MembershipStep.EnableDowngrade downgrade:
+                await Leader(view).EnableDowngradeAsync(downgrade.To, cancellationToken);
+                break;
+            case MembershipStep.CancelDowngrade:
+                await Leader(view).CancelDowngradeAsync(cancellationToken);
+                break;
             case MembershipStep.Wait or MembershipStep.Nothing:
                 break;
             default:

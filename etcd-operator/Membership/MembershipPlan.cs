@@ -35,6 +35,12 @@ public static class MembershipPlan
             return leaving;
 
         var joining = JoiningStep.Next(view, requests, clock, limits);
-        return joining is MembershipStep.AddLearner ? joining : learner ?? moved ?? leaving ?? joining ?? new MembershipStep.Nothing();
+        if (joining is MembershipStep.AddLearner)
+            return joining;
+
+        var downgrade = DowngradeStep.Next(view, requests.Release);
+        return downgrade is not (null or MembershipStep.Wait)
+            ? downgrade
+            : learner ?? moved ?? leaving ?? joining ?? downgrade ?? new MembershipStep.Nothing();
     }
 }

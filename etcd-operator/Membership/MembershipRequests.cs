@@ -1,3 +1,5 @@
+using Cpctl.Api.Contract.Resources;
+
 namespace Cpctl.Etcd.Membership;
 
 /// <summary>What all nodes want, and whether the temporary member has done its work.</summary>
@@ -7,6 +9,9 @@ public sealed record MembershipRequests(IReadOnlyList<MemberRequest> Nodes, bool
 {
     /// <summary>Objects of nodes may be missing whose machines are there: see <see cref="NodeDefinition"/>.</summary>
     public bool MayLackNodes { get; init; }
+
+    /// <summary>The etcd that every node is to run; null while that is not known.</summary>
+    public ReleaseVersion? Release { get; init; }
 
     /// <summary>The name the temporary member of a first install has.</summary>
     public const string BootstrapName = "bootstrap";

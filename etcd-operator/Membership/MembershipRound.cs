@@ -48,6 +48,7 @@ internal sealed class MembershipRound
     internal async Task<RoundOutcome> RunAsync(
         ControlPlane? controlPlane,
         IReadOnlyList<ControlPlaneNode> nodes,
+        ReleaseVersion? release,
         CancellationToken cancellationToken
     )
     {
@@ -76,7 +77,7 @@ internal sealed class MembershipRound
             return RoundOutcome.Pending;
         }
 
-        var requests = MemberRequestReader.Read(nodes, view);
+        var requests = MemberRequestReader.Read(nodes, view) with { Release = release };
         if (view.Voters.Any(voter => !voter.IsHealthy && requests.Of(voter, view) is null))
             requests = requests with { MayLackNodes = await MayLackNodesAsync(cancellationToken) };
         view = view with { SetByHand = ManualEtcdChangesRule.Of(view, requests, await _downgrade.LookAsync(view, cancellationToken)) };

@@ -1,3 +1,5 @@
+using Cpctl.Api.Contract.Resources;
+
 namespace Cpctl.Etcd.Membership;
 
 /// <summary>The one thing to do next. Every step can be repeated: it is decided anew from a fresh view.</summary>
@@ -28,4 +30,10 @@ public abstract record MembershipStep
 
     /// <summary>Takes out a voter, after a write through the others proved that they have everything and serve.</summary>
     public sealed record RemoveVoter(ulong MemberId, string Name, string Reason) : MembershipStep;
+
+    /// <summary>Has the members prepare their data for an older minor release.</summary>
+    public sealed record EnableDowngrade(ReleaseVersion To) : MembershipStep;
+
+    /// <summary>Ends a downgrade that the nodes are not to follow.</summary>
+    public sealed record CancelDowngrade(ReleaseVersion To, ReleaseVersion Wanted) : MembershipStep;
 }

@@ -14,6 +14,8 @@ internal static class StepText
             MembershipStep.MoveLeader s => $"moved leadership from {MemberId.ToText(s.From)} to {MemberId.ToText(s.To)}: {s.Reason}",
             MembershipStep.RemoveStaleLearner s => $"removed learner {MemberId.ToText(s.MemberId)}: {s.Reason}",
             MembershipStep.RemoveVoter s => $"removed voter {s.Name}: {s.Reason}",
+            MembershipStep.EnableDowngrade s => $"enabled the downgrade to {s.To}",
+            MembershipStep.CancelDowngrade s => $"cancelled the downgrade to {s.To.Major}.{s.To.Minor}: the nodes are to run {s.Wanted}",
             MembershipStep.Wait s => s.Reason,
             _ => "nothing to do",
         };

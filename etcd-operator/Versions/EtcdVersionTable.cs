@@ -80,7 +80,7 @@ public static class EtcdVersionTable
         if (to.Major != from.Major || to.Minor > from.Minor + 1)
             return $"etcd can be upgraded by only one minor version at a time, not from {from} to {to}";
 
-        if (to.Minor < from.Minor)
+        if (to.Minor < from.Minor - (from.Minor >= SupportedReleases.DowngradesSinceEtcdMinor ? 1 : 0))
             return $"etcd {to} can't read the data of {from}";
 
         return from.Minor == 5 && to.Minor == 6 && from < FirstThatRepairsPromotions

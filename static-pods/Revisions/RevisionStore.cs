@@ -2,6 +2,7 @@ using System.Security.Cryptography;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Kubernetes.Runtime;
 using Cpctl.Pki.Signers;
+using Cpctl.StaticPods.Rendering;
 
 namespace Cpctl.StaticPods.Revisions;
 
@@ -39,8 +40,10 @@ public sealed class RevisionStore(Informer<Secret> secrets, Func<SignerSet?> sig
     }
 
     /// <summary>Null when there is no such revision (any more).</summary>
-    public Revision? Find(long number) =>
-        secrets.Get(RevisionSecret.Namespace, RevisionSecret.NameOf(number)) is { } secret ? Judge(secret, number).Revision : null;
+    public Revision? Find(long number) => EntryOf(number)?.Revision;
+
+    /// <summary>The etcd that a revision runs; null when there is no such revision.</summary>
+    public ReleaseVersion? EtcdOf(long number) => EntryOf(number)?.Etcd.Value;
 
     /// <summary>Secrets under a revision's name that are no revision of an operator of this cluster.</summary>
     internal IReadOnlyList<RefusedRevision> Refused() =>
@@ -53,6 +56,9 @@ public sealed class RevisionStore(Informer<Secret> secrets, Func<SignerSet?> sig
     /// <summary>Revisions that lack the signature of an authority that is trusted by now.</summary>
     internal IReadOnlyList<Revision> ToSign() =>
         [.. Entries().Where(entry => entry.ToSign).Select(entry => entry.Revision).OfType<Revision>()];
+
+    private Entry? EntryOf(long number) =>
+        secrets.Get(RevisionSecret.Namespace, RevisionSecret.NameOf(number)) is { } secret ? Judge(secret, number) : null;
 
     private List<Entry> Entries()
     {
@@ -108,7 +114,11 @@ public sealed class RevisionStore(Informer<Secret> secrets, Func<SignerSet?> sig
         }
     }
 
-    private sealed record Entry(Secret Secret, SignerSet? Own, long Number, Revision? Revision, string? Refusal, bool ToSign);
+    private sealed record Entry(Secret Secret, SignerSet? Own, long Number, Revision? Revision, string? Refusal, bool ToSign)
+    {
+        public Lazy<ReleaseVersion?> Etcd { get; } =
+            new(() => Revision is null ? null : ReleaseVersion.TryParse(NodeSettings.Of(Revision).EtcdVersion));
+    }
 }
 
 /// <param name="Secret">Under a revision's name.</param>

@@ -24,7 +24,7 @@ public static class SpecRules
         IReadOnlyList<NodeKubelet> kubelets
     )
     {
-        var before = UpgradeBaseline.Of(running);
+        var before = UpgradeBaseline.Of(running, spec);
         List<ConfigProblem> problems =
         [
             .. ControlPlaneRules.Check(spec),

@@ -140,7 +140,12 @@ public sealed partial class RolloutController : ControlPlaneController
         ControlPlane controlPlane,
         IReadOnlyList<ControlPlaneNode> current,
         CancellationToken cancellationToken
-    ) => state with { Etcd = (await _observeEtcd(Endpoints(controlPlane, current), cancellationToken)).Knowing(controlPlane.Status?.Etcd) };
+    ) =>
+        state with
+        {
+            Etcd = (await _observeEtcd(Endpoints(controlPlane, current), cancellationToken)).Knowing(controlPlane.Status?.Etcd),
+            LatestEtcd = _revisions.EtcdOf(state.Latest),
+        };
 
     private Dictionary<long, string> EtcdHashes()
     {

@@ -129,7 +129,9 @@ public static class RolloutPlan
             return GateDecision.Refuse($"etcd on {restarting.Name} restarts on request");
         }
 
-        return MayRestart(state, node);
+        return state is { Etcd: { } etcd, LatestEtcd: { } release } && !etcd.IsReadableBy(release)
+            ? GateDecision.Refuse($"the members have not prepared their data for etcd {release} yet", GateRule.DowngradePending)
+            : MayRestart(state, node);
     }
 
     /// <summary>What the members say of a restart of the node's etcd.</summary>

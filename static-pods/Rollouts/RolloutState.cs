@@ -1,3 +1,4 @@
+using Cpctl.Api.Contract.Resources;
 using Cpctl.Etcd.Membership;
 
 namespace Cpctl.StaticPods.Rollouts;
@@ -18,6 +19,9 @@ public sealed record RolloutState
 
     /// <summary>For each revision that still exists the hash of its etcd component: where it differs, etcd restarts.</summary>
     public required IReadOnlyDictionary<long, string> EtcdHashes { get; init; }
+
+    /// <summary>The etcd of the newest revision; known together with <see cref="Etcd"/>.</summary>
+    public ReleaseVersion? LatestEtcd { get; init; }
 
     public bool Paused { get; init; }
 

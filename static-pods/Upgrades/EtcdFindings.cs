@@ -28,7 +28,16 @@ internal static class EtcdFindings
             );
         }
 
-        if (to < from)
+        if (from.IsNewerMinorThan(to))
+        {
+            yield return new(
+                UpgradeFindingLevel.Warning,
+                ComponentNames.Etcd,
+                $"downgrade from {from} to {to}: all members first prepare their data for {to.Major}.{to.Minor}, then they restart one by one",
+                "Take a backup first."
+            );
+        }
+        else if (to < from)
         {
             yield return new(
                 UpgradeFindingLevel.Warning,
@@ -39,15 +48,7 @@ internal static class EtcdFindings
 
         var members = facts.Nodes.Count(node => node.IsControlPlane);
         if (to.Minor > from.Minor)
-        {
-            yield return new(
-                UpgradeFindingLevel.Note,
-                ComponentNames.Etcd,
-                members == 1
-                    ? $"with one member, you can't return once {to} has started"
-                    : $"{from} can come back until the last member runs {to}; from then on only {to.Major}.{to.Minor} can read the data"
-            );
-        }
+            yield return new(UpgradeFindingLevel.Note, ComponentNames.Etcd, WayBack(from, to, members));
 
         if (members == 1)
         {
@@ -67,4 +68,9 @@ internal static class EtcdFindings
             );
         }
     }
+
+    private static string WayBack(ReleaseVersion from, ReleaseVersion to, int members) =>
+        to.Minor >= SupportedReleases.DowngradesSinceEtcdMinor ? $"{from} can come back at any time: write it into spec.etcd.version"
+        : members == 1 ? $"with one member, you can't return once {to} has started"
+        : $"{from} can come back until the last member runs {to}; from then on only {to.Major}.{to.Minor} can read the data";
 }

@@ -25,7 +25,7 @@ internal static class UpgradeFindings
             .. problems.Select(problem => About(problem, UpgradeFindingLevel.Refused)),
             .. ControlPlaneRules.Notes(facts.Wanted).Select(note => About(note, UpgradeFindingLevel.Warning)),
         ];
-        if (UpgradeBaseline.Of(facts.Running) is { } before && problems.Count == 0)
+        if (UpgradeBaseline.Of(facts.Running, facts.Wanted) is { } before && problems.Count == 0)
         {
             findings.AddRange(EtcdFindings.Of(facts, before));
             findings.AddRange(Kubernetes(facts, before));

@@ -14,6 +14,9 @@ public static class SupportedReleases
     public const int OldestEtcdMinor = 4;
     public const int NewestEtcdMinor = 7;
 
+    /// <summary>From this minor on, etcd can prepare its data for the minor before. Source: etcd's downgrade guides.</summary>
+    public const int DowngradesSinceEtcdMinor = 6;
+
     /// <summary>
     /// The etcd that runs with a Kubernetes minor and all after it, as the image's tag names it. Source: kubeadm's SupportedEtcdVersion,
     /// except before 1.34: its choices have known faults, or can't be upgraded to 3.6.

@@ -107,6 +107,7 @@ internal sealed class LeaderControllers : IDisposable
                 recorder,
                 caches.ControlPlanes,
                 caches.Nodes,
+                caches.WantedEtcd,
                 EtcdCredentialFiles.Operator(paths),
                 time,
                 loggers.CreateLogger<MembershipController>()

@@ -51,7 +51,7 @@ public sealed class UpgradeFactsReader(IKubernetesClient api)
         var written = KubeProxyDefault.OfExistingCluster(controlPlane.Spec, kubeProxy.IsOwn);
         var wanted = EffectiveSpec.Of(change(written), next ?? target);
         ControlPlaneSpec[] running = [.. revisions.OrderByDescending(revision => revision.Key).Select(revision => revision.Value)];
-        var from = (UpgradeBaseline.Of(running) ?? controlPlane.Spec).Version;
+        var from = (UpgradeBaseline.Of(running, controlPlane.Spec) ?? controlPlane.Spec).Version;
         var goingAway = RemovedApiTable.Between(ReleaseVersion.Parse(from).Minor, ReleaseVersion.Parse(wanted.Version).Minor);
         return new UpgradeFacts
         {

@@ -57,7 +57,7 @@ internal static class EtcdInterventions
         {
             AtMost = 2,
         },
-        // etcdctl has the command from 3.6 on.
+        // etcdctl has the command from 3.6 on, and the operator cancels the downgrade.
         ByHand(
             "a downgrade of etcd enabled",
             InterventionKind.Alone,

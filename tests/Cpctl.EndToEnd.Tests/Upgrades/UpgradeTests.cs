@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text.Json.Nodes;
+using Cpctl.Api.Contract.Resources;
 using Cpctl.DevCluster.Installation;
 using Cpctl.DevCluster.Nodes;
 using Cpctl.EndToEnd.Tests.Rollouts;
@@ -8,7 +9,7 @@ namespace Cpctl.EndToEnd.Tests.Upgrades;
 
 /// <summary>
 /// Kubernetes goes to the next patch release and etcd to the next minor version, on three nodes under writes. The second node's new etcd is
-/// broken: that node goes back, the upgrade goes on when it is mended.
+/// broken: that node goes back, the upgrade goes on when it is mended. An etcd that can downgrade then goes back, too.
 /// </summary>
 [Collection(SharedCluster.Collection)]
 [OlderRelease]
@@ -32,6 +33,10 @@ public sealed class UpgradeTests(SharedCluster cluster)
     private string NewEtcd => cluster.Releases.NewEtcdVersion;
 
     private string NewKubernetes => cluster.Releases.NewKubernetes;
+
+    private bool CanDowngrade => NewEtcdMinor >= SupportedReleases.DowngradesSinceEtcdMinor;
+
+    private int NewEtcdMinor => ReleaseVersion.Parse(NewEtcd).Minor;
 
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
@@ -88,7 +93,7 @@ public sealed class UpgradeTests(SharedCluster cluster)
                     + $"{report.Etcd.Failures.Count} not acknowledged and tried elsewhere, none of {report.Acknowledged} acknowledged ones lost, hashes equal; longest time without any write {report.Etcd.WriteGap?.Length.TotalMilliseconds:0} ms, of one client {report.WorstEtcdClientGap.TotalMilliseconds:0} ms"
             )
         );
-        await NoWayBackAsync();
+        await (CanDowngrade ? DowngradeAsync() : NoWayBackAsync());
     }
 
     private async Task EveryComponentIsNewAsync()
@@ -143,8 +148,12 @@ public sealed class UpgradeTests(SharedCluster cluster)
         var revisions = await edit.NumbersAsync(Cancellation);
         var plan = await node.CpctlAsync("upgrade", "plan", "--etcd-version", NewEtcd);
         Assert.True(plan.ExitCode == 0, plan.Output + plan.Error);
-        Assert.Contains($"{OldEtcd} can come back until the last member runs {NewEtcd}", plan.Output, StringComparison.Ordinal);
-        var tooNew = $"3.{int.Parse(NewEtcd.Split('.')[1], CultureInfo.InvariantCulture) + 1}.11";
+        Assert.Contains(
+            $"{OldEtcd} can come back {(CanDowngrade ? "at any time" : "until the last member")}",
+            plan.Output,
+            StringComparison.Ordinal
+        );
+        var tooNew = $"3.{NewEtcdMinor + 1}.11";
         var skip = await node.CpctlAsync("upgrade", "plan", "--etcd-version", tooNew);
         Assert.Equal(3, skip.ExitCode);
         var reason = $"can't skip from {OldEtcd} to {tooNew}";
@@ -156,6 +165,51 @@ public sealed class UpgradeTests(SharedCluster cluster)
         await edit.SaysAsync("SpecValid", "True");
         Assert.Equal(revisions, await edit.NumbersAsync(Cancellation));
     }
+
+    /// <summary>A downgrade that is called off before any node has begun; then a whole one and the upgrade again, under writes.</summary>
+    private async Task DowngradeAsync()
+    {
+        var first = cluster.Nodes[0];
+        await using var load = await cluster.LoadAsync(WritesPerSecond);
+        var from = load.Clock.Now;
+
+        Assert.Equal(0, (await first.CpctlAsync("rollout", "pause")).ExitCode);
+        await Edit.SetAsync("etcd", "version", OldEtcd, Cancellation);
+        await IsWrittenForAsync(OldEtcd);
+        await Edit.SetAsync("etcd", "version", NewEtcd, Cancellation);
+        await IsWrittenForAsync(NewEtcd);
+        Assert.Equal(0, (await first.CpctlAsync("rollout", "resume")).ExitCode);
+        Assert.Equal(0, (await first.CpctlAsync("rollout", "status", "--watch")).ExitCode);
+
+        foreach (var version in new[] { OldEtcd, NewEtcd })
+        {
+            var (began, before) = (load.Clock.Now, (await Edit.NumbersAsync(Cancellation)).Max());
+            await Edit.SetAsync("etcd", "version", version, Cancellation);
+            await Edit.WaitForRolloutAsync(before, OfAllNodes, Cancellation);
+            Log.Progress.Say(string.Create(CultureInfo.InvariantCulture, $"etcd {version}: {(load.Clock.Now - began).TotalSeconds:0} s"));
+            foreach (var node in cluster.Nodes)
+                Assert.Equal(version, await VersionAsync(node));
+            await Edit.SaysAsync("Degraded", "False");
+        }
+
+        var report = await load.StopAsync(from, Cancellation);
+        NothingIsLost.In(report);
+        Log.Progress.Say(
+            string.Create(
+                CultureInfo.InvariantCulture,
+                $"none of {report.Acknowledged} acknowledged writes lost; longest time without any {report.Etcd.WriteGap?.Length.TotalMilliseconds:0} ms"
+            )
+        );
+    }
+
+    private Task IsWrittenForAsync(string etcd) => Eventually.HoldsAsync($"the data is written for {etcd}", OfOneNode, async () =>
+        {
+            var metrics = await cluster.Nodes[0].BashAsync("curl -s http://127.0.0.1:2381/metrics");
+            var minor = ReleaseVersion.Parse(etcd).Minor;
+            return metrics.Contains($"etcd_cluster_version{{cluster_version=\"3.{minor}\"}} 1", StringComparison.Ordinal)
+                ? null
+                : "it is not";
+        });
 
     private async Task NoWayBackAsync()
     {

@@ -159,6 +159,7 @@ public sealed class MembershipControllerTests
             events,
             controlPlanes,
             nodes,
+            () => cluster.Release.Version,
             cluster.Certificates.Client,
             TimeProvider.System,
             log

@@ -65,6 +65,9 @@ public sealed class EtcdVersionTableTests
     [InlineData("3.4.23", "3.5.30", true)]
     [InlineData("3.4.23", "3.6.11", false)]
     [InlineData("3.5.30", "3.4.44", false)]
+    [InlineData("3.6.11", "3.5.30", true)]
+    [InlineData("3.7.1", "3.6.11", true)]
+    [InlineData("3.7.1", "3.5.30", false)]
     [InlineData("3.5.30", "3.5.16", true)]
     [InlineData("3.5.30", "4.0.0", false)]
     public void UpgradeProblem_Pair_AllowedOrNot(string from, string to, bool allowed) =>

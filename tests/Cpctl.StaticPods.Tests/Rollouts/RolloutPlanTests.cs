@@ -1,3 +1,6 @@
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Etcd.Client;
+using Cpctl.Etcd.Membership;
 using Cpctl.StaticPods.Rollouts;
 using static Cpctl.StaticPods.Tests.Rollouts.Rollout;
 
@@ -127,6 +130,20 @@ public class RolloutPlanTests
 
         AssertWaits("allowOutage", state);
         AssertSets("cp1", 200, state with { AllowOutage = true });
+    }
+
+    [Theory]
+    [InlineData("3.7.0", GateRule.DowngradePending)]
+    [InlineData("3.6.0", null)]
+    public void Next_OlderEtcd_WaitsUntilTheDataIsPreparedForIt(string writtenFor, GateRule? refusal)
+    {
+        var member = Members(true).Members[0];
+        var storage = new StorageState(ReleaseVersion.Parse(writtenFor), DowngradeTo: null);
+        var etcd = Members(true) with { Members = [member with { Status = member.Status! with { Storage = storage } }] };
+
+        var step = RolloutPlan.Next(State(200, Node(1, 100)) with { Etcd = etcd, LatestEtcd = ReleaseVersion.Parse("3.6.13") });
+
+        Assert.Equal(refusal, (step as RolloutStep.Wait)?.Refusal);
     }
 
     [Fact]

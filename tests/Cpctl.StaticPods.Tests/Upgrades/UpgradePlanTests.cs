@@ -18,6 +18,10 @@ public sealed class UpgradePlanTests
     [InlineData("v1.21.0", "v1.20.2", "3.4.23", "3.4.23", "spec.version: can't go back from v1.21.0 to v1.20.2")]
     [InlineData("v1.20.2", "v1.20.2", "3.4.23", "3.6.11", "spec.etcd.version: can't skip from 3.4.23 to 3.6.11")]
     [InlineData("v1.20.2", "v1.20.2", "3.5.30", "3.4.23", "spec.etcd.version: can't go back from 3.5.30 to 3.4.23")]
+    [InlineData("v1.33.0", "v1.33.0", "3.6.11", "3.5.30", null)]
+    [InlineData("v1.36.2", "v1.36.2", "3.7.1", "3.6.11", null)]
+    [InlineData("v1.36.2", "v1.36.2", "3.7.1", "3.5.30", "spec.etcd.version: can't skip from 3.7.1 back to 3.5.30")]
+    [InlineData("v1.36.2", "v1.36.2", "3.7.1", "", "spec.etcd.version: is absent, which would downgrade etcd from 3.7.1 to 3.6.11-0")]
     [InlineData("v1.20.2", "v1.20.2", "3.5.16", "3.6.11", "spec.etcd.version: etcd 3.5.16 can't be changed to 3.6.11")]
     [InlineData("v1.20.2", "v1.20.2", "3.4.23", "3.5.1", "spec.etcd.version: etcd 3.5.1 can lose data")]
     public void Of_Versions_AllowedOrRefusedWithTheReason(string from, string to, string etcdFrom, string etcdTo, string? refusal)
@@ -41,6 +45,16 @@ public sealed class UpgradePlanTests
         Assert.True(UpgradePlan.Of(Facts(old, now, old)).IsPossible, "back to what another node still runs");
         Assert.False(UpgradePlan.Of(Facts(Spec("v1.22.0", "3.5.30"), now, old)).IsPossible, "the step after the next");
         Assert.False(UpgradePlan.Of(Facts(old, now)).IsPossible, "back when every node has arrived");
+    }
+
+    [Fact]
+    public void Of_MiddleOfADowngrade_AllowsBothReleasesAndNoThird()
+    {
+        var (newer, older) = (Spec("v1.36.2", "3.7.1"), Spec("v1.36.2", "3.6.11"));
+
+        Assert.True(UpgradePlan.Of(Facts(older, older, newer)).IsPossible);
+        Assert.True(UpgradePlan.Of(Facts(newer, older, newer)).IsPossible);
+        Assert.False(UpgradePlan.Of(Facts(Spec("v1.36.2", "3.5.30"), older, newer)).IsPossible);
     }
 
     [Fact]

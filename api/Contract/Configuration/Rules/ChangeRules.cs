@@ -36,8 +36,38 @@ internal static class ChangeRules
             .. ServiceAccountIssuer.CheckChange(from, to),
             .. ServiceAccountSigner.CheckChange(from, to),
             .. Step(VersionRules.KubernetesField, from.Version, to.Version, "only components of adjacent minor versions work together"),
-            .. Step(VersionRules.EtcdField, from.EtcdVersion, to.EtcdVersion, "only the next minor version can read the data"),
+            .. EtcdStep(from, to),
         ];
+
+    private static IEnumerable<ConfigProblem> EtcdStep(ControlPlaneSpec from, ControlPlaneSpec to) =>
+        (ReleaseVersion.TryParse(from.EtcdVersion), ReleaseVersion.TryParse(to.EtcdVersion))
+            is ({ Minor: >= SupportedReleases.DowngradesSinceEtcdMinor } old, { } next)
+        && next.Minor < old.Minor
+            ? EtcdDowngrade(from.EtcdVersion, to, old, next)
+            : Step(VersionRules.EtcdField, from.EtcdVersion, to.EtcdVersion, "only the next minor version can read the data");
+
+    private static IEnumerable<ConfigProblem> EtcdDowngrade(string from, ControlPlaneSpec to, ReleaseVersion old, ReleaseVersion next)
+    {
+        if (next.Minor < old.Minor - 1)
+        {
+            yield return new ConfigProblem(
+                VersionRules.EtcdField,
+                $"can't skip from {from} back to {to.EtcdVersion}",
+                "etcd prepares its data only for the minor version before its own",
+                $"Go to {old.Major}.{old.Minor - 1} first."
+            );
+        }
+        else if (string.IsNullOrEmpty(to.Etcd.Version))
+        {
+            // Whoever removes a field does not expect a downgrade.
+            yield return new ConfigProblem(
+                VersionRules.EtcdField,
+                $"is absent, which would downgrade etcd from {from} to {to.EtcdVersion}",
+                "a downgrade must be asked for",
+                $"Write {from} to keep it, or {to.EtcdVersion} to downgrade."
+            );
+        }
+    }
 
     private static IEnumerable<ConfigProblem> Immutable(string field, string from, string to, string why)
     {

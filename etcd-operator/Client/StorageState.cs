@@ -1,0 +1,61 @@
+using Cpctl.Api.Contract.Resources;
+using Etcdserverpb;
+using Google.Protobuf;
+
+namespace Cpctl.Etcd.Client;
+
+/// <summary>The release for which a member writes its data. etcd reports it from 3.6 on.</summary>
+/// <param name="Version">The oldest minor release that can read the member's database and log.</param>
+/// <param name="DowngradeTo">The minor release to which a downgrade of the cluster is enabled; null when none is.</param>
+public sealed record StorageState(ReleaseVersion Version, ReleaseVersion? DowngradeTo)
+{
+    // dotnet-etcd has the messages of etcd 3.5, and keeps later fields as unknown ones. Source: etcd's api/etcdserverpb/rpc.proto.
+    private const uint StorageVersionTag = (11 << 3) | (uint)WireFormat.WireType.LengthDelimited;
+    private const uint DowngradeInfoTag = (13 << 3) | (uint)WireFormat.WireType.LengthDelimited;
+    private const uint EnabledTag = (1 << 3) | (uint)WireFormat.WireType.Varint;
+    private const uint TargetVersionTag = (2 << 3) | (uint)WireFormat.WireType.LengthDelimited;
+
+    /// <returns>Null when the answer does not tell.</returns>
+    internal static StorageState? Of(StatusResponse answer)
+    {
+        ReleaseVersion? version = null;
+        ReleaseVersion? downgradeTo = null;
+        using var fields = new CodedInputStream(answer.ToByteArray());
+        while (fields.ReadTag() is var tag and not 0)
+        {
+            if (tag == StorageVersionTag)
+                version = ReleaseVersion.TryParse(fields.ReadString());
+            else if (tag == DowngradeInfoTag)
+                downgradeTo = EnabledTarget(fields.ReadBytes());
+            else
+                fields.SkipLastField();
+        }
+
+        return version is null ? null : new(version, downgradeTo);
+    }
+
+    private static ReleaseVersion? EnabledTarget(ByteString downgradeInfo)
+    {
+        var (isEnabled, target) = (false, "");
+        using var fields = downgradeInfo.CreateCodedInput();
+        try
+        {
+            while (fields.ReadTag() is var tag and not 0)
+            {
+                if (tag == EnabledTag)
+                    isEnabled = fields.ReadBool();
+                else if (tag == TargetVersionTag)
+                    target = fields.ReadString();
+                else
+                    fields.SkipLastField();
+            }
+        }
+        catch (InvalidProtocolBufferException)
+        {
+            // gRPC has checked only the message around this one.
+            return null;
+        }
+
+        return isEnabled ? ReleaseVersion.TryParse(target) : null;
+    }
+}
