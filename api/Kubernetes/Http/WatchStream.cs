@@ -107,7 +107,7 @@ internal sealed class WatchStream<T>
                 "ADDED" => new WatchEvent<T>(WatchEventType.Added, Object(body)),
                 "MODIFIED" => new WatchEvent<T>(WatchEventType.Modified, Object(body)),
                 "DELETED" => new WatchEvent<T>(WatchEventType.Deleted, Object(body)),
-                "BOOKMARK" => new WatchEvent<T>(WatchEventType.Bookmark, Object(body)),
+                "BOOKMARK" => new WatchEvent<T>(WatchEventType.Bookmark, Bookmark(body)),
                 "ERROR" => throw ApiErrors.From(body.Deserialize(ApiStatusJson.Default.ApiStatus)),
                 _ => null,
             };
@@ -117,6 +117,10 @@ internal sealed class WatchStream<T>
             throw new KubernetesTransportException($"The watch of {_type.Plural} sent something that is no event: {ex.Message}", ex);
         }
     }
+
+    /// <summary>Only its metadata means anything. The rest is an empty object of the kind, with null in fields that are never null.</summary>
+    private T Bookmark(JsonElement body) =>
+        JsonSerializer.Deserialize($"{{\"metadata\":{body.GetProperty("metadata").GetRawText()}}}", _type.Json)!;
 
     private T Object(JsonElement body) => body.Deserialize(_type.Json) ?? throw new JsonException("the object is null");
 }

@@ -68,10 +68,15 @@ internal sealed class FakeApiServer : IAsyncDisposable
             _watchers.ForEach(watcher => watcher.Writer.TryWrite(line));
     }
 
+    /// <summary>Like a real one, it is no valid object apart from its metadata.</summary>
     public void Bookmark()
     {
         lock (_gate)
-            Send("BOOKMARK", Object("", "", ++_version));
+        {
+            var bookmark = Object("", "", ++_version);
+            bookmark["data"] = new JsonObject { ["value"] = new JsonArray((JsonNode?)null) };
+            Send("BOOKMARK", bookmark);
+        }
     }
 
     /// <summary>Ends every watch in good order.</summary>
