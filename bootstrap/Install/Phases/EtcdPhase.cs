@@ -2,6 +2,7 @@ using Cpctl.Api.Kubernetes.Resilience;
 using Cpctl.Bootstrap.Install.Temporary;
 using Cpctl.Bootstrap.Pods;
 using Cpctl.Bootstrap.Sequence;
+using Cpctl.Etcd.Client;
 
 namespace Cpctl.Bootstrap.Install.Phases;
 
@@ -36,5 +37,20 @@ public sealed class EtcdPhase(Installation installation) : IPhase
             "Correct the problem that its log shows, then run the same command again.",
             cancellationToken
         );
+        if (installation is { IsHandedOver: false, Record.Restored: null } && !File.Exists(installation.Paths.MembershipFile))
+            await AddOwnMemberAsync(temporary.Member, cancellationToken);
+    }
+
+    /// <summary>The agent starts the learner beside the API server, and the operator finds it ready to be promoted.</summary>
+    private async Task AddOwnMemberAsync(EtcdMember temporary, CancellationToken cancellationToken)
+    {
+        try
+        {
+            await temporary.AddLearnerAsync(EtcdUrls.Peer(installation.Record.NodeIp), cancellationToken);
+        }
+        catch (EtcdException)
+        {
+            // An earlier run has added it, or the operator will.
+        }
     }
 }

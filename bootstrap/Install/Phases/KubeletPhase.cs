@@ -9,6 +9,7 @@ using Cpctl.Etcd.Client;
 using Cpctl.Pki.Rotation;
 using Cpctl.Pki.Signers;
 using Cpctl.StaticPods.Agent.Failover;
+using Cpctl.StaticPods.Agent.State;
 using Cpctl.StaticPods.Rendering;
 
 namespace Cpctl.Bootstrap.Install.Phases;
@@ -47,6 +48,9 @@ public sealed class KubeletPhase(Installation installation) : IPhase
         if (!installation.Journal.IsDone(Name, FirstNodeFiles.Step))
         {
             progress.Say("manifests and configuration");
+            // The agent would start the operator, too, which a restored cluster must not have yet.
+            if (installation.Record.Restored is null)
+                FirstRevision.Assign(files.Revision, FirstNodeFiles.SlotPort, installation.Identity, paths);
             files.Write(installation.Paths);
             installation.Journal.Append(Name, FirstNodeFiles.Step, JournalState.Done);
         }
