@@ -19,9 +19,7 @@ public sealed class UpgradeTests(SharedCluster cluster)
 {
     private const int WritesPerSecond = 20;
 
-    /// <summary>
-    /// This test runs beside the unit tests, which take half of the processors: an API server then needs minutes to start.
-    /// </summary>
+    /// <summary>Longer than a node's verifyTimeout.</summary>
     private static readonly TimeSpan OfOneNode = TimeSpan.FromMinutes(7);
     private static readonly TimeSpan OfAllNodes = TimeSpan.FromMinutes(10);
     private static readonly string[] Components = ["kube-apiserver", "kube-controller-manager", "kube-scheduler"];

@@ -7,8 +7,8 @@ using Cpctl.DevCluster.Releases;
 namespace Cpctl.Dev.Testing;
 
 /// <summary>
-/// Runs every test program of the solution beside the end-to-end tests, which take longest: first what computes, then what waits for real
-/// processes.
+/// Runs every test program of the solution: first what computes, while cpctl is published; then what waits for real processes. Side by
+/// side, both would take longer: a cluster that lacks processor time spends it on probes and elections.
 /// </summary>
 internal sealed class TestRun(bool quick, bool soak, Progress progress)
 {
@@ -35,19 +35,17 @@ internal sealed class TestRun(bool quick, bool soak, Progress progress)
         await TestTools.PrepareAsync(progress, cancellationToken);
         var environment = new Dictionary<string, string> { [EtcdRelease.Variable] = etcd.Folder };
 
-        // Published before anything else computes: the longest tests wait for it.
-        var endToEnd = new Dictionary<string, string>(environment);
-        if (!quick)
-            endToEnd[CpctlBinary.Variable] = (await Toolchain.PrepareAsync(null, progress, cancellationToken)).Cpctl!.Path;
-
-        // When one of the two can't go on, the other is of no use.
+        // When one of two lanes can't go on, the other is of no use.
         using var ending = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        var verdicts = await Task.WhenAll(
-            EndingOthersAsync(EndToEndAsync(endToEnd, ending.Token), ending),
-            EndingOthersAsync(BesideAsync(environment, ending.Token), ending)
+        var endToEnd = EndingOthersAsync(WithCpctlAsync(environment, ending.Token), ending);
+        var computing = EndingOthersAsync(ComputeAsync(environment, ending.Token), ending);
+        await Task.WhenAll(endToEnd, computing);
+        var waiting = await Task.WhenAll(
+            EndingOthersAsync(RunAsync(Program(Waiting), environment, ending.Token), ending),
+            EndingOthersAsync(RunAsync(Program(EndToEnd), await endToEnd, ending.Token), ending)
         );
         RunHistory.Keep(Evidence, began);
-        return RunReport.Print([.. verdicts.SelectMany(verdict => verdict)]);
+        return RunReport.Print([.. await computing, .. waiting]);
     }
 
     private static async Task<T> EndingOthersAsync<T>(Task<T> lane, CancellationTokenSource ending)
@@ -63,23 +61,20 @@ internal sealed class TestRun(bool quick, bool soak, Progress progress)
         }
     }
 
-    private async Task<IReadOnlyList<EndedProgram>> EndToEndAsync(
-        Dictionary<string, string> environment,
-        CancellationToken cancellationToken
-    ) => [await RunAsync(Program(EndToEnd), environment, cancellationToken)];
+    /// <summary>The environment of the end-to-end tests.</summary>
+    private async Task<Dictionary<string, string>> WithCpctlAsync(Dictionary<string, string> environment, CancellationToken cancellationToken) =>
+        quick
+            ? environment
+            : new(environment) { [CpctlBinary.Variable] = (await Toolchain.PrepareAsync(null, progress, cancellationToken)).Cpctl!.Path };
 
-    private async Task<IReadOnlyList<EndedProgram>> BesideAsync(Dictionary<string, string> environment, CancellationToken cancellationToken)
+    private async Task<IReadOnlyList<EndedProgram>> ComputeAsync(Dictionary<string, string> environment, CancellationToken cancellationToken)
     {
         var ended = new ConcurrentBag<EndedProgram>();
         var options = new ParallelOptions { MaxDegreeOfParallelism = ComputingAtOnce, CancellationToken = cancellationToken };
         await Parallel.ForEachAsync(Projects().Except([EndToEnd, Waiting], StringComparer.Ordinal), options, async (name, token) =>
             ended.Add(await RunAsync(Program(name), environment, token))
         );
-        return
-        [
-            .. ended.OrderBy(one => one.Program.Name, StringComparer.Ordinal),
-            await RunAsync(Program(Waiting), environment, cancellationToken),
-        ];
+        return [.. ended.OrderBy(one => one.Program.Name, StringComparer.Ordinal)];
     }
 
     private static async Task<EndedProgram> RunAsync(
