@@ -29,6 +29,9 @@ public static class EtcdLaunch
         if (await new Predecessor(time, log).WaitAsync(options.WaitPorts, data.Database, options.WaitTimeout) is { } held)
             return Give(log, LaunchExit.Busy, $"after {options.WaitTimeout.TotalSeconds:0} s {held}");
 
+        if (!data.HasLog)
+            await WaitForIdentityAsync(options, time);
+
         // Read after the wait: the agent may have written it meanwhile.
         MemberIdentity identity;
         try
@@ -68,6 +71,14 @@ public static class EtcdLaunch
             $"--initial-cluster-state={identity.InitialClusterState}",
             $"--initial-cluster-token={identity.InitialClusterToken}",
         ];
+
+    /// <summary>A first node starts its container before the cluster has a member for it.</summary>
+    private static async Task WaitForIdentityAsync(LaunchOptions options, TimeProvider time)
+    {
+        var start = time.GetTimestamp();
+        while (!File.Exists(options.IdentityFile) && time.GetElapsedTime(start) < options.WaitTimeout)
+            await Task.Delay(Predecessor.Poll, time);
+    }
 
     private static int Give(TextWriter log, LaunchExit exit, string message)
     {

@@ -7,7 +7,7 @@ namespace Cpctl.Etcd.Launch;
 internal sealed class Predecessor(TimeProvider time, TextWriter log)
 {
     /// <summary>The node is without etcd while this is polled: measured, a look costs 30 µs.</summary>
-    private static readonly TimeSpan Poll = TimeSpan.FromMilliseconds(10);
+    internal static readonly TimeSpan Poll = TimeSpan.FromMilliseconds(10);
 
     private static readonly TimeSpan LogEvery = TimeSpan.FromSeconds(10);
 

@@ -22,15 +22,17 @@ public sealed class ClusterObserver(EtcdMemberPool pool)
         if (list is null)
             return ClusterView.Unknown(problem ?? "no endpoint is known");
 
-        var members = Task.WhenAll(list.Members.Select(m => ObserveAsync(m, cancellationToken)));
-        var alarms = source is null ? Task.FromResult<IReadOnlyList<EtcdAlarm>>([]) : AlarmsAsync(source, cancellationToken);
+        var members = await Task.WhenAll(list.Members.Select(m => ObserveAsync(m, cancellationToken)));
+
+        // The question for alarms is a write to every member's log, and a member's status says whether there are any.
+        var hasNoAlarm = members.All(m => m.Status is not { Errors.Count: > 0 }) && members.Any(m => m.ServesQuorumReads);
         return new ClusterView
         {
             ClusterId = list.ClusterId,
             IsLinearizable = source is not null,
             Problem = source is null ? problem : null,
-            Members = await members,
-            Alarms = await alarms,
+            Members = members,
+            Alarms = source is null || hasNoAlarm ? [] : await AlarmsAsync(source, cancellationToken),
         };
     }
 

@@ -1,5 +1,6 @@
 using Cpctl.Api.Node;
 using Cpctl.StaticPods.Agent.Etcd;
+using Cpctl.StaticPods.Agent.Failover;
 using Cpctl.StaticPods.Agent.Planning;
 using Cpctl.StaticPods.Rendering;
 
@@ -90,6 +91,10 @@ internal sealed class NodeObserver(NodeParts parts, PodObserver pods, IPodHealth
 
     private async Task<IReadOnlyDictionary<string, PodHealth>> AskAllAsync(NodeObservation node, CancellationToken cancellationToken)
     {
+        // An API server that starts lets a probe wait for seconds, in which a first install's etcd has to get its identity.
+        if (node.Failover == EtcdFailoverState.Temporary && !File.Exists(parts.Paths.MembershipFile))
+            return new Dictionary<string, PodHealth>(StringComparer.Ordinal);
+
         var asked = node
             .Target.Pods.Where(pod => pod.Component != ComponentNames.Etcd && node.RunOf(pod) is not null)
             .Select(async pod =>

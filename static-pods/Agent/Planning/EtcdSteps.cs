@@ -12,7 +12,8 @@ internal static class EtcdSteps
 {
     public static ApplyStep? Next(NodeObservation node) =>
         node.Target.Pod(ComponentNames.Etcd) is { } pod
-            ? Membership(node)
+            ? Early(node, pod)
+                ?? Membership(node)
                 ?? (EtcdReturn.Problem(node) is { } problem ? Staying(node, problem) : Replacing(node, pod) ?? Settling(node, pod))
             : null;
 
@@ -27,6 +28,17 @@ internal static class EtcdSteps
             $"etcd is not healthy ({node.Etcd.Health.Message}) and can't return to its previous version: {problem}",
             ComponentNames.Etcd
         );
+
+    /// <summary>
+    /// A first install's container starts at once, and its launcher waits for the identity. From 3.6 on, a member that joins after the
+    /// cluster's first hundred writes gets a snapshot, misses in it the answer to its own first request, and serves 7 s later.
+    /// </summary>
+    private static ApplyStep.WriteManifest? Early(NodeObservation node, TargetPod pod) =>
+        node is { LastGood: null, Failover: EtcdFailoverState.Temporary, Etcd: { HasIdentity: false, HasData: false } }
+        && !node.ManifestsOf(ComponentNames.Etcd).Any()
+        && !node.HasLiveRunOf(ComponentNames.Etcd)
+            ? new ApplyStep.WriteManifest(pod)
+            : null;
 
     private static ApplyStep? Membership(NodeObservation node) => node.Etcd.HasIdentity ? WithIdentity(node) : WithoutIdentity(node);
 

@@ -86,7 +86,7 @@ public sealed class LaunchTests
     {
         await using var cluster = await TestCluster.CreateAsync("testing");
 
-        Assert.Equal((int)LaunchExit.NoIdentity, await cluster.Node("cp1").Launch().ExitCodeAsync(Soon));
+        Assert.Equal((int)LaunchExit.NoIdentity, await cluster.Node("cp1").Launch(TimeSpan.FromSeconds(1)).ExitCodeAsync(Soon));
     }
 
     [Fact]

@@ -190,6 +190,25 @@ public sealed class ApplyPlanTests
         );
     }
 
+    [Theory]
+    [InlineData(true, false, true)]
+    [InlineData(true, true, false)]
+    [InlineData(false, false, false)]
+    public void Next_NoMemberYet_OnlyAFirstInstallWithoutDataStartsEtcdEarly(bool isFirstInstall, bool hasData, bool starts)
+    {
+        var settled = Observations.Settled;
+        var node = settled with
+        {
+            LastGood = null,
+            Failover = isFirstInstall ? EtcdFailoverState.Temporary : EtcdFailoverState.Closed,
+            Manifests = [.. settled.Manifests.Where(manifest => manifest.PodName != "etcd-r2")],
+            Pods = [.. settled.Pods.Where(run => run.PodName != "etcd-r2")],
+            Etcd = settled.Etcd with { State = MemberState.NotListed, HasIdentity = false, HasData = hasData },
+        };
+
+        Assert.Equal(starts, ApplyPlan.Next(node) is ApplyStep.WriteManifest { Pod.PodName: "etcd-r2" });
+    }
+
     [Fact]
     public void Next_MemberIsGoneWhileTheApiServerStoresInTheTemporaryEtcd_LeavesTheApiServerAlone()
     {

@@ -62,12 +62,18 @@ internal sealed class TestRun(bool quick, bool soak, Progress progress)
     }
 
     /// <summary>The environment of the end-to-end tests.</summary>
-    private async Task<Dictionary<string, string>> WithCpctlAsync(Dictionary<string, string> environment, CancellationToken cancellationToken) =>
+    private async Task<Dictionary<string, string>> WithCpctlAsync(
+        Dictionary<string, string> environment,
+        CancellationToken cancellationToken
+    ) =>
         quick
             ? environment
             : new(environment) { [CpctlBinary.Variable] = (await Toolchain.PrepareAsync(null, progress, cancellationToken)).Cpctl!.Path };
 
-    private async Task<IReadOnlyList<EndedProgram>> ComputeAsync(Dictionary<string, string> environment, CancellationToken cancellationToken)
+    private async Task<IReadOnlyList<EndedProgram>> ComputeAsync(
+        Dictionary<string, string> environment,
+        CancellationToken cancellationToken
+    )
     {
         var ended = new ConcurrentBag<EndedProgram>();
         var options = new ParallelOptions { MaxDegreeOfParallelism = ComputingAtOnce, CancellationToken = cancellationToken };
