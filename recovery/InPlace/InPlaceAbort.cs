@@ -19,7 +19,7 @@ internal sealed class InPlaceAbort(RecoveryWork recovery)
             throw new CpctlException(
                 ExitCode.Refused,
                 "the restore can't be aborted any more",
-                $"the previous data is already in {recovery.Paths.ArchiveDirectory}",
+                "the previous data is already archived (see `cpctl archive list`)",
                 "Finish the restore with its original command."
             );
         }

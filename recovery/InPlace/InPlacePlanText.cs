@@ -9,14 +9,7 @@ namespace Cpctl.Recovery.InPlace;
 /// <summary>What <c>cpctl restore --in-place</c> is about to do, for a person.</summary>
 internal static class InPlacePlanText
 {
-    public static string Of(
-        OpenedBackup backup,
-        string node,
-        InPlaceSituation situation,
-        InPlacePlan plan,
-        string archive,
-        DateTimeOffset now
-    )
+    public static string Of(OpenedBackup backup, string node, InPlaceSituation situation, InPlacePlan plan, DateTimeOffset now)
     {
         var made = situation.Manifest;
         return TerminalLine.Of(
@@ -40,7 +33,7 @@ internal static class InPlacePlanText
               workers     {Names(plan.Workers)}{(
                 plan.Workers.Count == 0 ? "" : ": stay; pods that were created since end, those of the backup start"
             )}
-              archived    the current etcd data, in {archive}
+              archived    the current etcd data: `cpctl archive list` shows where
             The API does not serve for about half a minute.
             """
         );
@@ -52,5 +45,5 @@ internal static class InPlacePlanText
         age.TotalDays >= 2 ? $"{(int)age.TotalDays} days"
         : age.TotalHours >= 2 ? $"{(int)age.TotalHours} hours"
         : age.TotalMinutes >= 2 ? $"{(int)age.TotalMinutes} minutes"
-        : $"{Math.Max(0, (int)age.TotalSeconds)} seconds";
+        : $"{Math.Max(0, (int)age.TotalSeconds)} s";
 }

@@ -65,7 +65,7 @@ public sealed class InPlaceRestore(BackupAccess access, IUserDialog dialog)
             var (situation, plan) = await reader.ReadAsync(backup, content, cancellationToken);
             if (InPlaceRule.Objection(situation) is { } objection)
                 throw objection;
-            var text = InPlacePlanText.Of(backup, node.Name, situation, plan, _services.Paths.ArchiveDirectory, _services.Time.GetUtcNow());
+            var text = InPlacePlanText.Of(backup, node.Name, situation, plan, _services.Time.GetUtcNow());
             if (arguments.DryRun)
                 return $"{text}\n{Unchanged}\n";
             if (!arguments.Yes)

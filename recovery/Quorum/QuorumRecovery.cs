@@ -43,7 +43,7 @@ public sealed class QuorumRecovery(NodeServices services, IUserDialog dialog)
             if (QuorumRule.Objection(situation, arguments.Order) is { } refusal)
                 throw refusal;
             if (!acts)
-                return RecoverPlanText.Of(situation, services.Paths.EtcdDataDirectory, services.Paths.ArchiveDirectory) + "\n";
+                return RecoverPlanText.Of(situation, services.Paths.EtcdDataDirectory) + "\n";
             record = Begin(situation);
         }
 

@@ -24,7 +24,7 @@ internal sealed class RecoverAbort(RecoveryWork recovery)
             throw new CpctlException(
                 ExitCode.Refused,
                 "the recovery can't be aborted any more",
-                $"the node's previous data is already in {recovery.Paths.ArchiveDirectory}",
+                "the node's previous data is already archived (see `cpctl archive list`)",
                 "Finish it: cpctl recover quorum --yes"
             );
         }

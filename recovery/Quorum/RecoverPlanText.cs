@@ -8,7 +8,7 @@ namespace Cpctl.Recovery.Quorum;
 /// <summary>How things stand and what <c>cpctl recover quorum</c> would do about it, for a person.</summary>
 internal static class RecoverPlanText
 {
-    public static string Of(QuorumSituation situation, string dataDirectory, string archive)
+    public static string Of(QuorumSituation situation, string dataDirectory)
     {
         var log = situation.Log;
         var text = new StringBuilder();
@@ -43,7 +43,7 @@ internal static class RecoverPlanText
                 $"  etcd      a new cluster with the next epoch; the revision rises by {RestoredDirectory.Bump}, and earlier revisions count as compacted"
             )
         );
-        text.AppendLine(TerminalLine.Of($"  archived  {dataDirectory}, unchanged, in {archive}"));
+        text.AppendLine(TerminalLine.Of($"  archived  {dataDirectory}, unchanged: `cpctl archive list` shows where"));
         text.AppendLine("  others    old nodes that boot again archive their data and join again by themselves");
         text.AppendLine(
             "The API server of this node stops during the recovery. Objects with an etcd lease, such as Events, are lost, and Kubernetes leases start again."

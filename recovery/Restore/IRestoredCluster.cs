@@ -1,4 +1,5 @@
 using Cpctl.Api.Node;
+using Cpctl.Api.Node.Registries;
 using Cpctl.Bootstrap.Install;
 using Cpctl.Etcd.Client;
 using Cpctl.Etcd.Restoration;
@@ -24,6 +25,9 @@ internal interface IRestoredCluster : IDisposable
 
     /// <summary>Puts its keys on this machine. Repeated, it leaves what the first time made.</summary>
     void SaveSigners(NodePaths paths);
+
+    /// <summary>With which its nodes pulled images; null when they are not known.</summary>
+    CredentialsFile? RegistryCredentials(CancellationToken cancellationToken);
 
     /// <summary>What is about to be done, for a person.</summary>
     string Plan(BootstrapRequest.Resolved request);

@@ -2,6 +2,7 @@ using System.Globalization;
 using Cpctl.Api.Contract.Errors;
 using Cpctl.Api.Contract.Text;
 using Cpctl.Api.Node;
+using Cpctl.Api.Node.Registries;
 using Cpctl.Bootstrap.Install;
 using Cpctl.Bootstrap.Members;
 using Cpctl.Etcd.Client;
@@ -31,6 +32,9 @@ internal sealed record OpenedBackup(OpenedBundle Bundle, SnapshotFacts Facts) : 
     public IReadOnlyList<string> KmsEndpoints => Bundle.Signers.Encryption.KmsEndpoints;
 
     public void SaveSigners(NodePaths paths) => Bundle.Signers.Save(paths);
+
+    public CredentialsFile? RegistryCredentials(CancellationToken cancellationToken) =>
+        StoredSecrets.RegistryCredentials(Bundle.Snapshot, Bundle.Signers.Encryption, cancellationToken);
 
     public string Plan(BootstrapRequest.Resolved request) => RestorePlanText.Of(request, this);
 
@@ -79,7 +83,7 @@ internal sealed record OpenedBackup(OpenedBundle Bundle, SnapshotFacts Facts) : 
     /// <summary>The newest one; where a KMS encrypts Secrets, the one that the node ran which made the backup.</summary>
     private static Revision? RevisionOf(OpenedBundle bundle, SnapshotFacts facts, CancellationToken cancellationToken) =>
         bundle.Signers.Encryption.KmsEndpoints.Count == 0
-            ? StoredRevision.Read(bundle.Snapshot, facts.LatestRevision, bundle.Signers.Encryption, cancellationToken)
+            ? StoredSecrets.Revision(bundle.Snapshot, facts.LatestRevision, bundle.Signers.Encryption, cancellationToken)
         : bundle.Revision is { } published ? RevisionJson.Read(published)
         : null;
 

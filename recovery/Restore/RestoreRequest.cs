@@ -102,8 +102,8 @@ internal sealed class RestoreRequest(IHost host, ICri cri, NodePaths paths)
         );
     }
 
-    // The image that the old cluster ran when this machine has it, else the one of the cpctl that restores. Without a runtime preflight
-    // says so.
+    // The image that the old cluster ran when this machine has it, else the one of the cpctl that restores; when that is not known, the old
+    // one is pulled. Without a runtime preflight says so.
     private async Task<string?> ImageAsync(string? old, CancellationToken cancellationToken)
     {
         try
@@ -113,7 +113,7 @@ internal sealed class RestoreRequest(IHost host, ICri cri, NodePaths paths)
                 ? old
                 : await CpctlImage.FindAsync(cri, BuildInfo.Version, ReleasedImage.OfThisProgram, cancellationToken);
         }
-        catch (CriException)
+        catch (Exception e) when (e is CriException || (e is CpctlException && old is not null))
         {
             return old;
         }

@@ -22,7 +22,7 @@ public sealed class ObjectsPhase(Installation installation, EndpointGuard guard)
         progress.Say("custom resource definitions, namespaces and roles");
         await Task.WhenAll(objects.EnsureDefinitionsAsync(cancellationToken), objects.EnsureFoundationAsync(cancellationToken));
         await objects.EnsureFileObjectsAsync(cancellationToken);
-        progress.Say("signers, revision 1 and the control plane");
+        progress.Say($"signers, revision {installation.Revision.Number} and the control plane");
         await Task.WhenAll(
             objects.EnsureRegistryCredentialsAsync(cancellationToken),
             objects.EnsureSignersAsync(cancellationToken),

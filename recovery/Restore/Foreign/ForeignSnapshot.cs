@@ -3,6 +3,7 @@ using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Errors;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Node;
+using Cpctl.Api.Node.Registries;
 using Cpctl.Bootstrap.Install;
 using Cpctl.Etcd.Client;
 using Cpctl.Etcd.Database;
@@ -68,6 +69,8 @@ internal sealed class ForeignSnapshot : IRestoredCluster
 
     /// <summary>Its configuration names none: see <see cref="ConfigFile.ReadForeignClusterAsync"/>.</summary>
     public IReadOnlyList<RevisionFile> SourcedFiles => [];
+
+    public CredentialsFile? RegistryCredentials(CancellationToken cancellationToken) => null;
 
     public void Build(RestoredSpec spec, string directory, FirstMember member, CancellationToken cancellationToken) =>
         ForeignData.Build(_file, Facts, _prefix, _keys, directory, member, cancellationToken);

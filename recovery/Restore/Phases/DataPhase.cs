@@ -1,4 +1,5 @@
 using Cpctl.Api.Node;
+using Cpctl.Api.Node.Registries;
 using Cpctl.Bootstrap.Install;
 using Cpctl.Bootstrap.Sequence;
 using Cpctl.Etcd.Client;
@@ -25,6 +26,10 @@ internal sealed class DataPhase(Installation installation, IRestoredCluster clus
             return;
         progress.Say("keys");
         cluster.SaveSigners(installation.Paths);
+
+        // Credentials that somebody has put on this machine may be newer than the backup's.
+        if (!File.Exists(installation.Paths.RegistryCredentialsFile) && cluster.RegistryCredentials(cancellationToken) is { } credentials)
+            new KubeletCredentials(installation.Paths, installation.Time).Add(credentials);
         var directory = installation.Paths.BootstrapEtcdDataDirectory;
 
         // It gets its name when it is whole, and nothing starts on it before this is recorded.

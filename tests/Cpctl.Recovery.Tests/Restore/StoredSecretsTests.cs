@@ -13,7 +13,7 @@ namespace Cpctl.Recovery.Tests.Restore;
 /// A restored API server starts with the files that the lost one had from a Secret, though nobody serves that Secret yet.
 /// </summary>
 [Trait("Category", "Unit")]
-public sealed class StoredRevisionTests
+public sealed class StoredSecretsTests
 {
     private const string Place = "/registry/secrets/cpctl-system/revision-7";
     private static readonly EncryptionKey Key = new(
@@ -31,7 +31,7 @@ public sealed class StoredRevisionTests
     [InlineData(true, true)]
     [InlineData(true, false)]
     [InlineData(false, true)]
-    public void Read_AsTheApiServerStoredIt_IsTheRevision(bool isEncrypted, bool isProtobuf)
+    public void Open_AsTheApiServerStoredIt_IsTheRevision(bool isEncrypted, bool isProtobuf)
     {
         var secret = RevisionSecret.Of(Last, signers: null);
         var (name, data) = secret.Data!.Single();
@@ -41,13 +41,13 @@ public sealed class StoredRevisionTests
         if (isEncrypted)
             value = Stored.Encrypt(Key, value, Place);
 
-        var read = StoredRevision.Read("revision-7", Encoding.UTF8.GetBytes(Place), value, new ValueDecryptor([Key]));
+        var read = RevisionSecret.Read(StoredSecrets.Open("revision-7", Encoding.UTF8.GetBytes(Place), value, new ValueDecryptor([Key])));
 
         Assert.Equal(Last.Content.Files, read.Content.Files);
     }
 
     [Fact]
-    public void Read_WithoutItsKey_SaysSo()
+    public void Open_WithoutItsKey_SaysSo()
     {
         var value = Stored.Encrypt(Key, Stored.SecretWith("revision.json", []), Place);
 
@@ -55,7 +55,7 @@ public sealed class StoredRevisionTests
             "no key",
             Assert
                 .Throws<InvalidDataException>(() =>
-                    StoredRevision.Read("revision-7", Encoding.UTF8.GetBytes(Place), value, new ValueDecryptor([]))
+                    StoredSecrets.Open("revision-7", Encoding.UTF8.GetBytes(Place), value, new ValueDecryptor([]))
                 )
                 .Message,
             StringComparison.Ordinal

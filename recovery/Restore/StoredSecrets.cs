@@ -1,0 +1,67 @@
+using System.Text.Json;
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Node.Registries;
+using Cpctl.Etcd.Database;
+using Cpctl.Etcd.Restoration;
+using Cpctl.Pki.Signers;
+using Cpctl.Recovery.Restore.Foreign;
+using Cpctl.StaticPods.Agent.Registries;
+using Cpctl.StaticPods.Revisions;
+
+namespace Cpctl.Recovery.Restore;
+
+/// <summary>The Secrets in a backup that the first pods need before an API serves them.</summary>
+internal static class StoredSecrets
+{
+    /// <summary>It holds what components got from Secrets and ConfigMaps, also from those that were deleted since.</summary>
+    /// <param name="number">Of the revision.</param>
+    /// <param name="keys">Of encryption at rest.</param>
+    /// <returns>Null when there is none.</returns>
+    /// <exception cref="InvalidDataException">The backup, or the revision, is damaged; or no key opens it.</exception>
+    public static Revision? Revision(IByteSource snapshot, long number, EncryptionKeys keys, CancellationToken cancellationToken) =>
+        Find(snapshot, RevisionSecret.NameOf(number), keys, cancellationToken) is { } secret ? RevisionSecret.Read(secret) : null;
+
+    /// <returns>Null when the cluster had none, a KMS encrypts them, or they are no credentials: a pull that needs them says so.</returns>
+    public static CredentialsFile? RegistryCredentials(IByteSource snapshot, EncryptionKeys keys, CancellationToken cancellationToken)
+    {
+        try
+        {
+            return Find(snapshot, RegistryCredentialsSecret.Name, keys, cancellationToken) is { } secret
+                ? RegistryCredentialsSecret.Read(secret)
+                : null;
+        }
+        catch (Exception e) when (e is InvalidDataException or JsonException)
+        {
+            return null;
+        }
+    }
+
+    internal static Secret Open(string name, ReadOnlySpan<byte> key, ReadOnlySpan<byte> value, ValueDecryptor decryptor)
+    {
+        var plain = EncryptedValue.Of(value) is not { } encrypted
+            ? value
+            : decryptor.Open(encrypted, key, value).Content
+                ?? throw new InvalidDataException($"no key of the backup decrypts Secret {RevisionSecret.Namespace}/{name}");
+        return new Secret
+        {
+            Metadata = new ObjectMeta { Name = name },
+            Data = StoredObject.SecretData(plain),
+        };
+    }
+
+    private static Secret? Find(IByteSource snapshot, string name, EncryptionKeys keys, CancellationToken cancellationToken)
+    {
+        var (place, decryptor) = ($"{RegistryKeys.Secrets}{RevisionSecret.Namespace}/{name}", new ValueDecryptor([.. keys.All]));
+        Secret? secret = null;
+        SnapshotKeys.Visit(
+            snapshot,
+            (key, value) =>
+            {
+                if (RegistryKeys.Is(key, place))
+                    secret = Open(name, key, value, decryptor);
+            },
+            cancellationToken
+        );
+        return secret;
+    }
+}
