@@ -62,7 +62,7 @@ internal static class DrainPlan
     /// Whoever asked for that, and even if the request is withdrawn: its etcd member looks healthy until the last moment.
     /// </summary>
     private static bool IsGoingDown(ControlPlaneNode node, DateTimeOffset now) =>
-        node.Status?.Phase is AgentPhases.ShuttingDown or AgentPhases.ShutDown && !AgentLiveness.IsSilent(node, now);
+        AgentPhases.IsShuttingDown(node.Status?.Phase) && !AgentLiveness.IsSilent(node, now);
 
     private static bool IsChanging(ControlPlaneNode node) =>
         node.Spec.Drain?.State == NodeDrain.Done && (MachineProgress.IsUnderWay(node) || IsKubeletChanging(node));

@@ -115,7 +115,7 @@ internal static class NodeReader
             IsHeldUp = !kubeletRuns && status.Phase == AgentPhases.Waiting,
             Reachable = !AgentLiveness.IsSilent(node, now),
             SawTarget = SawTarget(node),
-            IsShuttingDown = status.Phase is AgentPhases.ShuttingDown or AgentPhases.ShutDown,
+            IsShuttingDown = AgentPhases.IsShuttingDown(status.Phase),
             Restart = restart.Id,
             RestartIsAllowed = restart.Id is not null && restart.Id == node.Spec.AllowedRestart,
             RestartStopsEtcd = restart.StopsEtcd,

@@ -1,7 +1,7 @@
 namespace Cpctl.StaticPods.Agent.Reporting;
 
 /// <summary>The words of status.phase.</summary>
-public static class AgentPhases
+internal static class AgentPhases
 {
     /// <summary>
     /// The operator has not said yet what to run, or the revision cannot be had, or the kubelet is down and nothing can be applied.
@@ -37,4 +37,7 @@ public static class AgentPhases
 
     /// <summary>The node's etcd member is out: the node may be reset.</summary>
     public const string Left = "Left";
+
+    /// <summary>Whether the machine goes down, before or after the node has handed its work over.</summary>
+    public static bool IsShuttingDown(string? phase) => phase is ShuttingDown or ShutDown;
 }
