@@ -8,8 +8,7 @@ namespace Cpctl.StaticPods.Updates;
 internal static class UpdateWindows
 {
     /// <summary>Whether spec.updates can be acted on. If not, SpecValid says why.</summary>
-    public static bool AreValid(ControlPlaneSpec spec) =>
-        !ControlPlaneRules.Check(spec).Any(problem => problem.Path.StartsWith("spec.updates", StringComparison.Ordinal));
+    public static bool AreValid(ControlPlaneSpec spec) => ControlPlaneRules.CheckUpdates(spec).Count == 0;
 
     /// <summary>When the next one opens, as a clause.</summary>
     public static string Next(IEnumerable<UpdateWindow> windows, DateTimeOffset now) =>

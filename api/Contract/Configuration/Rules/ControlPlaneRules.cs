@@ -51,6 +51,9 @@ public static class ControlPlaneRules
     /// </summary>
     public static IReadOnlyList<ConfigProblem> Notes(ControlPlaneSpec spec) => [.. ComponentFieldRules.Notes(spec)];
 
+    /// <summary>Problems of spec.updates alone.</summary>
+    public static IReadOnlyList<ConfigProblem> CheckUpdates(ControlPlaneSpec spec) => [.. UpdateRules.Check(spec)];
+
     /// <summary>Problems of replacing one spec by another: immutable fields and version steps.</summary>
     public static IReadOnlyList<ConfigProblem> CheckChange(ControlPlaneSpec from, ControlPlaneSpec to) => [.. ChangeRules.Check(from, to)];
 
