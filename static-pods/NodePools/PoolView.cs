@@ -5,8 +5,8 @@ using Cpctl.StaticPods.Machines;
 using Cpctl.StaticPods.Machines.Service;
 using Cpctl.StaticPods.Nodes;
 using Cpctl.StaticPods.Rendering;
+using Cpctl.StaticPods.Rollouts;
 using Cpctl.StaticPods.Status;
-using Cpctl.StaticPods.Updates;
 using Cpctl.StaticPods.Upgrades;
 
 namespace Cpctl.StaticPods.NodePools;

@@ -8,7 +8,6 @@ using Cpctl.Etcd.Membership;
 using Cpctl.StaticPods.Nodes;
 using Cpctl.StaticPods.Rendering;
 using Cpctl.StaticPods.Revisions;
-using Cpctl.StaticPods.Updates;
 using Microsoft.Extensions.Logging;
 
 namespace Cpctl.StaticPods.Rollouts;

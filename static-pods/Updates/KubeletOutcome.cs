@@ -4,6 +4,7 @@ using Cpctl.StaticPods.Machines;
 using Cpctl.StaticPods.NodePools;
 using Cpctl.StaticPods.Nodes;
 using Cpctl.StaticPods.Rendering;
+using Cpctl.StaticPods.Rollouts;
 
 namespace Cpctl.StaticPods.Updates;
 
@@ -27,8 +28,6 @@ internal sealed record KubeletOutcome
     /// <summary>Drains that need a person; null for none.</summary>
     public string? BlockedDrains { get; init; }
 
-    public static int CountChanged(ControlPlaneSpec spec, IEnumerable<KubeNode> nodes) => nodes.Count(node => HasVersion(node, spec));
-
     /// <param name="spec">The effective one.</param>
     public static KubeletOutcome Of(
         ControlPlaneSpec spec,
@@ -47,7 +46,7 @@ internal sealed record KubeletOutcome
             .Where(node => following.Contains(node.Spec.Pool) && node.Spec.Leave != true && !AgentLiveness.IsSilent(node, now))
             .OrderBy(node => node.Metadata.Name, StringComparer.Ordinal)
             .ToArray();
-        var changed = kubeNodes.Where(node => HasVersion(node, spec)).Select(node => node.Metadata.Name).ToHashSet(StringComparer.Ordinal);
+        var changed = kubeNodes.Where(node => UpdateGate.HasKubeletOf(spec, node)).Select(node => node.Metadata.Name).ToHashSet(StringComparer.Ordinal);
         var version = ReleaseVersion.TryParse(spec.Version);
         return new()
         {
@@ -61,9 +60,6 @@ internal sealed record KubeletOutcome
             BlockedDrains = DrainProgress.Blocked(followers),
         };
     }
-
-    private static bool HasVersion(KubeNode node, ControlPlaneSpec spec) =>
-        EffectiveSpec.IsSame(node.Status?.NodeInfo?.KubeletVersion, spec.Version);
 
     private static bool HasProved(ControlPlaneNode node) =>
         PoolKubelet.IdOf(node.Spec.PoolKubelet) == node.Status?.PoolKubeletId && !MachineProgress.IsUnderWay(node);

@@ -1,6 +1,7 @@
 using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Contract.Text;
+using Cpctl.StaticPods.Rollouts;
 
 namespace Cpctl.StaticPods.Updates;
 

@@ -1,6 +1,7 @@
 using System.Globalization;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Contract.Text;
+using Cpctl.StaticPods.Rollouts;
 using Cpctl.StaticPods.Status;
 using Cpctl.StaticPods.Upgrades;
 
@@ -16,8 +17,6 @@ internal static class UpdateObstacles
     private const int NeedsConsent = 2;
 
     private const int MostNodesNamed = 5;
-
-    public static UpdateObstacle Held => Of(ConditionReasons.UpdatesHeld, "spec.updates.hold is true");
 
     public static UpdateObstacle Of(string reason, string message) => new() { Reason = reason, Message = message };
 
@@ -40,7 +39,7 @@ internal static class UpdateObstacles
         }
 
         if (updates.Hold)
-            yield return Held;
+            yield return UpdateGate.Held;
 
         // Nodes would change when it is resumed, whatever the windows say.
         if (PauseAnnotation.IsRolloutPaused(controlPlane))

@@ -1,5 +1,6 @@
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Contract.Text;
+using Cpctl.StaticPods.Rollouts;
 using Cpctl.StaticPods.Status;
 
 namespace Cpctl.StaticPods.Updates;

@@ -1,7 +1,7 @@
 using Cpctl.Api.Contract.Resources;
-using Cpctl.StaticPods.Updates;
+using Cpctl.StaticPods.Rollouts;
 
-namespace Cpctl.StaticPods.Tests.Updates;
+namespace Cpctl.StaticPods.Tests.Rollouts;
 
 [Trait("Category", "Unit")]
 public sealed class UpdateWindowsTests

@@ -1,8 +1,7 @@
 using Cpctl.Api.Contract.Resources;
-using Cpctl.StaticPods.Rollouts;
 using Cpctl.StaticPods.Status;
 
-namespace Cpctl.StaticPods.Updates;
+namespace Cpctl.StaticPods.Rollouts;
 
 /// <summary>
 /// Whether an update that is under way may change a further node. Rollouts and pools ask with what they see themselves, so that no node
@@ -12,6 +11,8 @@ internal static class UpdateGate
 {
     /// <summary>Every other change of the spec waits with the update, because its revision contains the release.</summary>
     private const string Cancel = "to take it back, set spec.updates.automatic to None";
+
+    public static UpdateObstacle Held => new() { Reason = ConditionReasons.UpdatesHeld, Message = "spec.updates.hold is true" };
 
     /// <param name="controlPlane">With the effective spec.</param>
     /// <param name="done">How many control-plane nodes have committed the latest revision.</param>
@@ -29,8 +30,12 @@ internal static class UpdateGate
         UnderWay(controlPlane) is not { } target ? null
         : target.CompletedAt is null ? $"kubelets change when the control plane runs release {target.Name}"
         : Pause(controlPlane.Spec, now) is { } pause ? Waits(target, pause.Message)
-        : IsVerificationDue(target, KubeletOutcome.CountChanged(controlPlane.Spec, nodes)) ? Verifies(target)
+        : IsVerificationDue(target, nodes.Count(node => HasKubeletOf(controlPlane.Spec, node))) ? Verifies(target)
         : null;
+
+    /// <summary>Whether a node's kubelet, of any source, has the version of the API servers.</summary>
+    public static bool HasKubeletOf(ControlPlaneSpec spec, KubeNode node) =>
+        EffectiveSpec.IsSame(node.Status?.NodeInfo?.KubeletVersion, spec.Version);
 
     /// <summary>After the first kubelet, and whenever their number has doubled: each verification starts a pod on every node.</summary>
     public static bool IsVerificationDue(UpdateTarget target, int kubelets) => kubelets >= Math.Max(1, 2 * (target.Verified ?? 0));
@@ -45,11 +50,13 @@ internal static class UpdateGate
     /// <summary>Null when updates may change nodes now.</summary>
     public static UpdateObstacle? Pause(ControlPlaneSpec spec, DateTimeOffset now) =>
         spec.Updates is not { } updates ? null
-        : updates.Hold ? UpdateObstacles.Held
+        : updates.Hold ? Held
         : updates.Windows.Count == 0 ? null
-        : !UpdateWindows.AreValid(spec) ? UpdateObstacles.Of(ConditionReasons.OutsideWindow, "spec.updates is invalid")
+        : !UpdateWindows.AreValid(spec) ? OutsideWindow("spec.updates is invalid")
         : UpdateWindows.OpenUntil(updates.Windows, now) is not null ? null
-        : UpdateObstacles.Of(ConditionReasons.OutsideWindow, UpdateWindows.Next(updates.Windows, now));
+        : OutsideWindow(UpdateWindows.Next(updates.Windows, now));
+
+    private static UpdateObstacle OutsideWindow(string message) => new() { Reason = ConditionReasons.OutsideWindow, Message = message };
 
     private static string Waits(UpdateTarget target, string why) => $"the update to {target.Name} waits: {why}";
 

@@ -2,7 +2,7 @@ using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Contract.Text;
 
-namespace Cpctl.StaticPods.Updates;
+namespace Cpctl.StaticPods.Rollouts;
 
 /// <summary>When updates may change nodes. Pure.</summary>
 internal static class UpdateWindows
