@@ -46,7 +46,7 @@ internal static class UpdateProgress
             return GiveUp(status, failure, situation);
 
         if (target.CompletedAt is null && situation.ControlPlane.Spec.Updates!.Automatic == AutomaticUpdates.None)
-            return status with { Target = Retreat(target, status.Previous, new("it is cancelled"), situation).Target, Previous = null };
+            return status with { Target = Retreat(target, status.Previous, mayBeMissing: false, situation).Target, Previous = null };
 
         if (DueVerification(situation) is { } changed)
             return situation.Verification is { } result ? Judge(status, changed, result, situation) : status;
@@ -104,7 +104,7 @@ internal static class UpdateProgress
 
     private static UpdatesStatus GiveUp(UpdatesStatus status, ReleaseFailure failure, UpdateSituation situation)
     {
-        var (next, consequence) = Retreat(status.Target!, status.Previous, failure, situation);
+        var (next, consequence) = Retreat(status.Target!, status.Previous, failure.MayBeMissing, situation);
         var failed = new FailedRelease
         {
             Name = status.Target!.Name,
@@ -116,10 +116,11 @@ internal static class UpdateProgress
     }
 
     /// <summary>As far back as stored data allows. A minor version may write its own format as soon as the last node runs it.</summary>
+    /// <param name="mayBeMissing">The update failed, and perhaps only for lack of an image or package.</param>
     private static (UpdateTarget? Target, string Consequence) Retreat(
         UpdateTarget target,
         UpdateTarget? before,
-        ReleaseFailure failure,
+        bool mayBeMissing,
         UpdateSituation situation
     )
     {
@@ -135,7 +136,7 @@ internal static class UpdateProgress
         }
 
         // A node that lacks an image has stopped nothing.
-        var mayBeEverywhere = isEverywhere || (situation.Outcome.HasReachedAll && !failure.MayBeMissing);
+        var mayBeEverywhere = isEverywhere || (situation.Outcome.HasReachedAll && !mayBeMissing);
         return mayBeEverywhere && ReleaseChoice.IsOtherMinor(target.Etcd, before.Etcd)
             ? (ReleaseTargets.WithEtcdOf(target, before), $"nodes return to {before.Name}, but keep etcd {target.Etcd}")
             : (before, $"nodes return to {before.Name}");
