@@ -21,7 +21,7 @@ public sealed class ConformanceRun(IKubernetesClient api, TimeProvider time, Tex
     /// <summary>The suite's own limit.</summary>
     private static readonly TimeSpan Limit = TimeSpan.FromHours(24);
 
-    private static readonly TimeSpan Pause = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan Interval = TimeSpan.FromSeconds(2);
 
     /// <param name="image">Null for the one of the version that runs, from spec.imageRepository.</param>
     /// <param name="focus">A regular expression for the names of tests; null for all conformance tests.</param>
@@ -34,14 +34,10 @@ public sealed class ConformanceRun(IKubernetesClient api, TimeProvider time, Tex
         image ??= $"{cluster.Spec.ImageRepository}/conformance:{cluster.Status?.Version ?? cluster.Spec.Version}";
         await StartAsync(image, focus ?? @"\[Conformance\]", cancellationToken);
         var pod = new Pod();
-        await new ClusterWait(time, news).UntilAsync(
+        await new ClusterWait(time, news, Interval).UntilAsync(
             "the conformance suite",
             Limit,
-            async token =>
-            {
-                await Task.Delay(Pause, time, token);
-                return Progress(pod = await api.GetAsync(ResourceTypes.Pods, Name, Name, token));
-            },
+            async token => Progress(pod = await api.GetAsync(ResourceTypes.Pods, Name, Name, token)),
             $"Stop it: `kubectl delete namespace {Name}`.",
             cancellationToken
         );

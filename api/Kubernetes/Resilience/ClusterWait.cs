@@ -5,7 +5,8 @@ namespace Cpctl.Api.Kubernetes.Resilience;
 /// </summary>
 /// <param name="time">Clock.</param>
 /// <param name="news">Told what is missing.</param>
-public sealed class ClusterWait(TimeProvider time, TextWriter news)
+/// <param name="interval">Between two looks; null for <see cref="Polling.Interval"/>.</param>
+public sealed class ClusterWait(TimeProvider time, TextWriter news, TimeSpan? interval = null)
 {
     /// <inheritdoc cref="Polling.UntilAsync"/>
     public async Task UntilAsync(
@@ -17,7 +18,7 @@ public sealed class ClusterWait(TimeProvider time, TextWriter news)
     )
     {
         string? said = null;
-        await new Polling(time).UntilAsync(
+        await new Polling(time, interval).UntilAsync(
             what,
             limit,
             async token =>

@@ -4,7 +4,9 @@ using Cpctl.Api.Contract.Errors;
 namespace Cpctl.Api.Kubernetes.Resilience;
 
 /// <summary>Waits for a condition by looking again and again; never without a limit, never without saying what for.</summary>
-public sealed class Polling(TimeProvider time)
+/// <param name="time">Clock.</param>
+/// <param name="interval">Between two looks; null for <see cref="Interval"/>.</param>
+public sealed class Polling(TimeProvider time, TimeSpan? interval = null)
 {
     /// <summary>
     /// Looks are cheap (a local socket, a local file), and every phase waits: a tenth of a second each adds up to little.
@@ -39,7 +41,7 @@ public sealed class Polling(TimeProvider time)
             }
 
             say(missing);
-            await Task.Delay(Interval, time, cancellationToken);
+            await Task.Delay(interval ?? Interval, time, cancellationToken);
         }
     }
 }

@@ -20,7 +20,7 @@ public sealed class NodeReboot(IKubernetesClient api, TimeProvider time, TextWri
     /// <summary>A drain's default limit, and as long for a server's firmware.</summary>
     private static readonly TimeSpan LimitForEach = TimeSpan.FromMinutes(30);
 
-    private static readonly TimeSpan Pause = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan Interval = TimeSpan.FromSeconds(1);
 
     /// <returns>What to tell the user.</returns>
     /// <exception cref="CpctlException">Bad input (2), refused (3), or it takes too long (1).</exception>
@@ -51,7 +51,7 @@ public sealed class NodeReboot(IKubernetesClient api, TimeProvider time, TextWri
         if (!wait)
             return $"the operator reboots {Names(nodes)}; `cpctl node describe` shows the progress";
 
-        await new ClusterWait(time, news).UntilAsync(
+        await new ClusterWait(time, news, Interval).UntilAsync(
             $"{Names(nodes)} to reboot",
             LimitForEach * nodes.Count,
             token => ProgressAsync(ids, token),
@@ -110,7 +110,6 @@ public sealed class NodeReboot(IKubernetesClient api, TimeProvider time, TextWri
     /// <returns>Null when every node is back.</returns>
     private async Task<string?> ProgressAsync(Dictionary<string, string> ids, CancellationToken cancellationToken)
     {
-        await Task.Delay(Pause, time, cancellationToken);
         var open = new List<ControlPlaneNode>();
         foreach (var (name, id) in ids)
         {
