@@ -26,7 +26,7 @@ internal static class KubeletSources
 
     /// <summary>The version of kubelets that follow the API servers.</summary>
     public static ReleaseVersion? Version(ControlPlaneSpec cluster) =>
-        ReleaseVersion.TryParse(cluster.KubeletTag?.Split('@')[0] ?? cluster.Version);
+        ReleaseVersion.TryParse(cluster.KubeletTag()?.Split('@')[0] ?? cluster.Version);
 
     /// <summary>Whether the pool's kubelets have <see cref="Version"/>, and not one that the machine or an image's name decides.</summary>
     /// <inheritdoc cref="Of"/>

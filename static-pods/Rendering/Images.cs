@@ -25,7 +25,7 @@ public static class Images
     /// <param name="spec">Names repository and version.</param>
     /// <param name="source">May name it in full.</param>
     internal static string Kubelet(ControlPlaneSpec spec, KubeletSourceSpec source) =>
-        source.Image ?? $"{spec.ImageRepository}/kubelet:{spec.KubeletTag ?? spec.Version}";
+        source.Image ?? $"{spec.ImageRepository}/kubelet:{spec.KubeletTag() ?? spec.Version}";
 
     /// <summary>The image of agent and operator.</summary>
     public static string Cpctl(ControlPlaneSpec spec, ClusterFacts facts) => spec.Images.Cpctl ?? facts.CpctlImage;

@@ -47,7 +47,7 @@ internal static class ReleaseTargets
             KubeletTag =
                 UpdateGate.UnderWay(controlPlane) is not null && controlPlane.Status!.Updates!.Previous is { } earlier
                     ? KubeletsOf(earlier)
-                    : spec.KubeletTag,
+                    : spec.KubeletTag(),
             SetAt = present.SetAt,
             CompletedAt = present.CompletedAt ?? Rfc3339.WholeSecond(now),
             FinishedAt = present.FinishedAt ?? Rfc3339.WholeSecond(now),

@@ -30,6 +30,8 @@ public sealed record ControlPlane : IKubeObject
 /// <summary>Every setting of a control plane. Initial values equal the defaults of the CRD schema; a test holds the two together.</summary>
 public sealed record ControlPlaneSpec
 {
+    private string? _kubeletTag;
+
     /// <summary>Kubernetes version, vX.Y.Z. The only field without a default.</summary>
     public string Version { get; set; } = "";
 
@@ -84,11 +86,12 @@ public sealed record ControlPlaneSpec
     public UpdatesSpec? Updates { get; set; }
 
     /// <summary>
-    /// Version, and perhaps @digest, of the kubelets that follow the API servers. No field of the API: <see cref="EffectiveSpec"/> sets it.
-    /// Null means <see cref="Version"/>.
+    /// Version, and perhaps @digest, of the kubelets that follow the API servers; null means <see cref="Version"/>. A method, because every
+    /// property is a field of the API: only <see cref="EffectiveSpec"/> chooses a tag.
     /// </summary>
-    [JsonIgnore]
-    public string? KubeletTag { get; set; }
+    public string? KubeletTag() => _kubeletTag;
+
+    internal ControlPlaneSpec WithKubeletTag(string? tag) => this with { _kubeletTag = tag };
 }
 
 /// <summary>Address ranges and DNS domain; immutable after bootstrap.</summary>

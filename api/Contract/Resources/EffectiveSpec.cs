@@ -39,9 +39,8 @@ public static class EffectiveSpec
         var (isKubernetes, isEtcd) = (IsSame(raised.Version, target.Kubernetes), IsSame(raised.EtcdVersion, target.Etcd));
         // Whoever writes the version into the spec asks for its kubelet, too.
         var kept = isKubernetes && raised.Version != spec.Version ? target.KubeletTag : null;
-        return raised with
+        return raised.WithKubeletTag(spec.KubeletTag() ?? kept ?? Tag("kubelet", isKubernetes, raised.Version)) with
         {
-            KubeletTag = spec.KubeletTag ?? kept ?? Tag("kubelet", isKubernetes, raised.Version),
             Images = raised.Images with
             {
                 Etcd = raised.Images.Etcd ?? Pinned("etcd", isEtcd, raised.EtcdVersion),

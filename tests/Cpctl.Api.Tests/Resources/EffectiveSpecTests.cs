@@ -55,7 +55,7 @@ public sealed class EffectiveSpecTests
     public void Of_KubeletsThatFailed_StayBehindUntilTheSpecNamesTheVersion(string written, string? kept, string? expected) =>
         Assert.Equal(
             expected,
-            EffectiveSpec.Of(Spec(written, null), Target with { KubeletTag = kept, Images = [$"kubelet@{Digest}"] }).KubeletTag
+            EffectiveSpec.Of(Spec(written, null), Target with { KubeletTag = kept, Images = [$"kubelet@{Digest}"] }).KubeletTag()
         );
 
     [Fact]

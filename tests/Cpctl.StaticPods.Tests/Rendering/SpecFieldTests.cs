@@ -1,4 +1,3 @@
-using System.Text.Json.Serialization;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.StaticPods.Rendering;
 
@@ -48,7 +47,7 @@ public class SpecFieldTests
 
     private static IEnumerable<string> Leaves(Type type, string prefix) =>
         type.GetProperties()
-            .Where(property => property.CanWrite && !Attribute.IsDefined(property, typeof(JsonIgnoreAttribute)))
+            .Where(property => property.CanWrite)
             .SelectMany(property =>
             {
                 var name = prefix + char.ToLowerInvariant(property.Name[0]) + property.Name[1..];

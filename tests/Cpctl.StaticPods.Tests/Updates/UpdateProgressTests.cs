@@ -131,7 +131,7 @@ public sealed class UpdateProgressTests
         );
 
         var after = Situations.Of(held, next).ControlPlane;
-        Assert.Equal(expected, $"{after.Spec.Version} {after.Spec.EtcdVersion} {after.Spec.KubeletTag ?? after.Spec.Version}");
+        Assert.Equal(expected, $"{after.Spec.Version} {after.Spec.EtcdVersion} {after.Spec.KubeletTag() ?? after.Spec.Version}");
         Assert.Equal(kubernetes, next.Failed.Single().Name);
         Assert.Null(UpdateGate.UnderWay(after));
         var again = UpdateDecision.Next(Situations.Of(Situations.ControlPlane(Situations.Minors), next, null, release));
@@ -172,7 +172,7 @@ public sealed class UpdateProgressTests
 
         var after = Of(UpdateDecision.Next(Of(begun, new() { Failure = new("it ended") }))).ControlPlane.Spec;
 
-        Assert.Equal(("v1.30.3", "v1.30.2"), (after.Version, after.KubeletTag));
+        Assert.Equal(("v1.30.3", "v1.30.2"), (after.Version, after.KubeletTag()));
     }
 
     [Fact]
