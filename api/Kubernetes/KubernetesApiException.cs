@@ -1,5 +1,4 @@
 using System.Net;
-using Cpctl.Api.Kubernetes.Refusals;
 
 namespace Cpctl.Api.Kubernetes;
 

@@ -1,7 +1,6 @@
 using Cpctl.Api.Contract.Errors;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Kubernetes;
-using Cpctl.Api.Kubernetes.Refusals;
 using Cpctl.Api.Node;
 using Cpctl.Pki;
 using Cpctl.Pki.Joining;

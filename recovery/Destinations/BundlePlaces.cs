@@ -2,7 +2,6 @@ using Cpctl.Api.Contract.Errors;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Kubernetes;
 using Cpctl.Api.Kubernetes.Http;
-using Cpctl.Api.Kubernetes.Refusals;
 using Cpctl.Recovery.Bundles;
 
 namespace Cpctl.Recovery.Destinations;

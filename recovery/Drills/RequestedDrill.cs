@@ -1,6 +1,6 @@
 using Cpctl.Api.Contract.Errors;
 using Cpctl.Api.Contract.Text;
-using Cpctl.Api.Kubernetes.Refusals;
+using Cpctl.Api.Kubernetes;
 using Cpctl.Api.Node;
 using Cpctl.Api.Node.Cri;
 using Cpctl.Bootstrap.Host;

@@ -6,7 +6,6 @@ using Cpctl.Api.Kubernetes.Metrics;
 using Cpctl.Api.Kubernetes.Runtime;
 using Cpctl.Api.Node;
 using Cpctl.Api.Node.Cri;
-using Cpctl.Api.Node.Kms;
 using Cpctl.Api.Node.Registries;
 using Cpctl.Etcd.Client;
 using Cpctl.Etcd.Membership;

@@ -2,7 +2,6 @@ using System.Net;
 using System.Text.RegularExpressions;
 using Cpctl.Api.Contract.Text;
 using Cpctl.Api.Kubernetes;
-using Cpctl.Api.Kubernetes.Refusals;
 
 namespace Cpctl.StaticPods.Manifests;
 

@@ -1,7 +1,6 @@
 using System.Text.Json.Nodes;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Kubernetes;
-using Cpctl.Api.Kubernetes.Refusals;
 using Cpctl.Pki.Joining;
 
 namespace Cpctl.StaticPods.Manifests;

@@ -2,7 +2,6 @@ using System.Text.Json.Nodes;
 using Cpctl.Api.Contract.Errors;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Kubernetes;
-using Cpctl.Api.Kubernetes.Refusals;
 
 namespace Cpctl.StaticPods.NodePools;
 

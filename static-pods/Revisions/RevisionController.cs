@@ -1,7 +1,6 @@
 using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Kubernetes;
-using Cpctl.Api.Kubernetes.Refusals;
 using Cpctl.Api.Kubernetes.Runtime;
 using Cpctl.Pki.Signers;
 using Cpctl.StaticPods.Rendering;

@@ -1,5 +1,5 @@
 using Cpctl.Api.Contract.Resources;
-using Cpctl.Api.Kubernetes.Refusals;
+using Cpctl.Api.Kubernetes;
 using Cpctl.StaticPods.Rendering;
 
 namespace Cpctl.StaticPods.Status;

@@ -1,6 +1,6 @@
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Contract.Text;
-using Cpctl.Api.Kubernetes.Refusals;
+using Cpctl.Api.Kubernetes;
 using Cpctl.Pki.Views;
 using Cpctl.StaticPods.Rendering;
 using Cpctl.StaticPods.Rollouts;

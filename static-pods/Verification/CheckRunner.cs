@@ -1,5 +1,4 @@
 using Cpctl.Api.Kubernetes;
-using Cpctl.Api.Kubernetes.Refusals;
 using Cpctl.Api.Kubernetes.Resilience;
 
 namespace Cpctl.StaticPods.Verification;

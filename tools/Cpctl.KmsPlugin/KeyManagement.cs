@@ -1,5 +1,5 @@
 using System.Security.Cryptography;
-using Cpctl.Api.Node.Kms.Protocol;
+using Cpctl.Api.Node.Protocol;
 using Google.Protobuf;
 using Grpc.Core;
 

@@ -1,5 +1,4 @@
 using Cpctl.Api.Kubernetes.Metrics;
-using Cpctl.Api.Kubernetes.Refusals;
 using Microsoft.Extensions.Logging;
 
 namespace Cpctl.Api.Kubernetes.Runtime;

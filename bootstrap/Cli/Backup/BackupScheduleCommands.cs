@@ -1,5 +1,5 @@
 using System.CommandLine;
-using Cpctl.Api.Kubernetes.Refusals;
+using Cpctl.Api.Kubernetes;
 using Cpctl.Cli.Connection;
 
 namespace Cpctl.Cli.Backup;

@@ -3,7 +3,7 @@ using System.Text.Json;
 using Cpctl.Api.Contract.Errors;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Contract.Text;
-using Cpctl.Api.Kubernetes.Refusals;
+using Cpctl.Api.Kubernetes;
 using Cpctl.Cli.Connection;
 using Cpctl.Cli.Progress;
 using Cpctl.Cli.Terminal;

@@ -1,7 +1,6 @@
 using Cpctl.Api.Contract.Errors;
 using Cpctl.Api.Kubernetes;
 using Cpctl.Api.Kubernetes.Http;
-using Cpctl.Api.Kubernetes.Refusals;
 using Cpctl.Api.Kubernetes.Resilience;
 using Cpctl.StaticPods.Agent.LocalApi;
 

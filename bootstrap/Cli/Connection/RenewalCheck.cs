@@ -2,7 +2,6 @@ using System.Text.Json.Nodes;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Contract.Text;
 using Cpctl.Api.Kubernetes;
-using Cpctl.Api.Kubernetes.Refusals;
 using Cpctl.Cli.Terminal;
 using Cpctl.StaticPods.Status;
 

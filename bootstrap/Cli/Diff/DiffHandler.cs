@@ -1,6 +1,6 @@
 using System.Text.Json;
 using Cpctl.Api.Contract.Errors;
-using Cpctl.Api.Kubernetes.Refusals;
+using Cpctl.Api.Kubernetes;
 using Cpctl.Bootstrap.Install;
 using Cpctl.Cli.Connection;
 using Cpctl.Cli.Terminal;

@@ -1,6 +1,6 @@
 using System.CommandLine;
 using Cpctl.Api.Contract.Errors;
-using Cpctl.Api.Kubernetes.Refusals;
+using Cpctl.Api.Kubernetes;
 using Cpctl.Bootstrap.Nodes;
 using Cpctl.Cli.Connection;
 using Cpctl.StaticPods.ClusterEndpoint;

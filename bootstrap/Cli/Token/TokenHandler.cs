@@ -2,7 +2,7 @@ using System.Text.Json.Nodes;
 using Cpctl.Api.Contract.Errors;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Contract.Text;
-using Cpctl.Api.Kubernetes.Refusals;
+using Cpctl.Api.Kubernetes;
 using Cpctl.Api.Node;
 using Cpctl.Bootstrap.Join;
 using Cpctl.Cli.Connection;

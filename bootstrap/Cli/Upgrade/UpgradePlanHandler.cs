@@ -2,7 +2,7 @@ using System.Text.Json;
 using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Errors;
 using Cpctl.Api.Contract.Resources;
-using Cpctl.Api.Kubernetes.Refusals;
+using Cpctl.Api.Kubernetes;
 using Cpctl.Cli.Connection;
 using Cpctl.Cli.Terminal;
 using Cpctl.StaticPods.Upgrades;

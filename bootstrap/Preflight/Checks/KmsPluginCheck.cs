@@ -1,4 +1,4 @@
-using Cpctl.Api.Node.Kms;
+using Cpctl.Api.Node;
 
 namespace Cpctl.Bootstrap.Preflight.Checks;
 

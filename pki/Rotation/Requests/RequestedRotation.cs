@@ -1,7 +1,6 @@
 using Cpctl.Api.Contract.Errors;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Kubernetes;
-using Cpctl.Api.Kubernetes.Refusals;
 using Cpctl.Pki.Rotation.Provided;
 using Cpctl.Pki.Signers;
 

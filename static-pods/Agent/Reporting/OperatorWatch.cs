@@ -1,7 +1,6 @@
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Kubernetes;
 using Cpctl.Api.Kubernetes.Metrics;
-using Cpctl.Api.Kubernetes.Refusals;
 using Cpctl.Api.Kubernetes.Runtime;
 using Cpctl.StaticPods.Status;
 using Microsoft.Extensions.Logging;

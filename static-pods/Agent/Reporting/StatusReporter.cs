@@ -1,6 +1,5 @@
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Kubernetes;
-using Cpctl.Api.Kubernetes.Refusals;
 using Microsoft.Extensions.Logging;
 
 namespace Cpctl.StaticPods.Agent.Reporting;

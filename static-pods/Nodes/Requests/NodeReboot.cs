@@ -2,7 +2,6 @@ using Cpctl.Api.Contract.Errors;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Contract.Text;
 using Cpctl.Api.Kubernetes;
-using Cpctl.Api.Kubernetes.Refusals;
 using Cpctl.Api.Kubernetes.Resilience;
 using Cpctl.StaticPods.Drains;
 using Cpctl.StaticPods.Machines;

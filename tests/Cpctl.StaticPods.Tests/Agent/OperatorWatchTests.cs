@@ -1,7 +1,6 @@
 using System.Net;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Kubernetes;
-using Cpctl.Api.Kubernetes.Refusals;
 using Cpctl.Api.Kubernetes.Runtime;
 using Cpctl.StaticPods.Agent.Reporting;
 using Cpctl.StaticPods.Status;

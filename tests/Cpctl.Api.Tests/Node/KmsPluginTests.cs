@@ -1,12 +1,11 @@
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Node;
-using Cpctl.Api.Node.Kms;
-using Cpctl.Api.Node.Kms.Protocol;
+using Cpctl.Api.Node.Protocol;
 using Cpctl.Api.Tests.Node.Cri;
 using Cpctl.Api.Tests.Testing;
 using Google.Protobuf;
 
-namespace Cpctl.Api.Tests.Node.Kms;
+namespace Cpctl.Api.Tests.Node;
 
 [Trait("Category", "Unit")]
 public sealed class KmsPluginTests

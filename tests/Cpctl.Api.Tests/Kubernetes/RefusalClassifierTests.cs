@@ -2,11 +2,10 @@ using System.Net;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Kubernetes;
 using Cpctl.Api.Kubernetes.Access;
-using Cpctl.Api.Kubernetes.Refusals;
 using Cpctl.Api.Tests.Testing;
 using Microsoft.Extensions.Logging.Abstractions;
 
-namespace Cpctl.Api.Tests.Kubernetes.Refusals;
+namespace Cpctl.Api.Tests.Kubernetes;
 
 /// <summary>Messages as kube-apiserver writes them, from its source and from reports of its users.</summary>
 [Trait("Category", "Unit")]

@@ -1,12 +1,12 @@
 using System.Net.Sockets;
 using System.Security.Cryptography;
 using Cpctl.Api.Contract.Resources;
-using Cpctl.Api.Node.Kms.Protocol;
+using Cpctl.Api.Node.Protocol;
 using Google.Protobuf;
 using Grpc.Core;
 using Grpc.Net.Client;
 
-namespace Cpctl.Api.Node.Kms;
+namespace Cpctl.Api.Node;
 
 /// <summary>Asks a KMS v2 plugin on this node what API servers ask it before they use it.</summary>
 public static class KmsPlugin

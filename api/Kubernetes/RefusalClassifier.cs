@@ -2,7 +2,7 @@ using System.Net;
 using System.Text.RegularExpressions;
 using Cpctl.Api.Contract.Text;
 
-namespace Cpctl.Api.Kubernetes.Refusals;
+namespace Cpctl.Api.Kubernetes;
 
 /// <summary>
 /// Tells the cause of a refusal from what the API server answered, by the texts that the supported releases of kube-apiserver write;

@@ -1,4 +1,4 @@
-namespace Cpctl.Api.Node.Kms;
+namespace Cpctl.Api.Node;
 
 /// <summary>
 /// Whether an API server can connect to a socket. It runs as root without capabilities, so permissions hold for it that the agent ignores.

@@ -1,4 +1,4 @@
-namespace Cpctl.Api.Kubernetes.Refusals;
+namespace Cpctl.Api.Kubernetes;
 
 /// <summary>
 /// Why an API server refused a request, beyond what it was asked: something that a person has set up in the cluster, or lost.

@@ -3,7 +3,7 @@ using System.Text.Json;
 using Cpctl.Api.Contract.Errors;
 using Cpctl.Api.Kubernetes.Http;
 
-namespace Cpctl.Api.Kubernetes.Refusals;
+namespace Cpctl.Api.Kubernetes;
 
 /// <summary>What a command that only asks the API tells its user when that fails.</summary>
 public static class ClusterErrors
