@@ -1,10 +1,8 @@
 using System.Security.Cryptography.X509Certificates;
 using Cpctl.Api.Node;
-using Cpctl.Pki.Components;
 using Cpctl.Pki.Kubeconfigs;
 using Cpctl.Pki.Leaves;
 using Cpctl.Pki.Signers;
-using Cpctl.Pki.Views;
 
 namespace Cpctl.Pki;
 

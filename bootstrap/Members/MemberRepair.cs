@@ -3,8 +3,8 @@ using Cpctl.Api.Node;
 using Cpctl.Bootstrap.Host;
 using Cpctl.Etcd.Client;
 using Cpctl.Etcd.Launch;
+using Cpctl.Etcd.Maintenance;
 using Cpctl.Etcd.Membership;
-using Cpctl.Etcd.Repair;
 
 namespace Cpctl.Bootstrap.Members;
 

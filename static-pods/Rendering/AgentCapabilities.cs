@@ -1,5 +1,5 @@
 using Cpctl.Api.Contract.Resources;
-using Cpctl.Pki.Components;
+using Cpctl.Pki;
 using Cpctl.StaticPods.Revisions;
 
 namespace Cpctl.StaticPods.Rendering;

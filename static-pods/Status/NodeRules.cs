@@ -1,7 +1,7 @@
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Contract.Text;
 using Cpctl.Api.Kubernetes;
-using Cpctl.Pki.Views;
+using Cpctl.Pki.Leaves;
 using Cpctl.StaticPods.Rendering;
 using Cpctl.StaticPods.Rollouts;
 

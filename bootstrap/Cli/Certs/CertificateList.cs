@@ -1,5 +1,5 @@
 using Cpctl.Api.Contract.Resources;
-using Cpctl.Pki.Views;
+using Cpctl.Pki.Leaves;
 using Cpctl.StaticPods.Status;
 
 namespace Cpctl.Cli.Certs;

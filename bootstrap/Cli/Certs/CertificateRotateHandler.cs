@@ -9,7 +9,6 @@ using Cpctl.Cli.Progress;
 using Cpctl.Cli.Terminal;
 using Cpctl.Pki.Rotation;
 using Cpctl.Pki.Rotation.Provided;
-using Cpctl.Pki.Rotation.Requests;
 using Cpctl.StaticPods.Rollouts;
 
 namespace Cpctl.Cli.Certs;

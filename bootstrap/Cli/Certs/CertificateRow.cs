@@ -1,5 +1,5 @@
 using Cpctl.Api.Contract.Resources;
-using Cpctl.Pki.Views;
+using Cpctl.Pki.Leaves;
 
 namespace Cpctl.Cli.Certs;
 

@@ -1,7 +1,7 @@
 using System.Globalization;
 using Cpctl.Api.Contract.Text;
 using Cpctl.Cli.Terminal;
-using Cpctl.Pki.Rotation.Requests;
+using Cpctl.Pki.Rotation;
 using Cpctl.StaticPods.Status;
 
 namespace Cpctl.Cli.Status;

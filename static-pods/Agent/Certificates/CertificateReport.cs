@@ -1,6 +1,5 @@
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Pki.Leaves;
-using Cpctl.Pki.Views;
 using Microsoft.Extensions.Logging;
 
 namespace Cpctl.StaticPods.Agent.Certificates;

@@ -1,9 +1,9 @@
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Node;
 using Cpctl.Pki;
+using Cpctl.Pki.Leaves;
 using Cpctl.Pki.Rotation;
 using Cpctl.Pki.Signers;
-using Cpctl.Pki.Views;
 using Cpctl.StaticPods.Agent.Execution;
 using Cpctl.StaticPods.Agent.Planning;
 using Cpctl.StaticPods.Rendering;

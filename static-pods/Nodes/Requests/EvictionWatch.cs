@@ -4,7 +4,6 @@ using Cpctl.Api.Kubernetes;
 using Cpctl.Api.Kubernetes.Resilience;
 using Cpctl.Pki.Joining;
 using Cpctl.Pki.Rotation;
-using Cpctl.Pki.Rotation.Requests;
 
 namespace Cpctl.StaticPods.Nodes.Requests;
 

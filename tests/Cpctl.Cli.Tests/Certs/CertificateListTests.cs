@@ -1,7 +1,7 @@
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Cli.Certs;
 using Cpctl.Cli.Terminal;
-using Cpctl.Pki.Views;
+using Cpctl.Pki.Leaves;
 using Cpctl.StaticPods.Status;
 
 namespace Cpctl.Cli.Tests.Certs;

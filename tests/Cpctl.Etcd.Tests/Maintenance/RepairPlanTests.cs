@@ -1,7 +1,6 @@
 using Cpctl.Etcd.Client;
 using Cpctl.Etcd.Maintenance;
 using Cpctl.Etcd.Membership;
-using Cpctl.Etcd.Repair;
 using CsCheck;
 using static Cpctl.Etcd.Tests.Membership.Views;
 

@@ -1,5 +1,4 @@
 using Cpctl.Etcd.Maintenance;
-using Cpctl.Etcd.Repair;
 
 namespace Cpctl.Etcd.Tests.Real;
 

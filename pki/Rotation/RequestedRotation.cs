@@ -4,7 +4,7 @@ using Cpctl.Api.Kubernetes;
 using Cpctl.Pki.Rotation.Provided;
 using Cpctl.Pki.Signers;
 
-namespace Cpctl.Pki.Rotation.Requests;
+namespace Cpctl.Pki.Rotation;
 
 /// <summary><c>cpctl certs rotate</c>: checks whether the operator may be asked for a rotation, and asks it.</summary>
 /// <param name="api">The cluster.</param>

@@ -2,7 +2,7 @@ using Cpctl.Api.Contract.Errors;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Contract.Text;
 
-namespace Cpctl.Pki.Rotation.Requests;
+namespace Cpctl.Pki.Rotation;
 
 /// <summary>Whether a rotation may be asked for: pure checks before anything is written.</summary>
 public static class RotationPreconditions

@@ -1,7 +1,7 @@
 using System.Text.Json.Serialization;
 using Cpctl.Api.Contract.Resources;
 
-namespace Cpctl.Pki.Views;
+namespace Cpctl.Pki.Leaves;
 
 /// <summary>Judges a reported certificate by the time of day. Warns long before anything is near its end.</summary>
 public static class CertificateStateRule

@@ -1,6 +1,6 @@
 using Cpctl.Api.Contract.Resources;
 
-namespace Cpctl.Pki.Rotation.Requests;
+namespace Cpctl.Pki.Rotation;
 
 /// <summary>What a rotation would touch, for <c>--dry-run</c>.</summary>
 public static class RotationForecast

@@ -1,6 +1,6 @@
 using Cpctl.Api.Node;
 
-namespace Cpctl.Pki.Components;
+namespace Cpctl.Pki;
 
 /// <summary>What one component reads of keys and certificates, and nothing else.</summary>
 /// <param name="Component">As its static pod is labelled.</param>

@@ -1,8 +1,7 @@
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Pki.Rotation;
-using Cpctl.Pki.Rotation.Requests;
 
-namespace Cpctl.Pki.Tests.Rotation.Requests;
+namespace Cpctl.Pki.Tests.Rotation;
 
 [Trait("Category", "Unit")]
 public sealed class RotationForecastTests

@@ -1,8 +1,7 @@
 using System.Security.Cryptography.X509Certificates;
-using Cpctl.Pki.Leaves;
 using Cpctl.Pki.Signers;
 
-namespace Cpctl.Pki.Views;
+namespace Cpctl.Pki.Leaves;
 
 /// <summary>An authority that a node trusts, and the bundle that says so.</summary>
 /// <param name="Name">

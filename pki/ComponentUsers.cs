@@ -1,4 +1,4 @@
-namespace Cpctl.Pki.Components;
+namespace Cpctl.Pki;
 
 /// <summary>
 /// The users that components run as. No machine has to know them by name; their numbers are in a range that neither distributions nor

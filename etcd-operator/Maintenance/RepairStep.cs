@@ -1,6 +1,6 @@
 using Cpctl.Etcd.Client;
 
-namespace Cpctl.Etcd.Repair;
+namespace Cpctl.Etcd.Maintenance;
 
 /// <summary>
 /// The one thing to do next for members that hold different keys. Every step can be repeated: it is decided anew from a fresh comparison.

@@ -1,9 +1,8 @@
 using System.Globalization;
 using Cpctl.Etcd.Client;
-using Cpctl.Etcd.Maintenance;
 using Cpctl.Etcd.Membership;
 
-namespace Cpctl.Etcd.Repair;
+namespace Cpctl.Etcd.Maintenance;
 
 /// <summary>
 /// Decides how members that hold different keys come to hold the same again. Invariants, tested as properties: a member is removed only

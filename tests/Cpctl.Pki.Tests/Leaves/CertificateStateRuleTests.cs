@@ -1,8 +1,8 @@
 using Cpctl.Api.Contract.Resources;
-using Cpctl.Pki.Views;
+using Cpctl.Pki.Leaves;
 using CsCheck;
 
-namespace Cpctl.Pki.Tests.Views;
+namespace Cpctl.Pki.Tests.Leaves;
 
 [Trait("Category", "Unit")]
 public sealed class CertificateStateRuleTests

@@ -1,8 +1,7 @@
 using System.Security.Cryptography.X509Certificates;
 using Cpctl.Api.Node;
-using Cpctl.Pki.Components;
 
-namespace Cpctl.Pki.Tests.Components;
+namespace Cpctl.Pki.Tests;
 
 /// <summary>What each component sees of a node's keys, after a node's credentials were written as everywhere.</summary>
 [Trait("Category", "Unit")]

@@ -1,7 +1,7 @@
 using System.Security.Cryptography;
 using Cpctl.Api.Node;
 
-namespace Cpctl.Pki.Components;
+namespace Cpctl.Pki;
 
 /// <summary>
 /// A directory that a component's pod has mounted and in which all files change together, the way Kubernetes swaps mounted Secrets. It is

@@ -1,8 +1,7 @@
 using Cpctl.Etcd.Client;
-using Cpctl.Etcd.Maintenance;
 using Cpctl.Etcd.Membership;
 
-namespace Cpctl.Etcd.Repair;
+namespace Cpctl.Etcd.Maintenance;
 
 /// <summary>
 /// Has members that hold different keys hold the same again, a step at a time; safe to repeat. Needs no write, which the alarm would

@@ -1,9 +1,9 @@
 using Cpctl.Api.Contract.Errors;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Pki.Joining;
-using Cpctl.Pki.Rotation.Requests;
+using Cpctl.Pki.Rotation;
 
-namespace Cpctl.Pki.Tests.Rotation.Requests;
+namespace Cpctl.Pki.Tests.Rotation;
 
 [Trait("Category", "Unit")]
 public sealed class RotationPreconditionsTests

@@ -1,4 +1,4 @@
-namespace Cpctl.Pki.Views;
+namespace Cpctl.Pki.Leaves;
 
 /// <summary>Who renews a certificate, as status and <c>cpctl certs list</c> call them.</summary>
 public static class CertificateRenewers
