@@ -5,7 +5,6 @@ using Cpctl.Pki.Joining;
 using Cpctl.Pki.Signers;
 using Cpctl.StaticPods.Nodes;
 using Cpctl.StaticPods.Revisions;
-using Cpctl.StaticPods.Revisions.Sources;
 using Microsoft.Extensions.Logging;
 
 namespace Cpctl.StaticPods;

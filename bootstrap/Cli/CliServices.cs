@@ -2,7 +2,6 @@ using Cpctl.Api.Contract.Errors;
 using Cpctl.Api.Node;
 using Cpctl.Bootstrap.Host;
 using Cpctl.Bootstrap.Nodes;
-using Cpctl.Cli.Connection;
 using Cpctl.Cli.Terminal;
 using Cpctl.Recovery.Bundles;
 

@@ -6,5 +6,5 @@ if (args is ["etcd-launch", ..])
 
 // Nothing but its own work is to count in the times of a verification.
 if (args is ["verify-pod", ..])
-    return await Cpctl.StaticPods.Verification.TestPods.TestPodProgram.RunAsync(args[1..], Console.Out, TimeProvider.System);
+    return await Cpctl.StaticPods.Verification.TestPodProgram.RunAsync(args[1..], Console.Out, TimeProvider.System);
 return await CommandLine.RunAsync(args, CliServices.OfProcess(), CancellationToken.None);

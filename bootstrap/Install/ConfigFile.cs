@@ -4,7 +4,6 @@ using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Errors;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.StaticPods.Revisions;
-using Cpctl.StaticPods.Revisions.Sources;
 
 namespace Cpctl.Bootstrap.Install;
 

@@ -2,7 +2,7 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using Cpctl.Api.Contract.Errors;
 using Cpctl.Api.Contract.Resources;
-using Cpctl.StaticPods.Revisions.Sources;
+using Cpctl.StaticPods.Revisions;
 
 namespace Cpctl.Bootstrap.Install;
 

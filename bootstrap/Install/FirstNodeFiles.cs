@@ -1,6 +1,5 @@
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Node;
-using Cpctl.Bootstrap.Install.Temporary;
 using Cpctl.Bootstrap.Nodes;
 using Cpctl.StaticPods.Agent.Slots;
 using Cpctl.StaticPods.Rendering;

@@ -1,5 +1,4 @@
 using Cpctl.Api.Node;
-using Cpctl.Bootstrap.Install.Temporary;
 using Cpctl.Bootstrap.Nodes;
 
 namespace Cpctl.Bootstrap.Install;

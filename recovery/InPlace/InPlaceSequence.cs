@@ -8,7 +8,6 @@ using Cpctl.Recovery.InPlace.Phases;
 using Cpctl.Recovery.Quorum;
 using Cpctl.Recovery.Quorum.Phases;
 using Cpctl.Recovery.Restore;
-using Cpctl.Recovery.Restore.Phases;
 
 namespace Cpctl.Recovery.InPlace;
 

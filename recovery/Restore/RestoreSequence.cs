@@ -6,7 +6,6 @@ using Cpctl.Bootstrap.Install.Phases;
 using Cpctl.Bootstrap.Preflight;
 using Cpctl.Bootstrap.Sequence;
 using Cpctl.Etcd.Client;
-using Cpctl.Recovery.Restore.Phases;
 using Cpctl.Recovery.TakeOver;
 using Cpctl.StaticPods.Agent.Slots;
 
@@ -39,7 +38,7 @@ internal sealed class RestoreSequence(NodeServices services, ICri cri)
         using var pool = new EtcdMemberPool(EtcdCredentialFiles.Agent(services.Paths));
         await new PhaseRunner(journal, progress).RunAsync(
             [
-                new DataPhase(installation, cluster),
+                new RestoreDataPhase(installation, cluster),
                 new CertificatesPhase(installation),
                 new KubeletPhase(installation),
                 new EtcdPhase(installation),

@@ -11,7 +11,6 @@ using Cpctl.Etcd.Client;
 using Cpctl.Etcd.Membership;
 using Cpctl.Pki.Signers;
 using Cpctl.StaticPods.Agent.Addresses;
-using Cpctl.StaticPods.Agent.Archives;
 using Cpctl.StaticPods.Agent.Certificates;
 using Cpctl.StaticPods.Agent.Endpoint;
 using Cpctl.StaticPods.Agent.Etcd;

@@ -1,8 +1,8 @@
 using Cpctl.Api.Kubernetes.Metrics;
 using Cpctl.Etcd.Membership;
-using Cpctl.StaticPods.Agent.Archives;
 using Cpctl.StaticPods.Agent.Endpoint;
 using Cpctl.StaticPods.Agent.Reporting;
+using Cpctl.StaticPods.Agent.State;
 using Cpctl.StaticPods.Agent.VirtualIP;
 using Cpctl.StaticPods.Updates;
 

@@ -30,7 +30,7 @@ public sealed record ClusterFacts(Guid ClusterId, string ControlPlaneEndpoint, s
     public KeysStatus? Keys { get; init; }
 
     /// <summary>
-    /// Of components, from the Secrets and ConfigMaps that the spec names; see <see cref="Revisions.Sources.FileSources"/>.
+    /// Of components, from the Secrets and ConfigMaps that the spec names; see <see cref="Revisions.FileSources"/>.
     /// </summary>
     public IReadOnlyList<RevisionFile> SourcedFiles { get; init; } = [];
 

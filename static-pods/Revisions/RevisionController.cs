@@ -4,7 +4,6 @@ using Cpctl.Api.Kubernetes;
 using Cpctl.Api.Kubernetes.Runtime;
 using Cpctl.Pki.Signers;
 using Cpctl.StaticPods.Rendering;
-using Cpctl.StaticPods.Revisions.Sources;
 using Cpctl.StaticPods.Rollouts;
 using Cpctl.StaticPods.Upgrades;
 using Microsoft.Extensions.Logging;

@@ -1,5 +1,3 @@
-using Cpctl.StaticPods.Verification.TestPods;
-
 namespace Cpctl.StaticPods.Verification;
 
 /// <summary>What is wrong when a node's pod does not reach something.</summary>

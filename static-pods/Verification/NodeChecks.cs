@@ -1,6 +1,5 @@
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Kubernetes;
-using Cpctl.StaticPods.Verification.TestPods;
 
 namespace Cpctl.StaticPods.Verification;
 

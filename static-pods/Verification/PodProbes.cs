@@ -4,7 +4,6 @@ using System.Text.Json;
 using Cpctl.Api.Kubernetes;
 using Cpctl.Api.Kubernetes.Runtime;
 using Cpctl.StaticPods.Rendering;
-using Cpctl.StaticPods.Verification.TestPods;
 
 namespace Cpctl.StaticPods.Verification;
 

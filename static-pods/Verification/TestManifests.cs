@@ -2,7 +2,6 @@ using System.Text.Json.Nodes;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.StaticPods.Rendering;
 using Cpctl.StaticPods.Rendering.Components;
-using Cpctl.StaticPods.Verification.TestPods;
 
 namespace Cpctl.StaticPods.Verification;
 

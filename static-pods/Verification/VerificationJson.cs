@@ -1,6 +1,5 @@
 using System.Text.Json.Serialization;
 using Cpctl.Api.Contract.Resources;
-using Cpctl.StaticPods.Verification.TestPods;
 
 namespace Cpctl.StaticPods.Verification;
 

@@ -1,6 +1,5 @@
 using System.CommandLine;
 using Cpctl.Api.Kubernetes;
-using Cpctl.Cli.Connection;
 
 namespace Cpctl.Cli.Backup;
 

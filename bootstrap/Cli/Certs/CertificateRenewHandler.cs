@@ -1,5 +1,4 @@
 using Cpctl.Api.Contract.Errors;
-using Cpctl.Cli.Connection;
 using Cpctl.Pki.Leaves;
 
 namespace Cpctl.Cli.Certs;

@@ -2,7 +2,6 @@ using System.Text.Json;
 using Cpctl.Api.Contract.Errors;
 using Cpctl.Api.Kubernetes;
 using Cpctl.Bootstrap.Install;
-using Cpctl.Cli.Connection;
 using Cpctl.Cli.Terminal;
 using Cpctl.Cli.Upgrade;
 using Cpctl.StaticPods.Upgrades;

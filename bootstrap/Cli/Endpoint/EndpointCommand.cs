@@ -2,7 +2,6 @@ using System.CommandLine;
 using Cpctl.Api.Contract.Errors;
 using Cpctl.Api.Kubernetes;
 using Cpctl.Bootstrap.Nodes;
-using Cpctl.Cli.Connection;
 using Cpctl.StaticPods.ClusterEndpoint;
 
 namespace Cpctl.Cli.Endpoint;

@@ -1,6 +1,5 @@
 using System.CommandLine;
 using Cpctl.Api.Kubernetes;
-using Cpctl.Cli.Connection;
 using Cpctl.Pki.Users;
 
 namespace Cpctl.Cli.Kubeconfig;

@@ -1,6 +1,5 @@
 using Cpctl.Api.Contract.Errors;
 using Cpctl.Api.Kubernetes;
-using Cpctl.Cli.Connection;
 using Cpctl.StaticPods.Nodes.Requests;
 
 namespace Cpctl.Cli.Node;

@@ -1,6 +1,5 @@
 using Cpctl.Api.Contract.Errors;
 using Cpctl.Bootstrap.Reset;
-using Cpctl.Cli.Connection;
 using Cpctl.Cli.Progress;
 
 namespace Cpctl.Cli.Reset;

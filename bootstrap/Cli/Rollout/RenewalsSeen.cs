@@ -1,6 +1,5 @@
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Kubernetes.Runtime;
-using Cpctl.Cli.Connection;
 using Cpctl.StaticPods.Rollouts;
 
 namespace Cpctl.Cli.Rollout;

@@ -1,7 +1,6 @@
 using System.CommandLine;
 using Cpctl.Api.Kubernetes;
 using Cpctl.Api.Kubernetes.Http;
-using Cpctl.Cli.Connection;
 
 namespace Cpctl.Cli.Rollout;
 

@@ -2,7 +2,6 @@ using System.Globalization;
 using Cpctl.Api.Contract.Errors;
 using Cpctl.Api.Node.Cri;
 using Cpctl.Bootstrap.Support;
-using Cpctl.Cli.Connection;
 using Cpctl.Cli.Etcd;
 using Cpctl.Cli.Terminal;
 

@@ -3,7 +3,6 @@ using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Errors;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Kubernetes;
-using Cpctl.Cli.Connection;
 using Cpctl.Cli.Terminal;
 using Cpctl.StaticPods.Upgrades;
 using Cpctl.StaticPods.Upgrades.Facts;

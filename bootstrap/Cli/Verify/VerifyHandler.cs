@@ -2,7 +2,6 @@ using System.Text.Json.Nodes;
 using Cpctl.Api.Contract.Errors;
 using Cpctl.Api.Contract.Text;
 using Cpctl.Api.Kubernetes;
-using Cpctl.Cli.Connection;
 using Cpctl.Cli.Terminal;
 using Cpctl.StaticPods.Verification;
 

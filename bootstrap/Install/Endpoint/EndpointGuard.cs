@@ -2,7 +2,7 @@ using System.Globalization;
 using System.Security.Cryptography.X509Certificates;
 using Cpctl.Api.Contract.Errors;
 using Cpctl.Api.Kubernetes.Resilience;
-using Cpctl.Bootstrap.Pods;
+using Cpctl.Bootstrap.Kubelets;
 using Cpctl.Bootstrap.Reset;
 using Cpctl.Pki;
 using Cpctl.StaticPods.Agent.Slots;

@@ -1,5 +1,5 @@
 using Cpctl.Api.Node;
-using Cpctl.Bootstrap.Pods;
+using Cpctl.Bootstrap.Kubelets;
 using Cpctl.Bootstrap.Reset;
 using Cpctl.StaticPods.Agent.Slots;
 using Cpctl.StaticPods.Rendering;

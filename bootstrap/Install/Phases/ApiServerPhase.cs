@@ -1,5 +1,5 @@
 using Cpctl.Api.Kubernetes.Resilience;
-using Cpctl.Bootstrap.Pods;
+using Cpctl.Bootstrap.Kubelets;
 using Cpctl.Bootstrap.Sequence;
 using Cpctl.StaticPods.Agent.Slots;
 using Cpctl.StaticPods.Rendering;

@@ -1,6 +1,5 @@
 using Cpctl.Api.Kubernetes.Resilience;
-using Cpctl.Bootstrap.Install.Temporary;
-using Cpctl.Bootstrap.Pods;
+using Cpctl.Bootstrap.Kubelets;
 using Cpctl.Bootstrap.Sequence;
 using Cpctl.Etcd.Client;
 

@@ -6,7 +6,6 @@ using Cpctl.Api.Kubernetes;
 using Cpctl.StaticPods.KubeProxy;
 using Cpctl.StaticPods.Rendering;
 using Cpctl.StaticPods.Revisions;
-using Cpctl.StaticPods.Revisions.Sources;
 using Cpctl.StaticPods.Status;
 
 namespace Cpctl.StaticPods.Upgrades.Facts;

@@ -1,7 +1,7 @@
 using Cpctl.Api.Kubernetes.Resilience;
 using Cpctl.Api.Node;
 using Cpctl.Bootstrap.Install.Endpoint;
-using Cpctl.Bootstrap.Pods;
+using Cpctl.Bootstrap.Kubelets;
 using Cpctl.Bootstrap.Reset;
 using Cpctl.Bootstrap.Tests.Host;
 

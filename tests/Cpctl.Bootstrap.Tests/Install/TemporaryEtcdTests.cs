@@ -1,7 +1,7 @@
 using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Node;
-using Cpctl.Bootstrap.Install.Temporary;
+using Cpctl.Bootstrap.Install;
 using Cpctl.Bootstrap.Nodes;
 
 namespace Cpctl.Bootstrap.Tests.Install;

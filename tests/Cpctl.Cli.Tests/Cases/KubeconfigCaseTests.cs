@@ -4,7 +4,6 @@ using Cpctl.Api.Kubernetes;
 using Cpctl.Api.Kubernetes.Access;
 using Cpctl.Bootstrap.Tests;
 using Cpctl.Bootstrap.Tests.Host;
-using Cpctl.Cli.Connection;
 using Cpctl.Cli.Terminal;
 using Microsoft.Extensions.Logging.Abstractions;
 

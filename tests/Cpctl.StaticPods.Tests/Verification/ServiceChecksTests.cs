@@ -4,7 +4,6 @@ using System.Text.Json.Nodes;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Kubernetes;
 using Cpctl.StaticPods.Verification;
-using Cpctl.StaticPods.Verification.TestPods;
 
 namespace Cpctl.StaticPods.Tests.Verification;
 

@@ -1,6 +1,6 @@
 using System.Net;
 using System.Net.Sockets;
-using Cpctl.StaticPods.Verification.TestPods;
+using Cpctl.StaticPods.Verification;
 using Microsoft.Extensions.Time.Testing;
 
 namespace Cpctl.StaticPods.Tests.Verification;

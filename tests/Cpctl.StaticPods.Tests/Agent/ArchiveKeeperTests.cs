@@ -2,15 +2,15 @@ using System.Diagnostics.Metrics;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Node;
 using Cpctl.Etcd.Launch;
-using Cpctl.StaticPods.Agent.Archives;
 using Cpctl.StaticPods.Agent.LocalApi;
 using Cpctl.StaticPods.Agent.Reporting;
+using Cpctl.StaticPods.Agent.State;
 using Cpctl.StaticPods.Events;
 using Cpctl.StaticPods.Status;
 using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Time.Testing;
 
-namespace Cpctl.StaticPods.Tests.Agent.Archives;
+namespace Cpctl.StaticPods.Tests.Agent;
 
 [Trait("Category", "Unit")]
 public sealed class ArchiveKeeperTests : IDisposable

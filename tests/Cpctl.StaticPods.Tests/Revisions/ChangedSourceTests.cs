@@ -4,7 +4,7 @@ using Cpctl.StaticPods.Revisions;
 using Cpctl.StaticPods.Tests.Rendering;
 using Cpctl.StaticPods.Tests.Testing;
 
-namespace Cpctl.StaticPods.Tests.Revisions.Sources;
+namespace Cpctl.StaticPods.Tests.Revisions;
 
 /// <summary>What the operator makes of a Secret that the spec takes files from.</summary>
 [Trait("Category", "Unit")]

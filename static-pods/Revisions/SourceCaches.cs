@@ -1,7 +1,7 @@
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Kubernetes.Runtime;
 
-namespace Cpctl.StaticPods.Revisions.Sources;
+namespace Cpctl.StaticPods.Revisions;
 
 /// <summary>Tell when an object changes that components get files from.</summary>
 /// <param name="controlPlanes">Name the objects.</param>

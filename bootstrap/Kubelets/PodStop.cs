@@ -1,7 +1,7 @@
 using Cpctl.Api.Kubernetes.Resilience;
 using Cpctl.Api.Node.Cri;
 
-namespace Cpctl.Bootstrap.Pods;
+namespace Cpctl.Bootstrap.Kubelets;
 
 /// <summary>
 /// Ends static pods whose manifests have been taken away, without waiting for how long the kubelet lets them drain: they serve nobody.

@@ -4,7 +4,7 @@ using System.Net.Sockets;
 using System.Text;
 using System.Text.Json;
 
-namespace Cpctl.StaticPods.Verification.TestPods;
+namespace Cpctl.StaticPods.Verification;
 
 /// <summary>
 /// <c>cpctl verify-pod</c>: what runs in the pods of a verification. Its command line may come from another version of cpctl: both forms

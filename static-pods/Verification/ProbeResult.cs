@@ -1,4 +1,4 @@
-namespace Cpctl.StaticPods.Verification.TestPods;
+namespace Cpctl.StaticPods.Verification;
 
 /// <summary>
 /// What a pod found out about one target. The writer is the cpctl of the cluster, the reader may be any other version: add fields, never

@@ -4,7 +4,7 @@ using Cpctl.Api.Kubernetes.Http;
 using Cpctl.Api.Kubernetes.Resilience;
 using Cpctl.StaticPods.Agent.LocalApi;
 
-namespace Cpctl.Cli.Connection;
+namespace Cpctl.Cli;
 
 /// <summary>Asks the API about the cluster; when it does not answer, this node's agent about this node.</summary>
 internal sealed class ApiOrAgent(CliServices services, string? kubeconfig)

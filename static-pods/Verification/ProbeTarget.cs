@@ -1,6 +1,6 @@
 using System.Net;
 
-namespace Cpctl.StaticPods.Verification.TestPods;
+namespace Cpctl.StaticPods.Verification;
 
 /// <summary>What a pod is to reach, as its command line has it: <c>answer=10.0.0.5:8080</c>.</summary>
 /// <param name="Kind">How to tell that it was reached.</param>

@@ -2,7 +2,7 @@ using Cpctl.Api.Node;
 using Cpctl.Bootstrap.Install;
 using Cpctl.Bootstrap.Sequence;
 
-namespace Cpctl.Recovery.Restore.Phases;
+namespace Cpctl.Recovery.Restore;
 
 /// <summary>Starts the operator once the objects it goes by are those of the restored cluster.</summary>
 internal sealed class OperatorPhase(Installation installation) : IPhase

@@ -8,7 +8,7 @@ using Cpctl.StaticPods.Agent.LocalApi;
 using Cpctl.StaticPods.Events;
 using Microsoft.Extensions.Logging;
 
-namespace Cpctl.StaticPods.Agent.Archives;
+namespace Cpctl.StaticPods.Agent.State;
 
 /// <summary>
 /// Applies spec.archives to the node's archive: one entry at a time, decided anew before each, journaled before and after.

@@ -1,7 +1,7 @@
 using Cpctl.Api.Node;
 using Cpctl.Api.Node.Cri;
 
-namespace Cpctl.Bootstrap.Pods;
+namespace Cpctl.Bootstrap.Kubelets;
 
 /// <summary>
 /// Tells how far a static pod of this node has come, from the container runtime: the only one who knows while there is no API.

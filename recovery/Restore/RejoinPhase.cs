@@ -2,7 +2,7 @@ using Cpctl.Bootstrap.Sequence;
 using Cpctl.Etcd.Client;
 using Cpctl.Etcd.Membership;
 
-namespace Cpctl.Recovery.Restore.Phases;
+namespace Cpctl.Recovery.Restore;
 
 /// <summary>
 /// Waits until the other nodes are voters of the new etcd. It is their agents' and the operator's work; who is off now joins when it boots.

@@ -5,7 +5,7 @@ using Cpctl.Api.Kubernetes;
 using Cpctl.Cli.Terminal;
 using Cpctl.StaticPods.Status;
 
-namespace Cpctl.Cli.Connection;
+namespace Cpctl.Cli;
 
 /// <summary>
 /// Whether an operator renews the status that a command is about to show. This machine's clock need not be the operator's: when by it the

@@ -6,13 +6,13 @@ using Cpctl.Etcd.Launch;
 using Cpctl.Etcd.Membership;
 using Cpctl.Etcd.Restoration;
 
-namespace Cpctl.Recovery.Restore.Phases;
+namespace Cpctl.Recovery.Restore;
 
 /// <summary>
 /// Puts the cluster's keys and its data on this machine, before anything starts: the temporary etcd finds them and serves the old cluster's
 /// objects.
 /// </summary>
-internal sealed class DataPhase(Installation installation, IRestoredCluster cluster) : IPhase
+internal sealed class RestoreDataPhase(Installation installation, IRestoredCluster cluster) : IPhase
 {
     private const string Step = "files";
 

@@ -4,7 +4,7 @@ using Cpctl.StaticPods.Agent.LocalApi;
 using Cpctl.StaticPods.Agent.Reporting;
 using Cpctl.StaticPods.Status;
 
-namespace Cpctl.StaticPods.Agent.Archives;
+namespace Cpctl.StaticPods.Agent.State;
 
 /// <summary>
 /// Why nothing of a node's archive may be removed now: while anything is amiss, what is archived may be what somebody needs. Pure.

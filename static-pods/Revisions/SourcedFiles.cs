@@ -5,7 +5,7 @@ using Cpctl.Api.Contract.Resources;
 using Cpctl.Pki.Joining;
 using Cpctl.StaticPods.Rendering;
 
-namespace Cpctl.StaticPods.Revisions.Sources;
+namespace Cpctl.StaticPods.Revisions;
 
 /// <summary>What components get from Secrets and ConfigMaps.</summary>
 /// <param name="Files">As a revision holds them.</param>

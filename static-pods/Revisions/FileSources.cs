@@ -4,7 +4,7 @@ using Cpctl.Api.Kubernetes;
 using Cpctl.Pki.Joining;
 using Cpctl.StaticPods.Rendering;
 
-namespace Cpctl.StaticPods.Revisions.Sources;
+namespace Cpctl.StaticPods.Revisions;
 
 /// <summary>
 /// Reads the Secrets and ConfigMaps that components get files from. Static pods cannot refer to them: their content travels in the

@@ -2,10 +2,9 @@ using System.Text;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.StaticPods.Rendering;
 using Cpctl.StaticPods.Revisions;
-using Cpctl.StaticPods.Revisions.Sources;
 using Cpctl.StaticPods.Tests.Rendering;
 
-namespace Cpctl.StaticPods.Tests.Revisions.Sources;
+namespace Cpctl.StaticPods.Tests.Revisions;
 
 [Trait("Category", "Unit")]
 public sealed class SourcedFilesTests

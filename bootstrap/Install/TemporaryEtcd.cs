@@ -9,7 +9,7 @@ using Cpctl.Etcd.Versions;
 using Cpctl.StaticPods.Rendering;
 using Cpctl.StaticPods.Rendering.Components;
 
-namespace Cpctl.Bootstrap.Install.Temporary;
+namespace Cpctl.Bootstrap.Install;
 
 /// <summary>
 /// The etcd that a new cluster begins with, on ports of its own, until the first node's real member has taken over. The API server is led

@@ -6,7 +6,7 @@ using Cpctl.Bootstrap.Install;
 using Cpctl.Cli.Terminal;
 using Microsoft.Extensions.Logging.Abstractions;
 
-namespace Cpctl.Cli.Connection;
+namespace Cpctl.Cli;
 
 /// <summary>How a command reaches the cluster: --kubeconfig, else $KUBECONFIG, else this node's admin.conf.</summary>
 internal static class ClusterConnection
