@@ -103,7 +103,7 @@ internal sealed class ActiveAgent : IDisposable
         IEtcdFailover failover = isWorker ? new NoFailover() : Own(new EtcdFailover(paths, time, logger));
         var pods = new PodObserver(cri, node.Name);
         var expired = new ExpiredClients(pods, cri, paths, logger);
-        var preparation = NodePreparations.Of(
+        var preparation = ServedPreparation.Of(
             client,
             paths,
             node,

@@ -25,7 +25,7 @@ public sealed record CertificateStatus
     /// <summary>When its replacement is due.</summary>
     public DateTimeOffset? RenewAt { get; set; }
 
-    /// <summary>Who replaces it then; null when nobody does by himself.</summary>
+    /// <summary>Who replaces it then, one of <see cref="CertificateRenewers"/>; null when a person must.</summary>
     public string? RenewedBy { get; set; }
 
     /// <summary>For a server's: whether it is the one that a client is shown; null when that is not known.</summary>
@@ -36,4 +36,14 @@ public sealed record CertificateStatus
 
     /// <summary>SHA-256 of the authority's certificate that signed it: authorities of several generations have one name.</summary>
     public string? SignedBy { get; set; }
+}
+
+/// <summary>Who renews a certificate, as status and <c>cpctl certs list</c> call them.</summary>
+public static class CertificateRenewers
+{
+    /// <summary>The node's agent, with the signers on its disk.</summary>
+    public const string Agent = "agent";
+
+    /// <summary>The operator that leads, on request of a worker's agent.</summary>
+    public const string Operator = "operator";
 }

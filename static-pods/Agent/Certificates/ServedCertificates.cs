@@ -7,7 +7,7 @@ using Cpctl.Api.Contract.Configuration;
 namespace Cpctl.StaticPods.Agent.Certificates;
 
 /// <summary>Connects and reads what is served: a file says only what a server could serve.</summary>
-internal sealed class ServedCertificates(string address, Func<string, int?> portOf, TimeProvider time) : IServedCertificates
+internal sealed class ServedCertificates(string address, Func<string, int?> portOf, TimeProvider time)
 {
     private static readonly TimeSpan Limit = TimeSpan.FromSeconds(3);
 
@@ -23,6 +23,7 @@ internal sealed class ServedCertificates(string address, Func<string, int?> port
             _ => null,
         };
 
+    /// <inheritdoc cref="ServedFingerprint"/>
     public async Task<string?> FingerprintAsync(string name, CancellationToken cancellationToken)
     {
         if (portOf(name) is not { } port)

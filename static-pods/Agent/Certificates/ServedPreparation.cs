@@ -1,7 +1,9 @@
 using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Kubernetes;
 using Cpctl.Api.Node;
 using Cpctl.StaticPods.Agent.Execution;
 using Cpctl.StaticPods.Agent.Planning;
+using Cpctl.StaticPods.Agent.Worker;
 using Microsoft.Extensions.Logging;
 
 namespace Cpctl.StaticPods.Agent.Certificates;
@@ -12,7 +14,7 @@ namespace Cpctl.StaticPods.Agent.Certificates;
 /// </summary>
 internal sealed class ServedPreparation(
     INodePreparation files,
-    IServedCertificates served,
+    ServedFingerprint served,
     NodePaths paths,
     TimeProvider time,
     ILogger logger
@@ -31,6 +33,30 @@ internal sealed class ServedPreparation(
 
     public IReadOnlyList<CertificateStatus> Certificates { get; private set; } = [];
 
+    /// <summary>A worker gets its certificates from the operator, a control-plane node from the signers on its disk.</summary>
+    /// <param name="committed">The revision that the node runs; null while there is none.</param>
+    public static ServedPreparation Of(
+        IKubernetesClient client,
+        NodePaths paths,
+        NodeIdentity node,
+        IAgentApi api,
+        Func<TargetRevision?> committed,
+        ExpiredClients expired,
+        TimeProvider time,
+        ILogger logger
+    )
+    {
+        INodePreparation files =
+            node.Role == NodeRole.Worker
+                ? new WorkerPreparation(client, paths, node, committed, expired, time, logger)
+                : new NodePreparation(paths, node, Signers(), expired, time, logger);
+        var served = new ServedCertificates(node.Ip, ServedCertificates.PortOf, time);
+        return new ServedPreparation(files, served.FingerprintAsync, paths, time, logger);
+
+        SignersFollower Signers() =>
+            new(client, paths, node, () => api.ControlPlane?.Status?.Keys?.Generation, new Archive(paths, time), logger);
+    }
+
     public async Task PrepareAsync(TargetRevision target, CancellationToken cancellationToken)
     {
         await files.PrepareAsync(target, cancellationToken);
@@ -46,7 +72,7 @@ internal sealed class ServedPreparation(
     private async Task CompareAsync(CancellationToken cancellationToken)
     {
         var seen = await Task.WhenAll(
-            files.Certificates.Select(certificate => served.FingerprintAsync(certificate.Name, cancellationToken))
+            files.Certificates.Select(certificate => served(certificate.Name, cancellationToken))
         );
         Certificates =
         [
@@ -75,3 +101,9 @@ internal sealed class ServedPreparation(
         }
     }
 }
+
+/// <summary>What one of this node's servers shows to whoever connects.</summary>
+/// <param name="name">A certificate's name as in status.</param>
+/// <param name="cancellationToken">Ends the attempt.</param>
+/// <returns>SHA-256 of the served certificate, hexadecimal; null when it is no server's, or the server does not answer.</returns>
+internal delegate Task<string?> ServedFingerprint(string name, CancellationToken cancellationToken);

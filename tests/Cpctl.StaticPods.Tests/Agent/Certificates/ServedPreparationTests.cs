@@ -8,7 +8,7 @@ using Microsoft.Extensions.Time.Testing;
 namespace Cpctl.StaticPods.Tests.Agent.Certificates;
 
 [Trait("Category", "Unit")]
-public sealed class ServedPreparationTests : IDisposable, IServedCertificates
+public sealed class ServedPreparationTests : IDisposable
 {
     private readonly NodePaths _paths = new(TemporaryFolder.Create().FullName);
     private readonly FakeTimeProvider _time = new();
@@ -16,7 +16,7 @@ public sealed class ServedPreparationTests : IDisposable, IServedCertificates
     private readonly SimulatedPreparation _files = new();
     private readonly ServedPreparation _sut;
 
-    public ServedPreparationTests() => _sut = new ServedPreparation(_files, this, _paths, _time, NullLogger.Instance);
+    public ServedPreparationTests() => _sut = new ServedPreparation(_files, FingerprintAsync, _paths, _time, NullLogger.Instance);
 
     private bool KubeletIsRestarted => File.Exists(_paths.KubeletRestartFile);
 
@@ -73,7 +73,7 @@ public sealed class ServedPreparationTests : IDisposable, IServedCertificates
         Assert.False(KubeletIsRestarted);
     }
 
-    Task<string?> IServedCertificates.FingerprintAsync(string name, CancellationToken cancellationToken) =>
+    private Task<string?> FingerprintAsync(string name, CancellationToken cancellationToken) =>
         Task.FromResult(_shown.GetValueOrDefault(name));
 
     private Task LookAsync(int afterSeconds)
