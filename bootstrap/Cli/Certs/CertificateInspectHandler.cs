@@ -96,3 +96,6 @@ internal sealed class CertificateInspectHandler(CliServices services)
         }
     }
 }
+
+/// <summary>What <c>cpctl certs inspect</c> shows.</summary>
+internal sealed record InspectionList(IReadOnlyList<FileInspection> Items);

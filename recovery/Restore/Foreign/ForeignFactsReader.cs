@@ -1,5 +1,7 @@
 using System.Text;
+using Cpctl.Api.Contract.Resources;
 using Cpctl.Etcd.Database;
+using Cpctl.Etcd.Restoration;
 using Cpctl.Pki.Signers;
 
 namespace Cpctl.Recovery.Restore.Foreign;
@@ -90,3 +92,58 @@ internal sealed class ForeignFactsReader(ForeignKeys places, IReadOnlyList<Encry
         return opened;
     }
 }
+
+/// <summary>What a snapshot says about a cluster that cpctl did not make.</summary>
+/// <param name="ServiceAddress">Of Service default/kubernetes; null when there is none.</param>
+/// <param name="Nodes">By name.</param>
+/// <param name="Kubeadm">Null when kubeadm left nothing, or did not make the cluster.</param>
+/// <param name="Encrypted">By prefix; empty when nothing is encrypted.</param>
+/// <param name="SecretKeys">Keys that Secrets are written with, in the order in which they were given.</param>
+/// <param name="IsOfCpctl">There is a ControlPlane object in it.</param>
+internal sealed record ForeignFacts(
+    string? ServiceAddress,
+    IReadOnlyList<ForeignNode> Nodes,
+    KubeadmSettings? Kubeadm,
+    IReadOnlyList<EncryptedUse> Encrypted,
+    IReadOnlyList<EncryptionKey> SecretKeys,
+    bool IsOfCpctl
+)
+{
+    private static readonly string[] ControlPlaneLabels = ["node-role.kubernetes.io/control-plane", "node-role.kubernetes.io/master"];
+
+    /// <summary>Nodes that a restore takes out: their etcd and control plane are what is lost.</summary>
+    public IEnumerable<ForeignNode> ControlPlaneNodes => Nodes.Where(node => node.IsControlPlane);
+
+    public IEnumerable<ForeignNode> Workers => Nodes.Where(node => !node.IsControlPlane);
+
+    /// <param name="prefix">kube-apiserver's --etcd-prefix.</param>
+    /// <param name="keys">Keys of encryption at rest that were given; each encrypted value is opened with them.</param>
+    /// <exception cref="InvalidDataException">The snapshot is damaged.</exception>
+    /// <exception cref="IOException">It can't be read.</exception>
+    public static ForeignFacts Read(
+        IByteSource snapshot,
+        string prefix,
+        IReadOnlyList<EncryptionKey> keys,
+        CancellationToken cancellationToken
+    )
+    {
+        var reading = new ForeignFactsReader(new ForeignKeys(prefix), keys);
+        SnapshotKeys.Visit(snapshot, reading.Visit, cancellationToken);
+        return reading.Facts();
+    }
+
+    internal static bool IsControlPlane(IReadOnlyDictionary<string, string> labels) => ControlPlaneLabels.Any(labels.ContainsKey);
+}
+
+/// <summary>A Node of the old cluster.</summary>
+/// <param name="Name">Its name.</param>
+/// <param name="IsControlPlane">By the labels that kubeadm and OpenShift set.</param>
+/// <param name="KubeletVersion">As it reported last; null when it never did.</param>
+internal sealed record ForeignNode(string Name, bool IsControlPlane, string? KubeletVersion);
+
+/// <summary>How much of a snapshot one key of encryption at rest wrote.</summary>
+/// <param name="Prefix">As it stands before each value, "k8s:enc:PROVIDER:v1:KEY:".</param>
+/// <param name="Values">How many.</param>
+/// <param name="IsKeyKnown">A key of that provider and name was given.</param>
+/// <param name="Unreadable">How many of them no given key opens.</param>
+internal sealed record EncryptedUse(string Prefix, int Values, bool IsKeyKnown, int Unreadable);
