@@ -1,4 +1,3 @@
-using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Errors;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Contract.Text;
@@ -20,7 +19,7 @@ public sealed class BootstrapRequest(IHost host, ICri cri, NodePaths paths, Time
     public sealed record Resolved(BootstrapRecord Record, bool IsResumed, string? AlreadyDone)
     {
         /// <summary>Authorities of the user's own.</summary>
-        public AuthorityImport Brought { get; init; } = AuthorityImport.None;
+        public AuthorityImport Provided { get; init; } = AuthorityImport.None;
 
         /// <summary>Preflight checks whose problems are to be warnings.</summary>
         public IReadOnlyList<string> Ignored { get; init; } = [];
@@ -32,17 +31,17 @@ public sealed class BootstrapRequest(IHost host, ICri cri, NodePaths paths, Time
     /// <exception cref="CpctlException">Bad input (2), or refused (3): an installation was begun with other settings.</exception>
     public async Task<Resolved> ResolveAsync(BootstrapArguments arguments, CancellationToken cancellationToken)
     {
-        var brought = Brought(arguments.Authorities);
+        var provided = Provided(arguments.Authorities);
         var credentials = arguments.RegistryCredentials is { } file ? CredentialsFile.Read(file) : null;
         var given = (await GivenAsync(arguments, cancellationToken)) with
         {
-            Authorities = brought.Authorities.ToDictionary(pair => pair.Key.ToString(), pair => pair.Value.Fingerprint),
+            Authorities = provided.Authorities.ToDictionary(pair => pair.Key.ToString(), pair => pair.Value.Fingerprint),
             HasRegistryCredentials = credentials is not null,
         };
         if (BootstrapRecord.TryLoad(paths) is { } begun && BootstrapJournal.Finished(paths) is null)
         {
             RefuseDrift(arguments.ChecksOnly ? begun.WithoutFiles() : begun, given);
-            return new Resolved(begun, IsResumed: true, AlreadyDone: null) { Brought = brought, RegistryCredentials = credentials };
+            return new Resolved(begun, IsResumed: true, AlreadyDone: null) { Provided = provided, RegistryCredentials = credentials };
         }
 
         if (BootstrapJournal.Finished(paths) is { } finished && NodeIdentity.TryLoad(paths) is { } identity)
@@ -58,12 +57,12 @@ public sealed class BootstrapRequest(IHost host, ICri cri, NodePaths paths, Time
         var complete = await completion.CompleteAsync(given.Given, new NodeNaming(given.NodeName, given.NodeIp), cancellationToken);
         return new Resolved(given with { ControlPlane = complete }, IsResumed: false, AlreadyDone: null)
         {
-            Brought = brought,
+            Provided = provided,
             RegistryCredentials = credentials,
         };
     }
 
-    private AuthorityImport Brought(string? directory)
+    private AuthorityImport Provided(string? directory)
     {
         if (directory is null)
             return AuthorityImport.None;

@@ -19,7 +19,7 @@ public sealed class BootstrapSequence(NodeServices services, ICri cri)
         );
         using var installation = new Installation(request.Record, journal, services.Paths, services.Host, cri, services.Time)
         {
-            Brought = request.Brought,
+            Provided = request.Provided,
             RegistryCredentials = request.RegistryCredentials,
             SourcedFiles = request.Record.Objects.FilesFor(request.Record.ControlPlane.Spec).Files,
         };

@@ -39,7 +39,7 @@ public sealed class Installation(BootstrapRecord record, Journal journal, NodePa
     public TimeProvider Time { get; } = time;
 
     /// <summary>Authorities of the user's own, for the signers that are made.</summary>
-    public AuthorityImport Brought { get; init; } = AuthorityImport.None;
+    public AuthorityImport Provided { get; init; } = AuthorityImport.None;
 
     /// <summary>Credentials for registries that the user gave; null when there are none.</summary>
     public CredentialsFile? RegistryCredentials { get; init; }

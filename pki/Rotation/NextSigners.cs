@@ -83,7 +83,7 @@ internal sealed class NextSigners(IKubernetesClient client, Informer<ControlPlan
     private static RotationRequest? ProvidedFor(RotationContext context) =>
         RotationQueue.Running(context.ControlPlane) is null
         && RotationRequest.IsPending(context.ControlPlane)
-        && RotationRequest.Of(context.ControlPlane) is { IsBrought: true } request
+        && RotationRequest.Of(context.ControlPlane) is { IsProvided: true } request
         && request.Id == context.Rotation.Id
             ? request
             : null;

@@ -13,16 +13,16 @@ namespace Cpctl.Pki.Rotation;
 /// write the Secret can't exchange it. Empty in a request of an earlier release, which names none.</param>
 public sealed record RotationRequest(string Name, string Id, string? Fingerprint = null)
 {
-    private const string Brought = "brought";
+    private const string Provided = "brought";
 
-    public bool IsBrought => Fingerprint is not null;
+    public bool IsProvided => Fingerprint is not null;
 
     /// <returns>Null when there is none, or it names nothing that can be rotated.</returns>
     public static RotationRequest? Of(ControlPlane controlPlane) =>
         controlPlane.Metadata.Annotations?.GetValueOrDefault(ClusterNames.RotateAnnotation)?.Split('/')
             is [var name, { Length: > 0 } id, .. var rest]
         && RotationName.All.Contains(name, StringComparer.Ordinal)
-        && (rest is [] || (rest is [Brought] or [Brought, { Length: > 0 }] && RotationName.Authority(name) is not null))
+        && (rest is [] || (rest is [Provided] or [Provided, { Length: > 0 }] && RotationName.Authority(name) is not null))
             ? new RotationRequest(
                 name,
                 id,
@@ -69,7 +69,7 @@ public sealed record RotationRequest(string Name, string Id, string? Fingerprint
         Fingerprint switch
         {
             null => $"{Name}/{Id}",
-            "" => $"{Name}/{Id}/{Brought}",
-            _ => $"{Name}/{Id}/{Brought}/{Fingerprint}",
+            "" => $"{Name}/{Id}/{Provided}",
+            _ => $"{Name}/{Id}/{Provided}/{Fingerprint}",
         };
 }

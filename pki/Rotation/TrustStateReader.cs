@@ -19,8 +19,8 @@ internal static class TrustStateReader
         if (node.Status is not { LastHeartbeat: not null } status || Committed(status) is not { } revision)
             return new NodeTrustState(nodeName, Accepts: null, ProducesWith: "", Uses: new HashSet<string>());
 
-        var accepts = keysOf(revision)?.Line(name)?.Accepted().ToHashSet(StringComparer.Ordinal) ?? [];
-        return new NodeTrustState(nodeName, accepts, status.Keys?.Line(name)?.Active ?? "", Uses(status, ring));
+        var accepts = keysOf(revision)?.KeyRing(name)?.Accepted().ToHashSet(StringComparer.Ordinal) ?? [];
+        return new NodeTrustState(nodeName, accepts, status.Keys?.KeyRing(name)?.Active ?? "", Uses(status, ring));
     }
 
     /// <summary>
@@ -33,7 +33,7 @@ internal static class TrustStateReader
         if (node.Status is not { LastHeartbeat: not null } status || Committed(status) is not { } revision)
             return new NodeTrustState(nodeName, Accepts: null, ProducesWith: "", Uses: new HashSet<string>());
 
-        var ring = keysOf(revision)?.Line(name);
+        var ring = keysOf(revision)?.KeyRing(name);
         return new NodeTrustState(
             nodeName,
             ring?.Accepted().ToHashSet(StringComparer.Ordinal) ?? [],
@@ -44,7 +44,7 @@ internal static class TrustStateReader
 
     /// <summary>A worker numbers its revisions for itself; it reports the keys of the one that it has committed.</summary>
     internal static NodeTrustState OfWorker(ControlPlaneNode node, string name, KeyRing ring) =>
-        node.Status is { LastHeartbeat: not null, Keys: { } keys } status && keys.Line(name) is { } taken
+        node.Status is { LastHeartbeat: not null, Keys: { } keys } status && keys.KeyRing(name) is { } taken
             ? new NodeTrustState(
                 node.Metadata.Name ?? "",
                 taken.Accepted().ToHashSet(StringComparer.Ordinal),

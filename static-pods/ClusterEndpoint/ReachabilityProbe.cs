@@ -6,7 +6,10 @@ using Cpctl.Api.Kubernetes.Access;
 
 namespace Cpctl.StaticPods.ClusterEndpoint;
 
-/// <summary>Asks an endpoint for /readyz on a new connection, without credentials, and says why that fails.</summary>
+/// <summary>
+/// Asks an endpoint for /readyz on a new connection, without credentials, and says why that fails. It tests the way and the name that
+/// clients use; <see cref="ClusterService.ApiServerProbe"/> tests one server, by the service's name and on kept connections.
+/// </summary>
 internal static class ReachabilityProbe
 {
     /// <summary>The server has a certificate of this cluster, so that a move corrects this.</summary>

@@ -46,13 +46,13 @@ public static class RevisionKeys
         var text = new StringBuilder();
         foreach (var name in accepts)
         {
-            if (keys?.Line(name) is { } line)
+            if (keys?.KeyRing(name) is { } line)
                 text.Append(name).Append(' ').AppendJoin(' ', line.Accepted().Order(StringComparer.Ordinal)).Append('\n');
         }
 
         foreach (var name in produces)
         {
-            if (keys?.Line(name) is { } line)
+            if (keys?.KeyRing(name) is { } line)
                 text.Append(name).Append(" with ").Append(line.Active).Append(" after ").Append(line.Retired).Append('\n');
         }
 
@@ -61,7 +61,7 @@ public static class RevisionKeys
 
     /// <summary>What concerns a worker: it has no signers, so no generation of them, and trusts one authority.</summary>
     internal static KeysStatus? OfWorker(KeysStatus? keys) =>
-        keys?.Line(RotationName.Cluster) is { } line ? new KeysStatus { Lines = [line] } : null;
+        keys?.KeyRing(RotationName.Cluster) is { } line ? new KeysStatus { Lines = [line] } : null;
 
     private static KeysStatus? Read(IEnumerable<RevisionFile> files) =>
         files.FirstOrDefault(file => file.Component == ComponentNames.Keys) is { } file ? Read(file.Path, file.Text) : null;

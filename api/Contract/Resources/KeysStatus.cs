@@ -12,7 +12,7 @@ public sealed record KeysStatus
     /// <summary>Where the KMS plugins listen that encryption keys need; null when none does.</summary>
     public IReadOnlyList<string>? KmsEndpoints { get; set; }
 
-    public KeyRingStatus? Line(string name) => Lines.FirstOrDefault(line => line.Name == name);
+    public KeyRingStatus? KeyRing(string name) => Lines.FirstOrDefault(line => line.Name == name);
 }
 
 /// <summary>The generations of one kind of key, by fingerprint: never the keys themselves.</summary>

@@ -14,7 +14,7 @@ internal sealed class EtcdRelay : IDisposable
     /// </summary>
     internal static readonly TimeSpan Drain = TimeSpan.FromSeconds(5);
 
-    private static readonly TimeSpan ConnectPatience = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan ConnectTimeout = TimeSpan.FromSeconds(2);
 
     private readonly CancellationTokenSource _end = new();
     private readonly ConcurrentDictionary<RelayedConnection, byte> _connections = [];
@@ -119,8 +119,8 @@ internal sealed class EtcdRelay : IDisposable
         foreach (var backend in _backends)
         {
             Socket? socket = null;
-            using var patience = new CancellationTokenSource(ConnectPatience, _time);
-            using var either = CancellationTokenSource.CreateLinkedTokenSource(patience.Token, _end.Token);
+            using var timeout = new CancellationTokenSource(ConnectTimeout, _time);
+            using var either = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, _end.Token);
             try
             {
                 socket = await UpstreamSocket.ConnectAsync(backend.DnsSafeHost, backend.Port, either.Token);

@@ -37,7 +37,7 @@ internal sealed class WorkerPreparation(
     {
         SettingsFile.Write(target, paths);
         LaunchPrograms.Publish(paths, LaunchPrograms.OfThisProcess());
-        return RenewAsync(RevisionKeys.Of(target)?.Line(RotationName.Cluster), cancellationToken);
+        return RenewAsync(RevisionKeys.Of(target)?.KeyRing(RotationName.Cluster), cancellationToken);
     }
 
     public Task RenewCertificatesAsync(CertificateRenewal? asked, CancellationToken cancellationToken) =>

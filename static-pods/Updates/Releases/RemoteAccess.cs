@@ -19,7 +19,7 @@ namespace Cpctl.StaticPods.Updates.Releases;
 internal sealed class RemoteAccess(TrustAnchors? trust, CredentialsFile? credentials, bool useProxy, TimeProvider time) : IDisposable
 {
     /// <summary>How long a server may be silent.</summary>
-    public static readonly TimeSpan Patience = TimeSpan.FromSeconds(30);
+    public static readonly TimeSpan RequestTimeout = TimeSpan.FromSeconds(30);
 
     private readonly HttpClient _http = new(
         new SocketsHttpHandler
@@ -59,7 +59,7 @@ internal sealed class RemoteAccess(TrustAnchors? trust, CredentialsFile? credent
         _http.SendAsync(request, HttpCompletionOption.ResponseHeadersRead, cancellationToken);
 
     /// <param name="what">What a failure means, as in "x can't be fetched".</param>
-    /// <param name="call">May be repeated. Its argument cancels after <see cref="Patience"/>, unless the call puts that off.</param>
+    /// <param name="call">May be repeated. Its argument cancels after <see cref="RequestTimeout"/>, unless the call puts that off.</param>
     /// <param name="cancellationToken">Ends it.</param>
     /// <exception cref="CpctlException">Unreachable (4): the server is away, slow or overloaded. Failed (1): it says no.</exception>
     public Task<T> RunAsync<T>(string what, Func<CancellationTokenSource, Task<T>> call, CancellationToken cancellationToken) =>
@@ -67,7 +67,7 @@ internal sealed class RemoteAccess(TrustAnchors? trust, CredentialsFile? credent
             async token =>
             {
                 using var limit = CancellationTokenSource.CreateLinkedTokenSource(token);
-                limit.CancelAfter(Patience);
+                limit.CancelAfter(RequestTimeout);
                 try
                 {
                     return await call(limit);

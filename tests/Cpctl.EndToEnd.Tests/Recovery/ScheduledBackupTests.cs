@@ -5,7 +5,7 @@ using Cpctl.DevCluster.Nodes;
 namespace Cpctl.EndToEnd.Tests.Recovery;
 
 /// <summary>
-/// Backups that make themselves: there when they are due, verified, kept by the rules, and no harm when their destination is away.
+/// Scheduled backups: there when they are due, verified, kept by the rules, and no harm when their destination is away.
 /// </summary>
 [Collection(SharedCluster.Collection)]
 [Trait("Category", "Soak")]

@@ -63,7 +63,7 @@ public sealed class ApplySimulationTests : IDisposable
     }
 
     [Fact]
-    public async Task BootstrapRemains_BootstrapDiedAfterTheHandOver_AreArchivedByTheAgent()
+    public async Task BootstrapLeftovers_BootstrapDiedAfterTheHandOver_AreArchivedByTheAgent()
     {
         await _node.AfterFirstRevisionAsync();
 
@@ -75,7 +75,7 @@ public sealed class ApplySimulationTests : IDisposable
     }
 
     [Fact]
-    public async Task BootstrapRemains_MemberIsStillListed_AreKept()
+    public async Task BootstrapLeftovers_MemberIsStillListed_AreKept()
     {
         _node.AfterBootstrap();
 

@@ -23,7 +23,7 @@ public sealed class RevisionKeysTests
     {
         var read = RevisionKeys.Of(Revision(Keys(RotationName.Etcd, 3, "a", next: "b")))!;
         Assert.Equal(3, read.Generation);
-        Assert.Equal(Keys(RotationName.Etcd, 3, "a", next: "b").Line(RotationName.Etcd), read.Line(RotationName.Etcd));
+        Assert.Equal(Keys(RotationName.Etcd, 3, "a", next: "b").KeyRing(RotationName.Etcd), read.KeyRing(RotationName.Etcd));
     }
 
     [Theory]

@@ -14,7 +14,7 @@ public sealed class ProvidedAuthorityTests
     [InlineData(RotationName.Etcd, AuthorityKind.Etcd)]
     [InlineData(RotationName.FrontProxy, AuthorityKind.FrontProxy)]
     [InlineData(RotationName.Cluster, AuthorityKind.Cluster)]
-    public async Task Rotate_Brought_EndsWithItAlone(string name, AuthorityKind kind)
+    public async Task Rotate_Provided_EndsWithItAlone(string name, AuthorityKind kind)
     {
         using var simulation = await SimulatedRotation.CreateAsync(3);
         var brought = Make(simulation, kind);
@@ -23,18 +23,18 @@ public sealed class ProvidedAuthorityTests
 
         Assert.Equal(RotationSteps.Complete, simulation.Rotation!.Step);
         Assert.All(simulation.Nodes, node => Assert.Equal(brought.Fingerprint, Assert.Single(node.Signers[kind].Trusted).Fingerprint));
-        Assert.Null(await simulation.BroughtAsync());
+        Assert.Null(await simulation.ProvidedAsync());
         Assert.Contains(name, simulation.Cluster.ControlPlane.Status!.Rotated!.Keys);
     }
 
     [Fact]
-    public async Task Request_Brought_KeepsTheKeySealed()
+    public async Task Request_Provided_KeepsTheKeySealed()
     {
         using var simulation = await SimulatedRotation.CreateAsync(3);
         var brought = Make(simulation, AuthorityKind.Etcd);
         await simulation.RequestAsync(RotationName.Etcd, brought);
 
-        var secret = (await simulation.BroughtAsync())!;
+        var secret = (await simulation.ProvidedAsync())!;
         Assert.Equal(simulation.Nodes.Select(node => node.Name), secret.Data!.Keys.Order(StringComparer.Ordinal));
         var key = Convert.FromBase64String(string.Concat(brought.Key.ToPem().Split('\n').Where(ring => !ring.StartsWith('-'))));
         Assert.All(secret.Data.Values, box => Assert.Equal(-1, box.AsSpan().IndexOf(key.AsSpan(key.Length / 2, 16))));
@@ -42,7 +42,7 @@ public sealed class ProvidedAuthorityTests
     }
 
     [Fact]
-    public async Task Rotate_OperatorKilledAfterPublishing_GoesOnWithWhatWasBrought()
+    public async Task Rotate_OperatorKilledAfterPublishing_GoesOnWithWhatWasProvided()
     {
         using var simulation = await SimulatedRotation.CreateAsync(3);
         var brought = Make(simulation, AuthorityKind.Etcd);
@@ -52,7 +52,7 @@ public sealed class ProvidedAuthorityTests
 
         Assert.Equal(RotationSteps.Complete, simulation.Rotation!.Step);
         Assert.All(simulation.Nodes, node => Assert.Equal(brought.Fingerprint, node.Signers.Etcd.Active.Fingerprint));
-        Assert.Null(await simulation.BroughtAsync());
+        Assert.Null(await simulation.ProvidedAsync());
     }
 
     [Fact]
@@ -110,7 +110,7 @@ public sealed class ProvidedAuthorityTests
         Assert.All(simulation.Nodes, node =>
             Assert.Equal(simulation.Initial.Etcd.Active.Fingerprint, Assert.Single(node.Signers.Etcd.Trusted).Fingerprint)
         );
-        Assert.Null(await simulation.BroughtAsync());
+        Assert.Null(await simulation.ProvidedAsync());
 
         simulation.Request(RotationName.Etcd);
         await simulation.SettleAsync();
@@ -122,7 +122,7 @@ public sealed class ProvidedAuthorityTests
 
     private static async Task BreakAsync(SimulatedRotation simulation, string fault)
     {
-        var secret = (await simulation.BroughtAsync())!;
+        var secret = (await simulation.ProvidedAsync())!;
         var boxes = new Dictionary<string, byte[]>(secret.Data!, StringComparer.Ordinal);
         switch (fault)
         {

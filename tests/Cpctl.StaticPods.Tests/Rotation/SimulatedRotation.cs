@@ -100,7 +100,7 @@ internal sealed class SimulatedRotation : IDisposable
         );
     }
 
-    public Task<Secret?> BroughtAsync() =>
+    public Task<Secret?> ProvidedAsync() =>
         Cluster.Kubernetes.TryGetAsync(ResourceTypes.Secrets, ClusterNames.SystemNamespace, "brought-authority", default);
 
     /// <summary>A user changes <c>spec.encryption.resources</c>.</summary>

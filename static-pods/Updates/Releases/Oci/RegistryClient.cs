@@ -49,7 +49,7 @@ internal sealed class RegistryClient(RemoteAccess remote, CredentialsFile? crede
                 while (target.Position <= blob.Size && await body.ReadAsync(buffer, limit.Token) is > 0 and var length)
                 {
                     await target.WriteAsync(buffer.AsMemory(0, length), cancellationToken);
-                    limit.CancelAfter(RemoteAccess.Patience);
+                    limit.CancelAfter(RemoteAccess.RequestTimeout);
                 }
 
                 await blob.VerifyAsync(Describe(name), target, cancellationToken);
@@ -82,7 +82,7 @@ internal sealed class RegistryClient(RemoteAccess remote, CredentialsFile? crede
                     begun.Headers.Location ?? throw new UriFormatException("the registry names no place for the upload")
                 );
                 var url = new Uri($"{upload.AbsoluteUri}{(upload.Query.Length > 0 ? '&' : '?')}digest={Uri.EscapeDataString(blob.Digest)}");
-                limit.CancelAfter(RemoteAccess.Patience + TimeSpan.FromSeconds(content.Length / SlowestUpload));
+                limit.CancelAfter(RemoteAccess.RequestTimeout + TimeSpan.FromSeconds(content.Length / SlowestUpload));
                 return await PutAsync(name, url, content, "application/octet-stream", limit.Token);
             },
             cancellationToken
