@@ -18,7 +18,7 @@ public class ControlPlaneStatusTests
     [Fact]
     public async Task Reconcile_AllIsWell_SaysSo()
     {
-        await WellAsync();
+        await _cluster.WellAsync();
         await _cluster.ReconcileStatusAsync();
 
         var status = _cluster.ControlPlane.Status!;
@@ -46,7 +46,7 @@ public class ControlPlaneStatusTests
     [Fact]
     public async Task Reconcile_NothingChanged_OnlyRenewsItEveryTenSeconds()
     {
-        await WellAsync();
+        await _cluster.WellAsync();
         _cluster.Kubernetes.Writes.Clear();
         await _cluster.ReconcileStatusAsync();
         var before = _cluster.ControlPlane;
@@ -65,7 +65,7 @@ public class ControlPlaneStatusTests
     [Fact]
     public async Task Reconcile_TheStatusIsRefused_TheOperatorKnowsWhy()
     {
-        await WellAsync();
+        await _cluster.WellAsync();
         _cluster.Kubernetes.AfterPatch = _ =>
             throw new KubernetesApiException(HttpStatusCode.Forbidden, "Forbidden", "controlplanes.cpctl.dev is forbidden");
         await Assert.ThrowsAsync<KubernetesApiException>(_cluster.ReconcileStatusAsync);
@@ -80,7 +80,7 @@ public class ControlPlaneStatusTests
     [Fact]
     public async Task Reconcile_SaidToBeSilent_TakesItsWordBack()
     {
-        await WellAsync();
+        await _cluster.WellAsync();
         await _cluster.ReconcileStatusAsync();
         var patch = SilentOperator.Patch(_cluster.ControlPlane, "no operator leads", _cluster.Time.GetUtcNow())!;
         await _cluster.Kubernetes.MergePatchStatusAsync(
@@ -92,14 +92,14 @@ public class ControlPlaneStatusTests
         );
         await _cluster.ReconcileStatusAsync();
 
-        Assert.Equal(("False", "AsExpected"), (Condition(ConditionTypes.Degraded).Status, Condition(ConditionTypes.Degraded).Reason));
-        Assert.Equal("True", Condition(ConditionTypes.Available).Status);
+        Assert.Equal(("False", "AsExpected"), (_cluster.Condition(ConditionTypes.Degraded).Status, _cluster.Condition(ConditionTypes.Degraded).Reason));
+        Assert.Equal("True", _cluster.Condition(ConditionTypes.Available).Status);
     }
 
     [Fact]
     public async Task Reconcile_AKmsPluginIsSilent_NamesNodeSocketAndReason()
     {
-        await WellAsync();
+        await _cluster.WellAsync();
         var node = _cluster.Node("cp2");
         node.Status!.KmsPlugins =
         [
@@ -108,10 +108,10 @@ public class ControlPlaneStatusTests
         _cluster.Kubernetes.Put(ResourceTypes.ControlPlaneNodes, node);
         await _cluster.ReconcileStatusAsync();
 
-        Assert.Equal("KmsPluginNotReady", Condition(ConditionTypes.Degraded).Reason);
+        Assert.Equal("KmsPluginNotReady", _cluster.Condition(ConditionTypes.Degraded).Reason);
         Assert.StartsWith(
             "the KMS plugin at unix:///run/kms/plugin.sock on cp2 can't be used: it does not answer: Connection refused (",
-            Condition(ConditionTypes.Degraded).Message,
+            _cluster.Condition(ConditionTypes.Degraded).Message,
             StringComparison.Ordinal
         );
     }
@@ -119,28 +119,28 @@ public class ControlPlaneStatusTests
     [Fact]
     public async Task Reconcile_ConditionStays_KeepsItsTransitionTime()
     {
-        await WellAsync();
+        await _cluster.WellAsync();
         await _cluster.ReconcileStatusAsync();
         var since = _cluster.Time.GetUtcNow();
         _cluster.Time.Advance(TimeSpan.FromSeconds(50));
         _cluster.PutNode("cp2", target: 1, runs: 1, ready: false);
         await _cluster.ReconcileStatusAsync();
 
-        Assert.Equal(since, Condition(ConditionTypes.Available).LastTransitionTime);
-        Assert.Equal(_cluster.Time.GetUtcNow(), Condition(ConditionTypes.Degraded).LastTransitionTime);
+        Assert.Equal(since, _cluster.Condition(ConditionTypes.Available).LastTransitionTime);
+        Assert.Equal(_cluster.Time.GetUtcNow(), _cluster.Condition(ConditionTypes.Degraded).LastTransitionTime);
     }
 
     [Fact]
     public async Task Reconcile_RevisionFailed_SaysWhereAndWhyAndWhatToDo()
     {
-        await WellAsync();
-        _cluster.SetSpec(Changed("2h"));
+        await _cluster.WellAsync();
+        _cluster.SetSpec(StatusSteps.Changed("2h"));
         await _cluster.ReconcileRevisionsAsync();
         _cluster.PutNode("cp1", target: 2, runs: 1, failed: 2);
         _cluster.Progress.Step = new RolloutStep.Stopped("cp1", 2, "revision 2 failed on cp1");
         await _cluster.ReconcileStatusAsync();
 
-        var degraded = Condition(ConditionTypes.Degraded);
+        var degraded = _cluster.Condition(ConditionTypes.Degraded);
         Assert.Equal(("True", "RevisionFailed"), (degraded.Status, degraded.Reason));
         Assert.Contains(
             "revision 2 failed on cp1, which runs 1 again: kube-apiserver: exit code 1",
@@ -150,9 +150,9 @@ public class ControlPlaneStatusTests
         Assert.Contains("cpctl rollout retry", degraded.Message, StringComparison.Ordinal);
         Assert.Equal(
             ("False", "RevisionFailed"),
-            (Condition(ConditionTypes.Progressing).Status, Condition(ConditionTypes.Progressing).Reason)
+            (_cluster.Condition(ConditionTypes.Progressing).Status, _cluster.Condition(ConditionTypes.Progressing).Reason)
         );
-        Assert.Equal("False", Condition(ConditionTypes.Upgradeable).Status);
+        Assert.Equal("False", _cluster.Condition(ConditionTypes.Upgradeable).Status);
     }
 
     [Theory]
@@ -161,7 +161,7 @@ public class ControlPlaneStatusTests
     public async Task Reconcile_AClockIsAnHourOff_SaysWhoseAndTheNodeIsHeardOf(int minutes, string told)
     {
         var off = TimeSpan.FromMinutes(minutes);
-        await WellAsync();
+        await _cluster.WellAsync();
         _cluster.PutNode("cp2", target: 1, runs: 1, clock: off);
         await _cluster.ReconcileStatusAsync();
         _cluster.Time.Advance(TimeSpan.FromSeconds(30));
@@ -169,37 +169,37 @@ public class ControlPlaneStatusTests
         _cluster.PutNode("cp2", target: 1, runs: 1, clock: off);
         await _cluster.ReconcileStatusAsync();
 
-        Assert.Equal("ClockDiffers", Condition(ConditionTypes.Degraded).Reason);
-        Assert.StartsWith(told, Condition(ConditionTypes.Degraded).Message, StringComparison.Ordinal);
+        Assert.Equal("ClockDiffers", _cluster.Condition(ConditionTypes.Degraded).Reason);
+        Assert.StartsWith(told, _cluster.Condition(ConditionTypes.Degraded).Message, StringComparison.Ordinal);
 
         _cluster.Time.Advance(TimeSpan.FromMinutes(2));
         _cluster.PutNode("cp1", target: 1, runs: 1);
         await _cluster.ReconcileStatusAsync();
 
-        Assert.Equal("NodeSilent", Condition(ConditionTypes.Degraded).Reason);
+        Assert.Equal("NodeSilent", _cluster.Condition(ConditionTypes.Degraded).Reason);
     }
 
     [Fact]
     public async Task Reconcile_AgentFellSilent_SaysSinceWhen()
     {
-        await WellAsync();
+        await _cluster.WellAsync();
         _cluster.Time.Advance(TimeSpan.FromMinutes(2));
         _cluster.PutNode("cp2", target: 1, runs: 1);
         await _cluster.ReconcileStatusAsync();
 
-        Assert.Equal("NodeSilent", Condition(ConditionTypes.Degraded).Reason);
+        Assert.Equal("NodeSilent", _cluster.Condition(ConditionTypes.Degraded).Reason);
         Assert.Contains(
             "cp1 has not reported since 2026-01-01T12:00:00Z",
-            Condition(ConditionTypes.Degraded).Message,
+            _cluster.Condition(ConditionTypes.Degraded).Message,
             StringComparison.Ordinal
         );
-        Assert.Equal("True", Condition(ConditionTypes.Available).Status);
+        Assert.Equal("True", _cluster.Condition(ConditionTypes.Available).Status);
     }
 
     [Fact]
     public async Task Reconcile_FieldOfALaterRelease_IsValidAndSaidToWait()
     {
-        await WellAsync();
+        await _cluster.WellAsync();
         var spec = TestSpecs.Spec();
         spec.Kubelet = new KubeletSpec { Configuration = new JsonObject { ["seccompDefault"] = true } };
         _cluster.SetSpec(spec);
@@ -207,22 +207,22 @@ public class ControlPlaneStatusTests
 
         Assert.Equal(
             ("True", "the spec can be rendered; spec.kubelet.seccompDefault has no effect before v1.22"),
-            (Condition(ConditionTypes.SpecValid).Status, Condition(ConditionTypes.SpecValid).Message)
+            (_cluster.Condition(ConditionTypes.SpecValid).Status, _cluster.Condition(ConditionTypes.SpecValid).Message)
         );
     }
 
     [Fact]
     public async Task Reconcile_SpecBreaksARule_SaysWhich()
     {
-        await WellAsync();
+        await _cluster.WellAsync();
         var spec = TestSpecs.Spec();
         spec.Networking = new NetworkingSpec { DnsDomain = "other.local" };
         _cluster.SetSpec(spec);
         await _cluster.ReconcileStatusAsync();
 
-        Assert.Equal(("False", "Invalid"), (Condition(ConditionTypes.SpecValid).Status, Condition(ConditionTypes.SpecValid).Reason));
-        Assert.Contains("spec.networking.dnsDomain", Condition(ConditionTypes.SpecValid).Message, StringComparison.Ordinal);
-        Assert.Equal("SpecInvalid", Condition(ConditionTypes.Upgradeable).Reason);
+        Assert.Equal(("False", "Invalid"), (_cluster.Condition(ConditionTypes.SpecValid).Status, _cluster.Condition(ConditionTypes.SpecValid).Reason));
+        Assert.Contains("spec.networking.dnsDomain", _cluster.Condition(ConditionTypes.SpecValid).Message, StringComparison.Ordinal);
+        Assert.Equal("SpecInvalid", _cluster.Condition(ConditionTypes.Upgradeable).Reason);
     }
 
     [Theory]
@@ -231,7 +231,7 @@ public class ControlPlaneStatusTests
     [InlineData(1, "False", "EtcdWithoutQuorum")]
     public async Task Reconcile_EtcdVoters_DecideAboutAvailability(int healthy, string status, string reason)
     {
-        await WellAsync();
+        await _cluster.WellAsync();
         PutMembers([
             .. Enumerable
                 .Range(1, 3)
@@ -244,13 +244,13 @@ public class ControlPlaneStatusTests
         ]);
         await _cluster.ReconcileStatusAsync();
 
-        Assert.Equal((status, reason), (Condition(ConditionTypes.Available).Status, Condition(ConditionTypes.Available).Reason));
+        Assert.Equal((status, reason), (_cluster.Condition(ConditionTypes.Available).Status, _cluster.Condition(ConditionTypes.Available).Reason));
     }
 
     [Fact]
     public async Task Reconcile_MemberOfNoNode_IsReportedButNotBootstraps()
     {
-        await WellAsync();
+        await _cluster.WellAsync();
         PutMembers(
             new()
             {
@@ -267,14 +267,14 @@ public class ControlPlaneStatusTests
         );
         await _cluster.ReconcileStatusAsync();
 
-        Assert.Equal("EtcdMemberWithoutNode", Condition(ConditionTypes.Degraded).Reason);
-        Assert.DoesNotContain("bootstrap", Condition(ConditionTypes.Degraded).Message, StringComparison.Ordinal);
+        Assert.Equal("EtcdMemberWithoutNode", _cluster.Condition(ConditionTypes.Degraded).Reason);
+        Assert.DoesNotContain("bootstrap", _cluster.Condition(ConditionTypes.Degraded).Message, StringComparison.Ordinal);
     }
 
     [Fact]
     public async Task Reconcile_EtcdsPartOfTheStatus_IsLeftAlone()
     {
-        await WellAsync();
+        await _cluster.WellAsync();
         PutMembers(
             new EtcdMemberStatus
             {
@@ -291,92 +291,13 @@ public class ControlPlaneStatusTests
     [Fact]
     public async Task Reconcile_NodesOfTwoVersions_TellsTheLower()
     {
-        await WellAsync();
+        await _cluster.WellAsync();
         _cluster.SetSpec(TestSpecs.Spec("v1.21.0"));
         await _cluster.ReconcileRevisionsAsync();
         _cluster.PutNode("cp1", target: 2, runs: 2);
         await _cluster.ReconcileStatusAsync();
 
         Assert.Equal("v1.20.2", _cluster.ControlPlane.Status!.Version);
-    }
-
-    [Fact]
-    public async Task Reconcile_AnEditHasNoRevisionYet_IsNotObservedAndNothingIsComplete()
-    {
-        await WellAsync();
-        await _cluster.ReconcileStatusAsync();
-        _cluster.SetSpec(Changed("2h"));
-        await _cluster.ReconcileStatusAsync();
-
-        Assert.Equal(1, _cluster.ControlPlane.Status!.ObservedGeneration);
-        Assert.Equal(
-            ("True", "RevisionPending"),
-            (Condition(ConditionTypes.Progressing).Status, Condition(ConditionTypes.Progressing).Reason)
-        );
-        Assert.Equal("False", Condition(ConditionTypes.Upgradeable).Status);
-        Assert.All(_cluster.ControlPlane.Status.Conditions, condition => Assert.Equal(2, condition.ObservedGeneration));
-    }
-
-    [Fact]
-    public async Task Reconcile_TheRolloutHasNotSeenTheNewRevisionYet_NothingIsComplete()
-    {
-        await WellAsync();
-        _cluster.SetSpec(Changed("2h"));
-        await _cluster.ReconcileRevisionsAsync();
-        await _cluster.ReconcileStatusAsync();
-
-        Assert.Equal((2, 2), (_cluster.ControlPlane.Status!.ObservedGeneration, _cluster.ControlPlane.Status.LatestRevision));
-        Assert.Equal(("True", "RollingOut"), (Condition(ConditionTypes.Progressing).Status, Condition(ConditionTypes.Progressing).Reason));
-    }
-
-    [Fact]
-    public async Task Reconcile_AnEditWithoutEffectOnNodes_IsObservedAtOnce()
-    {
-        await WellAsync();
-        _cluster.SetSpec(_cluster.ControlPlane.Spec with { Rollout = new RolloutSpec { Paused = true } });
-        await _cluster.ReconcileStatusAsync();
-
-        Assert.Equal(2, _cluster.ControlPlane.Status!.ObservedGeneration);
-        Assert.Equal("AsExpected", Condition(ConditionTypes.Progressing).Reason);
-    }
-
-    [Fact]
-    public async Task Reconcile_NewestRevisionIsDeletedWithAnEdit_NeverSaysAsExpected()
-    {
-        await WellAsync();
-        _cluster.SetSpec(Changed("2h"));
-        await _cluster.ReconcileRevisionsAsync();
-        _cluster.PutNode("cp1", target: 2, runs: 2);
-        _cluster.PutNode("cp2", target: 2, runs: 2);
-        await _cluster.ReconcileStatusAsync();
-        Assert.Equal("AsExpected", Condition(ConditionTypes.Progressing).Reason);
-
-        await _cluster.DeleteRevisionsAsync(2);
-        _cluster.SetSpec(Changed("3h"));
-        await _cluster.ReconcileStatusAsync();
-
-        Assert.Equal((2, 2), (_cluster.ControlPlane.Status!.ObservedGeneration, _cluster.ControlPlane.Status.LatestRevision));
-        Assert.Equal(
-            ("True", "RevisionPending"),
-            (Condition(ConditionTypes.Progressing).Status, Condition(ConditionTypes.Progressing).Reason)
-        );
-    }
-
-    [Fact]
-    public async Task Reconcile_SpecMakesNoRevision_IsObservedAndNotAsExpected()
-    {
-        await WellAsync();
-        var spec = TestSpecs.Spec();
-        spec.Networking = new NetworkingSpec { DnsDomain = "other.local" };
-        await _cluster.ReconcileStatusAsync();
-        _cluster.SetSpec(spec);
-        await _cluster.ReconcileStatusAsync();
-
-        Assert.Equal((2, 1), (_cluster.ControlPlane.Status!.ObservedGeneration, _cluster.ControlPlane.Status.ProvenGeneration));
-        Assert.Equal(
-            ("False", "SpecInvalid"),
-            (Condition(ConditionTypes.Progressing).Status, Condition(ConditionTypes.Progressing).Reason)
-        );
     }
 
     /// <summary>
@@ -386,7 +307,7 @@ public class ControlPlaneStatusTests
     [Fact]
     public async Task Reconcile_AComponentEndsForItsLeaseIsRefused_TheWebhookIsBlamed()
     {
-        await WellAsync();
+        await _cluster.WellAsync();
         var node = _cluster.Node("cp2");
         node.Status!.Operator = new OperatorStatus
         {
@@ -401,7 +322,7 @@ public class ControlPlaneStatusTests
         _cluster.Kubernetes.Put(ResourceTypes.ControlPlaneNodes, node);
         await _cluster.ReconcileStatusAsync();
 
-        var degraded = Condition(ConditionTypes.Degraded);
+        var degraded = _cluster.Condition(ConditionTypes.Degraded);
         Assert.Equal("ComponentNotReady", degraded.Reason);
         Assert.Contains(
             "kube-scheduler on cp2 is not ready: it is not running yet (it exits when it can't renew its lease",
@@ -412,20 +333,6 @@ public class ControlPlaneStatusTests
         Assert.EndsWith("kube-apiserver on cp2 is not ready: no answer", degraded.Message, StringComparison.Ordinal);
     }
 
-    private static ControlPlaneSpec Changed(string eventTtl) =>
-        TestSpecs.Spec() with
-        {
-            ApiServer = new ApiServerSpec { EventTTL = eventTtl },
-        };
-
-    private async Task WellAsync()
-    {
-        await _cluster.ReconcileRevisionsAsync();
-        _cluster.PutNode("cp1", target: 1, runs: 1);
-        _cluster.PutNode("cp2", target: 1, runs: 1);
-        _cluster.Progress.Step = new RolloutStep.Settled();
-    }
-
     private void PutMembers(params EtcdMemberStatus[] members) =>
         _cluster.Kubernetes.Put(
             ResourceTypes.ControlPlanes,
@@ -434,6 +341,4 @@ public class ControlPlaneStatusTests
                 Status = new ControlPlaneStatus { Etcd = new EtcdClusterStatus { Members = members } },
             }
         );
-
-    private Condition Condition(string type) => _cluster.ControlPlane.Status!.Conditions.Single(condition => condition.Type == type);
 }
