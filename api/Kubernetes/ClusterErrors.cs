@@ -1,7 +1,6 @@
 using System.Net;
 using System.Text.Json;
 using Cpctl.Api.Contract.Errors;
-using Cpctl.Api.Kubernetes.Http;
 
 namespace Cpctl.Api.Kubernetes;
 

@@ -1,6 +1,5 @@
 using Cpctl.Api.Contract.Errors;
 using Cpctl.Api.Kubernetes;
-using Cpctl.Api.Kubernetes.Http;
 using Cpctl.Api.Kubernetes.Resilience;
 using Cpctl.StaticPods.Agent.LocalApi;
 

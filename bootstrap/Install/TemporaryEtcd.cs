@@ -1,4 +1,3 @@
-using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Node;
 using Cpctl.Bootstrap.Nodes;

@@ -1,4 +1,3 @@
-using System.Text.Json.Nodes;
 using Cpctl.Api.Contract.Resources;
 
 namespace Cpctl.StaticPods.Rendering;

@@ -5,7 +5,6 @@ using Cpctl.Api.Kubernetes.Runtime;
 using Cpctl.Pki.Signers;
 using Cpctl.StaticPods.Rendering;
 using Cpctl.StaticPods.Rollouts;
-using Cpctl.StaticPods.Upgrades;
 using Microsoft.Extensions.Logging;
 
 namespace Cpctl.StaticPods.Revisions;

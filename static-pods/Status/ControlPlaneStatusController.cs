@@ -8,7 +8,6 @@ using Cpctl.Api.Kubernetes.Runtime;
 using Cpctl.StaticPods.Rendering;
 using Cpctl.StaticPods.Revisions;
 using Cpctl.StaticPods.Rollouts;
-using Cpctl.StaticPods.Upgrades;
 using Microsoft.Extensions.Logging;
 
 namespace Cpctl.StaticPods.Status;

@@ -4,7 +4,6 @@ using Cpctl.Api.Contract.Errors;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Contract.Text;
 using Cpctl.Api.Kubernetes;
-using Cpctl.Api.Kubernetes.Http;
 using Cpctl.Cli.Terminal;
 using Cpctl.Recovery.Bundles;
 using Cpctl.Recovery.Destinations;

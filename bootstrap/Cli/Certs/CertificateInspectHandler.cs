@@ -4,7 +4,6 @@ using System.Text.Json;
 using Cpctl.Api.Contract.Errors;
 using Cpctl.Api.Contract.Text;
 using Cpctl.Bootstrap.Install;
-using Cpctl.Cli.Backup;
 using Cpctl.Cli.Terminal;
 using Cpctl.Pki.Inspection;
 

@@ -1,6 +1,5 @@
 using System.CommandLine;
 using Cpctl.Api.Kubernetes;
-using Cpctl.Api.Kubernetes.Http;
 
 namespace Cpctl.Cli.Rollout;
 

@@ -3,7 +3,6 @@ using Cpctl.Api.Contract.Errors;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Contract.Text;
 using Cpctl.Api.Kubernetes;
-using Cpctl.Api.Kubernetes.Http;
 using Cpctl.Pki.Import;
 using Cpctl.Pki.Joining;
 using Cpctl.Pki.Signers;

@@ -1,7 +1,6 @@
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Node;
 using Cpctl.Pki;
-using Cpctl.Pki.Leaves;
 using Cpctl.Pki.Rotation;
 using Cpctl.Pki.Signers;
 using Cpctl.StaticPods.Agent.Execution;

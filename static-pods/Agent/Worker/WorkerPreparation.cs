@@ -3,7 +3,6 @@ using Cpctl.Api.Kubernetes;
 using Cpctl.Api.Node;
 using Cpctl.Pki;
 using Cpctl.Pki.Joining;
-using Cpctl.Pki.Leaves;
 using Cpctl.Pki.Rotation;
 using Cpctl.Pki.Signers;
 using Cpctl.StaticPods.Agent.Certificates;

@@ -4,7 +4,6 @@ using Cpctl.Api.Kubernetes;
 using Cpctl.Api.Kubernetes.Runtime;
 using Cpctl.StaticPods.Agent.Reporting;
 using Cpctl.StaticPods.Status;
-using Cpctl.StaticPods.Tests.Testing;
 using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Time.Testing;
 
