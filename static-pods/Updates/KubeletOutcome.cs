@@ -46,7 +46,10 @@ internal sealed record KubeletOutcome
             .Where(node => following.Contains(node.Spec.Pool) && node.Spec.Leave != true && !AgentLiveness.IsSilent(node, now))
             .OrderBy(node => node.Metadata.Name, StringComparer.Ordinal)
             .ToArray();
-        var changed = kubeNodes.Where(node => UpdateGate.HasKubeletOf(spec, node)).Select(node => node.Metadata.Name).ToHashSet(StringComparer.Ordinal);
+        var changed = kubeNodes
+            .Where(node => UpdateGate.HasKubeletOf(spec, node))
+            .Select(node => node.Metadata.Name)
+            .ToHashSet(StringComparer.Ordinal);
         var version = ReleaseVersion.TryParse(spec.Version);
         return new()
         {

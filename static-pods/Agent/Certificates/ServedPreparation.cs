@@ -71,9 +71,7 @@ internal sealed class ServedPreparation(
 
     private async Task CompareAsync(CancellationToken cancellationToken)
     {
-        var seen = await Task.WhenAll(
-            files.Certificates.Select(certificate => served(certificate.Name, cancellationToken))
-        );
+        var seen = await Task.WhenAll(files.Certificates.Select(certificate => served(certificate.Name, cancellationToken)));
         Certificates =
         [
             .. files.Certificates.Zip(seen, (certificate, shown) =>

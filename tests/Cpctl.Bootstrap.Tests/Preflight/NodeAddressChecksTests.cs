@@ -68,14 +68,7 @@ public sealed class NodeAddressChecksTests : IDisposable
     {
         _host.Addresses = [.. new[] { "10.0.0.1", "10.0.0.2", "fd00::1", "fd00:1::1" }.Select(IPAddress.Parse)];
         var networking = new NetworkingSpec { PodSubnet = "10.244.0.0/16,fd00:1::/56", ServiceSubnet = "10.96.0.0/12,fd00:2::/108" };
-        var report = await RunAsync(
-            Subject() with
-            {
-                Spec = Spec() with { Networking = networking },
-                NodeIp = first,
-                SecondIp = second,
-            }
-        );
+        var report = await RunAsync(Subject() with { Spec = Spec() with { Networking = networking }, NodeIp = first, SecondIp = second });
         Assert.Equal(problem is null ? 0 : 1, report.Findings.Count);
         if (problem is not null)
             Assert.Contains(problem, report.Findings[0].What, StringComparison.Ordinal);

@@ -92,7 +92,10 @@ public class ControlPlaneStatusTests
         );
         await _cluster.ReconcileStatusAsync();
 
-        Assert.Equal(("False", "AsExpected"), (_cluster.Condition(ConditionTypes.Degraded).Status, _cluster.Condition(ConditionTypes.Degraded).Reason));
+        Assert.Equal(
+            ("False", "AsExpected"),
+            (_cluster.Condition(ConditionTypes.Degraded).Status, _cluster.Condition(ConditionTypes.Degraded).Reason)
+        );
         Assert.Equal("True", _cluster.Condition(ConditionTypes.Available).Status);
     }
 
@@ -220,7 +223,10 @@ public class ControlPlaneStatusTests
         _cluster.SetSpec(spec);
         await _cluster.ReconcileStatusAsync();
 
-        Assert.Equal(("False", "Invalid"), (_cluster.Condition(ConditionTypes.SpecValid).Status, _cluster.Condition(ConditionTypes.SpecValid).Reason));
+        Assert.Equal(
+            ("False", "Invalid"),
+            (_cluster.Condition(ConditionTypes.SpecValid).Status, _cluster.Condition(ConditionTypes.SpecValid).Reason)
+        );
         Assert.Contains("spec.networking.dnsDomain", _cluster.Condition(ConditionTypes.SpecValid).Message, StringComparison.Ordinal);
         Assert.Equal("SpecInvalid", _cluster.Condition(ConditionTypes.Upgradeable).Reason);
     }
@@ -244,7 +250,10 @@ public class ControlPlaneStatusTests
         ]);
         await _cluster.ReconcileStatusAsync();
 
-        Assert.Equal((status, reason), (_cluster.Condition(ConditionTypes.Available).Status, _cluster.Condition(ConditionTypes.Available).Reason));
+        Assert.Equal(
+            (status, reason),
+            (_cluster.Condition(ConditionTypes.Available).Status, _cluster.Condition(ConditionTypes.Available).Reason)
+        );
     }
 
     [Fact]

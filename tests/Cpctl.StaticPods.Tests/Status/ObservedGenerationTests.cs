@@ -37,7 +37,10 @@ public sealed class ObservedGenerationTests
         await _cluster.ReconcileStatusAsync();
 
         Assert.Equal((2, 2), (_cluster.ControlPlane.Status!.ObservedGeneration, _cluster.ControlPlane.Status.LatestRevision));
-        Assert.Equal(("True", "RollingOut"), (_cluster.Condition(ConditionTypes.Progressing).Status, _cluster.Condition(ConditionTypes.Progressing).Reason));
+        Assert.Equal(
+            ("True", "RollingOut"),
+            (_cluster.Condition(ConditionTypes.Progressing).Status, _cluster.Condition(ConditionTypes.Progressing).Reason)
+        );
     }
 
     [Fact]

@@ -22,5 +22,6 @@ internal static class StatusSteps
         cluster.Progress.Step = new RolloutStep.Settled();
     }
 
-    public static Condition Condition(this Cluster cluster, string type) => cluster.ControlPlane.Status!.Conditions.Single(condition => condition.Type == type);
+    public static Condition Condition(this Cluster cluster, string type) =>
+        cluster.ControlPlane.Status!.Conditions.Single(condition => condition.Type == type);
 }
