@@ -1,6 +1,6 @@
 using System.Net;
 using System.Text.Json;
-using Cpctl.Api.Contract.Errors;
+using Cpctl.Api.Contract;
 
 namespace Cpctl.Api.Kubernetes;
 

@@ -1,4 +1,4 @@
-using Cpctl.Api.Contract.Errors;
+using Cpctl.Api.Contract;
 
 namespace Cpctl.Api.Node;
 

@@ -1,6 +1,6 @@
 using System.ComponentModel;
 using System.Diagnostics;
-using Cpctl.Api.Contract.Errors;
+using Cpctl.Api.Contract;
 
 namespace Cpctl.Api.Node;
 

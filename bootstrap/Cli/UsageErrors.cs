@@ -1,5 +1,5 @@
 using System.CommandLine;
-using Cpctl.Api.Contract.Errors;
+using Cpctl.Api.Contract;
 using Cpctl.Cli.Terminal;
 
 namespace Cpctl.Cli;

@@ -1,9 +1,8 @@
+using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Configuration;
-using Cpctl.Api.Contract.Errors;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Node;
 using Cpctl.Api.Node.Images;
-using Cpctl.Bootstrap.Host;
 
 namespace Cpctl.Bootstrap.NodeImages;
 

@@ -1,6 +1,6 @@
 using System.Globalization;
+using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Configuration;
-using Cpctl.Api.Contract.Errors;
 
 namespace Cpctl.Bootstrap.Nodes;
 

@@ -13,7 +13,7 @@ internal static class NodeAdministrator
 {
     private static readonly TimeSpan Life = TimeSpan.FromHours(1);
 
-    /// <exception cref="Api.Contract.Errors.CpctlException">Bad input (2): admin.conf can't be used.</exception>
+    /// <exception cref="Api.Contract.CpctlException">Bad input (2): admin.conf can't be used.</exception>
     /// <exception cref="System.Security.Cryptography.CryptographicException">
     /// The signers can't be read, or the authority has expired.
     /// </exception>

@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
+using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Configuration;
-using Cpctl.Api.Contract.Errors;
 using Cpctl.Api.Contract.Text;
 using Cpctl.Api.Node;
 

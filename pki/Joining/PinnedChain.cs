@@ -1,5 +1,5 @@
 using System.Security.Cryptography.X509Certificates;
-using Cpctl.Api.Contract.Errors;
+using Cpctl.Api.Contract;
 using Cpctl.Api.Kubernetes.Access;
 using Cpctl.Pki.Leaves;
 using Cpctl.Pki.Signers;

@@ -12,7 +12,7 @@ public sealed class WorkerCertificates(IKubernetesClient client, NodePaths paths
 {
     /// <summary>Requests what is missing, wrong or due. Needs the agent's own certificate to be valid still.</summary>
     /// <param name="authorities">The authorities this worker trusts, the one that signs first.</param>
-    /// <exception cref="Cpctl.Api.Contract.Errors.CpctlException">A request was denied, with the operator's reason.</exception>
+    /// <exception cref="Cpctl.Api.Contract.CpctlException">A request was denied, with the operator's reason.</exception>
     public async Task<IReadOnlyList<LeafOutcome>> EnsureAllAsync(
         NodeIdentity node,
         X509Certificate2Collection authorities,

@@ -1,5 +1,5 @@
 using System.Text.RegularExpressions;
-using Cpctl.Api.Contract.Errors;
+using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Text;
 using Cpctl.Pki.Leaves;
 

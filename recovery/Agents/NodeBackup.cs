@@ -35,7 +35,7 @@ internal sealed class NodeBackup(NodePaths paths, NodeIdentity node, EtcdMemberP
     /// <param name="endpoints">Where members may answer.</param>
     /// <param name="began">When it was given to this node, by the operator's clock: what is made bears this time.</param>
     /// <param name="cancellationToken">Ends it; nothing of it is left here, and no record there.</param>
-    /// <exception cref="Api.Contract.Errors.CpctlException">It can't be made now, or is not good.</exception>
+    /// <exception cref="Api.Contract.CpctlException">It can't be made now, or is not good.</exception>
     /// <exception cref="EtcdException">No member sent its data.</exception>
     /// <exception cref="IOException">It can't be written here or there.</exception>
     public async Task<MadeBundle> MakeAsync(

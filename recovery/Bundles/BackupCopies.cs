@@ -1,6 +1,6 @@
 using System.Globalization;
 using System.IO.Compression;
-using Cpctl.Api.Contract.Errors;
+using Cpctl.Api.Contract;
 using Cpctl.Api.Node;
 using Cpctl.Bootstrap.Install;
 using ZstdSharp;

@@ -1,4 +1,4 @@
-using Cpctl.Api.Contract.Errors;
+using Cpctl.Api.Contract;
 using Cpctl.Etcd.Client;
 using Cpctl.Recovery.Age;
 using Cpctl.Recovery.Destinations.S3;

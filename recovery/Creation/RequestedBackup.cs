@@ -1,5 +1,5 @@
 using System.Globalization;
-using Cpctl.Api.Contract.Errors;
+using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Text;
 using Cpctl.Bootstrap;
 using Cpctl.Bootstrap.Host;

@@ -1,5 +1,5 @@
+using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Configuration;
-using Cpctl.Api.Contract.Errors;
 using Cpctl.Recovery.Destinations.S3;
 
 namespace Cpctl.Recovery.Destinations;

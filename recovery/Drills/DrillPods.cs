@@ -1,5 +1,5 @@
 using System.Globalization;
-using Cpctl.Api.Contract.Errors;
+using Cpctl.Api.Contract;
 using Cpctl.Api.Node;
 using Cpctl.Api.Node.Cri;
 

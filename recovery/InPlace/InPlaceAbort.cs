@@ -1,4 +1,4 @@
-using Cpctl.Api.Contract.Errors;
+using Cpctl.Api.Contract;
 using Cpctl.Bootstrap.Sequence;
 using Cpctl.Etcd.Launch;
 using Cpctl.Recovery.Quorum;

@@ -70,7 +70,7 @@ internal sealed class RestoreSequence(NodeServices services, ICri cri)
 
     /// <summary>Looks at the machine, and for the old cluster, without changing anything.</summary>
     /// <param name="warn">Told what is not as it should be and no obstacle.</param>
-    /// <exception cref="Cpctl.Api.Contract.Errors.CpctlException">Failed (1) or refused (3).</exception>
+    /// <exception cref="Cpctl.Api.Contract.CpctlException">Failed (1) or refused (3).</exception>
     public async Task CheckAsync(
         BootstrapRequest.Resolved request,
         IRestoredCluster cluster,

@@ -1,6 +1,6 @@
 using System.Globalization;
 using System.IO.Compression;
-using Cpctl.Api.Contract.Errors;
+using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Pki.Joining;
 using Cpctl.Pki.Signers;

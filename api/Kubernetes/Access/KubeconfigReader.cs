@@ -1,7 +1,7 @@
 using System.Text;
 using System.Text.Json.Nodes;
+using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Configuration;
-using Cpctl.Api.Contract.Errors;
 
 namespace Cpctl.Api.Kubernetes.Access;
 

@@ -1,5 +1,5 @@
 using System.Text.Json;
-using Cpctl.Api.Contract.Errors;
+using Cpctl.Api.Contract;
 using Cpctl.Api.Kubernetes;
 using Cpctl.Bootstrap.Install;
 using Cpctl.Cli.Terminal;

@@ -1,5 +1,5 @@
 using System.CommandLine;
-using Cpctl.Api.Contract.Errors;
+using Cpctl.Api.Contract;
 using Cpctl.Api.Kubernetes;
 using Cpctl.Bootstrap.Nodes;
 using Cpctl.StaticPods.ClusterEndpoint;

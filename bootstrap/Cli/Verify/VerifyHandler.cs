@@ -1,5 +1,5 @@
 using System.Text.Json.Nodes;
-using Cpctl.Api.Contract.Errors;
+using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Text;
 using Cpctl.Api.Kubernetes;
 using Cpctl.Cli.Terminal;

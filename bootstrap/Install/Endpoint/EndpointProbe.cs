@@ -1,5 +1,5 @@
 using System.Security.Cryptography.X509Certificates;
-using Cpctl.Api.Contract.Errors;
+using Cpctl.Api.Contract;
 using Cpctl.Pki.Joining;
 using Cpctl.Pki.Signers;
 

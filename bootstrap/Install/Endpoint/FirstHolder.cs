@@ -1,4 +1,4 @@
-using Cpctl.Api.Contract.Errors;
+using Cpctl.Api.Contract;
 using Cpctl.StaticPods.Agent.VirtualIP;
 
 namespace Cpctl.Bootstrap.Install.Endpoint;

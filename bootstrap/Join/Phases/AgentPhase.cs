@@ -33,7 +33,7 @@ internal sealed class AgentPhase(Joining joining) : IPhase
             await agent.StatusAsync(cancellationToken);
             return null;
         }
-        catch (Cpctl.Api.Contract.Errors.CpctlException)
+        catch (Cpctl.Api.Contract.CpctlException)
         {
             return "waiting for the kubelet to start the agent";
         }

@@ -1,5 +1,5 @@
 using System.Globalization;
-using Cpctl.Api.Contract.Errors;
+using Cpctl.Api.Contract;
 using Cpctl.Api.Kubernetes.Resilience;
 using Cpctl.Api.Node;
 using Cpctl.Bootstrap.Sequence;

@@ -1,6 +1,6 @@
 using System.Net.Sockets;
 using System.Text.Json;
-using Cpctl.Api.Contract.Errors;
+using Cpctl.Api.Contract;
 using Cpctl.Api.Kubernetes.Resilience;
 using Cpctl.Api.Node;
 using Cpctl.StaticPods.Agent.Reporting;

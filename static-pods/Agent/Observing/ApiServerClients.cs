@@ -16,11 +16,11 @@ internal sealed class ApiServerClients(NodePaths paths, TimeProvider time, ILogg
     private readonly Dictionary<(string Kubeconfig, int Slot), KubernetesClient> _clients = [];
 
     /// <summary>As this node's agent.</summary>
-    /// <exception cref="Cpctl.Api.Contract.Errors.CpctlException">Its kubeconfig is missing or unusable.</exception>
+    /// <exception cref="Cpctl.Api.Contract.CpctlException">Its kubeconfig is missing or unusable.</exception>
     public IKubernetesClient Agent(int slot) => Of(paths.AgentKubeconfig, slot);
 
     /// <summary>As this node's operator; null while the node has none.</summary>
-    /// <exception cref="Cpctl.Api.Contract.Errors.CpctlException">Its kubeconfig is unusable.</exception>
+    /// <exception cref="Cpctl.Api.Contract.CpctlException">Its kubeconfig is unusable.</exception>
     public IKubernetesClient? Operator(int slot) => File.Exists(paths.OperatorKubeconfig) ? Of(paths.OperatorKubeconfig, slot) : null;
 
     public void Dispose()

@@ -12,7 +12,7 @@ namespace Cpctl.StaticPods.Agent.Reporting;
 internal static class AgentAccess
 {
     /// <param name="successor">Null when no cluster has taken over.</param>
-    /// <exception cref="Cpctl.Api.Contract.Errors.CpctlException">The agent's kubeconfig is missing or unusable.</exception>
+    /// <exception cref="Cpctl.Api.Contract.CpctlException">The agent's kubeconfig is missing or unusable.</exception>
     public static ClusterAccess Of(NodePaths paths, NodeIdentity node, Successor? successor)
     {
         var access = ClusterAccess.FromKubeconfig(paths.AgentKubeconfig);

@@ -1,4 +1,4 @@
-using Cpctl.Api.Contract.Errors;
+using Cpctl.Api.Contract;
 using Cpctl.Bootstrap.Install;
 using Cpctl.Bootstrap.Preflight;
 using Cpctl.Bootstrap.Tests.Host;

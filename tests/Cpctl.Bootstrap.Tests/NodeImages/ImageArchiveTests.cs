@@ -1,6 +1,6 @@
 using System.Formats.Tar;
 using System.Text;
-using Cpctl.Api.Contract.Errors;
+using Cpctl.Api.Contract;
 using Cpctl.Bootstrap.NodeImages;
 using Cpctl.Bootstrap.Tests.Host;
 

@@ -1,4 +1,4 @@
-using Cpctl.Api.Contract.Errors;
+using Cpctl.Api.Contract;
 using Cpctl.Bootstrap.Members;
 
 namespace Cpctl.Bootstrap.Tests.Sequence;

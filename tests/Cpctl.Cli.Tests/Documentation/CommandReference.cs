@@ -2,7 +2,7 @@ using System.CommandLine;
 using System.CommandLine.Help;
 using System.Globalization;
 using System.Text;
-using Cpctl.Api.Contract.Errors;
+using Cpctl.Api.Contract;
 
 namespace Cpctl.Cli.Tests.Documentation;
 

@@ -1,13 +1,11 @@
 using System.Text;
 using System.Text.Json;
-using Cpctl.Api.Contract.Errors;
+using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Node.Registries;
-using Cpctl.Bootstrap.Host;
 using Cpctl.Bootstrap.Install;
 using Cpctl.Bootstrap.Join;
 using Cpctl.Bootstrap.Members;
-using Cpctl.Bootstrap.NodeImages;
 using Cpctl.Bootstrap.Nodes;
 using Cpctl.Bootstrap.Tests;
 using Cpctl.Cli.Certs;

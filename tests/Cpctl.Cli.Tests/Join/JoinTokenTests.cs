@@ -1,4 +1,4 @@
-using Cpctl.Api.Contract.Errors;
+using Cpctl.Api.Contract;
 using Cpctl.Cli.Join;
 using Cpctl.Cli.Terminal;
 

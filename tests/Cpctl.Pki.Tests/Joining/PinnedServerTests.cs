@@ -1,7 +1,7 @@
 using System.Net;
 using System.Net.Sockets;
 using System.Security.Cryptography.X509Certificates;
-using Cpctl.Api.Contract.Errors;
+using Cpctl.Api.Contract;
 using Cpctl.Pki.Joining;
 using Cpctl.Pki.Signers;
 using Cpctl.Pki.Tests.Import;

@@ -1,4 +1,4 @@
-using Cpctl.Api.Contract.Errors;
+using Cpctl.Api.Contract;
 using Cpctl.Pki.Users;
 
 namespace Cpctl.Pki.Tests.Users;

@@ -1,4 +1,4 @@
-using Cpctl.Api.Contract.Errors;
+using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Kubernetes.Access;
 using Cpctl.Pki.Users;

@@ -1,6 +1,6 @@
 using System.Formats.Tar;
 using System.Text;
-using Cpctl.Api.Contract.Errors;
+using Cpctl.Api.Contract;
 using Cpctl.Etcd.Tests.Database;
 using Cpctl.Pki;
 using Cpctl.Pki.Signers;

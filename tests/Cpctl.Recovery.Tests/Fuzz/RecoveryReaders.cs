@@ -1,7 +1,7 @@
 using System.Formats.Tar;
 using System.Net;
 using System.Text;
-using Cpctl.Api.Contract.Errors;
+using Cpctl.Api.Contract;
 using Cpctl.Bootstrap.Members;
 using Cpctl.Bootstrap.Tests;
 using Cpctl.Etcd.Database;

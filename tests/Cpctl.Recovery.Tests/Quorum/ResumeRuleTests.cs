@@ -1,4 +1,4 @@
-using Cpctl.Api.Contract.Errors;
+using Cpctl.Api.Contract;
 using Cpctl.Bootstrap.Members;
 using Cpctl.Etcd.Membership;
 using Cpctl.Recovery.Quorum;

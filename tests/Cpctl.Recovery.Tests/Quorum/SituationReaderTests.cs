@@ -1,6 +1,6 @@
 using System.Net;
 using System.Net.Sockets;
-using Cpctl.Api.Contract.Errors;
+using Cpctl.Api.Contract;
 using Cpctl.Bootstrap.Members;
 using Cpctl.Bootstrap.Tests;
 using Cpctl.Etcd.Client;

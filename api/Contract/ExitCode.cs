@@ -1,4 +1,4 @@
-namespace Cpctl.Api.Contract.Errors;
+namespace Cpctl.Api.Contract;
 
 /// <summary>Exit codes of cpctl; stable, scripts depend on them.</summary>
 public enum ExitCode

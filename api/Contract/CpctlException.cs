@@ -1,4 +1,4 @@
-namespace Cpctl.Api.Contract.Errors;
+namespace Cpctl.Api.Contract;
 
 /// <summary>An error for a person: what happened, why, and what to do about it.</summary>
 public sealed class CpctlException : Exception
