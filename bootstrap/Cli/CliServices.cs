@@ -1,8 +1,7 @@
-using Cpctl.Api.Contract.Errors;
+using Cpctl.Api.Contract;
 using Cpctl.Api.Node;
 using Cpctl.Bootstrap.Host;
 using Cpctl.Bootstrap.Nodes;
-using Cpctl.Cli.Connection;
 using Cpctl.Cli.Terminal;
 using Cpctl.Recovery.Bundles;
 

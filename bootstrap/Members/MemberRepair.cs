@@ -1,10 +1,10 @@
-using Cpctl.Api.Contract.Errors;
+using Cpctl.Api.Contract;
 using Cpctl.Api.Node;
 using Cpctl.Bootstrap.Host;
 using Cpctl.Etcd.Client;
 using Cpctl.Etcd.Launch;
+using Cpctl.Etcd.Maintenance;
 using Cpctl.Etcd.Membership;
-using Cpctl.Etcd.Repair;
 
 namespace Cpctl.Bootstrap.Members;
 

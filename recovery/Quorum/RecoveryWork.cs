@@ -1,9 +1,9 @@
-using Cpctl.Api.Contract.Errors;
+using Cpctl.Api.Contract;
 using Cpctl.Api.Kubernetes.Resilience;
 using Cpctl.Api.Node;
 using Cpctl.Api.Node.Cri;
+using Cpctl.Bootstrap.Kubelets;
 using Cpctl.Bootstrap.Members;
-using Cpctl.Bootstrap.Pods;
 using Cpctl.Etcd.Client;
 using Cpctl.Etcd.Launch;
 using Cpctl.Etcd.Restoration;

@@ -1,5 +1,5 @@
 using System.Globalization;
-using Cpctl.Api.Contract.Errors;
+using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Text;
 using Cpctl.Api.Node;
 using Cpctl.Api.Node.Registries;
@@ -10,7 +10,6 @@ using Cpctl.Etcd.Restoration;
 using Cpctl.Pki.Signers;
 using Cpctl.Recovery.Bundles;
 using Cpctl.StaticPods.Revisions;
-using Cpctl.StaticPods.Revisions.Sources;
 
 namespace Cpctl.Recovery.Restore;
 

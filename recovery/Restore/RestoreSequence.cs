@@ -6,7 +6,6 @@ using Cpctl.Bootstrap.Install.Phases;
 using Cpctl.Bootstrap.Preflight;
 using Cpctl.Bootstrap.Sequence;
 using Cpctl.Etcd.Client;
-using Cpctl.Recovery.Restore.Phases;
 using Cpctl.Recovery.TakeOver;
 using Cpctl.StaticPods.Agent.Slots;
 
@@ -39,7 +38,7 @@ internal sealed class RestoreSequence(NodeServices services, ICri cri)
         using var pool = new EtcdMemberPool(EtcdCredentialFiles.Agent(services.Paths));
         await new PhaseRunner(journal, progress).RunAsync(
             [
-                new DataPhase(installation, cluster),
+                new RestoreDataPhase(installation, cluster),
                 new CertificatesPhase(installation),
                 new KubeletPhase(installation),
                 new EtcdPhase(installation),
@@ -71,7 +70,7 @@ internal sealed class RestoreSequence(NodeServices services, ICri cri)
 
     /// <summary>Looks at the machine, and for the old cluster, without changing anything.</summary>
     /// <param name="warn">Told what is not as it should be and no obstacle.</param>
-    /// <exception cref="Cpctl.Api.Contract.Errors.CpctlException">Failed (1) or refused (3).</exception>
+    /// <exception cref="Cpctl.Api.Contract.CpctlException">Failed (1) or refused (3).</exception>
     public async Task CheckAsync(
         BootstrapRequest.Resolved request,
         IRestoredCluster cluster,

@@ -6,13 +6,11 @@ using Cpctl.Api.Kubernetes.Metrics;
 using Cpctl.Api.Kubernetes.Runtime;
 using Cpctl.Api.Node;
 using Cpctl.Api.Node.Cri;
-using Cpctl.Api.Node.Kms;
 using Cpctl.Api.Node.Registries;
 using Cpctl.Etcd.Client;
 using Cpctl.Etcd.Membership;
 using Cpctl.Pki.Signers;
 using Cpctl.StaticPods.Agent.Addresses;
-using Cpctl.StaticPods.Agent.Archives;
 using Cpctl.StaticPods.Agent.Certificates;
 using Cpctl.StaticPods.Agent.Endpoint;
 using Cpctl.StaticPods.Agent.Etcd;
@@ -105,7 +103,7 @@ internal sealed class ActiveAgent : IDisposable
         IEtcdFailover failover = isWorker ? new NoFailover() : Own(new EtcdFailover(paths, time, logger));
         var pods = new PodObserver(cri, node.Name);
         var expired = new ExpiredClients(pods, cri, paths, logger);
-        var preparation = NodePreparations.Of(
+        var preparation = ServedPreparation.Of(
             client,
             paths,
             node,

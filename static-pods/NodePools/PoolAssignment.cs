@@ -1,8 +1,7 @@
 using System.Text.Json.Nodes;
-using Cpctl.Api.Contract.Errors;
+using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Kubernetes;
-using Cpctl.Api.Kubernetes.Refusals;
 
 namespace Cpctl.StaticPods.NodePools;
 

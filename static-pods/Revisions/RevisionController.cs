@@ -1,13 +1,10 @@
 using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Kubernetes;
-using Cpctl.Api.Kubernetes.Refusals;
 using Cpctl.Api.Kubernetes.Runtime;
 using Cpctl.Pki.Signers;
 using Cpctl.StaticPods.Rendering;
-using Cpctl.StaticPods.Revisions.Sources;
 using Cpctl.StaticPods.Rollouts;
-using Cpctl.StaticPods.Upgrades;
 using Microsoft.Extensions.Logging;
 
 namespace Cpctl.StaticPods.Revisions;

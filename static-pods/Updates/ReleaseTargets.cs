@@ -1,6 +1,7 @@
 using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Contract.Text;
+using Cpctl.StaticPods.Rollouts;
 
 namespace Cpctl.StaticPods.Updates;
 
@@ -46,7 +47,7 @@ internal static class ReleaseTargets
             KubeletTag =
                 UpdateGate.UnderWay(controlPlane) is not null && controlPlane.Status!.Updates!.Previous is { } earlier
                     ? KubeletsOf(earlier)
-                    : spec.KubeletTag,
+                    : spec.KubeletTag(),
             SetAt = present.SetAt,
             CompletedAt = present.CompletedAt ?? Rfc3339.WholeSecond(now),
             FinishedAt = present.FinishedAt ?? Rfc3339.WholeSecond(now),

@@ -1,12 +1,9 @@
 using System.Globalization;
 using System.Text.Json.Nodes;
-using Cpctl.Api.Contract.Errors;
+using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Contract.Text;
 using Cpctl.Api.Kubernetes;
-using Cpctl.Api.Kubernetes.Http;
-using Cpctl.Api.Kubernetes.Refusals;
-using Cpctl.Cli.Connection;
 using Cpctl.Cli.Terminal;
 using Cpctl.Recovery.Bundles;
 using Cpctl.Recovery.Destinations;

@@ -1,10 +1,9 @@
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using System.Text.Json;
-using Cpctl.Api.Contract.Errors;
+using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Text;
 using Cpctl.Bootstrap.Install;
-using Cpctl.Cli.Backup;
 using Cpctl.Cli.Terminal;
 using Cpctl.Pki.Inspection;
 
@@ -96,3 +95,6 @@ internal sealed class CertificateInspectHandler(CliServices services)
         }
     }
 }
+
+/// <summary>What <c>cpctl certs inspect</c> shows.</summary>
+internal sealed record InspectionList(IReadOnlyList<FileInspection> Items);

@@ -1,15 +1,13 @@
 using System.Globalization;
 using System.Text.Json;
-using Cpctl.Api.Contract.Errors;
+using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Contract.Text;
-using Cpctl.Api.Kubernetes.Refusals;
-using Cpctl.Cli.Connection;
+using Cpctl.Api.Kubernetes;
 using Cpctl.Cli.Progress;
 using Cpctl.Cli.Terminal;
 using Cpctl.Pki.Rotation;
 using Cpctl.Pki.Rotation.Provided;
-using Cpctl.Pki.Rotation.Requests;
 using Cpctl.StaticPods.Rollouts;
 
 namespace Cpctl.Cli.Certs;

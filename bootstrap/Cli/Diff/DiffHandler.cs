@@ -1,8 +1,7 @@
 using System.Text.Json;
-using Cpctl.Api.Contract.Errors;
-using Cpctl.Api.Kubernetes.Refusals;
+using Cpctl.Api.Contract;
+using Cpctl.Api.Kubernetes;
 using Cpctl.Bootstrap.Install;
-using Cpctl.Cli.Connection;
 using Cpctl.Cli.Terminal;
 using Cpctl.Cli.Upgrade;
 using Cpctl.StaticPods.Upgrades;

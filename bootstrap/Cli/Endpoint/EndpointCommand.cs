@@ -1,8 +1,7 @@
 using System.CommandLine;
-using Cpctl.Api.Contract.Errors;
-using Cpctl.Api.Kubernetes.Refusals;
+using Cpctl.Api.Contract;
+using Cpctl.Api.Kubernetes;
 using Cpctl.Bootstrap.Nodes;
-using Cpctl.Cli.Connection;
 using Cpctl.StaticPods.ClusterEndpoint;
 
 namespace Cpctl.Cli.Endpoint;

@@ -1,13 +1,12 @@
 using System.Text.Json.Nodes;
+using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Configuration;
-using Cpctl.Api.Contract.Errors;
 using Cpctl.Api.Contract.Resources;
-using Cpctl.Api.Kubernetes.Refusals;
+using Cpctl.Api.Kubernetes;
 using Cpctl.Api.Node.Cri;
 using Cpctl.Api.Node.Registries;
 using Cpctl.Bootstrap.Install;
 using Cpctl.Bootstrap.NodeImages;
-using Cpctl.Cli.Connection;
 using Cpctl.Cli.Terminal;
 using Cpctl.StaticPods.KubeProxy;
 using Cpctl.StaticPods.Rollouts;

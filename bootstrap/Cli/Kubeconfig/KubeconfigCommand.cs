@@ -1,6 +1,5 @@
 using System.CommandLine;
-using Cpctl.Api.Kubernetes.Refusals;
-using Cpctl.Cli.Connection;
+using Cpctl.Api.Kubernetes;
 using Cpctl.Pki.Users;
 
 namespace Cpctl.Cli.Kubeconfig;

@@ -1,8 +1,5 @@
 using System.CommandLine;
 using Cpctl.Api.Kubernetes;
-using Cpctl.Api.Kubernetes.Http;
-using Cpctl.Api.Kubernetes.Refusals;
-using Cpctl.Cli.Connection;
 
 namespace Cpctl.Cli.Rollout;
 

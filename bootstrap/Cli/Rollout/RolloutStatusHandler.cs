@@ -1,10 +1,9 @@
 using System.Globalization;
 using System.Text.Json;
-using Cpctl.Api.Contract.Errors;
+using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Kubernetes;
 using Cpctl.Api.Kubernetes.Resilience;
-using Cpctl.Cli.Connection;
 using Cpctl.Cli.Terminal;
 using Cpctl.StaticPods.Rollouts;
 

@@ -1,9 +1,8 @@
 using System.Text.Json;
+using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Configuration;
-using Cpctl.Api.Contract.Errors;
 using Cpctl.Api.Contract.Resources;
-using Cpctl.Api.Kubernetes.Refusals;
-using Cpctl.Cli.Connection;
+using Cpctl.Api.Kubernetes;
 using Cpctl.Cli.Terminal;
 using Cpctl.StaticPods.Upgrades;
 using Cpctl.StaticPods.Upgrades.Facts;

@@ -1,8 +1,7 @@
 using System.Text.Json.Nodes;
-using Cpctl.Api.Contract.Errors;
+using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Text;
-using Cpctl.Api.Kubernetes.Refusals;
-using Cpctl.Cli.Connection;
+using Cpctl.Api.Kubernetes;
 using Cpctl.Cli.Terminal;
 using Cpctl.StaticPods.Verification;
 

@@ -1,10 +1,8 @@
 using System.Security.Cryptography.X509Certificates;
-using Cpctl.Api.Contract.Errors;
+using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Contract.Text;
 using Cpctl.Api.Kubernetes;
-using Cpctl.Api.Kubernetes.Http;
-using Cpctl.Api.Kubernetes.Refusals;
 using Cpctl.Pki.Import;
 using Cpctl.Pki.Joining;
 using Cpctl.Pki.Signers;

@@ -5,7 +5,6 @@ using Cpctl.Pki;
 using Cpctl.Pki.Joining;
 using Cpctl.Pki.Rotation;
 using Cpctl.Pki.Signers;
-using Cpctl.Pki.Views;
 using Cpctl.StaticPods.Agent.Certificates;
 using Cpctl.StaticPods.Agent.Execution;
 using Cpctl.StaticPods.Agent.Planning;
@@ -37,7 +36,7 @@ internal sealed class WorkerPreparation(
     {
         SettingsFile.Write(target, paths);
         LaunchPrograms.Publish(paths, LaunchPrograms.OfThisProcess());
-        return RenewAsync(RevisionKeys.Of(target)?.Line(RotationName.Cluster), cancellationToken);
+        return RenewAsync(RevisionKeys.Of(target)?.KeyRing(RotationName.Cluster), cancellationToken);
     }
 
     public Task RenewCertificatesAsync(CertificateRenewal? asked, CancellationToken cancellationToken) =>

@@ -1,10 +1,9 @@
-using Cpctl.Api.Contract.Errors;
+using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Kubernetes;
 using Cpctl.Api.Kubernetes.Resilience;
 using Cpctl.Pki.Joining;
 using Cpctl.Pki.Rotation;
-using Cpctl.Pki.Rotation.Requests;
 
 namespace Cpctl.StaticPods.Nodes.Requests;
 

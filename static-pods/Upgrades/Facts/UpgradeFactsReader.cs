@@ -1,12 +1,11 @@
 using System.Text.Json.Nodes;
+using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Configuration;
-using Cpctl.Api.Contract.Errors;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Kubernetes;
 using Cpctl.StaticPods.KubeProxy;
 using Cpctl.StaticPods.Rendering;
 using Cpctl.StaticPods.Revisions;
-using Cpctl.StaticPods.Revisions.Sources;
 using Cpctl.StaticPods.Status;
 
 namespace Cpctl.StaticPods.Upgrades.Facts;

@@ -1,10 +1,9 @@
 using System.Text;
-using Cpctl.Api.Contract.Errors;
+using Cpctl.Api.Contract;
 using Cpctl.Api.Kubernetes;
 using Cpctl.Api.Kubernetes.Access;
 using Cpctl.Bootstrap.Tests;
 using Cpctl.Bootstrap.Tests.Host;
-using Cpctl.Cli.Connection;
 using Cpctl.Cli.Terminal;
 using Microsoft.Extensions.Logging.Abstractions;
 

@@ -1,0 +1,60 @@
+using Cpctl.Api.Kubernetes.Resilience;
+using Cpctl.Api.Node.Cri;
+
+namespace Cpctl.Bootstrap.Kubelets;
+
+/// <summary>
+/// Ends static pods whose manifests have been taken away, without waiting for how long the kubelet lets them drain: they serve nobody.
+/// </summary>
+public sealed class PodStop(ICri cri, string nodeName, Polling polling)
+{
+    private static readonly TimeSpan Limit = TimeSpan.FromMinutes(2);
+
+    /// <param name="podNames">Without the node's name.</param>
+    /// <param name="grace">How long a container may take to end by itself.</param>
+    public Task UntilGoneAsync(
+        IReadOnlyCollection<string> podNames,
+        TimeSpan grace,
+        Action<string> say,
+        CancellationToken cancellationToken
+    ) =>
+        polling.UntilAsync(
+            $"{string.Join(", ", podNames)} to stop",
+            Limit,
+            async token =>
+            {
+                try
+                {
+                    var running = await RunningAsync(podNames, token);
+                    await Task.WhenAll(running.Select(container => cri.StopContainerAsync(container.Id, grace, token)));
+                    return running.Count == 0 ? null : $"containers that still run: {running.Count}";
+                }
+                catch (CriException e)
+                {
+                    return e.Message;
+                }
+            },
+            say,
+            "Check the logs of the kubelet and containerd, then run the same command again.",
+            cancellationToken
+        );
+
+    private async Task<List<CriContainer>> RunningAsync(IReadOnlyCollection<string> podNames, CancellationToken cancellationToken)
+    {
+        var containers = await Task.WhenAll(
+            podNames.Select(pod =>
+                cri.ListContainersAsync(
+                    null,
+                    new Dictionary<string, string> { [CriLabels.PodName] = $"{pod}-{nodeName}" },
+                    cancellationToken
+                )
+            )
+        );
+        return
+        [
+            .. containers
+                .SelectMany(found => found)
+                .Where(container => container.State is CriContainerState.Running or CriContainerState.Created),
+        ];
+    }
+}

@@ -1,0 +1,55 @@
+using Cpctl.Api.Node;
+using Cpctl.Api.Node.Cri;
+
+namespace Cpctl.Bootstrap.Kubelets;
+
+/// <summary>
+/// Tells how far a static pod of this node has come, from the container runtime: the only one who knows while there is no API.
+/// </summary>
+public sealed class StaticPodState(ICri cri, NodePaths paths, string nodeName)
+{
+    private const int LogLines = 10;
+
+    /// <summary>
+    /// One clause about the pod, as in "bootstrap-etcd: its container runs"; quotes the last log lines of a container that ended.
+    /// </summary>
+    public async Task<string> DescribeAsync(string podName, CancellationToken cancellationToken)
+    {
+        try
+        {
+            var containers = await ContainersAsync(podName, cancellationToken);
+            return containers.MaxBy(container => container.CreatedAt) is { } newest
+                ? $"{podName}: {await DescribeAsync(newest, cancellationToken)}"
+                : $"{podName}: the kubelet has not started it yet";
+        }
+        catch (CriException e)
+        {
+            return $"{podName}: {e.Message}";
+        }
+    }
+
+    /// <summary>True while any container of the pod is not stopped.</summary>
+    public async Task<bool> IsRunningAsync(string podName, CancellationToken cancellationToken) =>
+        (await ContainersAsync(podName, cancellationToken)).Any(container =>
+            container.State is CriContainerState.Running or CriContainerState.Created
+        );
+
+    private Task<IReadOnlyList<CriContainer>> ContainersAsync(string podName, CancellationToken cancellationToken) =>
+        cri.ListContainersAsync(null, new Dictionary<string, string> { [CriLabels.PodName] = $"{podName}-{nodeName}" }, cancellationToken);
+
+    private async Task<string> DescribeAsync(CriContainer container, CancellationToken cancellationToken)
+    {
+        if (container.State != CriContainerState.Exited)
+            return container.State == CriContainerState.Running ? "is running but not ready yet" : "is starting";
+        var status = await cri.TryGetContainerAsync(container.Id, cancellationToken);
+        if (status is null)
+            return "exited and was removed";
+
+        // It was stopped: what it said then would hide what is worth reading.
+        if (status.ExitCode == 0)
+            return "exited; the kubelet has not restarted it yet";
+        var lines = ContainerLog.ReadLastLines(paths.At(status.LogPath), LogLines);
+        var log = lines.Count == 0 ? "" : "; its last log lines:\n" + string.Join('\n', lines);
+        return $"exited with code {status.ExitCode} after {container.Attempt} restarts{log}";
+    }
+}

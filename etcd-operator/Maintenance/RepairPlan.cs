@@ -1,0 +1,174 @@
+using System.Globalization;
+using Cpctl.Etcd.Client;
+using Cpctl.Etcd.Membership;
+
+namespace Cpctl.Etcd.Maintenance;
+
+/// <summary>
+/// Decides how members that hold different keys come to hold the same again. Invariants, tested as properties: a member is removed only
+/// when a majority of all voters holds something else, or when a person names it where there is no majority; the rest keeps a quorum; the
+/// alarm is taken back only while a majority of voters is known to hold the same and nobody who answers differs. Who is down compares
+/// itself with the others before it serves again. Pure.
+/// </summary>
+internal static class RepairPlan
+{
+    private const string DownBesideAWrongOne =
+        "A member that does not start because its content differs from a wrong member starts when the machine of the wrong one is shut down. The wrong one joins again when it is back.";
+
+    private const string Retry = "Check the members with `cpctl etcd status`, and try again in a moment.";
+
+    /// <param name="view">A view of all members.</param>
+    /// <param name="comparison">Of the voters that answer, by a majority of all voters; null when history was compacted meanwhile.</param>
+    /// <param name="given">The member that a person says is wrong, by name or id; null for nobody.</param>
+    public static RepairStep Next(ClusterView view, ContentComparison? comparison, string? given)
+    {
+        if (!view.IsLinearizable || view.Leader is not { } leader)
+        {
+            return new RepairStep.Refuse(
+                $"no quorum of etcd answers: {view.Problem ?? "there is no leader at the moment"}",
+                "Start the other control-plane nodes first; `cpctl etcd members` lists them."
+            );
+        }
+
+        if (comparison is null)
+        {
+            return new RepairStep.Refuse(
+                "the members could not be compared: their histories were compacted differently while they were hashed",
+                Retry
+            );
+        }
+
+        var answering = view.Voters.Where(m => m.IsHealthy).ToList();
+        var differing = answering.Where(m => comparison.Differing.Contains(m.Info.Display, StringComparer.Ordinal)).ToList();
+        var known = given is null ? null : view.Voters.FirstOrDefault(m => m.Info.Name == given || MemberId.ToText(m.Id) == given);
+        if (given is not null && known is null)
+        {
+            return new RepairStep.Refuse(
+                $"there is no voter {given}",
+                $"Voters are {string.Join(", ", view.Voters.Select(m => m.Info.Display))}."
+            );
+        }
+
+        if (differing.Count == 0)
+            return Equal(view, comparison, answering.Count, known);
+
+        var hasMajority = differing.Count < answering.Count;
+        if (known is not null && !differing.Contains(known))
+        {
+            return new RepairStep.Refuse(
+                $"{known.Info.Display} is not the wrong member: {string.Join(", ", differing.Select(m => m.Info.Display))} differ from the majority",
+                "Run the command without a name."
+            );
+        }
+
+        if (!hasMajority && known is null)
+        {
+            return new RepairStep.Refuse(
+                Text(
+                    $"{string.Join(", ", differing.Select(m => m.Info.Display))} hold different keys at revision {comparison.Revision}, and no {view.Quorum} of {view.Voters.Count()} voters are known to hold the same keys"
+                ),
+                (answering.Count < view.Voters.Count() ? $"Start the members that are down and try again. {DownBesideAWrongOne} " : "")
+                    + "If you know from elsewhere which member is wrong (for example from a failed disk or `cpctl etcd inspect` on a copy), specify "
+                    + "it: `cpctl etcd repair MEMBER`; its data stays in the archive of its node. Or return to a backup: `cpctl restore BUNDLE --in-place`."
+            );
+        }
+
+        return Removing(view, leader, known ?? differing.OrderBy(m => m.Id == leader.Id).ThenBy(m => m.Id).First(), differing, hasMajority);
+    }
+
+    private static RepairStep Equal(ClusterView view, ContentComparison comparison, int answering, ObservedMember? given)
+    {
+        if (given is not null)
+        {
+            return new RepairStep.Refuse(
+                $"{given.Info.Display} does not differ from the others: all members that answer hold the same keys",
+                "Run the command without a name."
+            );
+        }
+
+        if (answering < view.Quorum)
+            return new RepairStep.Refuse($"only {answering} of {view.Voters.Count()} voters answer", Retry);
+
+        return view.Alarms.FirstOrDefault(alarm => alarm.Kind == EtcdAlarmKind.Corrupt) is { } raised
+            ? new RepairStep.Disarm(
+                raised,
+                Text($"{answering} of {view.Voters.Count()} voters hold the same keys at revision {comparison.Revision}, and none differs")
+            )
+            : new RepairStep.Nothing(answering, comparison.Revision);
+    }
+
+    private static RepairStep Removing(
+        ClusterView view,
+        ObservedMember leader,
+        ObservedMember wrong,
+        List<ObservedMember> differing,
+        bool hasMajority
+    )
+    {
+        var name = wrong.Info.Display;
+        var reason = hasMajority ? "it holds other keys than the majority" : "you specified it as the wrong member";
+        var rest = view.Voters.Where(m => m.Id != wrong.Id).ToList();
+        var (healthy, needed) = (rest.Count(m => m.IsHealthy), ClusterView.QuorumOf(rest.Count));
+        if (rest.Count == 0 || healthy < needed)
+        {
+            return new RepairStep.Refuse(
+                $"{name} can't be removed: {healthy} of the other {rest.Count} voters are healthy, {needed} are needed",
+                $"Repair the unhealthy members first; `cpctl etcd status` lists them. {DownBesideAWrongOne}"
+            );
+        }
+
+        if (leader.Id != wrong.Id)
+            return new RepairStep.Remove(wrong.Id, name, reason);
+
+        var successor = (hasMajority ? view.SuccessorOf(wrong.Id, [.. differing.Select(m => m.Id)]) : null) ?? view.SuccessorOf(wrong.Id);
+        return successor is null
+            ? new RepairStep.Refuse($"no other member can take over leadership from {name}", Retry)
+            : new RepairStep.MoveLeader(wrong.Id, successor.Id, successor.Info.Display, $"{name} leads, and {reason}");
+    }
+
+    private static string Text(FormattableString text) => text.ToString(CultureInfo.InvariantCulture);
+}
+
+/// <summary>
+/// The one thing to do next for members that hold different keys. Every step can be repeated: it is decided anew from a fresh comparison.
+/// </summary>
+public abstract record RepairStep
+{
+    private RepairStep() { }
+
+    /// <summary>What logs and users are told.</summary>
+    public abstract string Text { get; }
+
+    /// <summary>Those that answer hold the same, they are a majority, and no alarm says otherwise.</summary>
+    public sealed record Nothing(int Members, long Revision) : RepairStep
+    {
+        public override string Text =>
+            FormattableString.Invariant($"{Members} members hold the same keys at revision {Revision}, and there is no Corrupt alarm");
+    }
+
+    /// <summary>Nothing can be done as it is.</summary>
+    /// <param name="Why">What stands in the way.</param>
+    /// <param name="Remedy">What a person can do.</param>
+    public sealed record Refuse(string Why, string Remedy) : RepairStep
+    {
+        public override string Text => Why;
+    }
+
+    /// <summary>Hands leadership to a member that is right, before the present leader is removed.</summary>
+    public sealed record MoveLeader(ulong From, ulong To, string Name, string Reason) : RepairStep
+    {
+        public override string Text => $"move leadership to {Name}: {Reason}";
+    }
+
+    /// <summary>Takes a member out whose content is wrong; etcd refuses no change of members while the alarm is raised.</summary>
+    public sealed record Remove(ulong MemberId, string Name, string Reason) : RepairStep
+    {
+        public override string Text => $"remove {Name} ({Client.MemberId.ToText(MemberId)}): {Reason}";
+    }
+
+    /// <summary>Takes an alarm back: all that is left holds the same.</summary>
+    public sealed record Disarm(EtcdAlarm Alarm, string Reason) : RepairStep
+    {
+        public override string Text => $"disarm the alarm {Alarm.Kind} of member {MemberId.ToText(Alarm.MemberId)}: {Reason}";
+    }
+}

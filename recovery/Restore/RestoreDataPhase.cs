@@ -1,0 +1,57 @@
+using Cpctl.Api.Node;
+using Cpctl.Api.Node.Registries;
+using Cpctl.Bootstrap.Install;
+using Cpctl.Bootstrap.Sequence;
+using Cpctl.Etcd.Client;
+using Cpctl.Etcd.Launch;
+using Cpctl.Etcd.Membership;
+using Cpctl.Etcd.Restoration;
+
+namespace Cpctl.Recovery.Restore;
+
+/// <summary>
+/// Puts the cluster's keys and its data on this machine, before anything starts: the temporary etcd finds them and serves the old cluster's
+/// objects.
+/// </summary>
+internal sealed class RestoreDataPhase(Installation installation, IRestoredCluster cluster) : IPhase
+{
+    private const string Step = "files";
+
+    public string Name => RestorePhaseNames.Data;
+
+    public async Task RunAsync(IPhaseProgress progress, CancellationToken cancellationToken)
+    {
+        // Once: as soon as etcd has started on it, it holds more than the backup.
+        if (installation.Journal.IsDone(Name, Step))
+            return;
+        progress.Say("keys");
+        cluster.SaveSigners(installation.Paths);
+
+        // Credentials that somebody has put on this machine may be newer than the backup's.
+        if (!File.Exists(installation.Paths.RegistryCredentialsFile) && cluster.RegistryCredentials(cancellationToken) is { } credentials)
+            new KubeletCredentials(installation.Paths, installation.Time).Add(credentials);
+        var directory = installation.Paths.BootstrapEtcdDataDirectory;
+
+        // It gets its name when it is whole, and nothing starts on it before this is recorded.
+        if (!new DataDirectory(directory).HasLog)
+        {
+            progress.Say("etcd's data");
+            var member = new FirstMember(
+                MembershipRequests.BootstrapName,
+                EtcdUrls.BootstrapPeer(installation.Record.NodeIp),
+                InitialClusterToken.Create()
+            );
+            var restored = installation.Record.Restored!;
+            var spec = new RestoredSpec(
+                installation.Endpoint,
+                installation.Spec.Images.Cpctl ?? "",
+                restored.LastRevision,
+                restored.Epoch,
+                installation.Spec.VirtualIP is not null
+            );
+            await Task.Run(() => cluster.Build(spec, directory, member, cancellationToken), cancellationToken);
+        }
+
+        installation.Journal.Append(Name, Step, JournalState.Done, installation.Record.Restored?.Backup);
+    }
+}
