@@ -32,8 +32,8 @@ public abstract record MembershipStep
     public sealed record RemoveVoter(ulong MemberId, string Name, string Reason) : MembershipStep;
 
     /// <summary>Has the members prepare their data for an older minor release.</summary>
-    public sealed record EnableDowngrade(ReleaseVersion To) : MembershipStep;
+    internal sealed record EnableDowngrade(ReleaseVersion To) : MembershipStep;
 
     /// <summary>Ends a downgrade that the nodes are not to follow.</summary>
-    public sealed record CancelDowngrade(ReleaseVersion To, ReleaseVersion Wanted) : MembershipStep;
+    internal sealed record CancelDowngrade(ReleaseVersion To, ReleaseVersion Wanted) : MembershipStep;
 }

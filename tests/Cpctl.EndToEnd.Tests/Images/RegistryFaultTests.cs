@@ -3,6 +3,7 @@ using Cpctl.DevCluster.Clusters;
 using Cpctl.DevCluster.Images;
 using Cpctl.DevCluster.Installation;
 using Cpctl.DevCluster.Nodes;
+using Cpctl.EndToEnd.Tests.Recovery;
 
 namespace Cpctl.EndToEnd.Tests.Images;
 
@@ -20,6 +21,24 @@ public sealed class RegistryFaultTests(FreshNodes nodes)
     private static readonly TimeSpan Soon = TimeSpan.FromMinutes(3);
 
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
+
+    [Fact]
+    public async Task Restore_OnAMachineWithoutImagesOrCredentials_PullsWithThoseOfTheBundle()
+    {
+        using var cluster = new RegistryCluster(nodes.Toolchain);
+        await cluster.RunAsync(async () =>
+        {
+            var (lost, fresh) = (await cluster.AddNodeAsync("cp1"), await cluster.AddNodeAsync("cp2"));
+            await cluster.Installer.BootstrapAsync(lost, cancellationToken: Cancellation);
+            await CarriedFiles.CarryBundleAsync(lost, fresh);
+            await lost.KillAsync(Cancellation);
+
+            var restore = await fresh.CpctlAsync("restore", CarriedFiles.Bundle, "--identity", CarriedFiles.Key, "--yes");
+
+            Log.Progress.Say(restore.EnsureSuccess().Error);
+            await ControlPlaneHealth.IsWholeAsync([fresh]);
+        });
+    }
 
     [Fact]
     public async Task Pull_RegistryWithAFault_SaysWhichAndWorksAfterwards()
