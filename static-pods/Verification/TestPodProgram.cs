@@ -84,8 +84,8 @@ public static class TestPodProgram
         string? problem = null;
         while (true)
         {
-            using var patience = new CancellationTokenSource(target.Kind == ProbeKind.Resolve ? limit : OneTry, time);
-            using var attempt = CancellationTokenSource.CreateLinkedTokenSource(timer.Token, patience.Token);
+            using var timeout = new CancellationTokenSource(target.Kind == ProbeKind.Resolve ? limit : OneTry, time);
+            using var attempt = CancellationTokenSource.CreateLinkedTokenSource(timer.Token, timeout.Token);
             try
             {
                 var addresses = await TryAsync(target, run, attempt.Token);

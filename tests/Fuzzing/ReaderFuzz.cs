@@ -20,7 +20,7 @@ internal static class ReaderFuzz
     /// <summary>
     /// Longer is a hang, or the way to one. On a machine that has other things to do it is read again, and the processor's time counts.
     /// </summary>
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan WaitLimit = TimeSpan.FromSeconds(2);
 
     /// <summary>A reader that never ends can't be ended from outside: the process ends, and says in which round.</summary>
     private static readonly TimeSpan Hangs = TimeSpan.FromMinutes(2);
@@ -94,7 +94,7 @@ internal static class ReaderFuzz
 
             if (GC.GetAllocatedBytesForCurrentThread() - allocated > Memory)
                 return ("takes too much memory", "");
-            if (Stopwatch.GetElapsedTime(started) < Patience || (again && Environment.CpuUsage.TotalTime - used < Patience))
+            if (Stopwatch.GetElapsedTime(started) < WaitLimit || (again && Environment.CpuUsage.TotalTime - used < WaitLimit))
                 return null;
             if (again)
                 return ("takes too long", "");

@@ -253,6 +253,7 @@ spec:
                     description: >-
                       Version of etcd, 3.4 to 3.7, as in the image's tag. A build suffix is allowed, as in 3.6.11-0.
                       If absent, it follows the version of Kubernetes: 3.5.31-0 from v1.20, 3.6.11-0 from v1.34, 3.7.0-0 from v1.37.
+                      From 3.6 on, a version of the minor release before downgrades etcd.
                     pattern: ^[0-9]+\.[0-9]+\.[0-9]+(-[0-9]+)?$
                   quotaBackendBytes:
                     type: integer

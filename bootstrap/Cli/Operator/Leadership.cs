@@ -27,9 +27,9 @@ internal sealed class Leadership(
     /// <summary>
     /// A new cluster's API appears at some moment: everybody waits for the first operator, so it looks often, but not for ever.
     /// </summary>
-    private static readonly TimeSpan Eager = TimeSpan.FromMilliseconds(200);
-    private static readonly TimeSpan Patient = TimeSpan.FromSeconds(2);
-    private static readonly TimeSpan EagerFor = TimeSpan.FromMinutes(2);
+    private static readonly TimeSpan FirstInterval = TimeSpan.FromMilliseconds(200);
+    private static readonly TimeSpan LaterInterval = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan FirstPeriod = TimeSpan.FromMinutes(2);
 
     public string Name => "leadership";
 
@@ -95,7 +95,7 @@ internal sealed class Leadership(
     {
         var started = services.Time.GetTimestamp();
         while (!await IsThereAsync(cancellationToken))
-            await Task.Delay(services.Time.GetElapsedTime(started) < EagerFor ? Eager : Patient, services.Time, cancellationToken);
+            await Task.Delay(services.Time.GetElapsedTime(started) < FirstPeriod ? FirstInterval : LaterInterval, services.Time, cancellationToken);
     }
 
     private async Task<bool> IsThereAsync(CancellationToken cancellationToken)

@@ -6,7 +6,7 @@ namespace Cpctl.Recovery.Destinations.S3;
 internal sealed class S3Destination : IBackupDestination
 {
     /// <summary>A store that restarts is waited for, a minute or so.</summary>
-    private const int PatientRetries = 6;
+    private const int LongRetries = 6;
 
     private readonly S3Connection _connection;
     private readonly TimeProvider _time;
@@ -16,7 +16,7 @@ internal sealed class S3Destination : IBackupDestination
     /// <param name="authorities">PEM, that the store's certificate is checked with; null for those of this system.</param>
     /// <param name="time">Clock.</param>
     public S3Destination(S3Location location, S3Credentials credentials, string? authorities, TimeProvider time)
-        : this(location, credentials, S3HttpClients.Handler(authorities), PatientRetries, time) { }
+        : this(location, credentials, S3HttpClients.Handler(authorities), LongRetries, time) { }
 
     internal S3Destination(S3Location location, S3Credentials credentials, HttpMessageHandler handler, int retries, TimeProvider time) =>
         (_connection, _time) = (new S3Connection(location, credentials, handler, retries), time);

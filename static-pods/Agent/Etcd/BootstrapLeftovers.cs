@@ -16,7 +16,7 @@ public sealed class BootstrapLeftovers(NodePaths paths, NodeIdentity node, ICri 
     private static readonly TimeSpan Poll = TimeSpan.FromMilliseconds(100);
 
     /// <summary>The kubelet has been asked to stop it and has had its time: after this the runtime is.</summary>
-    private static readonly TimeSpan StopPatience = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan StopTimeout = TimeSpan.FromSeconds(30);
 
     private static readonly TimeSpan StopGrace = TimeSpan.FromSeconds(2);
 
@@ -83,7 +83,7 @@ public sealed class BootstrapLeftovers(NodePaths paths, NodeIdentity node, ICri 
                 is { } run
         )
         {
-            if (time.GetElapsedTime(start) >= StopPatience && run.ContainerId is { } container)
+            if (time.GetElapsedTime(start) >= StopTimeout && run.ContainerId is { } container)
                 await cri.StopContainerAsync(container, StopGrace, cancellationToken);
 
             await Task.Delay(Poll, time, cancellationToken);

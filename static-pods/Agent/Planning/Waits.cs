@@ -18,7 +18,7 @@ internal static class Waits
     public const string KubeletRestart = "kubelet-restart";
 
     /// <summary>A kubelet that restarts is back sooner. Later the node is held up, and others need not wait for it.</summary>
-    private static readonly TimeSpan KubeletPatience = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan KubeletTimeout = TimeSpan.FromSeconds(30);
 
     private const string ComponentPrefix = "component/";
     private const string ImagePrefix = "image/";
@@ -37,7 +37,7 @@ internal static class Waits
 
     /// <summary>The node can do nothing for the time being, through no fault of the revision.</summary>
     public static bool IsHeldUp(NodeObservation node, ApplyStep? step) =>
-        step is ApplyStep.Wait { Key: Kubelet } && For(node, Kubelet) >= KubeletPatience;
+        step is ApplyStep.Wait { Key: Kubelet } && For(node, Kubelet) >= KubeletTimeout;
 
     public static ApplyStep.Wait ForKubelet(string reason) => new(Kubelet, reason, ComponentNames.Kubelet);
 

@@ -4,10 +4,10 @@ namespace Cpctl.StaticPods.Agent.Undoing;
 /// Weighs whether operators can lead since a revision was committed on this node. Only time during which the API answered counts: that it
 /// is down, or takes no writes, is no fault of the revision.
 /// </summary>
-/// <param name="patience">
+/// <param name="timeout">
 /// How long nobody may lead. Nodes have different ones, so that they go back one by one: when the first has, its operator leads.
 /// </param>
-internal sealed class LeaderDeadline(TimeSpan patience)
+internal sealed class LeaderDeadline(TimeSpan timeout)
 {
     /// <summary>
     /// An operator goes on through the API server that was replaced for as long as that one drains, so signs before this say nothing.
@@ -27,7 +27,7 @@ internal sealed class LeaderDeadline(TimeSpan patience)
         _counted += since;
         _silent = sign == LeaderObservation.Renewed ? TimeSpan.Zero : _silent + since;
         return sign == LeaderObservation.Renewed && _counted >= Draining ? LeaderVerdict.Leads
-            : _silent >= patience ? LeaderVerdict.NobodyLeads
+            : _silent >= timeout ? LeaderVerdict.NobodyLeads
             : LeaderVerdict.Open;
     }
 }

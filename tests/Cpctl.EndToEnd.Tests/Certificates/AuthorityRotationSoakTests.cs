@@ -52,7 +52,7 @@ public sealed class AuthorityRotationSoakTests(SharedCluster cluster)
         try
         {
             (await asked.CpctlAsync("certs", "rotate", "front-proxy", "--no-wait")).EnsureSuccess();
-            await Eventually.HoldsAsync("a rotation that waits for one node", RolloutSteps.Patience, async () =>
+            await Eventually.HoldsAsync("a rotation that waits for one node", RolloutSteps.WaitLimit, async () =>
             {
                 var (step, waiting) = ((string?)(await RotationAsync(asked))?["step"], (string?)(await RotationAsync(asked))?["waiting"]);
                 return (step, waiting) == ("Trusting", $"the next key is not accepted yet by {off.Name}") ? null : $"{step}: {waiting}";
@@ -64,7 +64,7 @@ public sealed class AuthorityRotationSoakTests(SharedCluster cluster)
             await off.StartAsync(Cancellation);
         }
 
-        await IsCompleteAsync(asked, RolloutSteps.Patience);
+        await IsCompleteAsync(asked, RolloutSteps.WaitLimit);
         await SignedByOneAsync(cluster.Nodes, Bundle, $"{PkiFolder}/front-proxy-client.crt");
         await ControlPlaneHealth.IsWholeAsync(cluster.Nodes);
     }
@@ -100,7 +100,7 @@ public sealed class AuthorityRotationSoakTests(SharedCluster cluster)
 
     private static async Task IsReplacedAsync(IReadOnlyList<string> old, IReadOnlyList<Node> nodes)
     {
-        await IsCompleteAsync(nodes[0], RolloutSteps.Patience);
+        await IsCompleteAsync(nodes[0], RolloutSteps.WaitLimit);
         await SignedByOneAsync(nodes, $"{PkiFolder}/etcd/ca.crt", Leaves);
         Assert.Empty((await nodes[0].FingerprintsAsync($"{PkiFolder}/etcd/ca.crt")).Intersect(old, StringComparer.Ordinal));
         await ControlPlaneHealth.IsWholeAsync(nodes);

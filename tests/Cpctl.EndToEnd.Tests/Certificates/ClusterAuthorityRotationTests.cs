@@ -15,7 +15,7 @@ public sealed class ClusterAuthorityRotationTests(SharedCluster cluster)
     private const string OldCredentials = "/tmp/old.conf";
 
     /// <summary>Volumes of pods are refreshed, and connections of clients end, by the clock.</summary>
-    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(25);
+    private static readonly TimeSpan WaitLimit = TimeSpan.FromMinutes(25);
 
     private static readonly LoadOptions ApiOnly = new()
     {
@@ -106,7 +106,7 @@ public sealed class ClusterAuthorityRotationTests(SharedCluster cluster)
     private static Task FollowAsync(Node first)
     {
         var seen = "";
-        return Eventually.HoldsAsync("the rotation's end", Patience, async () =>
+        return Eventually.HoldsAsync("the rotation's end", WaitLimit, async () =>
         {
             var rotation = (await first.ControlPlaneAsync())["status"]?["rotation"];
             var now = $"{rotation?["step"]}: {rotation?["waiting"]}";

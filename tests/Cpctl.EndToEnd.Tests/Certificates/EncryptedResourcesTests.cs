@@ -72,7 +72,7 @@ public sealed class EncryptedResourcesTests(SharedCluster cluster)
                 new JsonArray([.. resources.Select(resource => JsonValue.Create(resource))]),
                 TestContext.Current.CancellationToken
             );
-        await Eventually.HoldsAsync($"encryption of [{string.Join(", ", resources)}]", RolloutSteps.Patience, async () =>
+        await Eventually.HoldsAsync($"encryption of [{string.Join(", ", resources)}]", RolloutSteps.WaitLimit, async () =>
         {
             foreach (var node in cluster.Nodes)
                 Assert.DoesNotContain(Unreadable, await node.KubectlAsync($"get configmap {Name} 2>&1 || true"), StringComparison.Ordinal);

@@ -38,7 +38,7 @@ public sealed class EncryptionRotationTests(SharedCluster cluster) : IAsyncDispo
         var killed = await KilledAtEachStepAsync(cluster.Nodes);
 
         Log.Progress.Say($"encryption: killed {string.Join(", ", killed)}");
-        await IsCompleteAsync(First, RolloutSteps.Patience);
+        await IsCompleteAsync(First, RolloutSteps.WaitLimit);
         await IsReplacedAsync(old, content);
     }
 

@@ -16,7 +16,7 @@ public sealed class KmsEncryptionTests(SharedCluster cluster)
     private const int FirstMinor = 29;
 
     /// <summary>Every API server is replaced three times.</summary>
-    private static readonly TimeSpan RotationLimit = 2 * RolloutSteps.Patience;
+    private static readonly TimeSpan RotationLimit = 2 * RolloutSteps.WaitLimit;
 
     private const string Name = "kept-by-a-kms";
     private const string Content = "plain-content-of-a-secret";
@@ -79,7 +79,7 @@ public sealed class KmsEncryptionTests(SharedCluster cluster)
         await SetAsync(Kms());
         try
         {
-            await Eventually.HoldsAsync("the refusal", RolloutSteps.Patience, async () =>
+            await Eventually.HoldsAsync("the refusal", RolloutSteps.WaitLimit, async () =>
             {
                 var message = (string?)(await cluster.Edit().ConditionAsync("SpecValid"))?["message"] ?? "";
                 return message.Contains("kube-apiserver supports KMS v2 from v1.29 on", StringComparison.Ordinal) ? null : message;
@@ -99,7 +99,7 @@ public sealed class KmsEncryptionTests(SharedCluster cluster)
         cluster.Nodes[0].EtcdctlAsync($"get /registry/secrets/default/{Name} --print-value-only | tr -d '\\000'");
 
     /// <summary>The status says which plugin, where and why.</summary>
-    private Task IsNamedAsync(string node) => Eventually.HoldsAsync("the silent plugin in the status", RolloutSteps.Patience, async () =>
+    private Task IsNamedAsync(string node) => Eventually.HoldsAsync("the silent plugin in the status", RolloutSteps.WaitLimit, async () =>
         {
             var message = (string?)(await cluster.Edit().ConditionAsync("Degraded"))?["message"] ?? "";
             return message.Contains(

@@ -69,7 +69,7 @@ internal static class RotationSteps
     public static async Task<IReadOnlyList<string>> KilledAtEachStepAsync(IReadOnlyList<Node> nodes)
     {
         var (killed, last) = (new List<string>(), "");
-        await Eventually.HoldsAsync("the rotation's end, with its operators killed", RolloutSteps.Patience, async () =>
+        await Eventually.HoldsAsync("the rotation's end, with its operators killed", RolloutSteps.WaitLimit, async () =>
         {
             if (await RotationAsync(nodes[0]) is not { } rotation)
                 return "it has not begun";

@@ -23,7 +23,7 @@ public sealed class ScheduledRotationTests(SharedCluster cluster)
         try
         {
             await cluster.Edit().SetAsync("certificates", "rotateEvery", new JsonObject { ["frontProxy"] = "3m" }, Cancellation);
-            await Eventually.HoldsAsync("a rotation by itself", RolloutSteps.Patience, async () =>
+            await Eventually.HoldsAsync("a rotation by itself", RolloutSteps.WaitLimit, async () =>
             {
                 var status = (await first.ControlPlaneAsync())["status"];
                 return (DateTimeOffset?)status?["rotated"]?["front-proxy"] > asked ? null : $"{status?["rotation"]}";

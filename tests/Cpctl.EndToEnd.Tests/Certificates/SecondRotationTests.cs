@@ -22,7 +22,7 @@ public sealed class SecondRotationTests(SharedCluster cluster)
 
         Assert.Equal(3, second.ExitCode);
         Assert.Contains("front-proxy", second.Error, StringComparison.Ordinal);
-        await IsCompleteAsync(first, RolloutSteps.Patience);
+        await IsCompleteAsync(first, RolloutSteps.WaitLimit);
         foreach (var node in cluster.Nodes)
             Assert.DoesNotContain(Assert.Single(await node.FingerprintsAsync(Bundle)), old);
         await SignedByOneAsync(cluster.Nodes, Bundle, $"{PkiFolder}/front-proxy-client.crt");

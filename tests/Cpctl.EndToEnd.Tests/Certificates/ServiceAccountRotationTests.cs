@@ -30,7 +30,7 @@ public sealed class ServiceAccountRotationTests(SharedCluster cluster) : IAsyncD
         Assert.Equal("200 200", await AnswersAsync(secretBefore, boundBefore));
         var boundAfter = await pod.RequestAsync();
         await load.RenewTokenAsync(TestContext.Current.CancellationToken);
-        await IsCompleteAsync(First, RolloutSteps.Patience);
+        await IsCompleteAsync(First, RolloutSteps.WaitLimit);
         Log.Progress.Say($"service-account: {(await RotationAsync(First))!.ToJsonString()}");
 
         var report = await load.StopAsync(TimeSpan.Zero, TestContext.Current.CancellationToken);
@@ -53,7 +53,7 @@ public sealed class ServiceAccountRotationTests(SharedCluster cluster) : IAsyncD
         var killed = await KilledAtEachStepAsync(cluster.Nodes);
 
         Log.Progress.Say($"service-account: killed {string.Join(", ", killed)}");
-        await IsCompleteAsync(First, RolloutSteps.Patience);
+        await IsCompleteAsync(First, RolloutSteps.WaitLimit);
         Assert.NotEqual(before, await IsOneKeyEverywhereAsync());
     }
 
@@ -70,7 +70,7 @@ public sealed class ServiceAccountRotationTests(SharedCluster cluster) : IAsyncD
     }
 
     private Task WaitsForTokensAsync() =>
-        Eventually.HoldsAsync("the rotation waits for tokens to end", RolloutSteps.Patience, async () =>
+        Eventually.HoldsAsync("the rotation waits for tokens to end", RolloutSteps.WaitLimit, async () =>
             await RotationAsync(First) is { } rotation
             && ((string?)rotation["waiting"])?.Contains("still needed for tokens until", StringComparison.Ordinal) == true
                 ? null

@@ -13,7 +13,7 @@ public sealed class ShortLeavesTests(SharedCluster cluster)
 {
     private const int Renewals = 5;
     private static readonly TimeSpan Least = TimeSpan.FromMinutes(15);
-    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(30);
+    private static readonly TimeSpan WaitLimit = TimeSpan.FromMinutes(30);
     private static readonly string[] Steady = ["^etcd --", "^kube-apiserver --", "^/usr/bin/cpctl agent", "^/usr/bin/cpctl operator"];
 
     /// <summary>
@@ -79,9 +79,9 @@ public sealed class ShortLeavesTests(SharedCluster cluster)
     {
         var before = await cluster.Edit().SettledAsync();
         await cluster.Edit().SetAsync("certificates", "leafValidity", life, CancellationToken.None);
-        await cluster.Edit().WaitForRolloutAsync(before, Patience, CancellationToken.None);
+        await cluster.Edit().WaitForRolloutAsync(before, WaitLimit, CancellationToken.None);
         (await first.CpctlAsync("certs", "renew")).EnsureSuccess();
-        await Eventually.HoldsAsync("leaves of the new life", Patience, async () =>
+        await Eventually.HoldsAsync("leaves of the new life", WaitLimit, async () =>
         {
             var longest = (await LeavesAsync(first)).Max(leaf => leaf.NotAfter) - TimeProvider.System.GetUtcNow();
             return (longest < TimeSpan.FromMinutes(4)) == (life is not null) ? null : $"the longest lives for another {longest:c}";
@@ -92,7 +92,7 @@ public sealed class ShortLeavesTests(SharedCluster cluster)
     private static async Task<Dictionary<string, int>> FollowAsync(Node first, Func<TimeSpan> elapsed)
     {
         Dictionary<string, (DateTimeOffset NotAfter, int Renewals)> seen = new(StringComparer.Ordinal);
-        await Eventually.HoldsAsync($"{Renewals} renewals of each leaf", Patience, async () =>
+        await Eventually.HoldsAsync($"{Renewals} renewals of each leaf", WaitLimit, async () =>
         {
             foreach (var (name, notAfter, state) in await LeavesAsync(first))
             {

@@ -75,7 +75,7 @@ public sealed class TokenSignerTests(SharedCluster cluster)
         await SetAsync("serviceAccountSigningEndpoint", Socket);
         try
         {
-            await Eventually.HoldsAsync("the refusal", RolloutSteps.Patience, async () =>
+            await Eventually.HoldsAsync("the refusal", RolloutSteps.WaitLimit, async () =>
             {
                 var message = (string?)(await cluster.Edit().ConditionAsync("SpecValid"))?["message"] ?? "";
                 return message.Contains(reason, StringComparison.Ordinal) ? null : message;
@@ -91,7 +91,7 @@ public sealed class TokenSignerTests(SharedCluster cluster)
     {
         var before = await cluster.Edit().SettledAsync();
         await SetAsync(field, value);
-        await cluster.Edit().WaitForRolloutAsync(before, RolloutSteps.Patience, Cancellation);
+        await cluster.Edit().WaitForRolloutAsync(before, RolloutSteps.WaitLimit, Cancellation);
     }
 
     private Task SetAsync(string field, string? value) =>

@@ -34,7 +34,7 @@ public sealed class KubeletTests(SharedCluster cluster)
 
         var flags = new JsonObject { ["v"] = "1", ["node-labels"] = "topology.kubernetes.io/zone=east" };
         await edit.PatchAsync(Flags(flags), cancellationToken);
-        await edit.WaitForRolloutAsync(before, RolloutSteps.Patience, cancellationToken);
+        await edit.WaitForRolloutAsync(before, RolloutSteps.WaitLimit, cancellationToken);
 
         foreach (var node in cluster.Nodes)
             Assert.Contains(" --v=1", await node.BashAsync("pgrep -xa kubelet"), StringComparison.Ordinal);

@@ -11,7 +11,7 @@ public sealed class KubeProxyTests(SharedCluster cluster) : IAsyncLifetime
         "-n kube-system get daemonset kube-proxy --ignore-not-found -o jsonpath='{.spec.template.spec.containers[0].image}'";
 
     /// <summary>The operator looks at all manifests every five minutes.</summary>
-    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(7);
+    private static readonly TimeSpan WaitLimit = TimeSpan.FromMinutes(7);
 
     public ValueTask InitializeAsync() => ValueTask.CompletedTask;
 
@@ -34,7 +34,7 @@ public sealed class KubeProxyTests(SharedCluster cluster) : IAsyncLifetime
     }
 
     private Task IsAsync(string image) =>
-        Eventually.HoldsAsync($"kube-proxy is {image}", Patience, async () =>
+        Eventually.HoldsAsync($"kube-proxy is {image}", WaitLimit, async () =>
             await cluster.Nodes[0].KubectlAsync(Image) is var found && found == image ? null : $"'{found}'"
         );
 }

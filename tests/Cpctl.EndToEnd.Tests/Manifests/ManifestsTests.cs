@@ -12,7 +12,7 @@ namespace Cpctl.EndToEnd.Tests.Manifests;
 [Trait("Matrix", "Representative")]
 public sealed class ManifestsTests(SharedCluster cluster) : IAsyncLifetime
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(2);
+    private static readonly TimeSpan WaitLimit = TimeSpan.FromMinutes(2);
 
     private const string Definition = """
         apiVersion: apiextensions.k8s.io/v1
@@ -76,13 +76,13 @@ public sealed class ManifestsTests(SharedCluster cluster) : IAsyncLifetime
     }
 
     private Task HasWidgetAsync(string size) =>
-        Eventually.HoldsAsync($"a {size} widget", Patience, async () =>
+        Eventually.HoldsAsync($"a {size} widget", WaitLimit, async () =>
             await Node.KubectlAsync("-n manifests-test get widgets first -o jsonpath='{.spec.size}'") is var found && found == size
                 ? null
                 : found
         );
 
-    private Task HasConditionAsync(string state, string message) => Eventually.HoldsAsync($"{state}: {message}", Patience, async () =>
+    private Task HasConditionAsync(string state, string message) => Eventually.HoldsAsync($"{state}: {message}", WaitLimit, async () =>
         {
             var condition = (await Node.ControlPlaneAsync())["status"]!["conditions"]!
                 .AsArray()

@@ -36,7 +36,7 @@ internal sealed class BadRevisionScenario(SharedCluster cluster)
             await edit.PatchAsync(correction, Cancellation);
         }
 
-        Assert.All(await edit.WaitForRolloutAsync(good + 1, RolloutSteps.Patience, Cancellation), one => Assert.Null(one.Failed));
+        Assert.All(await edit.WaitForRolloutAsync(good + 1, RolloutSteps.WaitLimit, Cancellation), one => Assert.Null(one.Failed));
         if (load is not null)
             EtcdInstants.AreAllThatFailed(await load.StopAsync(TimeSpan.Zero, Cancellation), restarts: 0, cutsPerWay: cluster.Nodes.Count);
         await Eventually.HoldsAsync("nothing is degraded", TimeSpan.FromMinutes(1), async () =>
@@ -53,7 +53,7 @@ internal sealed class BadRevisionScenario(SharedCluster cluster)
         await interrupt();
         var revisions = await edit.WaitAsync(
             "a node gives the revision up",
-            RolloutSteps.Patience,
+            RolloutSteps.WaitLimit,
             all => all.Any(one => one.Failed > good),
             Cancellation
         );

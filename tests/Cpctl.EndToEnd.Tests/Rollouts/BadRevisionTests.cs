@@ -19,7 +19,7 @@ public sealed class BadRevisionTests(SharedCluster cluster)
     {
         var cancellationToken = TestContext.Current.CancellationToken;
         Node? trying = null;
-        await Eventually.HoldsAsync("a node tries the kubelet's new configuration", RolloutSteps.Patience, async () =>
+        await Eventually.HoldsAsync("a node tries the kubelet's new configuration", RolloutSteps.WaitLimit, async () =>
         {
             foreach (var node in cluster.Nodes)
             {

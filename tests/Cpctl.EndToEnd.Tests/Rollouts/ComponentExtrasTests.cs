@@ -55,12 +55,12 @@ public sealed class ComponentExtrasTests(SharedCluster cluster)
             },
             Cancellation
         );
-        await edit.WaitForRolloutAsync(before, RolloutSteps.Patience, Cancellation);
+        await edit.WaitForRolloutAsync(before, RolloutSteps.WaitLimit, Cancellation);
         await HaveAsync("first");
 
         // Nobody edits the ControlPlane.
         await PutSecretAsync("second");
-        await edit.WaitForRolloutAsync(before + 1, RolloutSteps.Patience, Cancellation);
+        await edit.WaitForRolloutAsync(before + 1, RolloutSteps.WaitLimit, Cancellation);
         await HaveAsync("second");
 
         // One change is one revision: anything more restarts components for nothing.

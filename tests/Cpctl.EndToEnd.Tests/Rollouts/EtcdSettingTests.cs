@@ -18,7 +18,7 @@ public sealed class EtcdSettingTests(SharedCluster cluster)
         await using var load = await cluster.LoadAsync();
         await edit.SetAsync("etcd", "snapshotCount", 12345, Cancellation);
 
-        await edit.WaitForRolloutAsync(before, RolloutSteps.Patience, Cancellation);
+        await edit.WaitForRolloutAsync(before, RolloutSteps.WaitLimit, Cancellation);
 
         var report = await load.StopAsync(TimeSpan.Zero, Cancellation);
         EtcdInstants.AreAllThatFailed(report, restarts: cluster.Nodes.Count);

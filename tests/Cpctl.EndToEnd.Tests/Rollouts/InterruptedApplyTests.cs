@@ -20,7 +20,7 @@ public sealed class InterruptedApplyTests(SharedCluster cluster)
         await edit.SetAsync("apiServer", "eventTTL", "4h", Cancellation);
         var revisions = await edit.WaitAsync(
             "a node applies",
-            RolloutSteps.Patience,
+            RolloutSteps.WaitLimit,
             all => all.Any(one => one.Target > before && one.Phase == "Applying"),
             Cancellation
         );
@@ -31,7 +31,7 @@ public sealed class InterruptedApplyTests(SharedCluster cluster)
 
         await new ControlPlaneEdit(cluster.Nodes.First(other => other != node)).WaitForRolloutAsync(
             before,
-            RolloutSteps.Patience,
+            RolloutSteps.WaitLimit,
             Cancellation
         );
         await ControlPlaneHealth.IsWholeAsync(cluster.Nodes);

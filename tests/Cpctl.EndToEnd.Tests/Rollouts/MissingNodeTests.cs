@@ -34,7 +34,7 @@ public sealed class MissingNodeTests(SharedCluster cluster)
             await edit.SetAsync("scheduler", "extraEnv", new JsonObject { ["WITHOUT"] = off.Name }, Cancellation);
             var rolled = await edit.WaitAsync(
                 "the others run the new revision",
-                RolloutSteps.Patience,
+                RolloutSteps.WaitLimit,
                 all => all.Count(one => one.Current > before && one.Phase == "Ready") == others.Length,
                 Cancellation
             );
@@ -56,7 +56,7 @@ public sealed class MissingNodeTests(SharedCluster cluster)
             await off.StartAsync(Cancellation);
         }
 
-        await edit.WaitForRolloutAsync(before + 1, RolloutSteps.Patience, Cancellation);
+        await edit.WaitForRolloutAsync(before + 1, RolloutSteps.WaitLimit, Cancellation);
         foreach (var node in cluster.Nodes)
         {
             Assert.Contains(Quota, await EtcdManifestAsync(node), StringComparison.Ordinal);
@@ -81,7 +81,7 @@ public sealed class MissingNodeTests(SharedCluster cluster)
             await edit.SetAsync("apiServer", "eventTTL", "6h", Cancellation);
             var rolled = await edit.WaitAsync(
                 "the others run the new revision",
-                RolloutSteps.Patience,
+                RolloutSteps.WaitLimit,
                 all => all.Count(one => one.Current > before && one.Phase == "Ready") == 2,
                 Cancellation
             );
@@ -98,7 +98,7 @@ public sealed class MissingNodeTests(SharedCluster cluster)
             await node.Services.SignalAsync(NodeServices.Kubelet, "CONT", CancellationToken.None);
         }
 
-        await edit.WaitForRolloutAsync(before, RolloutSteps.Patience, Cancellation);
+        await edit.WaitForRolloutAsync(before, RolloutSteps.WaitLimit, Cancellation);
         Assert.Contains("--event-ttl=6h", await node.ApiServerManifestsAsync(), StringComparison.Ordinal);
         await ControlPlaneHealth.IsWholeAsync(cluster.Nodes);
     }

@@ -39,12 +39,12 @@ public sealed class RepairFirstTests(SharedCluster cluster)
             await SetImageAsync(other);
             var repaired = await edit.WaitAsync(
                 "the broken node has the new revision",
-                RolloutSteps.Patience,
+                RolloutSteps.WaitLimit,
                 all => all.Single(one => one.Name == broken.Name).Current > before,
                 Cancellation
             );
             Assert.All(repaired.Where(one => one.Name != broken.Name), one => Assert.Equal(before, one.Current));
-            await edit.WaitForRolloutAsync(before, RolloutSteps.Patience, Cancellation);
+            await edit.WaitForRolloutAsync(before, RolloutSteps.WaitLimit, Cancellation);
             await Members.Members.AreAsync(cluster.Nodes[0], cluster.Nodes, TimeSpan.FromMinutes(2));
         }
         finally
@@ -54,7 +54,7 @@ public sealed class RepairFirstTests(SharedCluster cluster)
 
         var changed = await edit.SettledAsync();
         await SetImageAsync(image);
-        await edit.WaitForRolloutAsync(changed, RolloutSteps.Patience, Cancellation);
+        await edit.WaitForRolloutAsync(changed, RolloutSteps.WaitLimit, Cancellation);
 
         // Until the load balancer has noticed, a request may be sent to the API server whose etcd is down.
         Task SetImageAsync(string name) => Eventually.HoldsAsync("the change to be taken", TimeSpan.FromMinutes(1), async () =>

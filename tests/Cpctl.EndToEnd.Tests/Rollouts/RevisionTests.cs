@@ -61,7 +61,7 @@ public sealed class RevisionTests(SharedCluster cluster) : IAsyncDisposable
 
         // The newest goes to every node, none of those in between does.
         await SetAsync(100 + Kept + 2, paused: false);
-        await edit.WaitForRolloutAsync(running + Kept + 1, RolloutSteps.Patience, Cancellation);
+        await edit.WaitForRolloutAsync(running + Kept + 1, RolloutSteps.WaitLimit, Cancellation);
         foreach (var node in cluster.Nodes)
             Assert.Contains(Value(100 + Kept + 2), await SchedulerAsync(node), StringComparison.Ordinal);
     }

@@ -22,7 +22,7 @@ public sealed class RolloutSoakTests(SharedCluster cluster)
         await edit.SetAsync("apiServer", "eventTTL", "3h", Cancellation);
         var killing = KillAsync(done.Token);
 
-        await edit.WaitForRolloutAsync(before, RolloutSteps.Patience, Cancellation);
+        await edit.WaitForRolloutAsync(before, RolloutSteps.WaitLimit, Cancellation);
         await done.CancelAsync();
         await killing;
 

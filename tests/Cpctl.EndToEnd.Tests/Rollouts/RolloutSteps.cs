@@ -9,7 +9,7 @@ namespace Cpctl.EndToEnd.Tests.Rollouts;
 internal static class RolloutSteps
 {
     /// <summary>Two full replacements of every API server, on a machine that has other things to do.</summary>
-    public static readonly TimeSpan Patience = TimeSpan.FromMinutes(6);
+    public static readonly TimeSpan WaitLimit = TimeSpan.FromMinutes(6);
 
     /// <summary>Enough to notice a gap, little enough to leave the machine to the nodes.</summary>
     private static readonly LoadOptions Gentle = new()
@@ -38,7 +38,7 @@ internal static class RolloutSteps
 
     /// <summary>The revision that every node runs; waits for a rollout that is still under way.</summary>
     public static async Task<long> SettledAsync(this ControlPlaneEdit edit) =>
-        (await edit.WaitForRolloutAsync((await edit.NumbersAsync(Cancellation))[^1] - 1, Patience, Cancellation))[0].Current!.Value;
+        (await edit.WaitForRolloutAsync((await edit.NumbersAsync(Cancellation))[^1] - 1, WaitLimit, Cancellation))[0].Current!.Value;
 
     /// <summary>The text that the command line of a node's kube-apiserver has for a flag, as its manifest says.</summary>
     public static Task<string> ApiServerManifestsAsync(this Node node) =>

@@ -39,7 +39,7 @@ public sealed class StructuredAccessTests(SharedCluster cluster)
             return;
         }
 
-        await edit.WaitForRolloutAsync(before, RolloutSteps.Patience, Cancellation);
+        await edit.WaitForRolloutAsync(before, RolloutSteps.WaitLimit, Cancellation);
         await First.KubectlAsync("create clusterrolebinding readers --clusterrole=view --group=people:readers");
         var reader = server.Token("people", Reader(isStaff: true));
         var deployer = server.Token("ci", Job("main"));
@@ -58,7 +58,7 @@ public sealed class StructuredAccessTests(SharedCluster cluster)
 
         before = await edit.SettledAsync();
         await RemoveAsync();
-        await edit.WaitForRolloutAsync(before, RolloutSteps.Patience, Cancellation);
+        await edit.WaitForRolloutAsync(before, RolloutSteps.WaitLimit, Cancellation);
         Assert.Equal("401", await ListAsync(reader, Exempt));
         await First.KubectlAsync("delete clusterrolebinding readers");
     }

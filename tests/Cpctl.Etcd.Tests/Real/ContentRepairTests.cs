@@ -8,7 +8,7 @@ namespace Cpctl.Etcd.Tests.Real;
 [Trait("Category", "Etcd")]
 public sealed class ContentRepairTests
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(60);
+    private static readonly TimeSpan WaitLimit = TimeSpan.FromSeconds(60);
 
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
@@ -20,7 +20,7 @@ public sealed class ContentRepairTests
     {
         await using var cluster = await TestCluster.OfVotersAsync(suite, 3);
         await WrongContent.PutIntoAsync(cluster, "cp2");
-        await Eventually.TrueAsync("all are healthy", Patience, async () =>
+        await Eventually.TrueAsync("all are healthy", WaitLimit, async () =>
             (await cluster.ObserveAsync()) is { EveryVoterIsHealthy: true, Leader: not null }
         );
         var view = await cluster.ObserveAsync();
@@ -44,14 +44,14 @@ public sealed class ContentRepairTests
         await cluster.Client("cp1").PutAsync("/registry/new", "x"u8.ToArray(), Cancellation);
 
         // Its agent puts the data aside and the operator lets it join.
-        await cluster.Node("cp2").Process.ExitCodeAsync(Patience);
+        await cluster.Node("cp2").Process.ExitCodeAsync(WaitLimit);
         Directory.Delete(cluster.Node("cp2").DataDirectory, recursive: true);
         var driver = new PlanDriver(cluster);
         driver.Request("cp1");
         driver.Request("cp3");
         driver.Request("cp2", joins: true);
         await driver.UntilAsync("cp2 votes again", step => step is MembershipStep.Promote { Name: "cp2" });
-        await Eventually.TrueAsync("all hold the same", Patience, async () =>
+        await Eventually.TrueAsync("all hold the same", WaitLimit, async () =>
         {
             var now = await cluster.ObserveAsync();
             return now.EveryVoterIsHealthy
@@ -65,7 +65,7 @@ public sealed class ContentRepairTests
     {
         await using var cluster = await TestCluster.OfVotersAsync("testing", 2);
         await WrongContent.PutIntoAsync(cluster, "cp2");
-        await Eventually.TrueAsync("all are healthy", Patience, async () =>
+        await Eventually.TrueAsync("all are healthy", WaitLimit, async () =>
             (await cluster.ObserveAsync()) is { EveryVoterIsHealthy: true, Leader: not null }
         );
         var view = await cluster.ObserveAsync();
@@ -85,7 +85,7 @@ public sealed class ContentRepairTests
     {
         var repair = new ContentRepair(cluster.Pool);
         List<RepairStep> steps = [];
-        await Eventually.TrueAsync("nothing is left to do", Patience, async () =>
+        await Eventually.TrueAsync("nothing is left to do", WaitLimit, async () =>
         {
             try
             {

@@ -8,7 +8,7 @@ namespace Cpctl.Etcd.Tests.Real;
 [Trait("Category", "Etcd")]
 public sealed class InconsistentMemberTests
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(60);
+    private static readonly TimeSpan WaitLimit = TimeSpan.FromSeconds(60);
 
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
@@ -41,7 +41,7 @@ public sealed class InconsistentMemberTests
         // Its agent then lets it start, and with it the majority is there that says who is wrong.
         cluster.Node("cp1").SkipsContentCheck = true;
         cluster.Node("cp1").Launch();
-        await Eventually.TrueAsync("cp2 can be taken out", Patience, async () =>
+        await Eventually.TrueAsync("cp2 can be taken out", WaitLimit, async () =>
         {
             var view = await cluster.ObserveAsync();
             return view.EveryVoterIsHealthy
@@ -60,7 +60,7 @@ public sealed class InconsistentMemberTests
             await cluster.Client("cp3").PutAsync("/registry/more", "x"u8.ToArray(), Cancellation);
         await node.Process.TerminateAsync();
         node.Launch();
-        await Eventually.TrueAsync("etcd ends", Patience, () =>
+        await Eventually.TrueAsync("etcd ends", WaitLimit, () =>
         {
             Assert.False(node.Process.Log.Contains("ready to serve client requests", StringComparison.Ordinal), node.Process.Log);
             return Task.FromResult(node.Process.HasExited);
@@ -68,7 +68,7 @@ public sealed class InconsistentMemberTests
         var lines = node.Process.Log.Split('\n');
         Assert.True(InconsistencyMessages.Are(lines), node.Process.Log);
         ContentVerdict? verdict = null;
-        await Eventually.TrueAsync("the others serve", Patience, async () =>
+        await Eventually.TrueAsync("the others serve", WaitLimit, async () =>
         {
             var view = await cluster.ObserveAsync();
             if (view.HealthyVoters < 2)

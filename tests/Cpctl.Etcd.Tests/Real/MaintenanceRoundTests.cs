@@ -10,7 +10,7 @@ namespace Cpctl.Etcd.Tests.Real;
 [Trait("Category", "Etcd")]
 public sealed class MaintenanceRoundTests
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(60);
+    private static readonly TimeSpan WaitLimit = TimeSpan.FromSeconds(60);
 
     private readonly FakeKubernetes _kubernetes = new();
     private readonly FakeTimeProvider _time = new();
@@ -69,7 +69,7 @@ public sealed class MaintenanceRoundTests
     {
         var events = new EventRecorder(_kubernetes, "cpctl-operator", null, _time, NullLogger.Instance);
         Dictionary<string, MaintenanceRound> rounds = [];
-        await Eventually.TrueAsync(what, Patience, async () =>
+        await Eventually.TrueAsync(what, WaitLimit, async () =>
         {
             if ((await cluster.ObserveAsync()).Leader?.Info.ClientUrl is not { } leader)
                 return false;

@@ -11,7 +11,7 @@ namespace Cpctl.Etcd.Tests.Real;
 public sealed class MemberFenceTests
 {
     private const string Stays = "cp2";
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(60);
+    private static readonly TimeSpan WaitLimit = TimeSpan.FromSeconds(60);
 
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
@@ -34,7 +34,7 @@ public sealed class MemberFenceTests
         await writers.MoreAsync(200);
 
         var fence = new MemberFence(cluster.Pool, cluster.Node(Stays).ClientUrl, cluster.Node(Stays).PeerUrl);
-        await Eventually.TrueAsync($"{Stays} is the only member", Patience, async () =>
+        await Eventually.TrueAsync($"{Stays} is the only member", WaitLimit, async () =>
         {
             try
             {

@@ -9,7 +9,7 @@ namespace Cpctl.Etcd.Tests.Real;
 [Trait("Category", "Etcd")]
 public sealed class MembershipControllerTests
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(40);
+    private static readonly TimeSpan WaitLimit = TimeSpan.FromSeconds(40);
 
     /// <summary>The definition of ControlPlaneNodes is as old as the cluster.</summary>
     private readonly FakeKubernetes _kubernetes = new()
@@ -40,17 +40,17 @@ public sealed class MembershipControllerTests
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(TestContext.Current.CancellationToken);
         var running = RunAsync(cluster, stop.Token);
 
-        await Eventually.TrueAsync("cp1 is in the status", Patience, () =>
+        await Eventually.TrueAsync("cp1 is in the status", WaitLimit, () =>
             Task.FromResult(Status!.Members.Any(m => m is { Name: "cp1", IsLearner: true }))
         );
         await cluster.StartJoinedAsync("cp1", cluster.Client("bootstrap"));
-        await Eventually.TrueAsync("cp1 is a voter", Patience, () =>
+        await Eventually.TrueAsync("cp1 is a voter", WaitLimit, () =>
             Task.FromResult(Status!.Members.Any(m => m is { Name: "cp1", IsLearner: false, Healthy: true }))
         );
         Assert.Contains(Status!.Members, m => m.Name == "bootstrap");
 
         PutNode(cluster, wantsToJoin: false, currentRevision: 1);
-        await Eventually.TrueAsync("bootstrap is gone", Patience, () =>
+        await Eventually.TrueAsync("bootstrap is gone", WaitLimit, () =>
             Task.FromResult(Status!.Members is [{ Name: "cp1", IsLeader: true }])
         );
 
@@ -83,7 +83,7 @@ public sealed class MembershipControllerTests
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(TestContext.Current.CancellationToken);
         var running = RunAsync(cluster, stop.Token);
 
-        await Eventually.TrueAsync("it is said why", Patience, () =>
+        await Eventually.TrueAsync("it is said why", WaitLimit, () =>
             Task.FromResult(Status!.Pending?.Contains("cp1, cp2 hold different keys", StringComparison.Ordinal) == true)
         );
 
@@ -111,7 +111,7 @@ public sealed class MembershipControllerTests
         var running = RunAsync(cluster, stop.Token);
 
         File.Move(key + ".later", key);
-        await Eventually.TrueAsync("the status is complete", Patience, () =>
+        await Eventually.TrueAsync("the status is complete", WaitLimit, () =>
             Task.FromResult(Status!.Members is [{ Healthy: true, IsLeader: true }])
         );
 

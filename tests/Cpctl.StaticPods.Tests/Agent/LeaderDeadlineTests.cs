@@ -6,29 +6,29 @@ namespace Cpctl.StaticPods.Tests.Agent;
 [Trait("Category", "Unit")]
 public sealed class LeaderDeadlineTests
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(5);
+    private static readonly TimeSpan WaitLimit = TimeSpan.FromMinutes(5);
 
     [Fact]
     public void Look_NobodyRenewsForFiveMinutes_NobodyLeads()
     {
-        var trial = new LeaderDeadline(Patience);
+        var trial = new LeaderDeadline(WaitLimit);
 
-        Assert.Equal(LeaderVerdict.Open, trial.Look(LeaderObservation.Silent, Patience - TimeSpan.FromSeconds(1)));
+        Assert.Equal(LeaderVerdict.Open, trial.Look(LeaderObservation.Silent, WaitLimit - TimeSpan.FromSeconds(1)));
         Assert.Equal(LeaderVerdict.NobodyLeads, trial.Look(LeaderObservation.Silent, TimeSpan.FromSeconds(1)));
     }
 
     [Fact]
     public void Look_RenewedWhileTheOldServerDrains_SaysNothing()
     {
-        var trial = new LeaderDeadline(Patience);
+        var trial = new LeaderDeadline(WaitLimit);
 
         Assert.Equal(LeaderVerdict.Open, trial.Look(LeaderObservation.Renewed, TimeSpan.FromMinutes(1)));
-        Assert.Equal(LeaderVerdict.NobodyLeads, trial.Look(LeaderObservation.Silent, Patience));
+        Assert.Equal(LeaderVerdict.NobodyLeads, trial.Look(LeaderObservation.Silent, WaitLimit));
     }
 
     [Fact]
     public void Look_RenewedLater_Leads() =>
-        Assert.Equal(LeaderVerdict.Leads, new LeaderDeadline(Patience).Look(LeaderObservation.Renewed, LeaderDeadline.Draining));
+        Assert.Equal(LeaderVerdict.Leads, new LeaderDeadline(WaitLimit).Look(LeaderObservation.Renewed, LeaderDeadline.Draining));
 
     [Fact]
     public void Look_ApiSaysNothing_NeverDecides() =>
@@ -36,17 +36,17 @@ public sealed class LeaderDeadlineTests
             .Array[1, 50]
             .Sample(seconds =>
             {
-                var trial = new LeaderDeadline(Patience);
+                var trial = new LeaderDeadline(WaitLimit);
                 return seconds.All(second => trial.Look(LeaderObservation.Unknown, TimeSpan.FromSeconds(second)) == LeaderVerdict.Open);
             });
 
     [Fact]
-    public void Look_AnyOrder_GoesBackOnlyAfterPatienceOfSilence() =>
+    public void Look_AnyOrder_GoesBackOnlyAfterTheTimeoutOfSilence() =>
         Gen.Select(Gen.Enum<LeaderObservation>(), Gen.Int[1, 200])
             .Array[1, 60]
             .Sample(looks =>
             {
-                var trial = new LeaderDeadline(Patience);
+                var trial = new LeaderDeadline(WaitLimit);
                 var silent = TimeSpan.Zero;
                 foreach (var (sign, seconds) in looks)
                 {
@@ -57,7 +57,7 @@ public sealed class LeaderDeadlineTests
                         _ => silent,
                     };
                     var verdict = trial.Look(sign, TimeSpan.FromSeconds(seconds));
-                    Assert.Equal(sign == LeaderObservation.Silent && silent >= Patience, verdict == LeaderVerdict.NobodyLeads);
+                    Assert.Equal(sign == LeaderObservation.Silent && silent >= WaitLimit, verdict == LeaderVerdict.NobodyLeads);
                     if (verdict != LeaderVerdict.Open)
                         return;
                 }

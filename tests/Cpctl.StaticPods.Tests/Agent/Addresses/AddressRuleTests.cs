@@ -13,7 +13,7 @@ public sealed class AddressRuleTests
     [InlineData("127.0.0.1", 19, false)]
     [InlineData("127.0.0.1", 20, true)]
     [InlineData("127.0.0.1 10.0.0.2", 20, true)]
-    public void IsMissing_AddressesOfTheMachine_AfterSomePatience(string present, int seconds, bool expected) =>
+    public void IsMissing_AddressesOfTheMachine_AfterAWhile(string present, int seconds, bool expected) =>
         Assert.Equal(expected, AddressRule.IsMissing(Own, Parse(present), TimeSpan.FromSeconds(seconds)));
 
     [Theory]
