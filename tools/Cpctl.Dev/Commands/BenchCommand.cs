@@ -1,4 +1,10 @@
 using System.CommandLine;
+using Cpctl.Dev.Benchmarks.Backups;
+using Cpctl.Dev.Benchmarks.Endpoints;
+using Cpctl.Dev.Benchmarks.Installs;
+using Cpctl.Dev.Benchmarks.Reconciles;
+using Cpctl.Dev.Benchmarks.Restores;
+using Cpctl.Dev.Benchmarks.Rollouts;
 using Cpctl.DevCluster;
 using Cpctl.DevCluster.Load;
 
@@ -40,7 +46,7 @@ internal static class BenchCommand
         };
         command.SetAction(
             (parsed, cancellationToken) =>
-                new Benchmarks.BootstrapBenchmark(
+                new BootstrapBenchmark(
                     parsed.GetValue(version),
                     parsed.GetValue(nodes)!,
                     parsed.GetValue(without),
@@ -66,10 +72,10 @@ internal static class BenchCommand
         var scenarios = new Option<string[]>("--scenario")
         {
             Description = "What to measure.",
-            DefaultValueFactory = _ => [.. Benchmarks.RolloutScenario.All.Select(scenario => scenario.Name)],
+            DefaultValueFactory = _ => [.. RolloutScenario.All.Select(scenario => scenario.Name)],
             AllowMultipleArgumentsPerToken = true,
         };
-        scenarios.AcceptOnlyFromAmong([.. Benchmarks.RolloutScenario.All.Select(scenario => scenario.Name)]);
+        scenarios.AcceptOnlyFromAmong([.. RolloutScenario.All.Select(scenario => scenario.Name)]);
         var writes = new Option<int>("--writes") { Description = "Writes per second through etcd.", DefaultValueFactory = _ => 500 };
         var requests = new Option<int>("--requests")
         {
@@ -90,7 +96,7 @@ internal static class BenchCommand
         };
         command.SetAction(
             (parsed, cancellationToken) =>
-                new Benchmarks.RolloutBenchmark(
+                new RolloutBenchmark(
                     parsed.GetValue(version),
                     parsed.GetValue(nodes)!,
                     parsed.GetValue(existing),
@@ -105,7 +111,7 @@ internal static class BenchCommand
     private static Command CreateEndpoint()
     {
         var version = Version();
-        string[] names = [.. Benchmarks.EndpointBenchmark.Faults.Select(fault => fault.Name)];
+        string[] names = [.. EndpointBenchmark.Faults.Select(fault => fault.Name)];
         var faults = new Option<string[]>("--fault")
         {
             Description = "What to measure.",
@@ -123,7 +129,7 @@ internal static class BenchCommand
         };
         command.SetAction(
             (parsed, cancellationToken) =>
-                new Benchmarks.EndpointBenchmark(parsed.GetValue(version), parsed.GetValue(faults)!, new Progress(Console.Out)).RunAsync(
+                new EndpointBenchmark(parsed.GetValue(version), parsed.GetValue(faults)!, new Progress(Console.Out)).RunAsync(
                     cancellationToken
                 )
         );
@@ -147,7 +153,7 @@ internal static class BenchCommand
         };
         command.SetAction(
             (parsed, cancellationToken) =>
-                new Benchmarks.ReconcileBenchmark([.. parsed.GetValue(objects)!.Order()], new Progress(Console.Out)).RunAsync(
+                new ReconcileBenchmark([.. parsed.GetValue(objects)!.Order()], new Progress(Console.Out)).RunAsync(
                     cancellationToken
                 )
         );
@@ -168,7 +174,7 @@ internal static class BenchCommand
         };
         command.SetAction(
             (parsed, cancellationToken) =>
-                new Benchmarks.ReplaceBenchmark(
+                new ReplaceBenchmark(
                     parsed.GetValue(version),
                     new LoadOptions { EtcdWritesPerSecond = parsed.GetValue(writes), ApiRequestsPerSecond = 5 },
                     new Progress(Console.Out)
@@ -196,7 +202,7 @@ internal static class BenchCommand
         };
         command.SetAction(
             (parsed, cancellationToken) =>
-                new Benchmarks.BackupBenchmark(
+                new BackupBenchmark(
                     parsed.GetValue(version),
                     parsed.GetValue(sizes)!,
                     parsed.GetValue(rounds),
@@ -223,7 +229,7 @@ internal static class BenchCommand
         };
         command.SetAction(
             (parsed, cancellationToken) =>
-                new Benchmarks.RestoreBenchmark(
+                new RestoreBenchmark(
                     parsed.GetValue(version),
                     parsed.GetValue(sizes)!,
                     parsed.GetValue(rounds),

@@ -1,0 +1,111 @@
+using Cpctl.Dev.Benchmarks.Rollouts;
+using Cpctl.DevCluster;
+using Cpctl.DevCluster.Clusters;
+using Cpctl.DevCluster.Failover;
+using Cpctl.DevCluster.Load;
+
+namespace Cpctl.Dev.Benchmarks.Endpoints;
+
+/// <summary>
+/// What clients notice of a fault of the node that they use: through the virtual address, through keepalived's on the same nodes, and
+/// through a worker's local endpoint, all at the same time.
+/// </summary>
+internal sealed class EndpointBenchmark(string? version, IReadOnlyCollection<string> names, Progress progress)
+{
+    private const int RequestsPerSecond = 10;
+
+    /// <summary>Short, so that a gap is the endpoint's and not that of a client that waits for a lost answer.</summary>
+    private static readonly TimeSpan RequestTimeout = TimeSpan.FromSeconds(2);
+
+    /// <summary>Before a fault, for the other nodes to pass their health checks; and after it.</summary>
+    private static readonly TimeSpan Rest = TimeSpan.FromSeconds(4);
+
+    private static readonly TimeSpan FaultDuration = TimeSpan.FromSeconds(14);
+
+    public static IReadOnlyList<NodeFault> Faults { get; } =
+    [
+        .. new[] { RolloutScenario.ApiServerSetting, RolloutScenario.EtcdSetting }.Select(rollout => new NodeFault(
+            $"{rollout.Name}-rollout",
+            (node, others) => rollout.RunAsync([node, .. others], CancellationToken.None),
+            (_, _) => Task.CompletedTask
+        )),
+        .. NodeFault.Passing,
+        NodeFault.AllButOneSlow,
+        .. NodeFault.Restarting,
+    ];
+
+    /// <returns>1 when an acknowledged write was lost, or two nodes had cpctl's address.</returns>
+    public async Task<int> RunAsync(CancellationToken cancellationToken)
+    {
+        var toolchain = await Toolchain.PrepareAsync(version, progress, cancellationToken);
+        await TestTools.PrepareAsync(progress, cancellationToken);
+        using var machines = new Cluster(ClusterSettings.Benchmark, progress);
+        try
+        {
+            var cluster = await FailoverCluster.InstallAsync(machines, toolchain, progress, cancellationToken);
+            using var access = await LoadAccess.PrepareAsync(cluster.Target, cancellationToken);
+            var ledger = new WriteLedger();
+            Console.WriteLine($"\nKubernetes {toolchain.Kubernetes.Version}, etcd {toolchain.Etcd.Version}");
+            Console.WriteLine(
+                "Longest gap and failed requests, on new connections / on a kept one. Two holders: ARP requests that two nodes answered.\n"
+            );
+            Console.WriteLine(
+                "| fault | virtual address | keepalived | local endpoint | two holders: cpctl, keepalived |\n|---|---|---|---|---|"
+            );
+            var conflicts = 0;
+            foreach (var fault in Faults.SelectMany(fault => Enumerable.Repeat(fault, names.Count(name => name == fault.Name))))
+                conflicts += await MeasureAsync(cluster, fault, access.User, ledger, cancellationToken);
+
+            var lost = LoadVerification.Missing(
+                "writes",
+                ledger,
+                await LoadVerification.ObjectsAsync(cluster.Others[0], cancellationToken)
+            );
+            Console.WriteLine($"\n{lost ?? $"{ledger.Count} acknowledged writes, none lost"}");
+            return lost is null && conflicts == 0 ? 0 : 1;
+        }
+        finally
+        {
+            await machines.RemoveAsync(CancellationToken.None);
+        }
+    }
+
+    /// <returns>How often two nodes answered for cpctl's address.</returns>
+    private static async Task<int> MeasureAsync(
+        FailoverCluster cluster,
+        NodeFault fault,
+        LoadUser user,
+        WriteLedger ledger,
+        CancellationToken cancellationToken
+    )
+    {
+        await cluster.ResetAsync(cancellationToken);
+        await using var ours = new AddressMonitor(cluster.Settings.VirtualAddress);
+        await using var theirs = new AddressMonitor(cluster.Settings.SecondVirtualAddress);
+        using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+        string[] hosts = [cluster.Settings.VirtualAddress, cluster.Settings.SecondVirtualAddress, cluster.Settings.RelayAddress];
+        var cells = Task.WhenAll(
+            hosts.Select(async host => string.Join(" / ", await Task.WhenAll(ProbeAsync(host, false), ProbeAsync(host, true))))
+        );
+
+        await Task.Delay(Rest, TimeProvider.System, cancellationToken);
+        await Task.WhenAll(
+            fault.BeginAsync(cluster.Target, cluster.Others),
+            Task.Delay(FaultDuration, TimeProvider.System, cancellationToken)
+        );
+        await fault.EndAsync(cluster.Target, cluster.Others);
+        stop.CancelAfter(Rest);
+        Console.WriteLine($"| {fault.Name} | {string.Join(" | ", await cells)} | {ours.Conflicts}, {theirs.Conflicts} |");
+        return ours.Conflicts;
+
+        async Task<string> ProbeAsync(string host, bool keepsConnection)
+        {
+            var clock = new LoadClock(TimeProvider.System);
+            using var http = user.Connect(keepsConnection, RequestTimeout);
+            var prober = new ApiProber(new ApiRoute("failover", () => host, keepsConnection), http, ledger, clock);
+            await prober.RunAsync(RequestsPerSecond, stop.Token);
+            var attempts = prober.Log.Attempts().ToLookup(attempt => attempt.Failure is null, attempt => attempt.Ended);
+            return $"{Gap.Longest(attempts[true], Rest / 2, clock.Now).Length.TotalSeconds:0.0} s, {attempts[false].Count()}";
+        }
+    }
+}

@@ -1,0 +1,16 @@
+using Cpctl.DevCluster.Installation;
+using Cpctl.DevCluster.Nodes;
+
+namespace Cpctl.Dev.Benchmarks.Rollouts;
+
+/// <summary>The node whose etcd leads, as the control plane's status has it.</summary>
+internal static class EtcdLeader
+{
+    public static async Task<Node> FindAsync(IReadOnlyList<Node> nodes, CancellationToken cancellationToken)
+    {
+        var members = (await new ControlPlaneEdit(nodes[0]).ReadAsync(cancellationToken))["status"]!["etcd"]!["members"]!.AsArray();
+        var leader = (string?)members.FirstOrDefault(member => (bool?)member!["isLeader"] == true)?["name"];
+        return nodes.FirstOrDefault(node => node.Name == leader)
+            ?? throw new InvalidOperationException("The control plane's status names no etcd leader.");
+    }
+}
