@@ -30,6 +30,10 @@ public sealed class RouteSummaryTests
     public void Of_RequestsOutsideTheSpan_AreLeftOut() =>
         Assert.Equal(0, RouteSummary.Of("way", [Write(1, "500"), Write(9, "500")], At(2), At(5)).Requests);
 
+    [Fact]
+    public void Of_SlowRequest_IsTheLongestWaitThoughAGapIsLonger() =>
+        Assert.Equal(At(2), RouteSummary.Of("way", [Write(1), Write(9) with { Started = At(7) }], At(0), At(10)).LongestWait);
+
     private static Attempt Write(int second, string? failure = null) => new(At(second - 1), At(second), IsWrite: true, failure);
 
     private static Attempt Read(int second) => new(At(second - 1), At(second), IsWrite: false, null);

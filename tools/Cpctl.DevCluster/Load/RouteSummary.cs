@@ -9,6 +9,9 @@ namespace Cpctl.DevCluster.Load;
 /// <param name="WriteGap">The longest time without an acknowledged write; null when nothing was written.</param>
 public sealed record RouteSummary(string Name, int Requests, IReadOnlyList<Attempt> Failures, int Repeated, Gap? ReadGap, Gap? WriteGap)
 {
+    /// <summary>Of one request, answered or not. Unlike a gap, it does not include the pause between two requests.</summary>
+    public TimeSpan LongestWait { get; private init; }
+
     public static RouteSummary Of(string name, IEnumerable<Attempt> attempts, TimeSpan from, TimeSpan to)
     {
         var within = attempts.Where(attempt => attempt.Ended > from && attempt.Ended <= to).ToArray();
@@ -19,7 +22,10 @@ public sealed record RouteSummary(string Name, int Requests, IReadOnlyList<Attem
             within.Count(attempt => attempt.Repeats > 0),
             GapOf(within, write: false, from, to),
             GapOf(within, write: true, from, to)
-        );
+        )
+        {
+            LongestWait = within.Select(attempt => attempt.Ended - attempt.Started).DefaultIfEmpty().Max(),
+        };
     }
 
     private static Gap? GapOf(Attempt[] within, bool write, TimeSpan from, TimeSpan to) =>
