@@ -1,4 +1,5 @@
 using Cpctl.Dev.Benchmarks.Measuring;
+using Cpctl.Dev.Benchmarks.Timelines;
 using Cpctl.DevCluster;
 using Cpctl.DevCluster.Clusters;
 
@@ -12,6 +13,7 @@ internal sealed class BootstrapBenchmark(string? version, IReadOnlyList<int> siz
 {
     public async Task<int> RunAsync(CancellationToken cancellationToken)
     {
+        await KubeadmBaseline.CheckAsync(version, progress, cancellationToken);
         var toolchain = await Toolchain.PrepareAsync(version, progress, cancellationToken, withCpctl: !baselineOnly);
         using var cluster = new Cluster(ClusterSettings.Benchmark, progress);
         var report = new BootstrapReport(Console.Out);

@@ -1,8 +1,10 @@
 using System.Diagnostics;
+using Cpctl.Api.Contract.Resources;
 using Cpctl.DevCluster;
 using Cpctl.DevCluster.Clusters;
 using Cpctl.DevCluster.Installation;
 using Cpctl.DevCluster.Nodes;
+using Cpctl.DevCluster.Releases;
 
 namespace Cpctl.Dev.Benchmarks.Installs;
 
@@ -13,6 +15,27 @@ namespace Cpctl.Dev.Benchmarks.Installs;
 internal sealed class KubeadmBaseline(Cluster cluster, Toolchain toolchain, Progress progress)
 {
     private const string ConfigurationPath = "/root/kubeadm.yaml";
+
+    /// <summary>From this minor on, kubeadm writes etcd's manifest for 3.6. It waits for minutes when its etcd does not start.</summary>
+    private const int FirstWithEtcd36 = 34;
+
+    /// <summary>Looks at the binaries only, so that nobody waits for images or a published cpctl to learn that they won't do.</summary>
+    /// <exception cref="InvalidOperationException">kubeadm is missing, or can't run this etcd.</exception>
+    public static async Task CheckAsync(string? version, Progress progress, CancellationToken cancellationToken)
+    {
+        var kubernetes = await KubernetesRelease.FindAsync(version, progress, cancellationToken);
+        if (!File.Exists(kubernetes.Binary("kubeadm")))
+            throw new InvalidOperationException($"{kubernetes.Folder} has no kubeadm to compare with. Add that of {kubernetes.Version}.");
+        if (Refusal(kubernetes, await EtcdRelease.FindAsync(progress, cancellationToken)) is { } refusal)
+            throw new InvalidOperationException(refusal);
+    }
+
+    /// <returns>Null when kubeadm can run this etcd.</returns>
+    internal static string? Refusal(KubernetesRelease kubernetes, EtcdRelease etcd) =>
+        ReleaseVersion.TryParse(kubernetes.Version)?.Minor >= FirstWithEtcd36 && etcd.Minor < 6
+            ? $"kubeadm {kubernetes.Version} needs etcd 3.6 or later, and {etcd.Folder} has {etcd.Version}. "
+                + $"Name a folder with a later etcd in {EtcdRelease.Variable}."
+            : null;
 
     public async Task<Installation> InstallAsync(IReadOnlyList<Node> nodes, CancellationToken cancellationToken)
     {
