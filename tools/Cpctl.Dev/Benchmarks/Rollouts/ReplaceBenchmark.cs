@@ -15,7 +15,6 @@ namespace Cpctl.Dev.Benchmarks.Rollouts;
 /// </summary>
 internal sealed class ReplaceBenchmark(string? version, LoadOptions load, Progress progress)
 {
-    private static readonly TimeSpan Rest = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(5);
     private static readonly TimeSpan Look = TimeSpan.FromMilliseconds(250);
 
@@ -70,23 +69,12 @@ internal sealed class ReplaceBenchmark(string? version, LoadOptions load, Progre
         }
     }
 
-    private async Task<RolloutMeasurement> MeasureAsync(
+    private Task<RolloutMeasurement> MeasureAsync(
         string what,
         IReadOnlyList<Node> staying,
         Func<Task> replace,
         CancellationToken cancellationToken
-    )
-    {
-        await using var clients = await ClusterLoad.StartAsync(staying, loadBalancer: null, load, cancellationToken);
-        var warm = clients.Clock.Now;
-        await Task.Delay(Rest, TimeProvider.System, cancellationToken);
-        var begin = clients.Clock.Now;
-        var watch = Stopwatch.StartNew();
-        await replace();
-        var took = watch.Elapsed;
-        await Task.Delay(Rest, TimeProvider.System, cancellationToken);
-        return new RolloutMeasurement(what, took, clients.Seen(warm, begin), await clients.StopAsync(begin, cancellationToken));
-    }
+    ) => RolloutMeasurement.TakeAsync(what, staying, balancer: null, load, replace, cancellationToken);
 
     private static async Task VotersAsync(Node asked, string expected, CancellationToken cancellationToken)
     {

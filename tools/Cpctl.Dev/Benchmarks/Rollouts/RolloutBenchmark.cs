@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using Cpctl.Dev.Benchmarks.Installs;
 using Cpctl.DevCluster;
 using Cpctl.DevCluster.Clusters;
@@ -19,8 +18,6 @@ internal sealed class RolloutBenchmark(
     Progress progress
 )
 {
-    private static readonly TimeSpan Rest = TimeSpan.FromSeconds(10);
-
     public async Task<int> RunAsync(CancellationToken cancellationToken)
     {
         var toolchain = await Toolchain.PrepareAsync(version, progress, cancellationToken);
@@ -61,29 +58,9 @@ internal sealed class RolloutBenchmark(
             report.Add(
                 nodes.Count,
                 await progress.StepAsync($"{nodes.Count} node(s), {scenario.What}", () =>
-                    MeasureAsync(nodes, balancer, scenario, cancellationToken)
+                    scenario.MeasureAsync(nodes, balancer, load, cancellationToken)
                 )
             );
         }
-    }
-
-    private async Task<RolloutMeasurement> MeasureAsync(
-        IReadOnlyList<Node> nodes,
-        string? balancer,
-        RolloutScenario scenario,
-        CancellationToken cancellationToken
-    )
-    {
-        await using var clients = await ClusterLoad.StartAsync(nodes, balancer, load, cancellationToken);
-        var warm = clients.Clock.Now;
-        await Task.Delay(Rest, TimeProvider.System, cancellationToken);
-        var begin = clients.Clock.Now;
-        var watch = Stopwatch.StartNew();
-        await scenario.RunAsync(nodes, cancellationToken);
-        var took = watch.Elapsed;
-
-        // What was started first may still be draining: clients notice the end of it too.
-        await Task.Delay(Rest, TimeProvider.System, cancellationToken);
-        return new RolloutMeasurement(scenario.What, took, clients.Seen(warm, begin), await clients.StopAsync(begin, cancellationToken));
     }
 }

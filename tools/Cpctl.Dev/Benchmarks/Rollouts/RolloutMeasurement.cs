@@ -1,4 +1,5 @@
 using Cpctl.DevCluster.Load;
+using Cpctl.DevCluster.Nodes;
 
 namespace Cpctl.Dev.Benchmarks.Rollouts;
 
@@ -7,4 +8,31 @@ namespace Cpctl.Dev.Benchmarks.Rollouts;
 /// <param name="Took">From the change until every node had committed it.</param>
 /// <param name="AtRest">The same clients just before, so that a gap of the machine's own making is not taken for the change's.</param>
 /// <param name="During">From the change on, until everything was verified.</param>
-internal sealed record RolloutMeasurement(string What, TimeSpan Took, LoadReport AtRest, LoadReport During);
+internal sealed record RolloutMeasurement(string What, TimeSpan Took, LoadReport AtRest, LoadReport During)
+{
+    private static readonly TimeSpan Rest = TimeSpan.FromSeconds(10);
+
+    /// <summary>Starts clients, lets them work for a while, makes the change, and verifies what they wrote.</summary>
+    /// <param name="nodes">Those that the clients use.</param>
+    /// <param name="balancer">The load balancer's address; null for none.</param>
+    public static async Task<RolloutMeasurement> TakeAsync(
+        string what,
+        IReadOnlyList<Node> nodes,
+        string? balancer,
+        LoadOptions load,
+        Func<Task> change,
+        CancellationToken cancellationToken
+    )
+    {
+        await using var clients = await ClusterLoad.StartAsync(nodes, balancer, load, cancellationToken);
+        var warm = clients.Clock.Now;
+        await Task.Delay(Rest, TimeProvider.System, cancellationToken);
+        var begin = clients.Clock.Now;
+        await change();
+        var took = clients.Clock.Now - begin;
+
+        // What was started first may still be draining: clients notice the end of it too.
+        await Task.Delay(Rest, TimeProvider.System, cancellationToken);
+        return new RolloutMeasurement(what, took, clients.Seen(warm, begin), await clients.StopAsync(begin, cancellationToken));
+    }
+}

@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using Cpctl.DevCluster.Installation;
+using Cpctl.DevCluster.Load;
 using Cpctl.DevCluster.Nodes;
 
 namespace Cpctl.Dev.Benchmarks.Rollouts;
@@ -39,8 +40,24 @@ internal sealed record RolloutScenario(
 
     private static RolloutScenario LeaderKilled { get; } = Signal("leader-killed", "etcd leader killed: nobody moves leadership", "KILL");
 
-    /// <summary>All, in the order in which they are measured.</summary>
+    /// <summary>Those of `tools/dev bench rollout`, in the order in which it measures them.</summary>
     public static IReadOnlyList<RolloutScenario> All { get; } = [ApiServerSetting, EtcdSetting, LeaderStopped, LeaderKilled];
+
+    public static RolloutScenario Defragmentation { get; } =
+        new("defrag", "cpctl etcd defrag", NeedsPeers: false, (nodes, cancellationToken) =>
+            nodes[0].ShellAsync("cpctl etcd defrag", cancellationToken)
+        );
+
+    /// <param name="version">The nodes have its image.</param>
+    public static RolloutScenario EtcdUpgrade(string version) =>
+        Setting("etcd-upgrade", $"etcd: upgrade to {version}", "etcd", "version", _ => version);
+
+    public Task<RolloutMeasurement> MeasureAsync(
+        IReadOnlyList<Node> nodes,
+        string? balancer,
+        LoadOptions load,
+        CancellationToken cancellationToken
+    ) => RolloutMeasurement.TakeAsync(What, nodes, balancer, load, () => RunAsync(nodes, cancellationToken), cancellationToken);
 
     private static RolloutScenario Setting(string name, string what, string section, string field, Func<JsonNode, JsonNode> other) =>
         new(name, what, NeedsPeers: false, async (nodes, cancellationToken) =>
