@@ -1,6 +1,6 @@
-using Cpctl.Dev.Benchmarks.Measuring;
+using Cpctl.Dev.Benchmarks.Timelines;
 
-namespace Cpctl.Dev.Tests.Benchmarks.Measuring;
+namespace Cpctl.Dev.Tests.Benchmarks.Timelines;
 
 [Trait("Category", "Unit")]
 public sealed class PhaseTimelineTests

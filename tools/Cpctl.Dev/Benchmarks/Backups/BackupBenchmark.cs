@@ -1,7 +1,6 @@
 using Cpctl.Dev.Benchmarks.Measuring;
 using Cpctl.DevCluster;
 using Cpctl.DevCluster.Clusters;
-using Cpctl.DevCluster.Load;
 
 namespace Cpctl.Dev.Benchmarks.Backups;
 
@@ -11,13 +10,9 @@ namespace Cpctl.Dev.Benchmarks.Backups;
 /// </summary>
 internal sealed class BackupBenchmark(string? version, IReadOnlyList<int> sizes, int rounds, int writesPerSecond, Progress progress)
 {
-    private const string Snapshot = $"{FilledCluster.Folder}/plain.db";
-    private const string Bundle = $"{FilledCluster.Folder}/bundle.tar.age";
-    private const string Save = "etcdctl snapshot save";
-    private const string Create = "cpctl backup create, read back and verified";
+    private const string Snapshot = FilledCluster.Snapshot;
+    private const string Bundle = FilledCluster.Bundle;
     private const string Forget = $"sync {Snapshot} && dd if={Snapshot} iflag=nocache count=0 status=none";
-
-    private static readonly TimeSpan Rest = TimeSpan.FromSeconds(10);
 
     public async Task<int> RunAsync(CancellationToken cancellationToken)
     {
@@ -30,7 +25,12 @@ internal sealed class BackupBenchmark(string? version, IReadOnlyList<int> sizes,
             foreach (var size in sizes.Order())
             {
                 await filled.GrowToAsync(size, cancellationToken);
-                report.AddRange(await MeasureAsync(filled, size, cancellationToken));
+                report.AddRange(
+                    Lines(
+                        await BackupTurns.TakeAsync(filled, Contenders(filled), rounds, writesPerSecond, progress, cancellationToken),
+                        filled
+                    )
+                );
             }
         }
         finally
@@ -44,61 +44,30 @@ internal sealed class BackupBenchmark(string? version, IReadOnlyList<int> sizes,
         return 0;
     }
 
-    private async Task<IReadOnlyList<string>> MeasureAsync(FilledCluster filled, int size, CancellationToken cancellationToken)
+    private IReadOnlyList<string> Lines(BackupTurns turns, FilledCluster filled)
     {
-        var contenders = Contenders(filled.Recipient);
-        var runs = contenders.ToDictionary(one => one.Name, _ => new List<MeasuredCommand>(), StringComparer.Ordinal);
-        var spans = contenders.ToDictionary(one => one.Name, _ => new List<(TimeSpan From, TimeSpan To)>(), StringComparer.Ordinal);
-        using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        var clock = new LoadClock(TimeProvider.System);
-        PutKey put = (key, value, cancellationToken) => filled.Member.PutAsync(key, value, cancellationToken);
-        var writer = new EtcdWriter($"{EtcdFill.Namespace}-{size}", [put], 0, new WriteLedger(), clock);
-        var writing = Task.Run(() => writer.RunAsync(writesPerSecond, stop.Token), cancellationToken);
-        try
-        {
-            await Task.Delay(Rest, TimeProvider.System, cancellationToken);
-            var rest = clock.Now;
-            for (var round = 1; round <= rounds; round++)
-            {
-                await progress.StepAsync($"{size} MB, round {round} of {rounds}", async () =>
-                {
-                    foreach (var contender in contenders)
-                    {
-                        await filled.Node.ShellAsync(contender.Before, cancellationToken);
-                        var from = clock.Now;
-                        runs[contender.Name].Add(await MeasuredCommand.RunAsync(filled.Node, contender.Command, cancellationToken));
-                        spans[contender.Name].Add((from, clock.Now));
-                    }
-                });
-            }
-            var bytes = long.Parse((await filled.Node.ShellAsync($"stat -c %s {Snapshot}", cancellationToken)).Trim());
-            await filled.Node.ShellAsync($"rm -f {Snapshot} {Bundle}", cancellationToken);
-            var attempts = writer.Log.Attempts();
-            return
-            [
-                "",
-                $"a snapshot of {bytes / 1e6:0} MB",
-                .. ComparisonTable.Lines([.. contenders.Select(one => (one, (IReadOnlyList<MeasuredCommand>)runs[one.Name]))]),
-                $"  {$"a client that writes {writesPerSecond} times a second", -48} {WriteLatency.Head}",
-                Line("  at rest", [(TimeSpan.FromSeconds(1), rest)]),
-                Line($"  during {Save}", spans[Save]),
-                Line("  during cpctl backup create", spans[Create]),
-            ];
+        return
+        [
+            "",
+            $"a snapshot of {turns.SnapshotBytes / 1e6:0} MB",
+            .. ComparisonTable.Lines([
+                .. turns
+                    .Turns.GroupBy(turn => turn.Contender)
+                    .Select(own => (own.Key, (IReadOnlyList<MeasuredCommand>)[.. own.Select(turn => turn.Cost)])),
+            ]),
+            $"  {$"a client that writes {writesPerSecond} times a second", -48} {WriteLatency.Head}",
+            Line("  at rest", turns.AtRest),
+            Line($"  during {filled.Save.Name}", turns.During(turns.Of(filled.Save))),
+            Line("  during cpctl backup create", turns.During(turns.Of(filled.Create))),
+        ];
 
-            string Line(string what, IReadOnlyList<(TimeSpan From, TimeSpan To)> within) =>
-                $"  {what, -48} {WriteLatency.Of(attempts, within)}";
-        }
-        finally
-        {
-            await stop.CancelAsync();
-            await writing.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        }
+        static string Line(string what, WriteLatency? latency) => $"  {what, -48} {latency}";
     }
 
-    private static IReadOnlyList<Contender> Contenders(string recipient) =>
+    private static IReadOnlyList<Contender> Contenders(FilledCluster filled) =>
         [
-            new(Save, "make", [.. FilledCluster.Etcdctl, "snapshot", "save", Snapshot], $"rm -f {Snapshot}; sync"),
-            new(Create, "make", ["cpctl", "backup", "create", "-r", recipient, "-o", Bundle], $"rm -f {Bundle}; sync"),
+            filled.Save,
+            filled.Create,
             new("etcdutl snapshot status", "look", ["etcdutl", "snapshot", "status", Snapshot], $"cat {Snapshot} > /dev/null"),
             new("cpctl backup inspect, with the SHA-256", "look", ["cpctl", "backup", "inspect", Snapshot]),
             new("etcdutl snapshot status, not in the page cache", "cold", ["etcdutl", "snapshot", "status", Snapshot], Forget),

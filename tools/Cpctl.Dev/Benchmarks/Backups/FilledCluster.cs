@@ -16,9 +16,11 @@ internal sealed class FilledCluster : IDisposable
     /// <summary>On a disk of the node.</summary>
     public const string Folder = "/var/lib/cpctl/bench";
     public const string Key = $"{Folder}/recovery.key";
+    public const string Snapshot = $"{Folder}/plain.db";
+    public const string Bundle = $"{Folder}/bundle.tar.age";
 
     /// <summary>What etcdctl needs to be let in.</summary>
-    public static readonly IReadOnlyList<string> Etcdctl =
+    private static readonly IReadOnlyList<string> Etcdctl =
     [
         "env",
         "ETCDCTL_API=3",
@@ -39,7 +41,12 @@ internal sealed class FilledCluster : IDisposable
     {
         Node = node;
         Access = access;
-        Recipient = recipient;
+        Create = new(
+            "cpctl backup create, read back and verified",
+            "make",
+            ["cpctl", "backup", "create", "-r", recipient, "-o", Bundle],
+            $"rm -f {Bundle}; sync"
+        );
         Member = new EtcdMember(
             new Uri($"https://{node.Address}:{ComponentPorts.EtcdClients}"),
             access.Etcd,
@@ -55,8 +62,12 @@ internal sealed class FilledCluster : IDisposable
 
     public EtcdMember Member { get; }
 
-    /// <summary>Of the key in <see cref="Key"/>.</summary>
-    public string Recipient { get; }
+    /// <summary>Makes <see cref="Snapshot"/>.</summary>
+    public Contender Save { get; } =
+        new("etcdctl snapshot save", "make", [.. Etcdctl, "snapshot", "save", Snapshot], $"rm -f {Snapshot}; sync");
+
+    /// <summary>Makes <see cref="Bundle"/>, which <see cref="Key"/> opens.</summary>
+    public Contender Create { get; }
 
     public static async Task<FilledCluster> InstallAsync(
         Cluster cluster,

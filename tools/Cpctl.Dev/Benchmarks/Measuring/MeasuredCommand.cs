@@ -23,16 +23,18 @@ internal sealed record MeasuredCommand(double Seconds, double CpuSeconds, double
         my $end = now();
         my @u = unpack("q5", $usage);
         printf("measured %.4f %.4f %d\n", $end - $begin, $u[0] + $u[1] / 1e6 + $u[2] + $u[3] / 1e6, $u[4]);
-        exit(unpack("l", $status) == 0 ? 0 : 1);
+        my $ended = unpack("l", $status);
+        exit($ended & 127 ? 128 + ($ended & 127) : $ended >> 8);
         """;
 
     /// <exception cref="DevCluster.Processes.CommandException">The command failed.</exception>
     public static async Task<MeasuredCommand> RunAsync(Node node, IReadOnlyList<string> command, CancellationToken cancellationToken) =>
-        Parse(
-            (await node.ExecAsync(["perl", "-e", Script, "--", .. command], cancellationToken: cancellationToken)).EnsureSuccess().Output
-        );
+        Parse((await node.ExecAsync(Around(command), cancellationToken: cancellationToken)).EnsureSuccess().Output);
 
-    internal static MeasuredCommand Parse(string output)
+    /// <summary>A command that runs this one, ends with its exit code, and prints only what <see cref="Parse"/> reads.</summary>
+    public static IReadOnlyList<string> Around(IReadOnlyList<string> command) => ["perl", "-e", Script, "--", .. command];
+
+    public static MeasuredCommand Parse(string output)
     {
         var line = output.Split('\n').LastOrDefault(line => line.StartsWith(Label, StringComparison.Ordinal))
             ?? throw new InvalidOperationException($"Nothing was measured: {output}");

@@ -14,11 +14,17 @@ internal sealed record RestoreRun(
     IReadOnlyList<(string Phase, TimeSpan At, TimeSpan Took)> Phases
 )
 {
+    private const string DataPhase = "data";
+
     /// <summary>What comes before the first phase: the whole bundle is read and checked.</summary>
     public double OpeningSeconds => Math.Max(0, Ours.Seconds - Phases.Max(phase => (phase.At + phase.Took).TotalSeconds));
 
     /// <summary>The phase that makes etcd's data directory, as etcd's own tool does.</summary>
-    public double DataSeconds => SecondsOf("data");
+    /// <exception cref="InvalidOperationException">The journal has no such phase: no time at all would beat every rival.</exception>
+    public double DataSeconds =>
+        Phases.Any(one => one.Phase == DataPhase)
+            ? SecondsOf(DataPhase)
+            : throw new InvalidOperationException($"The journal of the restore has no phase \"{DataPhase}\".");
 
     public double SecondsOf(string phase) => Phases.Where(one => one.Phase == phase).Sum(one => one.Took.TotalSeconds);
 }
