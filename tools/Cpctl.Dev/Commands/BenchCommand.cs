@@ -5,6 +5,7 @@ using Cpctl.Dev.Benchmarks.Installs;
 using Cpctl.Dev.Benchmarks.Reconciles;
 using Cpctl.Dev.Benchmarks.Restores;
 using Cpctl.Dev.Benchmarks.Rollouts;
+using Cpctl.Dev.Benchmarks.Suite;
 using Cpctl.DevCluster;
 using Cpctl.DevCluster.Load;
 
@@ -15,6 +16,7 @@ internal static class BenchCommand
     public static Command Create()
     {
         var command = new Command("bench", "Measure.");
+        command.Add(CreateAll());
         command.Add(CreateBootstrap());
         command.Add(CreateRollout());
         command.Add(CreateEndpoint());
@@ -22,6 +24,39 @@ internal static class BenchCommand
         command.Add(CreateReplace());
         command.Add(CreateBackup());
         command.Add(CreateRestore());
+        return command;
+    }
+
+    private static Command CreateAll()
+    {
+        var (version, sizes, rounds, writes) = (Version(), Sizes(), Rounds(), Writes());
+        sizes.Description = "Sizes of etcd's data in MB: a small one, a large one, and optionally a third that is only restored.";
+        var only = new Option<string[]>("--only")
+        {
+            Description = "Groups to measure; install and rollout stand for all groups that begin so.",
+            HelpName = "GROUP",
+            AllowMultipleArgumentsPerToken = true,
+        };
+        var compare = new Option<FileInfo?>("--compare") { Description = "The results.json of an earlier run: shows what got slower." };
+        var command = new Command("all", "Every goal of speed and size beside its rival, on one page in artifacts/bench.")
+        {
+            version,
+            only,
+            rounds,
+            sizes,
+            writes,
+            compare,
+        };
+        command.SetAction(
+            (parsed, cancellationToken) =>
+                new SuiteBenchmark(
+                    parsed.GetValue(version),
+                    SuiteOptions.Of(parsed.GetValue(rounds), parsed.GetValue(sizes)!, parsed.GetValue(writes)),
+                    parsed.GetValue(only) ?? [],
+                    parsed.GetValue(compare)?.FullName,
+                    new Progress(Console.Out)
+                ).RunAsync(cancellationToken)
+        );
         return command;
     }
 
@@ -76,7 +111,7 @@ internal static class BenchCommand
             AllowMultipleArgumentsPerToken = true,
         };
         scenarios.AcceptOnlyFromAmong([.. RolloutScenario.All.Select(scenario => scenario.Name)]);
-        var writes = new Option<int>("--writes") { Description = "Writes per second through etcd.", DefaultValueFactory = _ => 500 };
+        var writes = Writes();
         var requests = new Option<int>("--requests")
         {
             Description = "Requests per second on each way to the API.",
@@ -153,9 +188,7 @@ internal static class BenchCommand
         };
         command.SetAction(
             (parsed, cancellationToken) =>
-                new ReconcileBenchmark([.. parsed.GetValue(objects)!.Order()], new Progress(Console.Out)).RunAsync(
-                    cancellationToken
-                )
+                new ReconcileBenchmark([.. parsed.GetValue(objects)!.Order()], new Progress(Console.Out)).RunAsync(cancellationToken)
         );
         return command;
     }
@@ -163,7 +196,7 @@ internal static class BenchCommand
     private static Command CreateReplace()
     {
         var version = Version();
-        var writes = new Option<int>("--writes") { Description = "Writes per second through etcd.", DefaultValueFactory = _ => 500 };
+        var writes = Writes();
         var command = new Command(
             "replace",
             "Members of etcd replaced under load: time to three voters, longest gap of writes, lost writes."
@@ -248,6 +281,9 @@ internal static class BenchCommand
             DefaultValueFactory = _ => [100, 1000],
             AllowMultipleArgumentsPerToken = true,
         };
+
+    private static Option<int> Writes() =>
+        new("--writes") { Description = "Writes per second through etcd.", DefaultValueFactory = _ => 500 };
 
     private static Option<int> Rounds() =>
         new("--rounds") { Description = "How often everything is measured.", DefaultValueFactory = _ => 3 };

@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
+using Cpctl.Dev.Benchmarks.Results;
 
 namespace Cpctl.Dev.Benchmarks.Reconciles;
 

@@ -1,0 +1,64 @@
+using Cpctl.Dev.Benchmarks.Measuring;
+using Cpctl.Dev.Benchmarks.Results;
+using Cpctl.Dev.Benchmarks.Suite;
+using Cpctl.DevCluster.Nodes;
+
+namespace Cpctl.Dev.Benchmarks.Reconciles;
+
+/// <summary>What agent and operator cost at rest on three nodes. The goals hold for each node, so the figure is that of the worst.</summary>
+internal sealed class IdleGroup(SuiteOptions options) : IBenchmarkGroup
+{
+    private const int Objects = 1000;
+
+    private static readonly Row Memory = new(
+        "idle-memory",
+        "agent and operator, worst of three nodes: PSS",
+        Unit.Mebibytes,
+        Goal.AtMost(64)
+    );
+    private static readonly Row Cpu = new("idle-cpu", "agent and operator: share of a core, idle", Unit.PercentOfCore, Goal.AtMost(0.5));
+    private static readonly Row GrownMemory = new(
+        "idle-memory-1000",
+        "agent and operator with 1,000 nodes' objects: PSS",
+        Unit.Mebibytes,
+        null
+    );
+    private static readonly Row GrownCpu = new(
+        "idle-cpu-1000",
+        "agent and operator with 1,000 nodes' objects: share of a core",
+        Unit.PercentOfCore,
+        Goal.AtMost(1)
+    );
+
+    public string Name => "idle";
+
+    public IReadOnlyList<Row> Rows => [Memory, Cpu, GrownMemory, GrownCpu];
+
+    public async Task MeasureAsync(SharedCluster shared, Measurements measured, CancellationToken cancellationToken)
+    {
+        var nodes = await shared.SettledAsync(3, cancellationToken);
+        await RoundsAsync(Memory, Cpu);
+        var objects = new RetainedObjects(nodes[0]);
+        await shared.Progress.StepAsync($"making {Objects} nodes' objects", () => objects.FillAsync(Objects, cancellationToken));
+        await Task.Delay(SharedCluster.Settling, TimeProvider.System, cancellationToken);
+        await RoundsAsync(GrownMemory, GrownCpu);
+        await shared.Progress.StepAsync("deleting them", () => objects.ClearAsync(cancellationToken));
+
+        async Task RoundsAsync(Row memory, Row cpu)
+        {
+            for (var round = 0; round < options.Rounds; round++)
+            {
+                var costs = await shared.Progress.StepAsync("measuring at rest", () =>
+                    Task.WhenAll(nodes.Select(node => CostAsync(node, cancellationToken)))
+                );
+                measured.Add(memory, costs.Max(node => node.Sum(process => process.PssMebibytes)));
+                measured.Add(cpu, costs.Max(node => node.Sum(process => process.CpuPercent)));
+            }
+        }
+    }
+
+    private static async Task<IReadOnlyList<ProcessCost>> CostAsync(Node node, CancellationToken cancellationToken) =>
+        await ProcessCost.MeasureAsync(node, cancellationToken) is { Count: > 0 } cost
+            ? cost
+            : throw new InvalidOperationException($"Neither agent nor operator ran on {node.Name} for the whole measurement.");
+}

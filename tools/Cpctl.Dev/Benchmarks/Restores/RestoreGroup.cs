@@ -1,0 +1,96 @@
+using Cpctl.Dev.Benchmarks.Results;
+using Cpctl.Dev.Benchmarks.Suite;
+
+namespace Cpctl.Dev.Benchmarks.Restores;
+
+/// <summary>Restores of a lost cluster: of a small one for the time until it serves, of large ones for what grows with the data.</summary>
+internal sealed class RestoreGroup(SuiteOptions options) : IBenchmarkGroup
+{
+    /// <summary>What still counts as constant, or as linear.</summary>
+    private static readonly Goal Alike = Goal.TimesRival(1.2);
+
+    private readonly Row _serving = new(
+        $"restore-{options.Small}-serving",
+        $"bundle of {options.Small} MB to a serving API",
+        Unit.Seconds,
+        Goal.AtMost(10)
+    );
+    private readonly Row _small = new(
+        $"restore-{options.Small}",
+        $"bundle of {options.Small} MB, everything handed over",
+        Unit.Seconds,
+        Goal.AtMost(20)
+    );
+    private readonly Row _large = new(
+        $"restore-{options.Large}",
+        $"bundle of {options.Large} MB, everything handed over",
+        Unit.Seconds,
+        null
+    );
+    private readonly Row _data = new(
+        $"restore-{options.Large}-data",
+        $"restore of {options.Large} MB: etcd's data directory",
+        Unit.Seconds,
+        Goal.TimesRival(0.4),
+        "etcdutl snapshot restore"
+    );
+    private readonly Row _memory = new(
+        $"restore-{options.Large}-memory",
+        $"restore of {options.Large} MB: peak memory",
+        Unit.Mebibytes,
+        Alike,
+        $"with {options.Small} MB"
+    );
+    private readonly Row _linear = new(
+        $"restore-{options.Largest ?? 8000}-per-gb",
+        $"restore of {options.Largest ?? 8000} MB: etcd's data directory, for each GB",
+        Unit.Seconds,
+        Alike,
+        $"with {options.Large} MB",
+        options.Largest is null ? $"needs `--sizes {options.Small} {options.Large} 8000`" : null
+    );
+
+    public string Name => "restore";
+
+    public IReadOnlyList<Row> Rows => [_serving, _small, _large, _data, _memory, _linear];
+
+    public async Task MeasureAsync(SharedCluster shared, Measurements measured, CancellationToken cancellationToken)
+    {
+        var lost = await shared.FilledAsync(options.Small, cancellationToken);
+        using var backups = new HeldBackups(lost, shared.Cluster, shared.Toolchain, shared.Progress);
+        await backups.MakeAsync(new[] { options.Small, options.Large, options.Largest }.OfType<int>(), cancellationToken);
+        var small = await RoundsAsync(options.Small, _small);
+        small.ForEach(run => measured.Add(_serving, run.ServingSeconds));
+        var large = await RoundsAsync(options.Large, _large);
+        foreach (var (run, smaller) in large.Zip(small))
+        {
+            measured.Add(_memory, run.Ours.PeakMebibytes, smaller.Ours.PeakMebibytes);
+            measured.Add(_data, run.DataSeconds, run.Theirs.Seconds);
+        }
+        if (options.Largest is { } largest)
+        {
+            foreach (var smaller in large)
+                measured.Add(
+                    _linear,
+                    PerGigabyte((await backups.RestoreAsync(largest, cancellationToken)).Run, largest),
+                    PerGigabyte(smaller, options.Large)
+                );
+        }
+        shared.Forget();
+
+        double PerGigabyte(RestoreRun run, int size) => run.DataSeconds / (backups.SnapshotBytes(size) / 1e9);
+
+        async Task<List<RestoreRun>> RoundsAsync(int size, Row whole)
+        {
+            var runs = new List<RestoreRun>();
+            for (var round = 0; round < options.Rounds; round++)
+            {
+                var (run, timeline) = await backups.RestoreAsync(size, cancellationToken);
+                measured.Add(whole, run.Ours.Seconds);
+                measured.Add(whole, timeline);
+                runs.Add(run);
+            }
+            return runs;
+        }
+    }
+}

@@ -1,0 +1,26 @@
+namespace Cpctl.Dev.Benchmarks.Results;
+
+/// <summary>A row that is worse or better than in an earlier run.</summary>
+internal sealed record FigureChange(Figure Before, Figure Now)
+{
+    /// <summary>Runs of the same program differ by about this much.</summary>
+    public const double Noise = 0.1;
+
+    public bool IsWorse => Now.Ours > Before.Ours;
+
+    /// <summary>Rows that both runs have measured.</summary>
+    public static IReadOnlyList<FigureChange> Pairs(IReadOnlyList<Figure> before, IReadOnlyList<Figure> now) =>
+        [
+            .. from later in now
+            join earlier in before on later.Row.Id equals earlier.Row.Id
+            where earlier.Ours is not null && later.Ours is not null
+            select new FigureChange(earlier, later),
+        ];
+
+    /// <summary>A figure that one of the earlier rounds had as well is no change, however far it is from their median.</summary>
+    public bool IsBeyondNoise() =>
+        Now.Row.Unit == Unit.Failures
+            ? Math.Abs(Now.Ours!.Value - Before.Ours!.Value) >= 1
+            : Math.Abs(Now.Ours!.Value - Before.Ours!.Value) > Before.Ours * Noise
+                && (Now.Ours > Before.Rounds.Max(round => round.Ours) || Now.Ours < Before.Rounds.Min(round => round.Ours));
+}

@@ -1,0 +1,24 @@
+using Cpctl.Dev.Benchmarks.Timelines;
+
+namespace Cpctl.Dev.Benchmarks.Results;
+
+/// <summary>The timelines of a row's rounds.</summary>
+/// <param name="Id">Names the pictures.</param>
+/// <param name="Kubeadm">Empty where kubeadm does not do this work.</param>
+internal sealed record RecordedWork(string Id, string Work, IReadOnlyList<Timeline> Cpctl, IReadOnlyList<Timeline> Kubeadm)
+{
+    /// <summary>Of the round in the middle: phases of several rounds do not add up to a timeline.</summary>
+    public IReadOnlyList<(string File, string Svg)> Pictures()
+    {
+        var shown = Installers()
+            .Select(one => (one.Name, Round: one.Rounds.OrderBy(round => round.Seconds).ElementAt(one.Rounds.Count / 2)))
+            .ToArray();
+        var axis = shown.Max(one => one.Round.Seconds);
+        return [.. shown.Select(one => (PictureFile(one.Name), TimelinePicture.Draw($"{one.Name}, {Work}", one.Round, axis)))];
+    }
+
+    public string PictureFile(string installer) => $"{Id}-{installer}.svg";
+
+    public IReadOnlyList<(string Name, IReadOnlyList<Timeline> Rounds)> Installers() =>
+        Kubeadm.Count == 0 ? [("cpctl", Cpctl)] : [("cpctl", Cpctl), ("kubeadm", Kubeadm)];
+}

@@ -1,0 +1,29 @@
+namespace Cpctl.Dev.Benchmarks.Results;
+
+/// <summary>One thing that is measured. Less is better in every row.</summary>
+/// <param name="Id">Finds the row in an earlier run; it includes whatever makes figures incomparable, such as a size.</param>
+/// <param name="Work">As the page calls it.</param>
+/// <param name="Goal">Null for a row that only explains another.</param>
+/// <param name="Rival">What the same round measures beside it; null for nothing.</param>
+/// <param name="Needs">Why a run with these options leaves the row out; null if it does not.</param>
+internal sealed record Row(string Id, string Work, Unit Unit, Goal? Goal, string? Rival = null, string? Needs = null)
+{
+    public string Text(double value) =>
+        Unit switch
+        {
+            Unit.Seconds => value < 10 ? $"{value:0.00} s" : $"{value:0.0} s",
+            Unit.Milliseconds => value < 100 ? $"{value:0.0} ms" : $"{value:0} ms",
+            Unit.Mebibytes => $"{value:0.0} MiB",
+            Unit.PercentOfCore => $"{value:0.00} %",
+            _ => $"{value:0}",
+        };
+}
+
+internal enum Unit
+{
+    Seconds,
+    Milliseconds,
+    Mebibytes,
+    PercentOfCore,
+    Failures,
+}

@@ -1,0 +1,23 @@
+using Cpctl.Dev.Benchmarks.Results;
+
+namespace Cpctl.Dev.Benchmarks.Rollouts;
+
+/// <summary>What is told of every change under load: how long it took, and what requests on all ways to the API saw.</summary>
+internal sealed class ChangeRows(string id, string work, Goal? time = null, Goal? wait = null, Goal? failed = null)
+{
+    private readonly Row _time = new(id, work, Unit.Seconds, time);
+    private readonly Row _wait = new($"{id}-wait", $"{work}: longest wait of a request", Unit.Milliseconds, wait);
+    private readonly Row _failed = new($"{id}-failed", $"{work}: failed requests", Unit.Failures, failed);
+
+    public IReadOnlyList<Row> All => [_time, _wait, _failed];
+
+    /// <exception cref="InvalidOperationException">Writes were lost or members differ: no time is worth telling then.</exception>
+    public void Add(Measurements measured, RolloutMeasurement change)
+    {
+        if (change.During.Findings.Count > 0)
+            throw new InvalidOperationException($"{change.What}: {string.Join("; ", change.During.Findings)}");
+        measured.Add(_time, change.Took.TotalSeconds);
+        measured.Add(_wait, change.During.Api.Max(route => route.LongestWait).TotalMilliseconds);
+        measured.Add(_failed, change.During.Api.Sum(route => route.Failures.Count));
+    }
+}

@@ -1,0 +1,72 @@
+using Cpctl.Dev.Benchmarks.Installs;
+using Cpctl.Dev.Benchmarks.Results;
+using Cpctl.Dev.Benchmarks.Suite;
+using Cpctl.DevCluster.Images;
+using Cpctl.DevCluster.Nodes;
+
+namespace Cpctl.Dev.Benchmarks.Rollouts;
+
+/// <summary>Something that interrupts etcd, under load, on a node that has no other member to help.</summary>
+/// <param name="prepare">Gives the node for one round, and what to do to it.</param>
+internal sealed class OneNodeChangeGroup(
+    SuiteOptions options,
+    string name,
+    string id,
+    string work,
+    Func<SharedCluster, CancellationToken, Task<(Node Node, RolloutScenario Scenario)>> prepare
+) : IBenchmarkGroup
+{
+    private readonly ChangeRows _rows = new(id, work, wait: Goal.AtMost(250), failed: Goal.AtMost(0));
+
+    public string Name => name;
+
+    public IReadOnlyList<Row> Rows => _rows.All;
+
+    public static OneNodeChangeGroup Setting(SuiteOptions options) =>
+        new(options, "rollout-one", "etcd-setting-one", "etcd setting on one node", async (shared, cancellationToken) =>
+            ((await shared.InstalledAsync(1, cancellationToken))[0], RolloutScenario.EtcdSetting)
+        );
+
+    public static OneNodeChangeGroup Upgrade(SuiteOptions options) =>
+        new(options, "upgrade", "etcd-upgrade-one", "etcd upgrade on one node", InstallOlderAsync);
+
+    /// <summary>With data: an empty database is defragmented before anybody notices.</summary>
+    public static OneNodeChangeGroup Defragmentation(SuiteOptions options) =>
+        new(
+            options,
+            "defrag",
+            $"defrag-{options.Small}",
+            $"defragmentation of {options.Small} MB on one node",
+            async (shared, cancellationToken) =>
+                ((await shared.FilledAsync(options.Small, cancellationToken)).Node, RolloutScenario.Defragmentation)
+        );
+
+    public async Task MeasureAsync(SharedCluster shared, Measurements measured, CancellationToken cancellationToken)
+    {
+        for (var round = 0; round < options.Rounds; round++)
+        {
+            var (node, scenario) = await prepare(shared, cancellationToken);
+            _rows.Add(
+                measured,
+                await shared.Progress.StepAsync(scenario.What, () =>
+                    scenario.MeasureAsync([node], balancer: null, options.Load, cancellationToken)
+                )
+            );
+        }
+    }
+
+    /// <summary>For each round anew: etcd does not go back.</summary>
+    private static async Task<(Node, RolloutScenario)> InstallOlderAsync(SharedCluster shared, CancellationToken cancellationToken)
+    {
+        var present = shared.Toolchain;
+        var older = await present.WithOlderEtcdAsync(shared.Progress, cancellationToken);
+        shared.Forget();
+        var nodes = await FreshNodes.AddAsync(shared.Cluster, older, 1, shared.Progress, cancellationToken);
+        await shared.Cluster.ImportAsync(
+            present.Images.Where(image => image.Name == ImageNames.Etcd(present.Etcd.Version)),
+            cancellationToken
+        );
+        await new CpctlInstallation(shared.Cluster, older, shared.Progress).InstallAsync(nodes, cancellationToken);
+        return (nodes[0], RolloutScenario.EtcdUpgrade(present.Etcd.Version));
+    }
+}

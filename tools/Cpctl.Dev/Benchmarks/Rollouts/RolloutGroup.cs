@@ -1,0 +1,45 @@
+using Cpctl.Dev.Benchmarks.Results;
+using Cpctl.Dev.Benchmarks.Suite;
+
+namespace Cpctl.Dev.Benchmarks.Rollouts;
+
+/// <summary>Changed settings on three nodes under load. The one of etcd restarts every member, so the leader too.</summary>
+internal sealed class RolloutGroup(SuiteOptions options) : IBenchmarkGroup
+{
+    private static readonly ChangeRows ApiServer = new(
+        "api-server-setting-three",
+        "API-server setting on three nodes",
+        time: Goal.AtMost(30),
+        failed: Goal.AtMost(0)
+    );
+    private static readonly ChangeRows Etcd = new("etcd-setting-three", "etcd setting on three nodes", time: Goal.AtMost(30));
+    private static readonly Row WriteGap = new(
+        "leader-write-gap",
+        "leader restarted by that rollout: longest write gap of any client of etcd",
+        Unit.Milliseconds,
+        Goal.AtMost(250),
+        "the same clients at rest"
+    );
+
+    public string Name => "rollout-three";
+
+    public IReadOnlyList<Row> Rows => [.. ApiServer.All, .. Etcd.All, WriteGap];
+
+    public async Task MeasureAsync(SharedCluster shared, Measurements measured, CancellationToken cancellationToken)
+    {
+        var nodes = await shared.InstalledAsync(3, cancellationToken);
+        for (var round = 0; round < options.Rounds; round++)
+            ApiServer.Add(measured, await RollOutAsync(RolloutScenario.ApiServerSetting));
+        for (var round = 0; round < options.Rounds; round++)
+        {
+            var change = await RollOutAsync(RolloutScenario.EtcdSetting);
+            Etcd.Add(measured, change);
+            measured.Add(WriteGap, change.During.WorstEtcdClientGap.TotalMilliseconds, change.AtRest.WorstEtcdClientGap.TotalMilliseconds);
+        }
+
+        Task<RolloutMeasurement> RollOutAsync(RolloutScenario scenario) =>
+            shared.Progress.StepAsync(scenario.What, () =>
+                scenario.MeasureAsync(nodes, shared.Cluster.LoadBalancer.Address, options.Load, cancellationToken)
+            );
+    }
+}

@@ -1,0 +1,41 @@
+using Cpctl.Dev.Benchmarks.Backups;
+using Cpctl.Dev.Benchmarks.Installs;
+using Cpctl.Dev.Benchmarks.Reconciles;
+using Cpctl.Dev.Benchmarks.Restores;
+using Cpctl.Dev.Benchmarks.Rollouts;
+using Cpctl.Dev.Benchmarks.Status;
+
+namespace Cpctl.Dev.Benchmarks.Suite;
+
+/// <summary>The groups of `tools/dev bench all`.</summary>
+internal static class BenchmarkGroups
+{
+    /// <summary>In the order in which they run: neighbours share a cluster, and the one that spoils it comes last.</summary>
+    public static IReadOnlyList<IBenchmarkGroup> All(SuiteOptions options, int kubernetesMinor) =>
+        [
+            InstallGroup.OneNode(options),
+            OneNodeChangeGroup.Setting(options),
+            new JoinGroup(options),
+            InstallGroup.ThreeNodes(options, kubernetesMinor),
+            new StatusGroup(options),
+            new IdleGroup(options),
+            new RolloutGroup(options),
+            OneNodeChangeGroup.Upgrade(options),
+            OneNodeChangeGroup.Defragmentation(options),
+            new BackupGroup(options),
+            new RestoreGroup(options),
+        ];
+
+    /// <param name="names">Names of groups, or their first words; none for all.</param>
+    /// <exception cref="InvalidOperationException">One of them names no group.</exception>
+    public static IReadOnlyList<IBenchmarkGroup> Chosen(IReadOnlyList<IBenchmarkGroup> groups, IReadOnlyList<string> names)
+    {
+        if (names.FirstOrDefault(name => !groups.Any(group => IsNamed(group, name))) is { } unknown)
+            throw new InvalidOperationException(
+                $"There is no group {unknown}. Groups: {string.Join(", ", groups.Select(group => group.Name))}."
+            );
+        return [.. groups.Where(group => names.Count == 0 || names.Any(name => IsNamed(group, name)))];
+    }
+
+    private static bool IsNamed(IBenchmarkGroup group, string name) => group.Name == name || group.Name.Split('-')[0] == name;
+}

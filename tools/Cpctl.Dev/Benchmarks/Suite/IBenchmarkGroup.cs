@@ -1,0 +1,15 @@
+using Cpctl.Dev.Benchmarks.Results;
+
+namespace Cpctl.Dev.Benchmarks.Suite;
+
+/// <summary>Rows that are measured together, and fail together.</summary>
+internal interface IBenchmarkGroup
+{
+    /// <summary>As --only takes it.</summary>
+    string Name { get; }
+
+    IReadOnlyList<Row> Rows { get; }
+
+    /// <summary>Adds a sample to each row for each round.</summary>
+    Task MeasureAsync(SharedCluster shared, Measurements measured, CancellationToken cancellationToken);
+}
