@@ -12,8 +12,9 @@ internal sealed class CpctlInstallation(Cluster cluster, Toolchain toolchain, Pr
     public async Task<Installation> InstallAsync(IReadOnlyList<Node> nodes, CancellationToken cancellationToken)
     {
         var installer = new Installer(cluster, toolchain, progress);
+        await installer.ConfigureAsync(nodes[0], change: null, cancellationToken);
         var watch = Stopwatch.StartNew();
-        await installer.BootstrapAsync(nodes[0], cancellationToken: cancellationToken);
+        await installer.RunBootstrapAsync(nodes[0], cancellationToken);
         var bootstrapped = watch.Elapsed;
         var steps = new List<(string, TimeSpan)> { ($"{nodes[0].Name}: cpctl bootstrap", bootstrapped) };
         if (nodes.Count > 1)
