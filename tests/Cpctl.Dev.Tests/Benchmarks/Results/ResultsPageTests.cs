@@ -23,7 +23,7 @@ public sealed class ResultsPageTests
             earlier: null
         );
 
-        Assert.Contains("3 goals are met, 1 missed, 1 not measured.", page, StringComparison.Ordinal);
+        Assert.Contains("Goals: 3 met, 1 missed, 1 not measured.", page, StringComparison.Ordinal);
         Assert.Contains(
             """
             | work | cpctl | rival | result | goal | met |
@@ -47,7 +47,7 @@ public sealed class ResultsPageTests
 
         var page = ResultsPage.Text(Results(new Figure("a", Install, [new(15, 9)])), earlier);
 
-        Assert.Contains("Both runs measured 1 rows: 1 got worse, 0 better.", page, StringComparison.Ordinal);
+        Assert.Contains("Rows that both runs measured: 1. Worse: 1. Better: 0.", page, StringComparison.Ordinal);
         Assert.Contains("| one node | 10.0 s | 15.0 s | **worse** +50 % | -10 % |", page, StringComparison.Ordinal);
     }
 

@@ -29,7 +29,7 @@ public sealed class BenchmarkGroupsTests
     [Theory]
     [InlineData("install", "install-one install-three")]
     [InlineData("restore rollout-one", "rollout-one restore")]
-    [InlineData("", "install-one rollout-one join install-three status idle rollout-three upgrade defrag backup restore")]
+    [InlineData("", "install-one status rollout-one join install-three idle rollout-three upgrade defrag backup restore")]
     public void Chosen_Names_KeepTheOrderThatSharesClusters(string names, string expected) =>
         Assert.Equal(
             expected.Split(' '),

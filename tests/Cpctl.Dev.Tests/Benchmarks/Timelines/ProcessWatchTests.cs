@@ -33,7 +33,7 @@ public sealed class ProcessWatchTests
                 ["containerd"] = 1.5,
                 ["cpctl"] = 0.25,
                 ["kubelet"] = 0.25,
-                ["other"] = 3,
+                ["other programs"] = 3,
             },
             timeline.CpuSeconds
         );

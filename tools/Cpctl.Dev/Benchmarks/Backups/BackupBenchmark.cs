@@ -25,12 +25,8 @@ internal sealed class BackupBenchmark(string? version, IReadOnlyList<int> sizes,
             foreach (var size in sizes.Order())
             {
                 await filled.GrowToAsync(size, cancellationToken);
-                report.AddRange(
-                    Lines(
-                        await BackupTurns.TakeAsync(filled, Contenders(filled), rounds, writesPerSecond, progress, cancellationToken),
-                        filled
-                    )
-                );
+                var turns = await BackupTurns.TakeAsync(filled, Contenders(filled), rounds, writesPerSecond, progress, cancellationToken);
+                report.AddRange(Lines(turns, filled));
             }
         }
         finally

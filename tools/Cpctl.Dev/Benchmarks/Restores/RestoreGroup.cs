@@ -70,11 +70,10 @@ internal sealed class RestoreGroup(SuiteOptions options) : IBenchmarkGroup
         if (options.Largest is { } largest)
         {
             foreach (var smaller in large)
-                measured.Add(
-                    _linear,
-                    PerGigabyte((await backups.RestoreAsync(largest, cancellationToken)).Run, largest),
-                    PerGigabyte(smaller, options.Large)
-                );
+            {
+                var (run, _) = await backups.RestoreAsync(largest, cancellationToken);
+                measured.Add(_linear, PerGigabyte(run, largest), PerGigabyte(smaller, options.Large));
+            }
         }
         shared.Forget();
 

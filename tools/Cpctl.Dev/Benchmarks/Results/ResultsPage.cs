@@ -19,15 +19,15 @@ internal static class ResultsPage
             "",
             $"{results.Conditions}.",
             "",
-            $"{Count(results, true)} goals are met, {Count(results, false)} missed, {results.Figures.Count(figure => figure.Row.Goal is not null && figure.IsMet is null)} not measured.",
+            Score(results.Figures),
             "Figures are medians, with the best and the worst round in brackets. Failed requests are those of the worst round.",
             .. Table(["work", "cpctl", "rival", "result", "goal", "met"], results.Figures.Select(Cells)),
             "",
-            $"Time to measure: {string.Join(", ", results.GroupSeconds.Select(group => $"{group.Key} {group.Value:0} s").DefaultIfEmpty("none yet"))}.",
+            $"Time to measure: {string.Join(", ", results.GroupSeconds.Select(group => $"{group.Key} {group.Value:0} s"))}.",
             .. earlier is null ? [] : Comparison(earlier, results),
         ];
 
-    internal static string[] Cells(Figure figure)
+    private static string[] Cells(Figure figure)
     {
         var row = figure.Row;
         var goal =
@@ -53,7 +53,11 @@ internal static class ResultsPage
         ];
     }
 
-    private static int Count(SuiteResults results, bool isMet) => results.Figures.Count(figure => figure.IsMet == isMet);
+    private static string Score(IReadOnlyList<Figure> figures)
+    {
+        var goals = figures.Where(figure => figure.Row.Goal is not null).ToLookup(figure => figure.IsMet);
+        return $"Goals: {goals[true].Count()} met, {goals[false].Count()} missed, {goals[null].Count()} not measured.";
+    }
 
     private static string InTermsOfGoal(Row row, double value) =>
         row.Goal!.Kind switch
@@ -67,6 +71,7 @@ internal static class ResultsPage
     {
         var pairs = FigureChange.Pairs(earlier.Figures, results.Figures);
         var changes = pairs.Where(pair => pair.IsBeyondNoise()).OrderByDescending(change => change.IsWorse).ToArray();
+        var worse = changes.Count(change => change.IsWorse);
         return
         [
             "",
@@ -74,8 +79,9 @@ internal static class ResultsPage
             "",
             $"{earlier.Conditions}.",
             "",
-            $"Both runs measured {pairs.Count} rows: {changes.Count(change => change.IsWorse)} got worse, {changes.Count(change => !change.IsWorse)} better.",
-            $"A change counts if it is more than {FigureChange.Noise * 100:0} % and beyond every earlier round. If the rival changed alike, the machine did.",
+            $"Rows that both runs measured: {pairs.Count}. Worse: {worse}. Better: {changes.Length - worse}.",
+            $"A change counts if it is more than {FigureChange.Noise * 100:0} % and beyond every earlier round.",
+            "If the rival changed alike, the machine did.",
             .. changes.Length == 0 ? [] : Table(["work", "before", "now", "change", "rival's change"], changes.Select(Cells)),
         ];
     }

@@ -5,7 +5,7 @@ using Cpctl.DevCluster.Nodes;
 
 namespace Cpctl.Dev.Benchmarks.Status;
 
-/// <summary>`cpctl status` on one of three nodes, timed there from the start of the process to its end.</summary>
+/// <summary>`cpctl status` timed on the node, from start to end of the process. One node: others would take its processors.</summary>
 internal sealed class StatusGroup(SuiteOptions options) : IBenchmarkGroup
 {
     /// <summary>In each round, whose figure is their median: a single call is too short to be steady.</summary>
@@ -25,7 +25,7 @@ internal sealed class StatusGroup(SuiteOptions options) : IBenchmarkGroup
 
     public async Task MeasureAsync(SharedCluster shared, Measurements measured, CancellationToken cancellationToken)
     {
-        var node = (await shared.SettledAsync(3, cancellationToken))[0];
+        var node = (await shared.SettledAsync(1, cancellationToken))[0];
         foreach (
             var (row, place, source) in new[]
             {
@@ -37,13 +37,12 @@ internal sealed class StatusGroup(SuiteOptions options) : IBenchmarkGroup
             var answer = await RunAsync(node, [.. place, .. Command], cancellationToken);
             if (!answer.StartsWith(source, StringComparison.Ordinal))
                 throw new InvalidOperationException($"cpctl status does not begin with \"{source}\": {answer}");
+            string[] timed = [.. place, .. MeasuredCommand.Around(Command)];
             for (var round = 0; round < options.Rounds; round++)
             {
                 var calls = new List<MeasuredCommand>();
                 for (var call = 0; call < Calls; call++)
-                    calls.Add(
-                        MeasuredCommand.Parse(await RunAsync(node, [.. place, .. MeasuredCommand.Around(Command)], cancellationToken))
-                    );
+                    calls.Add(MeasuredCommand.Parse(await RunAsync(node, timed, cancellationToken)));
                 measured.Add(row, Quantile.Median(calls.Select(call => call.Seconds * 1000)));
             }
         }

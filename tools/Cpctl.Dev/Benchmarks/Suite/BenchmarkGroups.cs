@@ -14,10 +14,10 @@ internal static class BenchmarkGroups
     public static IReadOnlyList<IBenchmarkGroup> All(SuiteOptions options, int kubernetesMinor) =>
         [
             InstallGroup.OneNode(options),
+            new StatusGroup(options),
             OneNodeChangeGroup.Setting(options),
             new JoinGroup(options),
             InstallGroup.ThreeNodes(options, kubernetesMinor),
-            new StatusGroup(options),
             new IdleGroup(options),
             new RolloutGroup(options),
             OneNodeChangeGroup.Upgrade(options),
@@ -31,9 +31,11 @@ internal static class BenchmarkGroups
     public static IReadOnlyList<IBenchmarkGroup> Chosen(IReadOnlyList<IBenchmarkGroup> groups, IReadOnlyList<string> names)
     {
         if (names.FirstOrDefault(name => !groups.Any(group => IsNamed(group, name))) is { } unknown)
+        {
             throw new InvalidOperationException(
                 $"There is no group {unknown}. Groups: {string.Join(", ", groups.Select(group => group.Name))}."
             );
+        }
         return [.. groups.Where(group => names.Count == 0 || names.Any(name => IsNamed(group, name)))];
     }
 

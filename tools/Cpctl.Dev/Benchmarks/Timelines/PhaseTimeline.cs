@@ -4,7 +4,7 @@ using Cpctl.DevCluster.Nodes;
 
 namespace Cpctl.Dev.Benchmarks.Timelines;
 
-/// <summary>When each phase of a bootstrap, a restore or a join began and how long it took, from the journal that cpctl itself keeps.</summary>
+/// <summary>When each phase of a bootstrap, a restore or a join began and how long it took, from cpctl's own journal.</summary>
 internal static class PhaseTimeline
 {
     public const string BootstrapJournal = "/var/lib/cpctl/journal/bootstrap.jsonl";

@@ -6,7 +6,7 @@ internal static class Programs
     public const string Containerd = "containerd";
 
     /// <summary>What the node's control group counted beyond the named programs: runc, systemd, iptables, the measurement itself.</summary>
-    public const string Other = "other";
+    public const string Other = "other programs";
 
     /// <summary>They run whoever installs them: their time is the floor.</summary>
     public static IReadOnlyList<string> Components { get; } =

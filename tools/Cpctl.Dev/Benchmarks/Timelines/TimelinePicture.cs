@@ -5,7 +5,7 @@ namespace Cpctl.Dev.Benchmarks.Timelines;
 /// <summary>A timeline as SVG: a line for each bar, node after node.</summary>
 internal static class TimelinePicture
 {
-    private const int Width = 980;
+    private const int Width = 1000;
     private const int Left = 200;
     private const int Span = 620;
     private const int Top = 68;
