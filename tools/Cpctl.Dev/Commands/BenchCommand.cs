@@ -1,4 +1,11 @@
 using System.CommandLine;
+using Cpctl.Dev.Benchmarks.Backups;
+using Cpctl.Dev.Benchmarks.Endpoints;
+using Cpctl.Dev.Benchmarks.Installs;
+using Cpctl.Dev.Benchmarks.Reconciles;
+using Cpctl.Dev.Benchmarks.Restores;
+using Cpctl.Dev.Benchmarks.Rollouts;
+using Cpctl.Dev.Benchmarks.Suite;
 using Cpctl.DevCluster;
 using Cpctl.DevCluster.Load;
 
@@ -9,6 +16,7 @@ internal static class BenchCommand
     public static Command Create()
     {
         var command = new Command("bench", "Measure.");
+        command.Add(CreateAll());
         command.Add(CreateBootstrap());
         command.Add(CreateRollout());
         command.Add(CreateEndpoint());
@@ -16,6 +24,39 @@ internal static class BenchCommand
         command.Add(CreateReplace());
         command.Add(CreateBackup());
         command.Add(CreateRestore());
+        return command;
+    }
+
+    private static Command CreateAll()
+    {
+        var (version, sizes, rounds, writes) = (Version(), Sizes(), Rounds(), Writes());
+        sizes.Description = "Sizes of etcd's data in MB: a small one, a large one, and optionally a third that is only restored.";
+        var only = new Option<string[]>("--only")
+        {
+            Description = "Groups to measure; install and rollout stand for all groups that begin so.",
+            HelpName = "GROUP",
+            AllowMultipleArgumentsPerToken = true,
+        };
+        var compare = new Option<FileInfo?>("--compare") { Description = "The results.json of an earlier run: shows what got slower." };
+        var command = new Command("all", "Every goal of speed and size beside its rival, on one page in artifacts/bench.")
+        {
+            version,
+            only,
+            rounds,
+            sizes,
+            writes,
+            compare,
+        };
+        command.SetAction(
+            (parsed, cancellationToken) =>
+                new SuiteBenchmark(
+                    parsed.GetValue(version),
+                    SuiteOptions.Of(parsed.GetValue(rounds), parsed.GetValue(sizes)!, parsed.GetValue(writes)),
+                    parsed.GetValue(only) ?? [],
+                    parsed.GetValue(compare)?.FullName,
+                    new Progress(Console.Out)
+                ).RunAsync(cancellationToken)
+        );
         return command;
     }
 
@@ -40,7 +81,7 @@ internal static class BenchCommand
         };
         command.SetAction(
             (parsed, cancellationToken) =>
-                new Benchmarks.BootstrapBenchmark(
+                new BootstrapBenchmark(
                     parsed.GetValue(version),
                     parsed.GetValue(nodes)!,
                     parsed.GetValue(without),
@@ -66,11 +107,11 @@ internal static class BenchCommand
         var scenarios = new Option<string[]>("--scenario")
         {
             Description = "What to measure.",
-            DefaultValueFactory = _ => [.. Benchmarks.RolloutScenario.All.Select(scenario => scenario.Name)],
+            DefaultValueFactory = _ => [.. RolloutScenario.All.Select(scenario => scenario.Name)],
             AllowMultipleArgumentsPerToken = true,
         };
-        scenarios.AcceptOnlyFromAmong([.. Benchmarks.RolloutScenario.All.Select(scenario => scenario.Name)]);
-        var writes = new Option<int>("--writes") { Description = "Writes per second through etcd.", DefaultValueFactory = _ => 500 };
+        scenarios.AcceptOnlyFromAmong([.. RolloutScenario.All.Select(scenario => scenario.Name)]);
+        var writes = Writes();
         var requests = new Option<int>("--requests")
         {
             Description = "Requests per second on each way to the API.",
@@ -90,7 +131,7 @@ internal static class BenchCommand
         };
         command.SetAction(
             (parsed, cancellationToken) =>
-                new Benchmarks.RolloutBenchmark(
+                new RolloutBenchmark(
                     parsed.GetValue(version),
                     parsed.GetValue(nodes)!,
                     parsed.GetValue(existing),
@@ -105,7 +146,7 @@ internal static class BenchCommand
     private static Command CreateEndpoint()
     {
         var version = Version();
-        string[] names = [.. Benchmarks.EndpointBenchmark.Faults.Select(fault => fault.Name)];
+        string[] names = [.. EndpointBenchmark.Faults.Select(fault => fault.Name)];
         var faults = new Option<string[]>("--fault")
         {
             Description = "What to measure.",
@@ -123,7 +164,7 @@ internal static class BenchCommand
         };
         command.SetAction(
             (parsed, cancellationToken) =>
-                new Benchmarks.EndpointBenchmark(parsed.GetValue(version), parsed.GetValue(faults)!, new Progress(Console.Out)).RunAsync(
+                new EndpointBenchmark(parsed.GetValue(version), parsed.GetValue(faults)!, new Progress(Console.Out)).RunAsync(
                     cancellationToken
                 )
         );
@@ -147,9 +188,7 @@ internal static class BenchCommand
         };
         command.SetAction(
             (parsed, cancellationToken) =>
-                new Benchmarks.ReconcileBenchmark([.. parsed.GetValue(objects)!.Order()], new Progress(Console.Out)).RunAsync(
-                    cancellationToken
-                )
+                new ReconcileBenchmark([.. parsed.GetValue(objects)!.Order()], new Progress(Console.Out)).RunAsync(cancellationToken)
         );
         return command;
     }
@@ -157,7 +196,7 @@ internal static class BenchCommand
     private static Command CreateReplace()
     {
         var version = Version();
-        var writes = new Option<int>("--writes") { Description = "Writes per second through etcd.", DefaultValueFactory = _ => 500 };
+        var writes = Writes();
         var command = new Command(
             "replace",
             "Members of etcd replaced under load: time to three voters, longest gap of writes, lost writes."
@@ -168,7 +207,7 @@ internal static class BenchCommand
         };
         command.SetAction(
             (parsed, cancellationToken) =>
-                new Benchmarks.ReplaceBenchmark(
+                new ReplaceBenchmark(
                     parsed.GetValue(version),
                     new LoadOptions { EtcdWritesPerSecond = parsed.GetValue(writes), ApiRequestsPerSecond = 5 },
                     new Progress(Console.Out)
@@ -196,7 +235,7 @@ internal static class BenchCommand
         };
         command.SetAction(
             (parsed, cancellationToken) =>
-                new Benchmarks.BackupBenchmark(
+                new BackupBenchmark(
                     parsed.GetValue(version),
                     parsed.GetValue(sizes)!,
                     parsed.GetValue(rounds),
@@ -223,7 +262,7 @@ internal static class BenchCommand
         };
         command.SetAction(
             (parsed, cancellationToken) =>
-                new Benchmarks.RestoreBenchmark(
+                new RestoreBenchmark(
                     parsed.GetValue(version),
                     parsed.GetValue(sizes)!,
                     parsed.GetValue(rounds),
@@ -242,6 +281,9 @@ internal static class BenchCommand
             DefaultValueFactory = _ => [100, 1000],
             AllowMultipleArgumentsPerToken = true,
         };
+
+    private static Option<int> Writes() =>
+        new("--writes") { Description = "Writes per second through etcd.", DefaultValueFactory = _ => 500 };
 
     private static Option<int> Rounds() =>
         new("--rounds") { Description = "How often everything is measured.", DefaultValueFactory = _ => 3 };

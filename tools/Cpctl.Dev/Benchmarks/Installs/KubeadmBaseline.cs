@@ -1,0 +1,97 @@
+using System.Diagnostics;
+using Cpctl.Api.Contract.Resources;
+using Cpctl.DevCluster;
+using Cpctl.DevCluster.Clusters;
+using Cpctl.DevCluster.Installation;
+using Cpctl.DevCluster.Nodes;
+using Cpctl.DevCluster.Releases;
+
+namespace Cpctl.Dev.Benchmarks.Installs;
+
+/// <summary>
+/// `kubeadm init`, then a join for each other node, one after the other, as its documentation has it. Preflight is left out (it wants
+/// crictl) and so are the addons (cpctl installs none): both are in kubeadm's favour.
+/// </summary>
+internal sealed class KubeadmBaseline(Cluster cluster, Toolchain toolchain, Progress progress)
+{
+    private const string ConfigurationPath = "/root/kubeadm.yaml";
+
+    /// <summary>From this minor on, kubeadm writes etcd's manifest for 3.6. It waits for minutes when its etcd does not start.</summary>
+    private const int FirstWithEtcd36 = 34;
+
+    /// <summary>Looks at the binaries only, so that nobody waits for images or a published cpctl to learn that they won't do.</summary>
+    /// <exception cref="InvalidOperationException">kubeadm is missing, or can't run this etcd.</exception>
+    public static async Task CheckAsync(string? version, Progress progress, CancellationToken cancellationToken)
+    {
+        var kubernetes = await KubernetesRelease.FindAsync(version, progress, cancellationToken);
+        if (!File.Exists(kubernetes.Binary("kubeadm")))
+            throw new InvalidOperationException($"{kubernetes.Folder} has no kubeadm to compare with. Add that of {kubernetes.Version}.");
+        if (Refusal(kubernetes, await EtcdRelease.FindAsync(progress, cancellationToken)) is { } refusal)
+            throw new InvalidOperationException(refusal);
+    }
+
+    /// <returns>Null when kubeadm can run this etcd.</returns>
+    internal static string? Refusal(KubernetesRelease kubernetes, EtcdRelease etcd) =>
+        ReleaseVersion.TryParse(kubernetes.Version)?.Minor >= FirstWithEtcd36 && etcd.Minor < 6
+            ? $"kubeadm {kubernetes.Version} needs etcd 3.6 or later, and {etcd.Folder} has {etcd.Version}. "
+                + $"Name a folder with a later etcd in {EtcdRelease.Variable}."
+            : null;
+
+    public async Task<Installation> InstallAsync(IReadOnlyList<Node> nodes, CancellationToken cancellationToken)
+    {
+        var endpoint = await new Installer(cluster, toolchain, progress).EndpointAsync(nodes[0], cancellationToken);
+        foreach (var node in nodes)
+            await node.WriteFileAsync(ConfigurationPath, KubeadmFiles.Configuration(toolchain, endpoint, node.Address), cancellationToken);
+        var steps = new List<(string, TimeSpan)>();
+        var watch = Stopwatch.StartNew();
+        var output = await RunAsync(
+            "kubeadm init",
+            nodes[0],
+            ["kubeadm", "init", "--config", ConfigurationPath, "--skip-phases=addon,preflight", "--upload-certs"],
+            steps,
+            cancellationToken
+        );
+        var join = KubeadmJoin.Parse(output);
+        foreach (var node in nodes.Skip(1))
+        {
+            await RunAsync(
+                "kubeadm join",
+                node,
+                [
+                    "kubeadm",
+                    "join",
+                    endpoint,
+                    "--token",
+                    join.Token,
+                    "--discovery-token-ca-cert-hash",
+                    join.Hash,
+                    "--control-plane",
+                    "--certificate-key",
+                    join.CertificateKey,
+                    "--apiserver-advertise-address",
+                    node.Address,
+                    "--skip-phases=preflight",
+                    "--cri-socket",
+                    "unix:///run/containerd/containerd.sock",
+                ],
+                steps,
+                cancellationToken
+            );
+        }
+        return new Installation(steps, watch.Elapsed);
+    }
+
+    private async Task<string> RunAsync(
+        string title,
+        Node node,
+        string[] command,
+        List<(string, TimeSpan)> steps,
+        CancellationToken cancellationToken
+    )
+    {
+        var watch = Stopwatch.StartNew();
+        var result = await progress.StepAsync($"{node.Name}: {title}", () => node.ExecAsync(command, cancellationToken: cancellationToken));
+        steps.Add(($"{node.Name}: {title}", watch.Elapsed));
+        return result.EnsureSuccess().Output;
+    }
+}
