@@ -95,7 +95,11 @@ internal sealed class Leadership(
     {
         var started = services.Time.GetTimestamp();
         while (!await IsThereAsync(cancellationToken))
-            await Task.Delay(services.Time.GetElapsedTime(started) < FirstPeriod ? FirstInterval : LaterInterval, services.Time, cancellationToken);
+            await Task.Delay(
+                services.Time.GetElapsedTime(started) < FirstPeriod ? FirstInterval : LaterInterval,
+                services.Time,
+                cancellationToken
+            );
     }
 
     private async Task<bool> IsThereAsync(CancellationToken cancellationToken)

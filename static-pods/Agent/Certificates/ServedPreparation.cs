@@ -71,7 +71,10 @@ internal sealed class ServedPreparation(
 
     private async Task CompareAsync(CancellationToken cancellationToken)
     {
-        var seen = await Task.WhenAll(files.Certificates.Select(certificate => served(certificate.Name, cancellationToken)));
+        // In a first install the servers are just starting, and would let the agent wait for seconds.
+        var seen = File.Exists(paths.BootstrapEtcdEndpointFile)
+            ? new string?[files.Certificates.Count]
+            : await Task.WhenAll(files.Certificates.Select(certificate => served(certificate.Name, cancellationToken)));
         Certificates =
         [
             .. files.Certificates.Zip(seen, (certificate, shown) =>

@@ -35,6 +35,10 @@ internal static class StartingSteps
             // Its successor is a matter of handing over, not of starting.
             ComponentNames.Agent => node.SelfPodName is not null,
 
+            // While it starts, it ends at the first write that fails, and some do when the API server leaves the temporary etcd. Its
+            // successor would wait 15 s for the lease.
+            ComponentNames.ControllerManager when node.Failover == EtcdFailoverState.Temporary => false,
+
             // They exit when this node's API server does not answer within some seconds.
             _ => node.Redirect is not null || (node.Target.Pod(ComponentNames.ApiServer) is { } server && node.RunOf(server) is not null),
         };
