@@ -2,6 +2,7 @@ using Cpctl.Api.Node;
 using Cpctl.Bootstrap.Members;
 using Cpctl.Etcd.Client;
 using Cpctl.Etcd.Membership;
+using Cpctl.StaticPods.Agent.State;
 
 namespace Cpctl.Bootstrap.Reset;
 
@@ -32,7 +33,7 @@ internal sealed class ResetObserver(NodePaths paths, TimeProvider time)
         if (!view.IsLinearizable)
         {
             // The last voter's own etcd being down is no reason to keep it: there is nobody else to harm.
-            var alone = view.Members.Count > 0 && view.Voters.All(member => member.Id == own?.Id);
+            var alone = IsBeingInstalled() || (view.Members.Count > 0 && view.Voters.All(member => member.Id == own?.Id));
             return new ResetSituation(
                 identity,
                 traces,
@@ -46,6 +47,9 @@ internal sealed class ResetObserver(NodePaths paths, TimeProvider time)
         var others = view.Voters.Where(member => member.Id != own?.Id && member.Info.Name != MembershipRequests.BootstrapName).ToList();
         return new ResetSituation(identity, traces, own is not null, others.Count, others.Count(member => member.IsHealthy), null);
     }
+
+    /// <summary>The first node of a cluster, before it has committed a revision: its member has no peer but the temporary one.</summary>
+    private bool IsBeingInstalled() => File.Exists(paths.BootstrapEtcdEndpointFile) && AppliedRevision.Of(paths) is null;
 
     private bool HasMemberData() => NodeTraces.Contents(paths.EtcdDataDirectory).Any();
 }

@@ -3,8 +3,8 @@ using Cpctl.Api.Contract.Resources;
 namespace Cpctl.Etcd.Membership;
 
 /// <summary>
-/// A downgrade is enabled exactly while the nodes are to run an older minor release than the one that the data is written for. Source:
-/// etcd's downgrade guides. Pure.
+/// Enables a downgrade when the nodes are to run an older minor release than the one that the data is written for, and cancels one that is
+/// in the way. Source: etcd's downgrade guides. Pure.
 /// </summary>
 internal static class DowngradeStep
 {
@@ -17,7 +17,14 @@ internal static class DowngradeStep
             return null;
 
         if (view.DowngradeTo is { } enabled)
-            return wanted.IsNewerMinorThan(enabled) ? new MembershipStep.CancelDowngrade(enabled, wanted) : null;
+        {
+            // No new member starts while one is enabled (allowedVersionRange in etcd's cluster_util.go). Without it, the data stays as it
+            // is for as long as a member does not answer or runs the older release; after that it is enabled again.
+            return wanted.IsNewerMinorThan(enabled) ? new MembershipStep.CancelDowngrade(enabled, $"the nodes are to run {wanted}")
+                : view.Learners.Any(learner => learner.IsDown)
+                    ? new MembershipStep.CancelDowngrade(enabled, "a new member has to start first")
+                : null;
+        }
 
         if (view.IsReadableBy(wanted))
             return null;
@@ -27,4 +34,11 @@ internal static class DowngradeStep
             ? new MembershipStep.Wait($"the downgrade to etcd {wanted} needs every member, and {unhealthy.Info.Display} is unhealthy")
             : new MembershipStep.EnableDowngrade(wanted);
     }
+
+    /// <summary>A node may join with the older release, which the cluster refuses until its data is prepared for it.</summary>
+    /// <returns><paramref name="add"/>, or why it waits.</returns>
+    public static MembershipStep Before(MembershipStep.AddLearner add, ClusterView view, ReleaseVersion? wanted) =>
+        wanted is null || view.IsReadableBy(wanted)
+            ? add
+            : new MembershipStep.Wait($"{add.NodeName} joins when the members have prepared their data for etcd {wanted}");
 }

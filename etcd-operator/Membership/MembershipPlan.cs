@@ -34,13 +34,13 @@ public static class MembershipPlan
         if (leaving is not (null or MembershipStep.Wait))
             return leaving;
 
-        var joining = JoiningStep.Next(view, requests, clock, limits);
-        if (joining is MembershipStep.AddLearner)
-            return joining;
-
         var downgrade = DowngradeStep.Next(view, requests.Release);
-        return downgrade is not (null or MembershipStep.Wait)
-            ? downgrade
+        if (downgrade is not (null or MembershipStep.Wait))
+            return downgrade;
+
+        var joining = JoiningStep.Next(view, requests, clock, limits);
+        return joining is MembershipStep.AddLearner add
+            ? DowngradeStep.Before(add, view, requests.Release)
             : learner ?? moved ?? leaving ?? joining ?? downgrade ?? new MembershipStep.Nothing();
     }
 }

@@ -34,6 +34,6 @@ public abstract record MembershipStep
     /// <summary>Has the members prepare their data for an older minor release.</summary>
     internal sealed record EnableDowngrade(ReleaseVersion To) : MembershipStep;
 
-    /// <summary>Ends a downgrade that the nodes are not to follow.</summary>
-    internal sealed record CancelDowngrade(ReleaseVersion To, ReleaseVersion Wanted) : MembershipStep;
+    /// <summary>Ends a downgrade that the nodes are not to follow, or that keeps a new member from starting.</summary>
+    internal sealed record CancelDowngrade(ReleaseVersion To, string Reason) : MembershipStep;
 }

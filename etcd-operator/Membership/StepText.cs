@@ -15,7 +15,7 @@ internal static class StepText
             MembershipStep.RemoveStaleLearner s => $"removed learner {MemberId.ToText(s.MemberId)}: {s.Reason}",
             MembershipStep.RemoveVoter s => $"removed voter {s.Name}: {s.Reason}",
             MembershipStep.EnableDowngrade s => $"enabled the downgrade to {s.To}",
-            MembershipStep.CancelDowngrade s => $"cancelled the downgrade to {s.To.Major}.{s.To.Minor}: the nodes are to run {s.Wanted}",
+            MembershipStep.CancelDowngrade s => $"cancelled the downgrade to {s.To.Major}.{s.To.Minor}: {s.Reason}",
             MembershipStep.Wait s => s.Reason,
             _ => "nothing to do",
         };

@@ -1,5 +1,6 @@
 using System.Buffers.Binary;
 using System.Text;
+using Cpctl.Api.Contract.Resources;
 using Cpctl.Etcd.Database;
 
 namespace Cpctl.Etcd.Restoration;
@@ -82,9 +83,16 @@ internal sealed class RestoredDatabase : IBoltVisitor
             _leftOut.Add(mode);
         else if (IsCopied(_bucket))
             _writer.Add(key, value);
-        else if (_bucket == "meta" && key.SequenceEqual(MetaKeys.StorageVersion))
+        else if (_bucket == "meta" && key.SequenceEqual(MetaKeys.StorageVersion) && HasOwnLayout(value))
             _meta[Text(key)] = value.ToArray();
     }
+
+    /// <summary>
+    /// Databases of 3.5 to 3.7 differ only in this key, which etcd sets by itself (schemaChanges in its storage/schema). Without it, a
+    /// backup from the beginning of a downgrade is read by the older etcd that its spec names.
+    /// </summary>
+    private static bool HasOwnLayout(ReadOnlySpan<byte> storageVersion) =>
+        ReleaseVersion.TryParse(Text(storageVersion)) is not { Major: 3, Minor: <= 7 };
 
     private static bool IsCopied(string bucket) =>
         bucket is not ("members" or "meta") && !Emptied.Contains(bucket) && !Auth.Contains(bucket);

@@ -83,6 +83,9 @@ public static class EtcdVersionTable
         if (to.Minor < from.Minor - (from.Minor >= SupportedReleases.DowngradesSinceEtcdMinor ? 1 : 0))
             return $"etcd {to} can't read the data of {from}";
 
+        if (from.Minor == 6 && to.Minor == 5 && to < FirstThatRepairsPromotions)
+            return $"etcd {to} can't be upgraded to 3.6 again: choose {FirstThatRepairsPromotions} or a later 3.5 release";
+
         return from.Minor == 5 && to.Minor == 6 && from < FirstThatRepairsPromotions
             ? $"etcd {from} may contain learner promotions that 3.6 rejects: first upgrade to {FirstThatRepairsPromotions} or a later 3.5 release"
             : null;

@@ -3,6 +3,7 @@ using System.Text.Json.Nodes;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.DevCluster.Installation;
 using Cpctl.DevCluster.Nodes;
+using Cpctl.EndToEnd.Tests.Members;
 using Cpctl.EndToEnd.Tests.Rollouts;
 
 namespace Cpctl.EndToEnd.Tests.Upgrades;
@@ -164,21 +165,25 @@ public sealed class UpgradeTests(SharedCluster cluster)
         Assert.Equal(revisions, await edit.NumbersAsync(Cancellation));
     }
 
-    /// <summary>A downgrade that is called off before any node has begun; then a whole one and the upgrade again, under writes.</summary>
+    /// <summary>
+    /// A downgrade in which a member loses its data, and that is called off before any node has begun; then a whole one and the upgrade
+    /// again, under writes.
+    /// </summary>
     private async Task DowngradeAsync()
     {
         var first = cluster.Nodes[0];
-        await using var load = await cluster.LoadAsync(WritesPerSecond);
-        var from = load.Clock.Now;
-
         Assert.Equal(0, (await first.CpctlAsync("rollout", "pause")).ExitCode);
         await Edit.SetAsync("etcd", "version", OldEtcd, Cancellation);
+        await IsWrittenForAsync(OldEtcd);
+        await RejoinsAsync(cluster.Nodes[2]);
         await IsWrittenForAsync(OldEtcd);
         await Edit.SetAsync("etcd", "version", NewEtcd, Cancellation);
         await IsWrittenForAsync(NewEtcd);
         Assert.Equal(0, (await first.CpctlAsync("rollout", "resume")).ExitCode);
         Assert.Equal(0, (await first.CpctlAsync("rollout", "status", "--watch")).ExitCode);
 
+        await using var load = await cluster.LoadAsync(WritesPerSecond);
+        var from = load.Clock.Now;
         foreach (var version in new[] { OldEtcd, NewEtcd })
         {
             var (began, before) = (load.Clock.Now, (await Edit.NumbersAsync(Cancellation)).Max());
@@ -198,6 +203,16 @@ public sealed class UpgradeTests(SharedCluster cluster)
                 $"none of {report.Acknowledged} acknowledged writes lost; longest time without any {report.Etcd.WriteGap?.Length.TotalMilliseconds:0} ms"
             )
         );
+    }
+
+    private static async Task RejoinsAsync(Node node)
+    {
+        await MemberFaults.DamageAsync(node, "rm -r member");
+        await Eventually.HoldsAsync($"{node.Name} votes again", OfOneNode, async () =>
+        {
+            await node.EtcdctlAsync("endpoint health");
+            return null;
+        });
     }
 
     private Task IsWrittenForAsync(string etcd) => Eventually.HoldsAsync($"the data is written for {etcd}", OfOneNode, async () =>

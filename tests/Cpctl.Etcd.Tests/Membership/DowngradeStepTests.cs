@@ -37,6 +37,19 @@ public sealed class DowngradeStepTests
         );
 
     [Fact]
+    public void Next_NodeJoinsDuringADowngrade_IsAddedToPreparedDataAndStartsWithoutTheDowngrade()
+    {
+        var requests = Requests(Stays(1), Joins(2)) with { Release = ReleaseVersion.Parse("3.6.13") };
+        MembershipStep Step(params ObservedMember[] members) => MembershipPlan.Next(Of(members), requests, Clock());
+
+        Assert.IsType<MembershipStep.EnableDowngrade>(Step(Storing(1, "3.7.0")));
+        Assert.IsType<MembershipStep.Wait>(Step(Storing(1, "3.7.0", "3.6.0")));
+        Assert.IsType<MembershipStep.AddLearner>(Step(Storing(1, "3.6.0", "3.6.0")));
+        Assert.IsType<MembershipStep.CancelDowngrade>(Step(Storing(1, "3.6.0", "3.6.0"), UnstartedLearner(2)));
+        Assert.IsType<MembershipStep.Wait>(Step(Storing(1, "3.6.0"), UnstartedLearner(2)));
+    }
+
+    [Fact]
     public void Next_MembersDisagree_TheOneWithTheNewestDataCounts() =>
         Assert.Equal("nothing to do", Next("3.6.13", Storing(1, "3.7.0"), Storing(2, "3.7.0", "3.6.0", applied: 5_001), Voter(3)));
 

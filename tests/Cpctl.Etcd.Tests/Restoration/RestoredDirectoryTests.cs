@@ -75,7 +75,7 @@ public sealed class RestoredDirectoryTests : IDisposable
         Assert.Equal((1, 1), (content.Keys, content.LeasedKeys));
         var report = Inspect();
         Assert.Equal(
-            [("alarm", 0L), ("cluster", 1L), ("key", 1L), ("lease", 0L), ("members", 1L), ("members_removed", 0L), ("meta", 5L)],
+            [("alarm", 0L), ("cluster", 1L), ("key", 1L), ("lease", 0L), ("members", 1L), ("members_removed", 0L), ("meta", 4L)],
             report.Buckets.Select(bucket => (bucket.Name, bucket.Entries))
         );
         Assert.Equal((Member.MemberId, "bootstrap"), (report.Members[0].Id, report.Members[0].Name));

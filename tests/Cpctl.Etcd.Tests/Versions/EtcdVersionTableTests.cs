@@ -66,6 +66,7 @@ public sealed class EtcdVersionTableTests
     [InlineData("3.4.23", "3.6.11", false)]
     [InlineData("3.5.30", "3.4.44", false)]
     [InlineData("3.6.11", "3.5.30", true)]
+    [InlineData("3.6.11", "3.5.25", false)]
     [InlineData("3.7.1", "3.6.11", true)]
     [InlineData("3.7.1", "3.5.30", false)]
     [InlineData("3.5.30", "3.5.16", true)]
