@@ -118,7 +118,7 @@ internal sealed class WatchStream<T>
         }
     }
 
-    /// <summary>Only its metadata means anything. The rest is an empty object of the kind, with null in fields that are never null.</summary>
+    /// <summary>Only its metadata counts. The rest is an empty object of the kind, with null in fields that are never null.</summary>
     private T Bookmark(JsonElement body) =>
         JsonSerializer.Deserialize($"{{\"metadata\":{body.GetProperty("metadata").GetRawText()}}}", _type.Json)!;
 

@@ -3,7 +3,7 @@ using Cpctl.StaticPods.Revisions;
 
 namespace Cpctl.StaticPods.Agent.State;
 
-/// <summary>Gives the first node's agent its revision before any API could, so that it starts everything while the API server starts.</summary>
+/// <summary>Gives the first node's agent its revision before there is an API: it starts its pods beside the API server.</summary>
 public static class FirstRevision
 {
     /// <summary>Call it before the agent starts: it reads its state once. Can be repeated until then.</summary>
