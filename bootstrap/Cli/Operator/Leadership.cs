@@ -95,11 +95,10 @@ internal sealed class Leadership(
     {
         var started = services.Time.GetTimestamp();
         while (!await IsThereAsync(cancellationToken))
-            await Task.Delay(
-                services.Time.GetElapsedTime(started) < FirstPeriod ? FirstInterval : LaterInterval,
-                services.Time,
-                cancellationToken
-            );
+        {
+            var interval = services.Time.GetElapsedTime(started) < FirstPeriod ? FirstInterval : LaterInterval;
+            await Task.Delay(interval, services.Time, cancellationToken);
+        }
     }
 
     private async Task<bool> IsThereAsync(CancellationToken cancellationToken)
