@@ -73,7 +73,7 @@ public sealed partial class ConditionReferenceTests
     /// <summary>The operator's controllers of members name their events after their steps.</summary>
     private static IEnumerable<string> Steps(Type steps) =>
         steps
-            .GetNestedTypes()
+            .GetNestedTypes(BindingFlags.Public | BindingFlags.NonPublic)
             .Where(step => step.Name is not (nameof(MembershipStep.Nothing) or nameof(MembershipStep.Wait)))
             .Select(step => $"Etcd{step.Name}");
 

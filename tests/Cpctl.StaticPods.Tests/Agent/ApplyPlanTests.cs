@@ -69,7 +69,8 @@ public sealed class ApplyPlanTests
                 if (ApplyPlan.Next(node) is ApplyStep.WriteManifest({ Component: ComponentNames.Etcd }))
                 {
                     Assert.True(node.ManifestsOf(ComponentNames.Etcd).Count() <= 1);
-                    Assert.True(node.Etcd.HasIdentity);
+                    // A first install's launcher waits for the identity, and has no data that it could start on.
+                    Assert.True(node.Etcd.HasIdentity || node is { Failover: EtcdFailoverState.Temporary, Etcd.HasData: false });
                 }
             },
             iter: 20_000
