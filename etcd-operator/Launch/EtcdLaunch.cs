@@ -29,8 +29,8 @@ public static class EtcdLaunch
         if (await new Predecessor(time, log).WaitAsync(options.WaitPorts, data.Database, options.WaitTimeout) is { } held)
             return Give(log, LaunchExit.Busy, $"after {options.WaitTimeout.TotalSeconds:0} s {held}");
 
-        if (!data.HasLog)
-            await WaitForIdentityAsync(options, time);
+        if (!data.HasLog && !File.Exists(options.IdentityFile))
+            await WaitForIdentityAsync(options, log, time);
 
         // Read after the wait: the agent may have written it meanwhile.
         MemberIdentity identity;
@@ -73,8 +73,9 @@ public static class EtcdLaunch
         ];
 
     /// <summary>A first node starts its container before the cluster has a member for it.</summary>
-    private static async Task WaitForIdentityAsync(LaunchOptions options, TimeProvider time)
+    private static async Task WaitForIdentityAsync(LaunchOptions options, TextWriter log, TimeProvider time)
     {
+        log.WriteLine($"cpctl etcd-launch: waiting up to {options.WaitTimeout.TotalSeconds:0} s for {options.IdentityFile}");
         var start = time.GetTimestamp();
         while (!File.Exists(options.IdentityFile) && time.GetElapsedTime(start) < options.WaitTimeout)
             await Task.Delay(Predecessor.Poll, time);
