@@ -2,7 +2,7 @@ namespace Cpctl.StaticPods.Agent.Etcd;
 
 /// <summary>
 /// What etcd says when it ends because its data is damaged: it finds that before it serves, and would find it at every start.
-/// Sources: etcd 3.4 to 3.6 (wal, snap, corrupt check, backend), raft's log, bbolt's assertions; each was provoked on a copy where that was
+/// Sources: etcd 3.4 to 3.7 (wal, snap, corrupt check, backend), raft's log, bbolt's assertions; each was provoked on a copy where that was
 /// possible.
 /// </summary>
 internal static class CorruptionMessages
@@ -18,7 +18,7 @@ internal static class CorruptionMessages
         "wal: file not found",
         "cannot be repaired",
         "wal: slice bounds out of range",
-        "proto: illegal wireType",
+        "wal: max entry size limit exceeded",
         "failed to find database snapshot file",
         "failed to recover v3 backend from snapshot",
         // bbolt.
@@ -34,10 +34,21 @@ internal static class CorruptionMessages
         "SIGBUS",
     ];
 
+    /// <summary>
+    /// A damaged record of the log fails in the decoder of protocol buffers, which has dozens of messages behind this prefix (with a space
+    /// or a no-break space after it). So does a client's malformed request, which etcd survives.
+    /// </summary>
+    private static readonly string[] DecoderErrors = ["\"error\":\"proto:", "\"error\": \"proto:", "unmarshal should never fail"];
+
+    /// <summary>What marks the line with which etcd ends: in its JSON log, in its console log, and in a panic of Go.</summary>
+    private static readonly string[] EndMarks = ["\"level\":\"fatal\"", "\tfatal\t", "panic: "];
+
     /// <summary>The first line that tells of damage, shortened; null when none does.</summary>
     public static string? Find(IEnumerable<string> lines)
     {
-        var line = lines.FirstOrDefault(text => Array.Exists(Signs, sign => text.Contains(sign, StringComparison.Ordinal)));
+        var line = lines.FirstOrDefault(text => HasAny(text, Signs) || (HasAny(text, EndMarks) && HasAny(text, DecoderErrors)));
         return line is { Length: > 300 } ? string.Concat(line.AsSpan(0, 299), "…") : line;
     }
+
+    private static bool HasAny(string text, string[] parts) => Array.Exists(parts, part => text.Contains(part, StringComparison.Ordinal));
 }
