@@ -31,7 +31,7 @@ internal sealed class RetainedObjects(Node node)
         }
         export -f make
         seq 1 COUNT | xargs -P 4 -I{} bash -c 'make {}'
-        curl -s "$api/apis/cpctl.dev/v1alpha1/controlplanenodes?labelSelector=cpctl.dev%2Fbench%3Dtrue" | grep -o '"name":"bench-[0-9]*"' | wc -l
+        curl -s "$api/apis/cpctl.dev/v1alpha1/controlplanenodes?labelSelector=cpctl.dev%2Fbench%3Dtrue" | grep -o '"name": *"bench-[0-9]*"' | wc -l
         """;
 
     private const string Clear = """
