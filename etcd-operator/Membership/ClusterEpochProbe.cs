@@ -13,6 +13,39 @@ public sealed class ClusterEpochProbe(EtcdMemberPool pool, TimeProvider time)
     private static readonly TimeSpan Fresh = TimeSpan.FromSeconds(3);
 
     private (ClusterChoice Choice, ulong? Own, long Epoch, HashSet<string> Asked, long At)? _last;
+    private bool _wasAlone;
+
+    /// <summary>
+    /// Observes the cluster that counts. While members of the own cluster answer at all addresses there is no other, and nobody is asked
+    /// twice. Parameters and exceptions are those of <see cref="LookAsync"/>.
+    /// </summary>
+    public async Task<(ClusterChoice Choice, ClusterView View)> ObserveAsync(
+        ClusterObserver observer,
+        IReadOnlyCollection<string> endpoints,
+        ulong? own,
+        long epoch,
+        CancellationToken cancellationToken
+    )
+    {
+        if (_wasAlone && await observer.ObserveAsync(endpoints, cancellationToken) is var seen && IsAlone(seen, endpoints, own))
+            return (new ClusterChoice(own, epoch, [.. endpoints]), seen);
+
+        var choice = await LookAsync(endpoints, own, epoch, cancellationToken);
+        var view = choice.Of(await observer.ObserveAsync(choice.Endpoints, cancellationToken));
+        _wasAlone = IsAlone(view, endpoints, own);
+        return (choice, view);
+    }
+
+    /// <summary>A member of the own cluster has answered under its id at each endpoint. The loopback address is a second one of a node.</summary>
+    internal static bool IsAlone(ClusterView view, IEnumerable<string> endpoints, ulong? own) =>
+        view.IsLinearizable
+        && view.ClusterId == own
+        && endpoints.All(endpoint =>
+            endpoint == EtcdUrls.Local
+            || view.Members.Any(member =>
+                member.Status?.ClusterId == own && string.Equals(member.Info.ClientUrl, endpoint, StringComparison.OrdinalIgnoreCase)
+            )
+        );
 
     /// <summary>Never throws for a member that does not answer.</summary>
     /// <param name="endpoints">https://host:port.</param>

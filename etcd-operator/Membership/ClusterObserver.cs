@@ -7,7 +7,13 @@ namespace Cpctl.Etcd.Membership;
 /// </summary>
 public sealed class ClusterObserver(EtcdMemberPool pool)
 {
-    /// <summary>Never throws for a member that does not answer: that is what the view tells. All members are asked at once.</summary>
+    /// <summary>A member that works gives its list in milliseconds.</summary>
+    private static readonly TimeSpan HeadStart = TimeSpan.FromMilliseconds(100);
+
+    /// <summary>The endpoint that gave the last list.</summary>
+    private volatile string? _lastSource;
+
+    /// <summary>Never throws for a member that does not answer: that is what the view tells.</summary>
     /// <param name="endpoints">
     /// https://host:port of members that may exist; the first that answers gives the list, the list gives the rest.
     /// </param>
@@ -43,9 +49,19 @@ public sealed class ClusterObserver(EtcdMemberPool pool)
     )
     {
         using var enough = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        var asked = endpoints.Select(pool.At).Distinct().Select(async m => (Member: m, List: await ask(m, enough.Token))).ToList();
+        var last = _lastSource;
+        var asked = new List<Task<(string Endpoint, MemberList List)>>();
+        foreach (var endpoint in endpoints.Distinct(StringComparer.OrdinalIgnoreCase).OrderByDescending(one => one == last))
+        {
+            asked.Add(AskAsync(endpoint));
+
+            // Agents and operators look all the time: while one member answers at once, the others are not asked.
+            if (endpoint == last && await SucceedsSoonAsync(asked[0]))
+                break;
+        }
+
         string? problem = null;
-        (EtcdMember, MemberList)? found = null;
+        (string Endpoint, MemberList List)? found = null;
         await foreach (var answer in Task.WhenEach(asked).WithCancellation(CancellationToken.None))
         {
             try
@@ -63,7 +79,17 @@ public sealed class ClusterObserver(EtcdMemberPool pool)
             }
         }
 
-        return (found?.Item1, found?.Item2, problem);
+        _lastSource = found?.Endpoint;
+        return (found is { } first ? pool.At(first.Endpoint) : null, found?.List, problem);
+
+        async Task<(string, MemberList)> AskAsync(string endpoint) => (endpoint, await ask(pool.At(endpoint), enough.Token));
+    }
+
+    /// <summary>By the system's clock, as the deadlines of the calls.</summary>
+    private static async Task<bool> SucceedsSoonAsync(Task call)
+    {
+        await call.WaitAsync(HeadStart, TimeProvider.System).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        return call.IsCompletedSuccessfully;
     }
 
     private async Task<ObservedMember> ObserveAsync(MemberInfo info, CancellationToken cancellationToken)

@@ -60,7 +60,13 @@ internal sealed class MembershipRound
         {
             var known = controlPlane.Status?.Etcd;
             ulong? own = MemberId.TryParse(known?.ClusterId, out var id) ? id : null;
-            var choice = await _epochProbe.LookAsync(KnownEndpoints.Of(nodes, controlPlane), own, known?.Epoch ?? 1, cancellationToken);
+            var (choice, seen) = await _epochProbe.ObserveAsync(
+                _observer,
+                KnownEndpoints.Of(nodes, controlPlane),
+                own,
+                known?.Epoch ?? 1,
+                cancellationToken
+            );
             if (own is not null && choice.ClusterId != own)
             {
                 // This operator's API stores in the etcd of before a recovery: what it knows of nodes is of no use to the other one.
@@ -68,7 +74,7 @@ internal sealed class MembershipRound
                 return RoundOutcome.Pending;
             }
 
-            view = choice.Of(await _observer.ObserveAsync(choice.Endpoints, cancellationToken)).Knowing(known);
+            view = seen.Knowing(known);
         }
         catch (Exception e) when (e is IOException or InvalidDataException)
         {

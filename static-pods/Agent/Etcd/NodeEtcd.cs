@@ -130,14 +130,15 @@ internal sealed class NodeEtcd : INodeEtcd, IDisposable
         try
         {
             // A majority of the nodes of before a recovery can boot and serve again: whoever answers first may not be who counts.
-            var choice = await _epochProbe.LookAsync(
+            var (choice, view) = await _epochProbe.ObserveAsync(
+                _observer,
                 EndpointsToAsk(identity, hints),
                 MemberId.TryParse(identity?.ClusterId, out var own) ? own : null,
                 identity?.Epoch ?? hints.Epoch,
                 cancellationToken
             );
             _hints = hints with { Epoch = Math.Max(hints.Epoch, choice.Epoch) };
-            return choice.Of(await _observer.ObserveAsync(choice.Endpoints, cancellationToken));
+            return view;
         }
         catch (Exception e) when (e is IOException or InvalidDataException or UnauthorizedAccessException)
         {
