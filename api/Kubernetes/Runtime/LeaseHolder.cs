@@ -16,6 +16,7 @@ internal sealed class LeaseHolder
     private readonly TimeProvider _time;
     private string? _observedVersion;
     private long _observedAt;
+    private Lease? _written;
 
     public LeaseHolder(IKubernetesClient client, LeaderElectorOptions options, TimeProvider time)
     {
@@ -28,6 +29,9 @@ internal sealed class LeaseHolder
 
     public async Task<LeaseState> TryHoldAsync(CancellationToken cancellationToken)
     {
+        if (await TryRenewWrittenAsync(cancellationToken))
+            return LeaseState.Held;
+
         var current = await _client.TryGetAsync(ResourceTypes.Leases, _options.Namespace, _options.Name, cancellationToken);
         if (current is not null)
         {
@@ -38,7 +42,7 @@ internal sealed class LeaseHolder
 
         try
         {
-            Observe(await WriteAsync(current, cancellationToken));
+            Observe(_written = await WriteAsync(current, cancellationToken));
             return LeaseState.Held;
         }
         catch (KubernetesApiException ex) when (ex.IsConflict || ex.IsAlreadyExists || ex.IsNotFound)
@@ -51,12 +55,32 @@ internal sealed class LeaseHolder
     /// <summary>Lets go, if the lease is still ours, so that the next holder need not wait for its expiry.</summary>
     public async Task ReleaseAsync(CancellationToken cancellationToken)
     {
+        _written = null;
         var current = await _client.TryGetAsync(ResourceTypes.Leases, _options.Namespace, _options.Name, cancellationToken);
         if (current?.Spec?.HolderIdentity != _options.Identity)
             return;
 
         var spec = current.Spec with { HolderIdentity = "", LeaseDurationSeconds = 1, RenewTime = _time.GetUtcNow() };
         await _client.ReplaceAsync(ResourceTypes.Leases, current with { Spec = spec }, cancellationToken);
+    }
+
+    /// <summary>One request instead of two: the API server refuses it when anybody has written the lease since we did.</summary>
+    private async Task<bool> TryRenewWrittenAsync(CancellationToken cancellationToken)
+    {
+        if (_written is not { } written)
+            return false;
+
+        _written = null;
+        try
+        {
+            Observe(_written = await WriteAsync(written, cancellationToken));
+            return true;
+        }
+        catch (KubernetesApiException)
+        {
+            // The lease is read now, which tells what has happened to it.
+            return false;
+        }
     }
 
     private Task<Lease> WriteAsync(Lease? current, CancellationToken cancellationToken)

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using Cpctl.Api.Kubernetes.Runtime;
 using Cpctl.Api.Tests.Testing;
 using Microsoft.Extensions.Logging.Abstractions;
@@ -24,19 +25,37 @@ public sealed class LeaderElectorTests
         Assert.Equal("a", _client.Lease!.Spec!.HolderIdentity);
     }
 
+    [Fact]
+    public async Task Run_Leading_RenewsWithoutReading()
+    {
+        await using var sut = Start("a");
+        await sut.LeadsAsync();
+
+        var calls = new ConcurrentBag<string>();
+        _client.Fault = made =>
+        {
+            calls.Add(made);
+            return null;
+        };
+        await _time.AdvanceAsync(TimeSpan.FromSeconds(30));
+
+        Assert.Equal(["replace"], calls.Distinct());
+    }
+
+    /// <summary>After a write whose outcome is unknown, the lease is read.</summary>
     [Theory]
-    [InlineData("get")]
     [InlineData("replace")]
-    public async Task Run_OneTransportError_DoesNotLoseLeadership(string call)
+    [InlineData("replace", "get")]
+    public async Task Run_TransportErrors_DoNotLoseLeadership(params string[] calls)
     {
         await using var sut = Start("a");
         await sut.LeadsAsync();
 
         var failed = 0;
-        _client.Fault = made => made == call && failed++ == 0 ? FakeLeaseClient.Unreachable : null;
+        _client.Fault = made => failed < calls.Length && made == calls[failed++] ? FakeLeaseClient.Unreachable : null;
         await _time.AdvanceAsync(TimeSpan.FromSeconds(30));
 
-        Assert.True(failed > 1);
+        Assert.Equal(calls.Length, failed);
         Assert.True(sut.Leads);
         Assert.Equal(1, sut.Terms);
     }
