@@ -17,6 +17,18 @@ internal static class OwnManifests
     /// <param name="server">Release of the API server; null when it is not known.</param>
     public static IReadOnlyList<JsonObject> For(ReleaseVersion? server) => [.. CrdCatalog.For(server), .. ClusterRbac.Manifests()];
 
+    /// <summary>The same objects, to look for them: definitions without their schemas.</summary>
+    public static IReadOnlyList<JsonObject> ToCheck() => [.. CrdCatalog.Names.Select(Definition), .. ClusterRbac.Manifests()];
+
+    /// <summary>Names a definition, and says nothing of its content.</summary>
+    public static JsonObject Definition(string name) =>
+        new()
+        {
+            ["apiVersion"] = ResourceTypes.Definitions.ApiVersion,
+            ["kind"] = "CustomResourceDefinition",
+            ["metadata"] = new JsonObject { ["name"] = name },
+        };
+
     public static OwnObjectsVersion VersionOf(string version, IEnumerable<JsonObject> manifests)
     {
         var text = string.Join('\n', manifests.Select(manifest => manifest.ToJsonString()));

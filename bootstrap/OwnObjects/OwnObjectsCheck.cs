@@ -1,5 +1,6 @@
 using System.Net;
 using System.Text.Json.Nodes;
+using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Kubernetes;
 
 namespace Cpctl.Bootstrap.OwnObjects;
@@ -31,8 +32,10 @@ internal static class OwnObjectsCheck
     {
         try
         {
-            return await client.TryGetAsync(manifest, cancellationToken) is { } stored
-                && (IsDefinition(manifest) || Holds(stored, manifest));
+            return IsDefinition(manifest)
+                ? await client.TryGetAsync(ResourceTypes.Definitions, null, (string)manifest["metadata"]!["name"]!, cancellationToken)
+                    is not null
+                : await client.TryGetAsync(manifest, cancellationToken) is { } stored && Holds(stored, manifest);
         }
         catch (KubernetesApiException e) when (e.Status == HttpStatusCode.Forbidden)
         {

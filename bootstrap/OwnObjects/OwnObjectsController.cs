@@ -38,6 +38,7 @@ public sealed partial class OwnObjectsController(
 
     private bool _hadProblem;
     private bool _isTurn;
+    private (ReleaseVersion? Server, OwnObjectsVersion Version)? _own;
 
     public string Name => "own-objects";
 
@@ -63,8 +64,8 @@ public sealed partial class OwnObjectsController(
     internal async Task EnsureAsync(CancellationToken cancellationToken)
     {
         var server = await TryReadAsync<JsonObject>(async () => await client.GetObjectAsync("/version", cancellationToken));
-        var manifests = OwnManifests.For(ReleaseVersion.TryParse(server?["gitVersion"]?.ToString()));
-        var own = OwnManifests.VersionOf(version, manifests);
+        var release = ReleaseVersion.TryParse(server?["gitVersion"]?.ToString());
+        var own = OwnVersion(release);
         var stored = await TryReadAsync(() =>
             client.TryGetAsync(ResourceTypes.ConfigMaps, ClusterNames.SystemNamespace, OwnObjectsVersion.Name, cancellationToken)
         )
@@ -76,7 +77,7 @@ public sealed partial class OwnObjectsController(
         // Those of a newer cpctl are not this one's to judge.
         if (!isDue && stored != own)
             return;
-        var missing = isDue ? manifests : await OwnObjectsCheck.MissingAsync(client, manifests, cancellationToken);
+        var missing = isDue ? OwnManifests.For(release) : await MissingAsync(release, cancellationToken);
         if (missing.Count > 0)
         {
             await administrate(admin => ApplyAsync(admin, own, missing, cancellationToken));
@@ -106,6 +107,20 @@ public sealed partial class OwnObjectsController(
         foreach (var manifest in manifests)
             await admin.ApplyAsync(manifest, OwnManifests.FieldManager, cancellationToken);
         await admin.ApplyAsync(own.ToManifest(), OwnManifests.FieldManager, cancellationToken);
+    }
+
+    /// <summary>Kept: it is a hash over all definitions, which take megabytes to build.</summary>
+    private OwnObjectsVersion OwnVersion(ReleaseVersion? server)
+    {
+        if (_own is not { } known || known.Server != server)
+            _own = known = (server, OwnManifests.VersionOf(version, OwnManifests.For(server)));
+        return known.Version;
+    }
+
+    private async Task<IReadOnlyList<JsonObject>> MissingAsync(ReleaseVersion? server, CancellationToken cancellationToken)
+    {
+        var names = (await OwnObjectsCheck.MissingAsync(client, OwnManifests.ToCheck(), cancellationToken)).Select(NameOf).ToList();
+        return names.Count == 0 ? [] : [.. OwnManifests.For(server).Where(manifest => names.Contains(NameOf(manifest)))];
     }
 
     private async Task EnsureClusterAsync(CancellationToken cancellationToken)

@@ -29,13 +29,6 @@ public sealed partial class StorageMigrationController(
     /// </summary>
     private static readonly TimeSpan KnownEverywhere = TimeSpan.FromSeconds(10);
 
-    private static readonly ResourceType<PartialObject> Definitions = ResourceTypes.Any(
-        "apiextensions.k8s.io",
-        "v1",
-        "customresourcedefinitions",
-        isNamespaced: false
-    );
-
     /// <summary>
     /// Resource versions of definitions in which nothing was to be done, by name. A definition is large and seldom changes: it is read when
     /// its metadata tells of another version.
@@ -85,13 +78,12 @@ public sealed partial class StorageMigrationController(
     private async Task<IReadOnlyList<StorageMigration>> DueAsync(CancellationToken cancellationToken)
     {
         var due = new List<StorageMigration>();
-        foreach (var definition in CrdCatalog.All)
+        foreach (var name in CrdCatalog.Names)
         {
-            var name = (string)definition["metadata"]!["name"]!;
-            var metadata = (await client.TryGetAsync(Definitions, null, name, cancellationToken))?.Metadata;
+            var metadata = (await client.TryGetAsync(ResourceTypes.Definitions, null, name, cancellationToken))?.Metadata;
             if (metadata?.ResourceVersion is not { } version || _settled.GetValueOrDefault(name) == version)
                 continue;
-            if (StorageMigration.Of(await client.TryGetAsync(definition, cancellationToken)) is { } migration)
+            if (StorageMigration.Of(await client.TryGetAsync(OwnManifests.Definition(name), cancellationToken)) is { } migration)
                 due.Add(migration);
             else
                 _settled[name] = version;
@@ -106,7 +98,7 @@ public sealed partial class StorageMigrationController(
         var objects = await admin.ListAllAsync(type, null, null, cancellationToken);
         foreach (var one in objects)
             await StoreAgainAsync(admin, type, one.Metadata.Name!, cancellationToken);
-        await admin.MergePatchStatusAsync(Definitions, null, migration.Definition, migration.Completion(), cancellationToken);
+        await admin.MergePatchStatusAsync(ResourceTypes.Definitions, null, migration.Definition, migration.Completion(), cancellationToken);
         LogMigrated(logger, objects.Count, migration.Definition, migration.Version, migration.Earlier);
     }
 

@@ -17,6 +17,18 @@ public static class CrdCatalog
     public static IReadOnlyList<JsonObject> All =>
         [Copy(ControlPlanesCrd.Value), Copy(ControlPlaneNodesCrd.Value), Copy(EtcdBackupsCrd.Value), Copy(NodePoolsCrd.Value)];
 
+    /// <summary>Names of the definitions in <see cref="All"/>, as in nodepools.cpctl.dev: who needs no more is spared their schemas.</summary>
+    public static IReadOnlyList<string> Names { get; } =
+    [
+        .. new[]
+        {
+            ResourceTypes.ControlPlanes.Plural,
+            ResourceTypes.ControlPlaneNodes.Plural,
+            ResourceTypes.EtcdBackups.Plural,
+            ResourceTypes.NodePools.Plural,
+        }.Select(plural => $"{plural}.{OwnApi.Group}"),
+    ];
+
     internal static JsonObject ControlPlaneSchema => Schema(ControlPlanesCrd.Value);
 
     internal static JsonObject ControlPlaneNodeSchema => Schema(ControlPlaneNodesCrd.Value);

@@ -183,6 +183,10 @@ public static class ResourceTypes
             ApiJson.Default.ResourceListSubjectAccessReview
         );
 
+    /// <summary>CustomResourceDefinitions, by their metadata.</summary>
+    public static ResourceType<PartialObject> Definitions { get; } =
+        Any("apiextensions.k8s.io", "v1", "customresourcedefinitions", isNamespaced: false);
+
     /// <summary>A kind that cpctl has no record of, or of which it needs none.</summary>
     public static ResourceType<PartialObject> Any(string group, string version, string plural, bool isNamespaced) =>
         new(group, version, "", plural, isNamespaced, ApiJson.Default.PartialObject, ApiJson.Default.ResourceListPartialObject);
