@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Cpctl.Api.Contract.Configuration;
@@ -13,6 +14,9 @@ namespace Cpctl.StaticPods.Rendering;
 /// </summary>
 public static class NodeSettings
 {
+    /// <summary>Every heartbeat leads several controllers to the same few revisions.</summary>
+    private static readonly ConditionalWeakTable<Revision, ControlPlaneSpec> Parsed = [];
+
     public static string FilePath => Path.Combine(NodeFiles.Paths.ConfigDirectory, "settings.yaml");
 
     /// <summary>The file, a ControlPlane spec with only the fields that concern the agent.</summary>
@@ -51,9 +55,11 @@ public static class NodeSettings
         return settings;
     }
 
-    /// <summary>The settings of a revision; every other field has its default.</summary>
+    /// <summary>The settings of a revision; every other field has its default. All callers get the same object: copy it to change it.</summary>
     /// <exception cref="InvalidDataException">It has none.</exception>
-    public static ControlPlaneSpec Of(Revision revision)
+    public static ControlPlaneSpec Of(Revision revision) => Parsed.GetValue(revision, Parse);
+
+    private static ControlPlaneSpec Parse(Revision revision)
     {
         var files = revision.Content.Files;
         var settings = files.FirstOrDefault(file => file.Path == FilePath) is { } file

@@ -17,7 +17,6 @@ internal sealed class RevisionOfSpec(ClusterFacts facts, Func<IReadOnlyList<Cont
 
     private readonly Lock _gate = new();
     private (string? Uid, long? Generation, DateTimeOffset? Target, long? Keys, string Capabilities, string Pools, string? Endpoint)? _key;
-    private (Revision Revision, ControlPlaneSpec Settings)? _latest;
     private IReadOnlyList<RevisionFile> _files = [];
     private RevisionContent? _content;
     private volatile string? _refusal;
@@ -80,22 +79,11 @@ internal sealed class RevisionOfSpec(ClusterFacts facts, Func<IReadOnlyList<Cont
     }
 
     /// <summary>host:port that the cluster uses; null while there is no revision.</summary>
-    internal string? EndpointOf(Revision? latest) => latest is null ? null : SettingsOf(latest).ControlPlaneEndpoint;
+    internal string? EndpointOf(Revision? latest) => latest is null ? null : NodeSettings.Of(latest).ControlPlaneEndpoint;
 
     /// <summary>Null unless the spec requests another endpoint than the newest revision has.</summary>
     internal EndpointMove? MoveOf(ControlPlane controlPlane, Revision? latest) =>
-        latest is null ? null : EndpointMove.Of(controlPlane, latest.Number, SettingsOf(latest), nodes(), time.GetUtcNow());
-
-    /// <summary>Parsed once: every heartbeat leads here.</summary>
-    private ControlPlaneSpec SettingsOf(Revision latest)
-    {
-        lock (_gate)
-        {
-            if (_latest is not { } known || !ReferenceEquals(known.Revision, latest))
-                _latest = known = (latest, NodeSettings.Of(latest));
-            return known.Settings;
-        }
-    }
+        latest is null ? null : EndpointMove.Of(controlPlane, latest.Number, NodeSettings.Of(latest), nodes(), time.GetUtcNow());
 
     /// <summary>Workers render their own files.</summary>
     private static SortedDictionary<string, PoolKubelet> PoolKubelets(IEnumerable<ControlPlaneNode> all)

@@ -43,7 +43,8 @@ public sealed class RevisionStore(Informer<Secret> secrets, Func<SignerSet?> sig
     public Revision? Find(long number) => EntryOf(number)?.Revision;
 
     /// <summary>The etcd that a revision runs; null when there is no such revision.</summary>
-    public ReleaseVersion? EtcdOf(long number) => EntryOf(number)?.Etcd.Value;
+    public ReleaseVersion? EtcdOf(long number) =>
+        Find(number) is { } revision ? ReleaseVersion.TryParse(NodeSettings.Of(revision).EtcdVersion) : null;
 
     /// <summary>Secrets under a revision's name that are no revision of an operator of this cluster.</summary>
     internal IReadOnlyList<RefusedRevision> Refused() =>
@@ -114,11 +115,7 @@ public sealed class RevisionStore(Informer<Secret> secrets, Func<SignerSet?> sig
         }
     }
 
-    private sealed record Entry(Secret Secret, SignerSet? Own, long Number, Revision? Revision, string? Refusal, bool ToSign)
-    {
-        public Lazy<ReleaseVersion?> Etcd { get; } =
-            new(() => Revision is null ? null : ReleaseVersion.TryParse(NodeSettings.Of(Revision).EtcdVersion));
-    }
+    private sealed record Entry(Secret Secret, SignerSet? Own, long Number, Revision? Revision, string? Refusal, bool ToSign);
 }
 
 /// <param name="Secret">Under a revision's name.</param>

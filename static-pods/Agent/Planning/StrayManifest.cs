@@ -18,19 +18,19 @@ internal sealed partial record StrayManifest(string FileName, string? Component)
     /// <summary>Null for a manifest of cpctl's under its own name, for another's pod, and for what the kubelet ignores.</summary>
     public static StrayManifest? Of(string fileName, string text)
     {
-        if (
-            fileName.StartsWith('.')
-            || (Path.GetExtension(fileName) == ".yaml" && ManifestFile.IsOurs(Path.GetFileNameWithoutExtension(fileName)))
-        )
-        {
+        if (!MayBeOne(fileName))
             return null;
-        }
 
         return ComponentLabel().Match(text) is { Success: true } match && StaticPod.Of(match.Groups["component"].Value) is { } pod
                 ? new(fileName, pod.Component)
             : Usual.Contains(Path.GetExtension(fileName), StringComparer.Ordinal) ? null
             : new(fileName, null);
     }
+
+    /// <summary>False where the name is enough to tell, and the file need not be read.</summary>
+    public static bool MayBeOne(string fileName) =>
+        !fileName.StartsWith('.')
+        && !(Path.GetExtension(fileName) == ".yaml" && ManifestFile.IsOurs(Path.GetFileNameWithoutExtension(fileName)));
 
     [GeneratedRegex("cpctl\\.dev/component\"?:\\s*\"?(?<component>[a-z-]+)", RegexOptions.ExplicitCapture, RegexTimeout.Milliseconds)]
     private static partial Regex ComponentLabel();
