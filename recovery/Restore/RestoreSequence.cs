@@ -88,8 +88,16 @@ internal sealed class RestoreSequence(NodeServices services, ICri cri)
         // What is to yield answers, and serves at the endpoint.
         if (request.IsResumed || request.Record.Restored?.TakenOver is not null)
             return;
-        await OldMembers.RefuseLivingAsync(cluster.Members, cluster.EtcdAuthorities, cancellationToken);
-        await EndpointGuard.RefuseOccupiedAsync(request.Record, cancellationToken);
-        await FirstHolder.RefuseTakenAsync(request.Record, services.Time, cancellationToken);
+
+        // Side by side: each waits seconds for machines that are gone. The first refusal in this order is the one that is told.
+        Task[] refusals =
+        [
+            OldMembers.RefuseLivingAsync(cluster.Members, cluster.EtcdAuthorities, cancellationToken),
+            EndpointGuard.RefuseOccupiedAsync(request.Record, cancellationToken),
+            FirstHolder.RefuseTakenAsync(request.Record, services.Time, cancellationToken),
+        ];
+        await Task.WhenAll(refusals).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        foreach (var refusal in refusals)
+            await refusal;
     }
 }
