@@ -37,4 +37,7 @@ internal interface INodeEtcd
 
     /// <exception cref="Cpctl.Etcd.Client.EtcdException">The leader refused or did not answer.</exception>
     Task MoveLeadershipAsync(CancellationToken cancellationToken);
+
+    /// <inheritdoc cref="EtcdDrain.StopAsync"/>
+    Task DrainAsync(string containerId, CancellationToken cancellationToken);
 }

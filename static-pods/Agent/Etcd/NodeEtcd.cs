@@ -24,6 +24,7 @@ internal sealed class NodeEtcd : INodeEtcd, IDisposable
     private readonly ClusterEpochProbe _epochProbe;
     private readonly EtcdExitReader _exits;
     private readonly InconsistencyJudge _judge;
+    private readonly EtcdDrain _drain;
     private readonly EtcdMetrics _metrics;
     private readonly TimeProvider _time;
     private ClusterView _view = ClusterView.Unknown("not asked yet");
@@ -42,6 +43,7 @@ internal sealed class NodeEtcd : INodeEtcd, IDisposable
         _epochProbe = new ClusterEpochProbe(_scouting, time);
         _exits = new EtcdExitReader(paths, cri, time);
         _judge = new InconsistencyJudge(_pool, time);
+        _drain = EtcdDrain.OfNode(cri, time);
         _metrics = metrics;
     }
 
@@ -110,6 +112,8 @@ internal sealed class NodeEtcd : INodeEtcd, IDisposable
         if (MemberStates.IdOf(_files.TryLoad()) is { } id && _view.SuccessorOf(id) is { } successor)
             await _pool.At(EtcdUrls.Client(_node.Ip)).MoveLeaderAsync(successor.Id, cancellationToken);
     }
+
+    public Task DrainAsync(string containerId, CancellationToken cancellationToken) => _drain.StopAsync(containerId, cancellationToken);
 
     public void Dispose()
     {

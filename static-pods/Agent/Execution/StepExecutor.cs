@@ -72,8 +72,10 @@ internal sealed class StepExecutor(NodeParts parts, StagedRevisions revisions, E
                 await exited.ForgetAsync(pod.PodName, cancellationToken);
                 Start(pod, node.Target);
                 break;
-            case ApplyStep.RemoveManifest(var podName):
-                parts.Manifests.Remove(podName);
+            case ApplyStep.RemoveManifest remove:
+                parts.Manifests.Remove(remove.PodName);
+                if (remove.DrainedContainer is { } drained)
+                    await parts.Etcd.DrainAsync(drained, cancellationToken);
                 break;
             case ApplyStep.ArchiveManifest(var stray):
                 parts.Manifests.Archive(stray);
@@ -160,7 +162,12 @@ internal sealed class StepExecutor(NodeParts parts, StagedRevisions revisions, E
         // Recorded first: after the agent's own restart there would be nobody to record it, and a restart that was lost is asked for again
         // by a person.
         parts.Memory.Update(state => state with { Restart = state.Restart?.Without(restart.Component) });
-        if (restart.ContainerId is { } container)
+        if (restart.ContainerId is not { } container)
+            return;
+
+        if (restart.Drains)
+            await parts.Etcd.DrainAsync(container, cancellationToken);
+        else
             await parts.Cri.StopContainerAsync(container, RestartGrace, cancellationToken);
     }
 

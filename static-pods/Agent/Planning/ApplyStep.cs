@@ -78,6 +78,9 @@ internal abstract record ApplyStep
     /// <summary>Takes a manifest away, upon which the kubelet stops the pod.</summary>
     public sealed record RemoveManifest(string PodName) : ApplyStep
     {
+        /// <summary>The container of an etcd that every request waits for: the agent stops it sooner than the kubelet would.</summary>
+        public string? DrainedContainer { get; init; }
+
         public override string Text => $"stop {PodName}";
     }
 
@@ -125,7 +128,7 @@ internal abstract record ApplyStep
         public override string Text => $"redirect port 6443 to {Slot}";
     }
 
-    /// <summary>Connects the API server to another node's etcd while its own is replaced.</summary>
+    /// <summary>Connects the API server to another node's etcd while its own is replaced, or has no vote yet.</summary>
     public sealed record OpenFailover(IReadOnlyList<string> Backends) : ApplyStep
     {
         public override string Text => "connect the API server to another node's etcd";
@@ -163,6 +166,9 @@ internal abstract record ApplyStep
     /// <summary>Stops a component's container, upon which the kubelet starts it again. Null: there is none to stop.</summary>
     public sealed record Restart(string Component, string? ContainerId) : ApplyStep
     {
+        /// <summary>It is an etcd that every request waits for, and gets no more time than its writes need.</summary>
+        public bool Drains { get; init; }
+
         public override string Text => $"restart {Component}";
     }
 

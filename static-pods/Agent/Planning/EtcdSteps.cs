@@ -177,7 +177,8 @@ internal static class EtcdSteps
         if (podName != owner)
             return new ApplyStep.RemoveManifest(podName);
 
-        return GoingDown(node) ?? new ApplyStep.RemoveManifest(podName);
+        var container = node.Pods.First(run => run.PodName == owner && run.IsRunning).ContainerId;
+        return GoingDown(node) ?? new ApplyStep.RemoveManifest(podName) { DrainedContainer = node.Etcd.ServesAlone ? container : null };
     }
 
     /// <summary>

@@ -15,6 +15,17 @@ internal static class FailoverSteps
             ? new ApplyStep.OpenFailover(node.Etcd.Backends)
             : null;
 
+    /// <summary>
+    /// A node that joins starts its API server while its learner catches up. Port 6443 leads to it only when the member has a vote. The
+    /// first node has the temporary etcd for that.
+    /// </summary>
+    public static ApplyStep? OpenForLearner(NodeObservation node) =>
+        node is { LastGood: null, HasBootstrapData: false, Failover: EtcdFailoverState.Closed or EtcdFailoverState.Left }
+        && node.Etcd is { State: MemberState.Learner, Backends.Count: > 0 }
+        && node.HasLiveRunOf(ComponentNames.Etcd)
+            ? new ApplyStep.OpenFailover(node.Etcd.Backends)
+            : null;
+
     /// <returns>
     /// Null when it is closed already. A first install's stays open until the node's own member has a vote: nobody else has the data.
     /// </returns>

@@ -13,7 +13,7 @@ internal static class RestartSteps
         if (node.RestartNext is not { } component)
             return null;
 
-        return (component == ComponentNames.Etcd ? EtcdSteps.GoingDown(node) : null)
-            ?? new ApplyStep.Restart(component, node.Target.Pod(component) is { } pod ? node.RunOf(pod)?.ContainerId : null);
+        var restart = new ApplyStep.Restart(component, node.Target.Pod(component) is { } pod ? node.RunOf(pod)?.ContainerId : null);
+        return component == ComponentNames.Etcd ? EtcdSteps.GoingDown(node) ?? restart with { Drains = node.Etcd.ServesAlone } : restart;
     }
 }

@@ -17,7 +17,7 @@ internal static class StartingSteps
                 return new ApplyStep.WriteManifest(pod);
         }
 
-        return null;
+        return FailoverSteps.OpenForLearner(node);
     }
 
     private static bool IsMissing(NodeObservation node, TargetPod pod) =>
@@ -30,6 +30,7 @@ internal static class StartingSteps
 
             // An API server whose etcd does not answer exits, and the kubelet then lets it wait.
             ComponentNames.ApiServer => node.Failover == EtcdFailoverState.Temporary
+                || node is { LastGood: null, Failover: EtcdFailoverState.Open }
                 || node.Etcd is { State: MemberState.Voter or MemberState.Unknown, Health.IsHealthy: true },
 
             // Its successor is a matter of handing over, not of starting.
@@ -40,6 +41,12 @@ internal static class StartingSteps
             ComponentNames.ControllerManager when node.Failover == EtcdFailoverState.Temporary => false,
 
             // They exit when this node's API server does not answer within some seconds.
-            _ => node.Redirect is not null || (node.Target.Pod(ComponentNames.ApiServer) is { } server && node.RunOf(server) is not null),
+            _ => node.Redirect is not null || IsAboutToServe(node),
         };
+
+    /// <summary>The API server runs, and does not wait for a learner: that can take minutes.</summary>
+    private static bool IsAboutToServe(NodeObservation node) =>
+        node.Failover != EtcdFailoverState.Open
+        && node.Target.Pod(ComponentNames.ApiServer) is { } server
+        && node.RunOf(server) is not null;
 }

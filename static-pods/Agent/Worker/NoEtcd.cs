@@ -26,5 +26,7 @@ internal sealed class NoEtcd : INodeEtcd
 
     public Task MoveLeadershipAsync(CancellationToken cancellationToken) => throw Never();
 
+    public Task DrainAsync(string containerId, CancellationToken cancellationToken) => throw Never();
+
     private static InvalidOperationException Never() => new("a worker's revision has no etcd");
 }

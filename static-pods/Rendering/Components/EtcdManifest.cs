@@ -10,6 +10,9 @@ namespace Cpctl.StaticPods.Rendering.Components;
 /// </summary>
 internal static class EtcdManifest
 {
+    /// <summary>Leadership is moved before a planned stop. A long drain of watches is what would cost writes.</summary>
+    public const int GracePeriodSeconds = 2;
+
     private static string MetricsPort => $"{ComponentPorts.EtcdMetrics}";
 
     /// <param name="spec">The settings.</param>
@@ -51,9 +54,7 @@ internal static class EtcdManifest
                 // A large write-ahead log takes minutes to read; and while a successor waits, its predecessor answers here.
                 Startup = new(health.Liveness, MetricsPort, Https: false, FailureThreshold: 600, PeriodSeconds: 1),
                 Liveness = new(health.Liveness, MetricsPort, Https: false, FailureThreshold: 8, PeriodSeconds: 10),
-
-                // Leadership is moved before a planned stop. A long drain of watches is what would cost writes.
-                GracePeriodSeconds = 2,
+                GracePeriodSeconds = GracePeriodSeconds,
                 CpuRequest = PodResources.EtcdCpu,
                 MemoryRequest = PodResources.EtcdMemory,
             }.With(spec.Etcd)

@@ -43,11 +43,49 @@ public sealed class FailoverStepsTests
         );
 
     [Fact]
-    public void Next_NobodyCanStandIn_EtcdGoesDownAllTheSame() =>
+    public void Next_NobodyCanStandIn_EtcdIsDrainedAndGoesDown()
+    {
+        var alone = Replacing with { Etcd = Replacing.Etcd with { Backends = [] } };
+        var old = alone.Pods.Single(run => run.PodName == "etcd-r1").ContainerId;
+
+        Assert.NotNull(old);
+        Assert.Equal(new ApplyStep.RemoveManifest("etcd-r1") { DrainedContainer = old }, ApplyPlan.Next(alone));
+    }
+
+    [Theory]
+    [InlineData(ComponentNames.Etcd, true)]
+    [InlineData(ComponentNames.Scheduler, false)]
+    public void Next_RestartOnTheOnlyNode_DrainsEtcdAlone(string component, bool drains) =>
         Assert.Equal(
-            new ApplyStep.RemoveManifest("etcd-r1"),
-            ApplyPlan.Next(Replacing with { Etcd = Replacing.Etcd with { Backends = [] } })
+            drains,
+            Assert.IsType<ApplyStep.Restart>(ApplyPlan.Next(Observations.Settled with { RestartNext = component })).Drains
         );
+
+    [Fact]
+    public void Next_JoiningNodesLearnerRuns_TheApiServerStartsOnAnotherMemberAndGetsNoTraffic()
+    {
+        var joining = Joining(ComponentNames.Agent, ComponentNames.Etcd);
+        Assert.Equal(Others, Assert.IsType<ApplyStep.OpenFailover>(ApplyPlan.Next(joining)).Backends);
+
+        var start = Assert.IsType<ApplyStep.WriteManifest>(ApplyPlan.Next(joining with { Failover = EtcdFailoverState.Open }));
+        Assert.Equal(ComponentNames.ApiServer, start.Pod.Component);
+
+        var started = Joining(ComponentNames.Agent, ComponentNames.Etcd, ComponentNames.ApiServer) with
+        {
+            Failover = EtcdFailoverState.Open,
+        };
+        Assert.IsType<ApplyStep.Wait>(ApplyPlan.Next(started));
+        Assert.IsType<ApplyStep.CloseFailover>(ApplyPlan.Next(started with { Etcd = started.Etcd with { State = MemberState.Voter } }));
+    }
+
+    [Fact]
+    public void Next_LearnerOfTheFirstNodeOrOfARepair_IsNotLedToOthers()
+    {
+        var joining = Joining(ComponentNames.Agent, ComponentNames.Etcd);
+
+        Assert.IsNotType<ApplyStep.OpenFailover>(ApplyPlan.Next(joining with { HasBootstrapData = true }));
+        Assert.IsNotType<ApplyStep.OpenFailover>(ApplyPlan.Next(joining with { LastGood = 1 }));
+    }
 
     [Fact]
     public void Next_NoApiServerRuns_ThereIsNobodyToLeadAway() =>
@@ -142,4 +180,15 @@ public sealed class FailoverStepsTests
         Assert.IsType<ApplyStep.Restart>(ApplyPlan.Next(asked with { Failover = EtcdFailoverState.Open }));
         Assert.IsType<ApplyStep.CloseFailover>(ApplyPlan.Next(Observations.Settled with { Failover = EtcdFailoverState.Open }));
     }
+
+    /// <summary>A new node with a learner, on which only these components run.</summary>
+    private static NodeObservation Joining(params string[] components) =>
+        Observations.Settled with
+        {
+            LastGood = null,
+            Redirect = null,
+            Manifests = [.. Observations.Settled.Manifests.Where(manifest => components.Contains(manifest.Component))],
+            Pods = [.. Observations.Settled.Pods.Where(run => components.Contains(ManifestFile.ComponentOf(run.PodName)))],
+            Etcd = Observations.Settled.Etcd with { State = MemberState.Learner, Backends = Others },
+        };
 }

@@ -116,6 +116,9 @@ internal sealed class SimulatedEtcd(SimulatedNode node) : INodeEtcd
         return Task.CompletedTask;
     }
 
+    public Task DrainAsync(string containerId, CancellationToken cancellationToken) =>
+        throw new InvalidOperationException("another member always stands in here");
+
     private void Operate()
     {
         var waits = !HasIdentity && Listed == MemberState.NotListed || Listed == MemberState.Learner && Owner is not null;
