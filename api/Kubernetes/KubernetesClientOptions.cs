@@ -28,4 +28,7 @@ public sealed record KubernetesClientOptions
 
     /// <summary>Standard input is a terminal that a credential plugin may ask on.</summary>
     public bool PluginMayAsk { get; init; }
+
+    /// <summary>Answers requests in the place of the network, for a simulation that runs by its own clock; null connects.</summary>
+    public HttpMessageHandler? Handler { get; init; }
 }

@@ -20,7 +20,7 @@ internal sealed class ApiTransport : IDisposable
     private readonly AuthenticationHeaderValue? _authorization;
     private readonly string? _serverName;
 
-    private ApiTransport(ClusterAccess access, FileStamps files, DateTimeOffset? expires, SocketsHttpHandler handler)
+    private ApiTransport(ClusterAccess access, FileStamps files, DateTimeOffset? expires, HttpMessageHandler handler)
     {
         Access = access;
         _files = files;
@@ -57,7 +57,7 @@ internal sealed class ApiTransport : IDisposable
 
         try
         {
-            return new ApiTransport(effective, stamps, end, HandlerFor(effective, options));
+            return new ApiTransport(effective, stamps, end, options.Handler ?? HandlerFor(effective, options));
         }
         catch (Exception ex) when (ex is CryptographicException or ArgumentException)
         {
