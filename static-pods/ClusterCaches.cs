@@ -21,15 +21,19 @@ public sealed class ClusterCaches
     /// <param name="loggers">One logger for each kind of object.</param>
     public ClusterCaches(IKubernetesClient client, NodeClocks clocks, Func<SignerSet?> signers, TimeProvider time, ILoggerFactory loggers)
     {
-        Informer<T> Of<T>(ResourceType<T> type, InformerOptions options, Func<T, T>? transform = null)
-            where T : class, IKubeObject => new(client, type, options, time, loggers.CreateLogger<Informer<T>>()) { Transform = transform };
+        Informer<T> Of<T>(ResourceType<T> type, InformerOptions options, Func<T, T>? transform = null, Func<T, T, bool>? isRoutine = null)
+            where T : class, IKubeObject =>
+            new(client, type, options, time, loggers.CreateLogger<Informer<T>>()) { Transform = transform, IsRoutine = isRoutine };
 
         Clocks = clocks;
         ControlPlanes = Of(ResourceTypes.ControlPlanes, new InformerOptions(), EffectiveSpec.Of);
-        Nodes = Of(ResourceTypes.ControlPlaneNodes, new InformerOptions(), Clocks.Receive);
+        Nodes = Of(ResourceTypes.ControlPlaneNodes, new InformerOptions(), Clocks.Receive, (before, after) =>
+            RoutineReports.OfAgent(before, after, time.GetUtcNow())
+        );
+        Nodes.Subscribe(Clocks.ForgetDeleted);
         RevisionSecrets = Of(ResourceTypes.Secrets, RevisionStore.Watch);
         Revisions = new RevisionStore(RevisionSecrets, signers);
-        KubeNodes = Of(ResourceTypes.Nodes, new InformerOptions());
+        KubeNodes = Of(ResourceTypes.Nodes, new InformerOptions(), isRoutine: RoutineReports.OfKubelet);
         Pools = Of(ResourceTypes.NodePools, new InformerOptions());
         Backups = Of(ResourceTypes.EtcdBackups, new InformerOptions());
 
@@ -52,7 +56,7 @@ public sealed class ClusterCaches
     /// <summary>With the <see cref="EffectiveSpec"/>.</summary>
     public Informer<ControlPlane> ControlPlanes { get; }
 
-    /// <summary>Their heartbeats are told by this process's clock.</summary>
+    /// <summary>Their heartbeats are told by this process's clock. Those of workers wake no controller.</summary>
     public Informer<ControlPlaneNode> Nodes { get; }
 
     public NodeClocks Clocks { get; }

@@ -50,8 +50,12 @@ public sealed class MembershipController : IController
         _time = time;
         _logger = logger;
 
-        // At most one wake-up is kept: a round looks at everything.
-        nodes.Subscribe(_ => _changed.Writer.TryWrite(true));
+        // At most one wake-up is kept: a round looks at everything. It asks every member, so workers cause none.
+        nodes.Subscribe(change =>
+        {
+            if (change.Object.Spec.Role != NodeRoles.Worker)
+                _changed.Writer.TryWrite(true);
+        });
     }
 
     public string Name => "etcd-membership";

@@ -44,7 +44,7 @@ internal sealed class KubeProxySource
     )
     {
         (_client, _nodes, _kubeNodes, _revisions, _cluster, _signers) = (client, nodes, kubeNodes, revisions, cluster, signers);
-        nodes.Subscribe(Hear);
+        nodes.Subscribe(Hear, routineToo: true);
     }
 
     /// <summary>For the operator's manifests.</summary>

@@ -21,6 +21,9 @@ internal sealed partial class NodePoolController : ControlPlaneController
 {
     private static readonly TimeSpan Debounce = TimeSpan.FromMilliseconds(250);
 
+    /// <summary>Silence of an agent makes no event.</summary>
+    private static readonly TimeSpan LookAfter = TimeSpan.FromMinutes(1);
+
     private readonly IKubernetesClient _client;
     private readonly Informer<NodePool> _pools;
     private readonly Informer<ControlPlaneNode> _nodes;
@@ -94,7 +97,7 @@ internal sealed partial class NodePoolController : ControlPlaneController
             await ReportAsync(view.Pool, view.Status(_kubeNodes.List(), refusal, _time.GetUtcNow()), cancellationToken);
         }
 
-        return ReconcileResult.Done;
+        return ReconcileResult.After(LookAfter);
     }
 
     private (List<PoolView> Views, IReadOnlyList<NodeChange> Changes) Decide(

@@ -1,5 +1,7 @@
 using System.Collections.Concurrent;
 using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Kubernetes;
+using Cpctl.Api.Kubernetes.Runtime;
 
 namespace Cpctl.StaticPods.Nodes;
 
@@ -26,4 +28,11 @@ public sealed class NodeClocks(TimeProvider time)
     /// known.
     /// </summary>
     public TimeSpan? OffsetOf(string node) => _heard.TryGetValue(node, out var heartbeat) ? heartbeat.Offset : null;
+
+    /// <summary>Where machines come and go, each has a name of its own.</summary>
+    internal void ForgetDeleted(InformerChange<ControlPlaneNode> change)
+    {
+        if (change.Type == WatchEventType.Deleted)
+            _heard.TryRemove(change.Object.Metadata.Name!, out _);
+    }
 }

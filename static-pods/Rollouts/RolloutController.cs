@@ -48,7 +48,7 @@ public sealed partial class RolloutController : ControlPlaneController
         _time = time;
         _logger = logger;
         Follow(caches.ControlPlanes);
-        Follow(caches.Nodes);
+        Follow(caches.Nodes, change => change.Object.Spec.Role != NodeRoles.Worker);
         Follow(caches.RevisionSecrets);
     }
 

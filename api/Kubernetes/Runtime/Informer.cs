@@ -1,4 +1,3 @@
-using System.Collections.Concurrent;
 using System.Net;
 using Cpctl.Api.Contract.Resources;
 using Microsoft.Extensions.Logging;
@@ -16,14 +15,24 @@ public sealed partial class Informer<T> : IController
     // A watch that lasted this long, or brought anything, shows that the server is well.
     private static readonly TimeSpan Settled = TimeSpan.FromSeconds(5);
 
+    private static readonly Comparer<ObjectKey> ByName = Comparer<ObjectKey>.Create(
+        (one, other) =>
+            string.CompareOrdinal(one.Namespace, other.Namespace) is not 0 and var order
+                ? order
+                : string.CompareOrdinal(one.Name, other.Name)
+    );
+
     private readonly IKubernetesClient _client;
     private readonly ResourceType<T> _type;
     private readonly InformerOptions _options;
     private readonly TimeProvider _time;
     private readonly ILogger _logger;
-    private readonly ConcurrentDictionary<ObjectKey, T> _cache = new();
+    private readonly Lock _gate = new();
+
+    // Kept in order: it is listed far more often than objects come and go.
+    private readonly SortedList<ObjectKey, T> _cache = new(ByName);
     private readonly TaskCompletionSource _synced = new(TaskCreationOptions.RunContinuationsAsynchronously);
-    private readonly List<Action<InformerChange<T>>> _handlers = [];
+    private readonly List<(Action<InformerChange<T>> Handle, bool RoutineToo)> _handlers = [];
     private string? _resourceVersion;
     private int _failures;
 
@@ -41,27 +50,37 @@ public sealed partial class Informer<T> : IController
     /// <summary>Changes each object before it gets into the cache, on the informer's loop; as it is when none is given.</summary>
     public Func<T, T>? Transform { get; init; }
 
+    /// <summary>
+    /// Whether a change, from the first object to the second, is a mere sign of life. The cache takes it, and handlers are not told: there
+    /// are as many of these as there are objects, and most handlers look at all objects for each change.
+    /// </summary>
+    public Func<T, T, bool>? IsRoutine { get; init; }
+
     /// <summary>Whether the first list is complete.</summary>
     public bool HasSynced => _synced.Task.IsCompletedSuccessfully;
 
     /// <summary>Completes when the first list is in the cache. The informer must be running.</summary>
     public Task WaitForSyncAsync(CancellationToken cancellationToken) => _synced.Task.WaitAsync(cancellationToken);
 
-    /// <summary>Calls the handler for every change of the cache, the first list included. Subscribe before running.</summary>
-    public void Subscribe(Action<InformerChange<T>> handler) => _handlers.Add(handler);
+    /// <summary>Calls the handler for changes of the cache, the first list included. Subscribe before running.</summary>
+    /// <param name="handler">Told of changes.</param>
+    /// <param name="routineToo">Also of those of <see cref="IsRoutine"/>.</param>
+    public void Subscribe(Action<InformerChange<T>> handler, bool routineToo = false) => _handlers.Add((handler, routineToo));
 
     /// <param name="ns">Null for cluster-scoped kinds.</param>
     /// <param name="name">Object name.</param>
-    public T? Get(string? ns, string name) => _cache.GetValueOrDefault(new ObjectKey(ns ?? "", name));
+    public T? Get(string? ns, string name)
+    {
+        lock (_gate)
+            return _cache.GetValueOrDefault(new ObjectKey(ns ?? "", name));
+    }
 
     /// <summary>A snapshot, ordered by namespace and name.</summary>
-    public IReadOnlyList<T> List() =>
-        [
-            .. _cache
-                .OrderBy(entry => entry.Key.Namespace, StringComparer.Ordinal)
-                .ThenBy(entry => entry.Key.Name, StringComparer.Ordinal)
-                .Select(entry => entry.Value),
-        ];
+    public IReadOnlyList<T> List()
+    {
+        lock (_gate)
+            return _cache.Values.ToArray();
+    }
 
     public async Task RunAsync(CancellationToken cancellationToken)
     {
@@ -137,7 +156,7 @@ public sealed partial class Informer<T> : IController
             version = list.Metadata.ResourceVersion;
         } while (!string.IsNullOrEmpty(page));
 
-        foreach (var key in _cache.Keys.Where(key => !seen.Contains(key)).OrderBy(key => key.ToString(), StringComparer.Ordinal))
+        foreach (var key in List().Select(ObjectKey.Of).Where(key => !seen.Contains(key)))
             Remove(key, null);
 
         _resourceVersion = version;
@@ -182,7 +201,7 @@ public sealed partial class Informer<T> : IController
     private void Upsert(T item)
     {
         var key = ObjectKey.Of(item);
-        var previous = _cache.GetValueOrDefault(key);
+        var previous = Get(key.Namespace, key.Name);
         if (
             previous is not null
             && previous.Metadata.Uid == item.Metadata.Uid
@@ -193,23 +212,33 @@ public sealed partial class Informer<T> : IController
         }
 
         item = Transform?.Invoke(item) ?? item;
-        _cache[key] = item;
-        Raise(new InformerChange<T>(previous is null ? WatchEventType.Added : WatchEventType.Modified, item, previous));
+        lock (_gate)
+            _cache[key] = item;
+
+        Raise(
+            new InformerChange<T>(previous is null ? WatchEventType.Added : WatchEventType.Modified, item, previous),
+            isRoutine: previous is not null && IsRoutine?.Invoke(previous, item) == true
+        );
     }
 
     private void Remove(ObjectKey key, T? last)
     {
-        if (_cache.TryRemove(key, out var previous))
-            Raise(new InformerChange<T>(WatchEventType.Deleted, last ?? previous, previous));
+        if (Get(key.Namespace, key.Name) is not { } previous)
+            return;
+
+        lock (_gate)
+            _cache.Remove(key);
+
+        Raise(new InformerChange<T>(WatchEventType.Deleted, last ?? previous, previous), isRoutine: false);
     }
 
-    private void Raise(InformerChange<T> change)
+    private void Raise(InformerChange<T> change, bool isRoutine)
     {
-        foreach (var handler in _handlers)
+        foreach (var (handle, _) in _handlers.Where(handler => handler.RoutineToo || !isRoutine))
         {
             try
             {
-                handler(change);
+                handle(change);
             }
             catch (Exception ex)
             {

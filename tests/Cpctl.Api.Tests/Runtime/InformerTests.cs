@@ -46,6 +46,24 @@ public sealed class InformerTests
     }
 
     [Fact]
+    public async Task Watch_RoutineChange_IsCachedAndToldOnlyToWhoAsksForIt()
+    {
+        await using var informer = new InformerFixture(isRoutine: (_, after) => after.Data!["value"] == "alive");
+        List<string> all = [];
+        await informer.StartAsync(firstHandler: change => all.Add(change.Object.Data!["value"]));
+        await informer.WatchOpenAsync();
+
+        informer.Server.Put("b", "1");
+        informer.Server.Put("b", "alive");
+        informer.Server.Put("a", "alive");
+
+        await informer.ExpectAsync(WatchEventType.Added, "b", "1");
+        await informer.ExpectAsync(WatchEventType.Added, "a", "alive");
+        Assert.Equal(["1", "alive", "alive"], all);
+        Assert.Equal([("a", "alive"), ("b", "alive")], informer.Sut.List().Select(map => (map.Metadata.Name!, map.Data!["value"])));
+    }
+
+    [Fact]
     public async Task Watch_Changes_ArriveInOrderWithThePreviousState()
     {
         await using var informer = new InformerFixture();

@@ -8,7 +8,8 @@ using Microsoft.Extensions.Logging.Abstractions;
 namespace Cpctl.Api.Tests.Testing;
 
 /// <summary>An informer of ConfigMaps that runs against a fake API server through the real client.</summary>
-internal sealed class InformerFixture(Func<ConfigMap, ConfigMap>? transform = null) : IAsyncDisposable
+internal sealed class InformerFixture(Func<ConfigMap, ConfigMap>? transform = null, Func<ConfigMap, ConfigMap, bool>? isRoutine = null)
+    : IAsyncDisposable
 {
     private readonly CancellationTokenSource _stop = new();
     private KubernetesClient? _client;
@@ -42,9 +43,10 @@ internal sealed class InformerFixture(Func<ConfigMap, ConfigMap>? transform = nu
         )
         {
             Transform = transform,
+            IsRoutine = isRoutine,
         };
         if (firstHandler is not null)
-            Sut.Subscribe(firstHandler);
+            Sut.Subscribe(firstHandler, routineToo: true);
 
         Sut.Subscribe(change => Changes.Writer.TryWrite(change));
         _running = Sut.RunAsync(_stop.Token);
