@@ -62,7 +62,7 @@ internal sealed record PoolView(
         );
         var kubelet = PoolKubelet.Write(KubeletSources.Resolve(pool.Spec.Kubelet, cluster.Spec));
         var machine = PoolMachine.Of(pool, cluster, secrets);
-        PoolMember[] members = [.. nodes.Select(node => Member(node, kubeNodes, now))];
+        var members = Members(nodes, kubeNodes, now);
         return new(
             pool,
             nodes,
@@ -93,7 +93,7 @@ internal sealed record PoolView(
     public NodePoolStatus Status(IReadOnlyList<KubeNode> kubeNodes, string? refusal, DateTimeOffset now)
     {
         var wanted = PoolKubelet.IdOf(Kubelet);
-        PoolMember[] members = [.. Nodes.Select(node => Member(node, kubeNodes, now))];
+        var members = Members(Nodes, kubeNodes, now);
         var (reason, message) = PoolVerdict.Of(this, refusal);
         var status = reason == PoolReasons.AsExpected ? ConditionStatus.True : ConditionStatus.False;
         var before = Pool.Status?.Conditions.FirstOrDefault(condition => condition.Type == PoolReasons.Condition);
@@ -126,13 +126,19 @@ internal sealed record PoolView(
             : new PoolStep.Wait(gate);
     }
 
-    private static PoolMember Member(ControlPlaneNode node, IReadOnlyList<KubeNode> kubeNodes, DateTimeOffset now) =>
+    private static PoolMember[] Members(IEnumerable<ControlPlaneNode> nodes, IReadOnlyList<KubeNode> kubeNodes, DateTimeOffset now)
+    {
+        var ready = kubeNodes.Where(node => node.IsReady()).Select(node => node.Metadata.Name).ToHashSet(StringComparer.Ordinal);
+        return [.. nodes.Select(node => Member(node, ready.Contains(node.Metadata.Name), now))];
+    }
+
+    private static PoolMember Member(ControlPlaneNode node, bool isReady, DateTimeOffset now) =>
         new(
             node.Metadata.Name!,
             node.Spec.Role == NodeRoles.ControlPlane,
             PoolKubelet.IdOf(node.Spec.PoolKubelet),
             node.Status?.PoolKubeletId,
-            kubeNodes.FirstOrDefault(other => other.Metadata.Name == node.Metadata.Name)?.IsReady() == true,
+            isReady,
             !AgentLiveness.IsSilent(node, now),
             FailureOf(node)
         )

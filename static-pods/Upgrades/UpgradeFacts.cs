@@ -78,7 +78,8 @@ public sealed record NodeKubelet(string Node, string Version)
         [
             .. from node in nodes
             where node.Status?.NodeInfo?.KubeletVersion is not null
-            let member = members.FirstOrDefault(member => member.Metadata.Name == node.Metadata.Name)
+            join candidate in members on node.Metadata.Name equals candidate.Metadata.Name into same
+            let member = same.FirstOrDefault()
             select new NodeKubelet(node.Metadata.Name ?? "", node.Status!.NodeInfo!.KubeletVersion!)
             {
                 Pool = member?.Spec.Pool,
