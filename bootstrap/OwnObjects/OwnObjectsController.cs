@@ -114,7 +114,7 @@ public sealed partial class OwnObjectsController(
             client.TryGetAsync(ResourceTypes.ControlPlanes, null, ControlPlane.OnlyName, cancellationToken)
         );
         var nodes = await TryReadAsync(async () =>
-            await client.ListAllAsync(ResourceTypes.ControlPlaneNodes, null, null, cancellationToken)
+            await client.ListAllAsync(ResourceTypes.ControlPlaneNodes, null, $"!{ClusterNames.WorkerLabel}", cancellationToken)
         ) ?? [];
         var missing = (
             await OwnObjectsCheck.MissingAsync(client, cluster.Manifests(controlPlane, nodes).Select(Existence), cancellationToken)

@@ -47,5 +47,11 @@ public static class ClusterNames
     /// <summary>On a worker's ControlPlaneNode: fingerprint of the key that was admitted under its name.</summary>
     public const string IdentityAnnotation = "cpctl.dev/identity";
 
+    /// <summary>
+    /// On a worker's ControlPlaneNode, so that a list can leave them out: API servers select custom resources by no field of the spec.
+    /// Workers that an earlier cpctl admitted lack it; spec.role is what counts.
+    /// </summary>
+    public const string WorkerLabel = "cpctl.dev/worker";
+
     public const string SingleUseAnnotation = "cpctl.dev/single-use";
 }

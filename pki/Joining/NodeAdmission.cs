@@ -123,6 +123,10 @@ internal sealed class NodeAdmission(IKubernetesClient client)
             Metadata = new ObjectMeta
             {
                 Name = terms.Node,
+                Labels =
+                    terms.Role == NodeRole.Worker
+                        ? new Dictionary<string, string>(StringComparer.Ordinal) { [ClusterNames.WorkerLabel] = "" }
+                        : null,
                 Annotations = new Dictionary<string, string>(StringComparer.Ordinal)
                 {
                     [ClusterNames.IdentityAnnotation] = terms.KeyFingerprint,

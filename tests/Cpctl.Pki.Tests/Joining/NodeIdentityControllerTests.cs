@@ -38,6 +38,7 @@ public sealed class NodeIdentityControllerTests : IDisposable
         var opened = await new SealedSigners(_api).TryOpenAsync("cp2", join.Sealing, Token);
         Assert.Equal(_node.Signers.ToJson(), opened!.ToJson());
         var created = await _api.GetAsync(ResourceTypes.ControlPlaneNodes, null, "cp2", Token);
+        Assert.Null(created.Metadata.Labels);
         Assert.Equal((7L, NodeRoles.ControlPlane, "10.0.0.12"), (created.Spec.TargetRevision, created.Spec.Role, created.Spec.Ip));
         Assert.Contains(_api.Applied, manifest =>
             manifest["kind"]!.GetValue<string>() == "ClusterRoleBinding"
@@ -163,6 +164,7 @@ public sealed class NodeIdentityControllerTests : IDisposable
         );
         Assert.NotNull(await TokenAsync(join));
         Assert.Equal(join.KeyFingerprint, created.Metadata.Annotations!["cpctl.dev/identity"]);
+        Assert.Equal(["cpctl.dev/worker"], created.Metadata.Labels!.Keys);
         using var identity = X509Certificate2.CreateFromPem(Encoding.ASCII.GetString((await RequestAsync(key)).Status!.Certificate!));
         Assert.Equal($"O=cpctl:workers, O=cpctl:node:{created.Metadata.Uid}, CN=cpctl:agent:cp2", identity.Subject);
     }
