@@ -76,11 +76,23 @@ public static class KubernetesClientExtensions
 
     /// <summary>All pages.</summary>
     /// <exception cref="KubernetesTransportException">The server names the same page again and again.</exception>
-    public static async Task<IReadOnlyList<T>> ListAllAsync<T>(
+    public static Task<IReadOnlyList<T>> ListAllAsync<T>(
         this IKubernetesClient client,
         ResourceType<T> type,
         string? ns,
         string? labelSelector,
+        CancellationToken cancellationToken
+    )
+        where T : class, IKubeObject =>
+        client.ListSelectedAsync(type, ns, new ListOptions { LabelSelector = labelSelector }, cancellationToken);
+
+    /// <summary>All pages of what the selectors of <paramref name="selection"/> name.</summary>
+    /// <exception cref="KubernetesTransportException">The server names the same page again and again.</exception>
+    public static async Task<IReadOnlyList<T>> ListSelectedAsync<T>(
+        this IKubernetesClient client,
+        ResourceType<T> type,
+        string? ns,
+        ListOptions selection,
         CancellationToken cancellationToken
     )
         where T : class, IKubeObject
@@ -89,12 +101,7 @@ public static class KubernetesClientExtensions
         string? page = null;
         do
         {
-            var options = new ListOptions
-            {
-                LabelSelector = labelSelector,
-                Limit = PageSize,
-                Continue = page,
-            };
+            var options = selection with { Limit = PageSize, Continue = page };
             var list = await client.ListAsync(type, ns, options, cancellationToken);
             all.AddRange(list.Items);
             page = NextPage(list.Metadata.Continue, page);

@@ -49,7 +49,6 @@ internal sealed class PodTrust(IKubernetesClient client)
         return [new NodeTrustState(name, first.Keys, ProducesWith: null, Uses: new HashSet<string>())];
     }
 
-    private async Task<IReadOnlyList<T>> ListAsync<T>(ResourceType<T> type, string fields, CancellationToken cancellationToken)
-        where T : class, IKubeObject =>
-        (await client.ListAsync(type, null, new ListOptions { FieldSelector = fields }, cancellationToken)).Items;
+    private Task<IReadOnlyList<T>> ListAsync<T>(ResourceType<T> type, string fields, CancellationToken cancellationToken)
+        where T : class, IKubeObject => client.ListSelectedAsync(type, null, new ListOptions { FieldSelector = fields }, cancellationToken);
 }
