@@ -88,6 +88,6 @@ internal static class RotationPlan
     private static string? Names(IEnumerable<NodeTrustState> nodes)
     {
         var names = nodes.Select(node => node.Name).Order(StringComparer.Ordinal).ToList();
-        return names.Count == 0 ? null : string.Join(", ", names);
+        return names.Count == 0 ? null : FewNames.Of(names);
     }
 }

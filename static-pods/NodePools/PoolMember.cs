@@ -1,3 +1,5 @@
+using Cpctl.Api.Contract.Text;
+
 namespace Cpctl.StaticPods.NodePools;
 
 /// <summary>A node of a pool, as <see cref="PoolPlan"/> needs it. Settings are told apart by their ids; null stands for none.</summary>
@@ -32,7 +34,7 @@ internal abstract record PoolStep(string Reason)
     internal sealed record Settled() : PoolStep("every node has the pool's settings");
 
     /// <summary>Hand the settings out to these nodes.</summary>
-    internal sealed record Give(IReadOnlyList<string> Nodes) : PoolStep($"{string.Join(", ", Nodes)} change to the pool's settings");
+    internal sealed record Give(IReadOnlyList<string> Nodes) : PoolStep($"{FewNames.Of(Nodes)} change to the pool's settings");
 
     /// <summary>Nothing now.</summary>
     internal sealed record Wait(string Reason) : PoolStep(Reason);

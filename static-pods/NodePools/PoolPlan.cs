@@ -1,3 +1,5 @@
+using Cpctl.Api.Contract.Text;
+
 namespace Cpctl.StaticPods.NodePools;
 
 /// <summary>
@@ -51,5 +53,5 @@ internal static class PoolPlan
         new([.. nodes.Select(node => node.Name).Order(StringComparer.Ordinal)]);
 
     private static string Names(IEnumerable<PoolMember> nodes) =>
-        string.Join(", ", nodes.Select(node => node.Name).Order(StringComparer.Ordinal));
+        FewNames.Of(nodes.Select(node => node.Name).Order(StringComparer.Ordinal));
 }

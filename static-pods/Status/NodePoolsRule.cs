@@ -1,4 +1,5 @@
 using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Contract.Text;
 using Cpctl.StaticPods.Agent.Reporting;
 using Cpctl.StaticPods.Drains;
 using Cpctl.StaticPods.Machines;
@@ -31,7 +32,7 @@ internal sealed class NodePoolsRule(Func<IReadOnlyList<NodePool>?> listPools, Fu
             .Where(node => pools.All(pool => pool.Metadata.Name != node.Spec.Pool))
             .GroupBy(node => node.Spec.Pool, StringComparer.Ordinal)
             .Select(nodes =>
-                $"there is no NodePool {nodes.Key}, to which {string.Join(", ", nodes.Select(node => node.Metadata.Name))} should belong"
+                $"there is no NodePool {nodes.Key}, to which {FewNames.Of(nodes.Select(node => node.Metadata.Name))} should belong"
             )
             .ToArray();
         if (missing.Length > 0)
@@ -52,7 +53,7 @@ internal sealed class NodePoolsRule(Func<IReadOnlyList<NodePool>?> listPools, Fu
             .Concat(failed)
             .ToArray();
         return stopped.Length > 0
-            ? Verdict.False(ConditionTypes.NodePoolsApplied, ConditionReasons.PoolNotApplied, string.Join("; ", stopped))
+            ? Verdict.False(ConditionTypes.NodePoolsApplied, ConditionReasons.PoolNotApplied, FewNames.Of(stopped, "; "))
             : Verdict.True(
                 ConditionTypes.NodePoolsApplied,
                 ConditionReasons.AsExpected,

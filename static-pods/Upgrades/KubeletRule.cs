@@ -1,5 +1,6 @@
 using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Contract.Text;
 
 namespace Cpctl.StaticPods.Upgrades;
 
@@ -41,7 +42,7 @@ internal static class KubeletRule
         {
             if (ReleaseVersion.TryParse(same.Key) is { } kubelet && KubeletSkew.TooOld(kubelet, server) is { } why)
             {
-                var nodes = string.Join(", ", same.Select(node => node.Node).Order(StringComparer.Ordinal));
+                var nodes = FewNames.Of(same.Select(node => node.Node).Order(StringComparer.Ordinal));
                 yield return new(
                     "spec.version",
                     $"the kubelet of {nodes} is too old for this version",
