@@ -1,0 +1,73 @@
+namespace Cpctl.Cli.Tests.Operator.Growth;
+
+/// <summary>The operator among 1,000 workers, 5,000 leases and 100,000 other objects.</summary>
+[Trait("Category", "Unit")]
+public sealed class GrowthTests
+{
+    private const int Workers = 1000;
+
+    /// <summary>Every agent reports once, and what the operator polls is polled.</summary>
+    private static readonly TimeSpan Round = TimeSpan.FromSeconds(45);
+
+    /// <summary>Controllers wait a moment for further changes.</summary>
+    private static readonly TimeSpan Moment = TimeSpan.FromSeconds(1);
+
+    [Fact]
+    public void Start_AThousandWorkers_ListsThemOnceInPagesAndKeepsWhatItReads()
+    {
+        using var simulated = new SimulatedOperator(Workers);
+
+        var start = simulated.Start().Traffic;
+
+        Assert.Equal([500, 500, 3], Pages(start, "nodes"));
+
+        // The last is the control plane's, for its agents' roles.
+        Assert.Equal([500, 500, 3, GeneratedCluster.ControlPlaneNodes], Pages(start, "controlplanenodes"));
+        Assert.Equal(0, start.Foreign);
+
+        // The API hands out 13 KiB for each node, of which most are images and managed fields.
+        Assert.InRange(simulated.CachedBytes / Workers, 1024, 4096);
+        Assert.Equal(Workers, (int)simulated.Api.Get("nodepools", GeneratedCluster.Pool)["status"]!["ready"]!);
+    }
+
+    [Fact]
+    public void Rest_AHundredTimesTheWorkers_CausesTheSameReconcilesAndRequests()
+    {
+        var (few, many) = (AtRest(10), AtRest(Workers));
+
+        Assert.NotEmpty(few.Reconciles);
+        Assert.Equal(few.Reconciles, many.Reconciles);
+        Assert.Equal(few.Traffic.Requests, many.Traffic.Requests);
+        Assert.Equal(few.Traffic.Pages, many.Traffic.Pages);
+        Assert.Equal(0, many.Traffic.Foreign);
+        Assert.Equal(["controlplanes"], many.Traffic.Writes.Distinct());
+    }
+
+    [Fact]
+    public void Report_AWorkerHasAProblem_ReachesTheStatusAtOnceAndNotTheRollout()
+    {
+        using var simulated = new SimulatedOperator(workers: 10);
+        simulated.Start();
+        simulated.Pass(Moment);
+
+        simulated.Api.Put(simulated.Cluster.Report(7, endpointProblem: "no route to host"));
+        var after = simulated.Pass(Moment);
+
+        Assert.Contains("worker-0007 can", $"{simulated.Api.Get("controlplanes", "cluster")["status"]}", StringComparison.Ordinal);
+
+        // The one is for the status that was written.
+        Assert.Equal(1, after.Reconciles["rollout"]);
+    }
+
+    private static IEnumerable<int> Pages(ApiTraffic traffic, string plural) =>
+        traffic.Pages.Where(page => page.Plural == plural).Select(page => page.Objects);
+
+    private static Period AtRest(int workers)
+    {
+        using var simulated = new SimulatedOperator(workers);
+        simulated.Start();
+        var rest = simulated.Pass(Round);
+        Assert.Empty(simulated.Failures);
+        return rest;
+    }
+}

@@ -1,0 +1,194 @@
+using System.Diagnostics.Metrics;
+using System.Text.Json;
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Kubernetes;
+using Cpctl.Api.Kubernetes.Access;
+using Cpctl.Api.Kubernetes.Runtime;
+using Cpctl.Api.Node;
+using Cpctl.Bootstrap.OwnObjects;
+using Cpctl.Bootstrap.Tests;
+using Cpctl.Bootstrap.Tests.Host;
+using Cpctl.Cli.Operator;
+using Cpctl.Cli.Terminal;
+using Cpctl.Pki;
+using Cpctl.Pki.Signers;
+using Cpctl.StaticPods;
+using Cpctl.StaticPods.Nodes;
+using Cpctl.StaticPods.Status;
+using Microsoft.Extensions.Logging.Abstractions;
+using Microsoft.Extensions.Time.Testing;
+
+namespace Cpctl.Cli.Tests.Operator.Growth;
+
+/// <summary>
+/// A leading operator in a generated cluster: the real client, caches and controllers, on the caller's thread and by a clock of their own.
+/// </summary>
+internal sealed class SimulatedOperator : IDisposable
+{
+    /// <summary>They connect to the control-plane nodes themselves.</summary>
+    private static readonly string[] LeftOut = ["etcd-membership", "service-endpoints"];
+
+    private readonly TemporaryNode _node = new();
+    private readonly OneThread _thread = new();
+    private readonly FakeTimeProvider _time = new(new DateTimeOffset(2030, 1, 1, 0, 0, 0, TimeSpan.Zero));
+    private readonly MeterListener _listener = new();
+    private readonly List<IDisposable> _owned = [];
+    private readonly List<Task> _running = [];
+    private readonly KubernetesClient _client;
+    private readonly NodeIdentity _identity;
+    private CancellationTokenSource _stop = new();
+    private Dictionary<string, int> _reconciles = [];
+    private ClusterCaches? _caches;
+    private Cost _cost;
+
+    public SimulatedOperator(int workers)
+    {
+        var signers = SignerSet.Create(new PkiSettings { Endpoint = GeneratedCluster.Endpoint }, _time);
+        signers.Save(_node.Paths);
+        _identity = new NodeIdentity("cp1", "198.18.0.1", NodeRole.ControlPlane, signers.ClusterId, GeneratedCluster.Endpoint);
+        _client = new KubernetesClient(
+            new ClusterAccess { Endpoints = [new Uri("https://generated")] },
+            _time,
+            NullLogger.Instance,
+            new KubernetesClientOptions { Handler = Api }
+        );
+        Cluster = new GeneratedCluster(Api, workers, _time);
+        CountReconciles();
+
+        // Revisions are signed, so an operator has to make the first.
+        Cluster.Install();
+        Run(controller => controller.Name is "revisions" or "own-objects");
+        Stop();
+        Cluster.Populate();
+    }
+
+    public GeneratedApi Api { get; } = new();
+
+    public GeneratedCluster Cluster { get; }
+
+    /// <summary>Reconciles that threw, since the simulation began.</summary>
+    public List<string> Failures { get; } = [];
+
+    /// <summary>Size of the cached Nodes and ControlPlaneNodes as JSON.</summary>
+    public long CachedBytes => Size(_caches!.Nodes, ResourceTypes.ControlPlaneNodes) + Size(_caches.KubeNodes, ResourceTypes.Nodes);
+
+    /// <summary>Until the caches are filled and every controller has looked.</summary>
+    public Period Start() => Measure(() => Spend(() => Run(controller => !LeftOut.Contains(controller.Name))));
+
+    public Period Pass(TimeSpan span) =>
+        Measure(() =>
+        {
+            for (var passed = TimeSpan.Zero; passed < span; passed += GeneratedCluster.Tick)
+            {
+                Spend(() => _time.Advance(GeneratedCluster.Tick));
+                foreach (var write in Cluster.NextWrites())
+                {
+                    Api.Put(write);
+                    Spend(null);
+                }
+            }
+
+            Assert.DoesNotContain(_running, task => task.IsCompleted);
+        });
+
+    public void Dispose()
+    {
+        Stop();
+        _stop.Dispose();
+        _listener.Dispose();
+        _client.Dispose();
+        _thread.Dispose();
+        _node.Dispose();
+    }
+
+    private static long Size<T>(Informer<T> cache, ResourceType<T> type)
+        where T : class, IKubeObject => cache.List().Sum(one => (long)JsonSerializer.SerializeToUtf8Bytes(one, type.Json).Length);
+
+    private void Run(Func<IController, bool> runs)
+    {
+        var loggers = NullLoggerFactory.Instance;
+        var console = new CliConsole(TextReader.Null, TextWriter.Null, TextWriter.Null, false, false, false);
+        var services = new CliServices(console, _time, new FakeHost(), _node.Paths);
+        var state = new OperatorState(_identity.Name, _time);
+        var metrics = new OperatorMetrics(() => true, _time);
+        _caches = new ClusterCaches(_client, new NodeClocks(_time), new OwnSigners(_node.Paths).Current, _time, loggers);
+        var controllers = new LeaderControllers(_client, _caches, metrics, state, services, _identity, loggers);
+        _owned.AddRange([controllers, metrics]);
+        var own = new OwnObjectsController(
+            _client,
+            work => work(_client),
+            new ClusterOfNode(_node.Paths, _identity),
+            () => state.Now(leads: true, leaseProblem: null),
+            "0.1.0",
+            _time,
+            NullLogger.Instance
+        );
+
+        // Caches first: who waits for one is woken through the thread pool.
+        _running.AddRange(_caches.All.Select(cache => cache.RunAsync(_stop.Token)));
+        _thread.RunWhatIsReady();
+        _running.AddRange(controllers.All.Append(own).Where(runs).Select(controller => controller.RunAsync(_stop.Token)));
+        _thread.RunWhatIsReady();
+    }
+
+    private void Stop()
+    {
+        _stop.Cancel();
+        _thread.Finish(_running);
+        _running.Clear();
+        _owned.ForEach(owned => owned.Dispose());
+        _owned.Clear();
+        _stop.Dispose();
+        _stop = new CancellationTokenSource();
+    }
+
+    private Period Measure(Action pass)
+    {
+        (Api.Traffic, _reconciles, _cost) = (new ApiTraffic(), [], default);
+        pass();
+        return new Period(Api.Traffic, _reconciles, _cost);
+    }
+
+    /// <summary>What the operator does upon something, without the API's part.</summary>
+    private void Spend(Action? cause)
+    {
+        if (cause is null && _thread.IsIdle)
+            return;
+
+        var before = Cost.SoFar - Api.Cost;
+        cause?.Invoke();
+        _thread.RunWhatIsReady();
+        _cost += Cost.SoFar - Api.Cost - before;
+    }
+
+    /// <summary>Other tests use the same meter, on other threads.</summary>
+    private void CountReconciles()
+    {
+        var thread = Environment.CurrentManagedThreadId;
+        _listener.InstrumentPublished = (instrument, listener) =>
+        {
+            if (instrument.Name is "cpctl_reconcile_duration_seconds" or "cpctl_workqueue_retries_total")
+                listener.EnableMeasurementEvents(instrument);
+        };
+        _listener.SetMeasurementEventCallback<double>(
+            (instrument, _, tags, _) =>
+            {
+                if (Environment.CurrentManagedThreadId != thread)
+                    return;
+
+                var controller = $"{tags[0].Value}";
+                if (instrument is Histogram<double>)
+                    _reconciles[controller] = _reconciles.GetValueOrDefault(controller) + 1;
+                else
+                    Failures.Add(controller);
+            }
+        );
+        _listener.Start();
+    }
+}
+
+/// <summary>What an operator did in some time.</summary>
+/// <param name="Traffic">With the API.</param>
+/// <param name="Reconciles">By controller.</param>
+/// <param name="Cost">Its own, without that of the API and the nodes.</param>
+internal sealed record Period(ApiTraffic Traffic, IReadOnlyDictionary<string, int> Reconciles, Cost Cost);
