@@ -4,7 +4,7 @@ using Cpctl.Recovery.Age;
 namespace Cpctl.Recovery.Bundles;
 
 /// <summary>A file somebody holds for a backup: which kind it is, and what is in it.</summary>
-public static class BackupFile
+internal static class BackupFile
 {
     private const int TarMagicAt = 257;
 
@@ -38,7 +38,7 @@ public static class BackupFile
 }
 
 /// <summary>What a file says it is, by its first bytes.</summary>
-public enum BackupKind
+internal enum BackupKind
 {
     /// <summary>Anything else: a snapshot of etcd, if it is a backup at all.</summary>
     Snapshot,

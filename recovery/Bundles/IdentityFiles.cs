@@ -4,7 +4,7 @@ using Cpctl.Recovery.Age;
 namespace Cpctl.Recovery.Bundles;
 
 /// <summary>Recovery keys, from the files people name.</summary>
-public static class IdentityFiles
+internal static class IdentityFiles
 {
     /// <exception cref="CpctlException">Bad input (2): a file is missing or holds none.</exception>
     public static IReadOnlyList<AgeIdentity> Read(IEnumerable<string> files) => [.. files.SelectMany(Read)];

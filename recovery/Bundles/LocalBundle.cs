@@ -7,7 +7,7 @@ namespace Cpctl.Recovery.Bundles;
 /// A backup as a file of this machine that can be read at any place: itself, or a copy that is removed again, of what was fetched from a
 /// bucket, came through a pipe or is compressed.
 /// </summary>
-public sealed class LocalBundle : IDisposable
+internal sealed class LocalBundle : IDisposable
 {
     private readonly DirectoryInfo? _copied;
 

@@ -3,7 +3,7 @@ using Cpctl.Api.Contract;
 namespace Cpctl.Recovery.Bundles;
 
 /// <summary>Tells a bundle from a bare snapshot, and says what is missing to read either.</summary>
-public static class ReadableBackup
+internal static class ReadableBackup
 {
     /// <exception cref="CpctlException">Bad input (2): it can't be read as it is, or not without a key.</exception>
     public static Task<bool> IsBundleAsync(string path, IReadOnlyList<string> identities) =>

@@ -1,0 +1,67 @@
+using Cpctl.Api.Contract;
+using Cpctl.Etcd.Database;
+using Cpctl.Etcd.Launch;
+
+namespace Cpctl.Recovery.Inspection;
+
+/// <summary>What the data directory of a stopped etcd member holds.</summary>
+/// <param name="Content">Its database.</param>
+/// <param name="Owner">The member and its cluster; null when the log does not say.</param>
+/// <param name="Log">How far the log goes, by which the members that are left compare; null when it does not say.</param>
+public sealed record InspectedDataDirectory(SnapshotReport Content, LogMetadata? Owner, LogTail? Log)
+{
+    /// <param name="directory">etcd's --data-dir.</param>
+    /// <param name="cancellationToken">Ends the reading.</param>
+    /// <exception cref="CpctlException">Bad input (2): it is no data directory. Refused (3): etcd runs on it.</exception>
+    public static async Task<InspectedDataDirectory> ReadAsync(string directory, CancellationToken cancellationToken)
+    {
+        var data = new DataDirectory(directory);
+        if (!File.Exists(data.Database))
+        {
+            throw new CpctlException(
+                ExitCode.BadInput,
+                $"{directory} is not an etcd data directory",
+                $"{data.Database} is missing",
+                "Specify etcd's --data-dir; on a cpctl node it is /var/lib/etcd."
+            );
+        }
+
+        if (IsInUse(data))
+        {
+            throw new CpctlException(
+                ExitCode.Refused,
+                $"{directory} can't be inspected now",
+                "etcd is running on it, and its database changes while it is read",
+                "Use `cpctl etcd status` for a running member. To inspect the data, stop the member first, or use a snapshot."
+            );
+        }
+
+        var content = await InspectedBackup.ReadSnapshotAsync(data.Database, cancellationToken);
+        return new(content, LogMetadata.TryRead(directory), TryReadLog(directory));
+    }
+
+    // Who may not write the file, or nobody can, does not compete with an etcd.
+    private static bool IsInUse(DataDirectory data)
+    {
+        try
+        {
+            return data.IsInUse;
+        }
+        catch (IOException)
+        {
+            return false;
+        }
+    }
+
+    private static LogTail? TryReadLog(string directory)
+    {
+        try
+        {
+            return LogTail.Read(directory);
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException or InvalidDataException)
+        {
+            return null;
+        }
+    }
+}
