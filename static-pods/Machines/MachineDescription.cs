@@ -5,7 +5,7 @@ using Cpctl.StaticPods.NodePools;
 namespace Cpctl.StaticPods.Machines;
 
 /// <summary>What a machine has from the cluster, for <c>cpctl node describe</c>. Pure.</summary>
-public static class MachineDescription
+internal static class MachineDescription
 {
     /// <summary>Each setting that was handed out to the node. Never the content of a file.</summary>
     public static IReadOnlyList<SettingOrigin> Settings(ControlPlaneNodeSpec node)

@@ -6,7 +6,7 @@ using Cpctl.StaticPods.Rendering;
 namespace Cpctl.StaticPods.NodePools;
 
 /// <summary>What a node's kubelet gets beside cpctl's own settings, and who set it. Pure.</summary>
-public static class KubeletOrigins
+internal static class KubeletOrigins
 {
     /// <summary>The origin of what every node has.</summary>
     internal const string Cluster = "ControlPlane";

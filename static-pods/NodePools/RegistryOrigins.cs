@@ -4,7 +4,7 @@ using Cpctl.StaticPods.Agent.Registries;
 namespace Cpctl.StaticPods.NodePools;
 
 /// <summary>Which registries a node's container runtime has settings for, and who set them. Pure.</summary>
-public static class RegistryOrigins
+internal static class RegistryOrigins
 {
     /// <param name="cluster">ControlPlane.spec.registries.</param>
     /// <param name="node">What was handed out to it from its pool counts, not what the pool has by now.</param>

@@ -1,0 +1,37 @@
+using Cpctl.Api.Contract;
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Kubernetes;
+using Cpctl.StaticPods.Machines;
+
+namespace Cpctl.StaticPods.NodePools;
+
+/// <summary>What a node has from its pool and from the cluster, for <c>cpctl node describe</c>.</summary>
+/// <param name="Node">As the API has it.</param>
+/// <param name="Kubelet">Its kubelet's settings, without those that cpctl gives every kubelet.</param>
+/// <param name="Registries">Where it pulls images.</param>
+/// <param name="Machine">Its machine's settings.</param>
+/// <param name="Notes">What is under way or wrong on the machine, a line each.</param>
+public sealed record NodeDescription(
+    ControlPlaneNode Node,
+    IReadOnlyList<SettingOrigin> Kubelet,
+    IReadOnlyList<RegistryOrigin> Registries,
+    IReadOnlyList<SettingOrigin> Machine,
+    IReadOnlyList<string> Notes
+)
+{
+    /// <exception cref="CpctlException">Bad input (2): there is no such node.</exception>
+    public static async Task<NodeDescription> ReadAsync(IKubernetesClient api, string name, CancellationToken cancellationToken)
+    {
+        var node = await new PoolAssignment(api).NodeAsync(name, cancellationToken);
+        var controlPlane = await ClusterErrors.ExplainAsync(() =>
+            api.TryGetAsync(ResourceTypes.ControlPlanes, null, ControlPlane.OnlyName, cancellationToken)
+        );
+        return new(
+            node,
+            KubeletOrigins.Of(controlPlane?.Spec.Kubelet, node.Spec),
+            RegistryOrigins.Of(controlPlane?.Spec.Registries ?? [], node.Spec),
+            MachineDescription.Settings(node.Spec),
+            [.. MachineDescription.Notes(node)]
+        );
+    }
+}
