@@ -25,13 +25,23 @@ public sealed class ImageArchive(IHost host, ICri cri, NodePaths paths)
     /// <param name="images">Each must be on this node.</param>
     /// <param name="file">Appears when it is complete; one that is there is replaced.</param>
     /// <param name="cancellationToken">Ends the wait.</param>
-    /// <exception cref="CpctlException">Failed (1): ctr is absent, or has said why.</exception>
-    public async Task SaveAsync(IEnumerable<string> images, string file, CancellationToken cancellationToken)
+    /// <exception cref="CpctlException">Failed (1): an image or ctr is absent, or ctr has said why.</exception>
+    public async Task SaveAsync(IReadOnlyList<NeededImage> images, string file, CancellationToken cancellationToken)
     {
+        if (images.Where(image => image.IsPresent is not true).Select(image => image.Name).ToList() is { Count: > 0 } missing)
+        {
+            throw new CpctlException(
+                ExitCode.Failed,
+                "the archive would not be complete",
+                $"not on this machine: {string.Join(", ", missing)}",
+                "Run `cpctl images pull` with the same options first."
+            );
+        }
+
         var partial = $"{file}.partial";
         try
         {
-            var names = images.Select(ImageName.Canonical).Distinct(StringComparer.Ordinal);
+            var names = images.Select(image => ImageName.Canonical(image.Name)).Distinct(StringComparer.Ordinal);
             await CtrAsync(["images", "export", partial, .. names], $"{file} can't be written", cancellationToken);
             File.Move(partial, file, overwrite: true);
         }

@@ -1,4 +1,3 @@
-using System.Text.Json.Nodes;
 using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
@@ -8,41 +7,20 @@ using Cpctl.Api.Node.Registries;
 using Cpctl.Bootstrap.Install;
 using Cpctl.Bootstrap.NodeImages;
 using Cpctl.Cli.Terminal;
-using Cpctl.StaticPods.KubeProxy;
-using Cpctl.StaticPods.Rollouts;
 
 namespace Cpctl.Cli.Images;
 
 /// <summary><c>cpctl images</c>: which images a control-plane node needs, and how they get there.</summary>
 internal sealed class ImagesHandler(CliServices services)
 {
-    private const string NotKnown = "not known";
-
     public async Task<int> ListAsync(ImageSelection selection, OutputFormat format, CancellationToken cancellationToken)
     {
         using var cri = Runtime();
         var images = await NeededAsync(selection, cri, cancellationToken);
         if (format == OutputFormat.Table)
-        {
-            var table = new TextTable("IMAGE", "DIGEST", "ON THIS MACHINE");
-            foreach (var image in images)
-                table.Add(image.Name, image.Digest ?? NotKnown, Text(image.IsPresent));
-            table.Write(services.Console.Out);
-        }
+            ImagesText.Write(services.Console.Out, images);
         else
-        {
-            var items = images.Select(image =>
-                (JsonNode)
-                    new JsonObject
-                    {
-                        ["image"] = image.Name,
-                        ["digest"] = image.Digest,
-                        ["present"] = image.IsPresent,
-                    }
-            );
-            ResultWriter.Write(services.Console.Out, format, new JsonObject { ["items"] = new JsonArray([.. items]) });
-        }
-
+            ResultWriter.Write(services.Console.Out, format, ImagesText.ToJson(images));
         return (int)ExitCode.Done;
     }
 
@@ -66,17 +44,7 @@ internal sealed class ImagesHandler(CliServices services)
     {
         using var cri = await RunningRuntimeAsync(cancellationToken);
         var images = await NeededAsync(selection, cri, cancellationToken);
-        if (images.Where(image => image.IsPresent is not true).Select(image => image.Name).ToList() is { Count: > 0 } missing)
-        {
-            throw new CpctlException(
-                ExitCode.Failed,
-                "the archive would not be complete",
-                $"not on this machine: {string.Join(", ", missing)}",
-                "Run `cpctl images pull` with the same options first."
-            );
-        }
-
-        await new ImageArchive(services.Host, cri, services.Paths).SaveAsync(images.Select(image => image.Name), file, cancellationToken);
+        await new ImageArchive(services.Host, cri, services.Paths).SaveAsync(images, file, cancellationToken);
         await services.Console.Out.WriteLineAsync($"{images.Count} images are in {file}, {new FileInfo(file).Length / 1_000_000} MB");
         return (int)ExitCode.Done;
     }
@@ -123,26 +91,13 @@ internal sealed class ImagesHandler(CliServices services)
         try
         {
             using var api = ClusterConnection.Open(services, selection.Kubeconfig);
-            return await ClusterErrors.ExplainAsync(async () =>
-            {
-                var running = await new RolloutObjects(api).ControlPlaneAsync(cancellationToken);
-                var kubeProxy = await RunningKubeProxy.ReadAsync(api, cancellationToken);
-                return running with { Spec = KubeProxyDefault.OfExistingCluster(running.Spec, kubeProxy.IsOwn) };
-            });
+            return await ClusterErrors.ExplainAsync(() => RunningConfiguration.ReadAsync(api, cancellationToken));
         }
         catch (CpctlException e)
         {
             throw new CpctlException(e.Code, e.What, e.Why, $"{e.Remedy} Without a cluster, name a configuration with --config.", e);
         }
     }
-
-    private static string Text(bool? isPresent) =>
-        isPresent switch
-        {
-            true => "yes",
-            false => "no",
-            null => NotKnown,
-        };
 
     private CriClient Runtime() => new(services.Paths.RuntimeSocket, services.Time);
 

@@ -84,7 +84,11 @@ public sealed class ImageArchiveTests : IDisposable
         new ImageArchive(_host, _cri, _node.Paths).LoadAsync(file, TestContext.Current.CancellationToken);
 
     private Task SaveAsync(string file) =>
-        new ImageArchive(_host, _cri, _node.Paths).SaveAsync(["registry.example.org/etcd:3"], file, TestContext.Current.CancellationToken);
+        new ImageArchive(_host, _cri, _node.Paths).SaveAsync(
+            [new NeededImage("registry.example.org/etcd:3", null, IsPresent: true)],
+            file,
+            TestContext.Current.CancellationToken
+        );
 
     private string Archive(params (string Name, string Content)[] files)
     {

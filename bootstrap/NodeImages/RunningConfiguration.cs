@@ -1,0 +1,18 @@
+using Cpctl.Api.Contract.Configuration;
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Kubernetes;
+using Cpctl.StaticPods.KubeProxy;
+using Cpctl.StaticPods.Rollouts;
+
+namespace Cpctl.Bootstrap.NodeImages;
+
+/// <summary>The configuration whose images a running cluster needs: where it is silent about kube-proxy, what runs decides.</summary>
+public static class RunningConfiguration
+{
+    public static async Task<ControlPlane> ReadAsync(IKubernetesClient api, CancellationToken cancellationToken)
+    {
+        var running = await new RolloutObjects(api).ControlPlaneAsync(cancellationToken);
+        var kubeProxy = await RunningKubeProxy.ReadAsync(api, cancellationToken);
+        return running with { Spec = KubeProxyDefault.OfExistingCluster(running.Spec, kubeProxy.IsOwn) };
+    }
+}
