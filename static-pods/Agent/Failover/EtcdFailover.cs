@@ -92,12 +92,12 @@ internal sealed class EtcdFailover : IEtcdFailover, IDisposable
 
     private static EtcdCredentials Load(EtcdCredentialFiles files) => EtcdCredentials.Load(files.Authority, files.Certificate, files.Key);
 
-    private async Task RenewAsync(int port, CancellationToken stop)
+    private async Task RenewAsync(int port, CancellationToken cancellationToken)
     {
         using var timer = new PeriodicTimer(EtcdFailoverScript.Lifetime / 4, _time);
         try
         {
-            while (await timer.WaitForNextTickAsync(stop))
+            while (await timer.WaitForNextTickAsync(cancellationToken))
                 await _nft.ApplyAsync(EtcdFailoverScript.Open(port), CancellationToken.None);
         }
         catch (OperationCanceledException)

@@ -13,10 +13,10 @@ internal sealed class RelayedConnection(Stream client, Stream etcd) : IDisposabl
     private int _sentGoAways;
 
     /// <summary>Returns when the connection has ended, however that was.</summary>
-    public async Task RunAsync(CancellationToken end)
+    public async Task RunAsync(CancellationToken cancellationToken)
     {
-        var there = EndingAsync(client.CopyToAsync(etcd, BufferBytes, end));
-        var back = EndingAsync(PassFramesAsync(end));
+        var there = EndingAsync(client.CopyToAsync(etcd, BufferBytes, cancellationToken));
+        var back = EndingAsync(PassFramesAsync(cancellationToken));
         await Task.WhenAny(there, back);
         Dispose();
         await Task.WhenAll(there, back);
@@ -27,17 +27,17 @@ internal sealed class RelayedConnection(Stream client, Stream etcd) : IDisposabl
     /// Tells the client to make its next requests on another connection, as etcd itself does before it stops (GOAWAY, RFC 9113 section
     /// 6.8). What is under way goes on here. Once: a connection that is accepted while the relay begins to return is told from two sides.
     /// </summary>
-    public async Task SendGoAwayAsync(CancellationToken end)
+    public async Task SendGoAwayAsync(CancellationToken cancellationToken)
     {
         if (Interlocked.Exchange(ref _sentGoAways, 1) != 0)
             return;
         try
         {
-            await _greeted.Task.WaitAsync(end);
-            await _toClient.WaitAsync(end);
+            await _greeted.Task.WaitAsync(cancellationToken);
+            await _toClient.WaitAsync(cancellationToken);
             try
             {
-                await client.WriteAsync(Http2Frame.GoAway, end);
+                await client.WriteAsync(Http2Frame.GoAway, cancellationToken);
             }
             finally
             {
@@ -71,18 +71,18 @@ internal sealed class RelayedConnection(Stream client, Stream etcd) : IDisposabl
         }
     }
 
-    private async Task PassFramesAsync(CancellationToken end)
+    private async Task PassFramesAsync(CancellationToken cancellationToken)
     {
         var buffer = new byte[BufferBytes];
         while (true)
         {
-            await etcd.ReadExactlyAsync(buffer.AsMemory(0, Http2Frame.HeaderBytes), end);
-            await _toClient.WaitAsync(end);
+            await etcd.ReadExactlyAsync(buffer.AsMemory(0, Http2Frame.HeaderBytes), cancellationToken);
+            await _toClient.WaitAsync(cancellationToken);
             try
             {
                 // Nothing may come between the frames of one header block.
-                while (await PassFrameAsync(buffer, end) is { EndsHeaders: false })
-                    await etcd.ReadExactlyAsync(buffer.AsMemory(0, Http2Frame.HeaderBytes), end);
+                while (await PassFrameAsync(buffer, cancellationToken) is { EndsHeaders: false })
+                    await etcd.ReadExactlyAsync(buffer.AsMemory(0, Http2Frame.HeaderBytes), cancellationToken);
             }
             finally
             {
@@ -95,7 +95,7 @@ internal sealed class RelayedConnection(Stream client, Stream etcd) : IDisposabl
     }
 
     /// <summary>The frame whose header is in the buffer.</summary>
-    private async Task<Http2Frame> PassFrameAsync(byte[] buffer, CancellationToken end)
+    private async Task<Http2Frame> PassFrameAsync(byte[] buffer, CancellationToken cancellationToken)
     {
         var frame = Http2Frame.Read(buffer);
         var filled = Http2Frame.HeaderBytes;
@@ -103,8 +103,8 @@ internal sealed class RelayedConnection(Stream client, Stream etcd) : IDisposabl
         do
         {
             var more = Math.Min(left, buffer.Length - filled);
-            await etcd.ReadExactlyAsync(buffer.AsMemory(filled, more), end);
-            await client.WriteAsync(buffer.AsMemory(0, filled + more), end);
+            await etcd.ReadExactlyAsync(buffer.AsMemory(filled, more), cancellationToken);
+            await client.WriteAsync(buffer.AsMemory(0, filled + more), cancellationToken);
             left -= more;
             filled = 0;
         } while (left > 0);

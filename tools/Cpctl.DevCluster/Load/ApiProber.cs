@@ -22,7 +22,8 @@ public sealed class ApiProber(ApiRoute route, HttpClient http, WriteLedger ledge
 
     public RouteLog Log { get; } = new(route.Name);
 
-    public Task RunAsync(double perSecond, CancellationToken stop) => PacedLoop.RunAsync(perSecond, AskAsync, clock.Time, stop);
+    public Task RunAsync(double perSecond, CancellationToken cancellationToken) =>
+        PacedLoop.RunAsync(perSecond, AskAsync, clock.Time, cancellationToken);
 
     internal Task AskAsync(int number) =>
         (number % 4) switch

@@ -17,8 +17,8 @@ public sealed class EtcdWriter(string name, IReadOnlyList<PutKey> members, int f
 
     public RouteLog Log { get; } = new(name);
 
-    public Task RunAsync(double perSecond, CancellationToken stop) =>
-        PacedLoop.RunAsync(perSecond, number => WriteAsync($"{name}/{number:D8}"), clock.Time, stop);
+    public Task RunAsync(double perSecond, CancellationToken cancellationToken) =>
+        PacedLoop.RunAsync(perSecond, number => WriteAsync($"{name}/{number:D8}"), clock.Time, cancellationToken);
 
     internal async Task WriteAsync(string key)
     {

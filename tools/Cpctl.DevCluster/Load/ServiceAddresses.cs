@@ -18,7 +18,7 @@ public sealed class ServiceAddresses(ApiRoute through, HttpClient http, LoadCloc
             : throw new HttpRequestException("default/kubernetes has no endpoints");
 
     /// <summary>Reads the endpoints every second until cancelled.</summary>
-    public Task RunAsync(CancellationToken stop) => PacedLoop.RunAsync(1, _ => ReadAsync(), clock.Time, stop);
+    public Task RunAsync(CancellationToken cancellationToken) => PacedLoop.RunAsync(1, _ => ReadAsync(), clock.Time, cancellationToken);
 
     internal async Task ReadAsync()
     {

@@ -42,17 +42,17 @@ public sealed class WatchFollower(ApiRoute route, HttpClient http, LoadClock clo
         return new(Log.Between(from, to), writes.LongestDelay(seen, from, to));
     }
 
-    public async Task RunAsync(CancellationToken stop)
+    public async Task RunAsync(CancellationToken cancellationToken)
     {
-        while (!stop.IsCancellationRequested)
+        while (!cancellationToken.IsCancellationRequested)
         {
             var started = clock.Now;
             try
             {
-                using var answer = await OpenAsync(stop);
-                await FollowAsync(answer, stop);
+                using var answer = await OpenAsync(cancellationToken);
+                await FollowAsync(answer, cancellationToken);
             }
-            catch (OperationCanceledException) when (stop.IsCancellationRequested)
+            catch (OperationCanceledException) when (cancellationToken.IsCancellationRequested)
             {
                 return;
             }
@@ -72,7 +72,7 @@ public sealed class WatchFollower(ApiRoute route, HttpClient http, LoadClock clo
         }
     }
 
-    private async Task<HttpResponseMessage> OpenAsync(CancellationToken stop)
+    private async Task<HttpResponseMessage> OpenAsync(CancellationToken cancellationToken)
     {
         var query = _version is null ? "" : $"&resourceVersion={_version}";
         using var request = new HttpRequestMessage(
@@ -83,14 +83,14 @@ public sealed class WatchFollower(ApiRoute route, HttpClient http, LoadClock clo
             Version = http.DefaultRequestVersion,
             VersionPolicy = http.DefaultVersionPolicy,
         };
-        var answer = await http.SendAsync(request, HttpCompletionOption.ResponseHeadersRead, stop);
+        var answer = await http.SendAsync(request, HttpCompletionOption.ResponseHeadersRead, cancellationToken);
         return answer.EnsureSuccessStatusCode();
     }
 
-    private async Task FollowAsync(HttpResponseMessage answer, CancellationToken stop)
+    private async Task FollowAsync(HttpResponseMessage answer, CancellationToken cancellationToken)
     {
-        using var lines = new StreamReader(await answer.Content.ReadAsStreamAsync(stop));
-        while (await lines.ReadLineAsync(stop) is { } line)
+        using var lines = new StreamReader(await answer.Content.ReadAsStreamAsync(cancellationToken));
+        while (await lines.ReadLineAsync(cancellationToken) is { } line)
             Take(line);
     }
 
