@@ -3,7 +3,7 @@ using Cpctl.Api.Contract.Resources;
 namespace Cpctl.Etcd.Versions;
 
 /// <summary>
-/// What differs between etcd releases, in one place: health paths, known faults, allowed upgrades. Flags are in <see cref="EtcdFlags"/>.
+/// What differs between etcd releases, in one place: health paths and known faults. Flags are in <see cref="EtcdFlags"/>.
 /// Sources: etcd's change logs 3.4 to 3.7 and its issues 13766, 14733, 19557, 20387, 20793, 20967.
 /// </summary>
 public static class EtcdVersionTable
@@ -74,15 +74,12 @@ public static class EtcdVersionTable
     public static IReadOnlyList<EtcdVersionProblem> KnownProblems(ReleaseVersion version) =>
         [.. Problems.Where(p => p.Range.Contains(version)).Select(p => p.Problem).OrderByDescending(p => p.MustRefuse)];
 
-    /// <summary>Why a running cluster must not go from one release to another; null when it may.</summary>
-    public static string? UpgradeProblem(ReleaseVersion from, ReleaseVersion to)
+    /// <summary>
+    /// Why the lost promotions of early 3.5 releases forbid a step between 3.5 and 3.6; null when they don't. Which minor versions may
+    /// follow each other is a rule of the spec (ChangeRules).
+    /// </summary>
+    public static string? PromotionProblem(ReleaseVersion from, ReleaseVersion to)
     {
-        if (to.Major != from.Major || to.Minor > from.Minor + 1)
-            return $"etcd can be upgraded by only one minor version at a time, not from {from} to {to}";
-
-        if (to.Minor < from.Minor - (from.Minor >= SupportedReleases.DowngradesSinceEtcdMinor ? 1 : 0))
-            return $"etcd {to} can't read the data of {from}";
-
         if (from.Minor == 6 && to.Minor == 5 && to < FirstThatRepairsPromotions)
             return $"etcd {to} can't be upgraded to 3.6 again: choose {FirstThatRepairsPromotions} or a later 3.5 release";
 

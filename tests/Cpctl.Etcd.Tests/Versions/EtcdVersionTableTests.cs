@@ -42,35 +42,4 @@ public sealed class EtcdVersionTableTests
         Assert.Contains(EtcdVersionTable.KnownProblems(ReleaseVersion.Parse("3.5.16")), p =>
             p.Text.Contains("3.5.26 or later", StringComparison.Ordinal)
         );
-
-    [Fact]
-    public void UpgradeProblem_EtcdThatFollowsKubernetes_CanAlwaysBeUpgraded()
-    {
-        var releases = Enumerable
-            .Range(
-                SupportedReleases.OldestKubernetesMinor,
-                SupportedReleases.NewestKubernetesMinor - SupportedReleases.OldestKubernetesMinor + 1
-            )
-            .Select(minor => ReleaseVersion.Parse(new ControlPlaneSpec { Version = $"v1.{minor}.0" }.EtcdVersion))
-            .ToArray();
-
-        Assert.All(releases, release => Assert.Empty(EtcdVersionTable.KnownProblems(release)));
-        Assert.All(releases.Zip(releases.Skip(1)), pair => Assert.Null(EtcdVersionTable.UpgradeProblem(pair.First, pair.Second)));
-    }
-
-    [Theory]
-    [InlineData("3.5.30", "3.6.11", true)]
-    [InlineData("3.5.26", "3.6.11", true)]
-    [InlineData("3.5.25", "3.6.11", false)]
-    [InlineData("3.4.23", "3.5.30", true)]
-    [InlineData("3.4.23", "3.6.11", false)]
-    [InlineData("3.5.30", "3.4.44", false)]
-    [InlineData("3.6.11", "3.5.30", true)]
-    [InlineData("3.6.11", "3.5.25", false)]
-    [InlineData("3.7.1", "3.6.11", true)]
-    [InlineData("3.7.1", "3.5.30", false)]
-    [InlineData("3.5.30", "3.5.16", true)]
-    [InlineData("3.5.30", "4.0.0", false)]
-    public void UpgradeProblem_Pair_AllowedOrNot(string from, string to, bool allowed) =>
-        Assert.Equal(allowed, EtcdVersionTable.UpgradeProblem(ReleaseVersion.Parse(from), ReleaseVersion.Parse(to)) is null);
 }

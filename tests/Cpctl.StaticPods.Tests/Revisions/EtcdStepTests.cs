@@ -1,0 +1,49 @@
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Etcd.Versions;
+using Cpctl.StaticPods.Revisions;
+
+namespace Cpctl.StaticPods.Tests.Revisions;
+
+/// <summary>Which etcd may follow which, by the rules of a change and the known faults together.</summary>
+[Trait("Category", "Unit")]
+public sealed class EtcdStepTests
+{
+    [Fact]
+    public void Check_EtcdThatFollowsKubernetes_CanAlwaysBeUpgraded()
+    {
+        var releases = Enumerable
+            .Range(
+                SupportedReleases.OldestKubernetesMinor,
+                SupportedReleases.NewestKubernetesMinor - SupportedReleases.OldestKubernetesMinor + 1
+            )
+            .Select(minor => ReleaseVersion.Parse(new ControlPlaneSpec { Version = $"v1.{minor}.0" }.EtcdVersion))
+            .ToArray();
+
+        Assert.All(releases, release => Assert.Empty(EtcdVersionTable.KnownProblems(release)));
+        Assert.All(releases.Zip(releases.Skip(1)), pair => Assert.True(IsAllowed(pair.First.ToString(), pair.Second.ToString())));
+    }
+
+    [Theory]
+    [InlineData("3.5.30", "3.6.11", true)]
+    [InlineData("3.5.26", "3.6.11", true)]
+    [InlineData("3.5.25", "3.6.11", false)]
+    [InlineData("3.4.23", "3.5.30", true)]
+    [InlineData("3.4.23", "3.6.11", false)]
+    [InlineData("3.5.30", "3.4.44", false)]
+    [InlineData("3.6.11", "3.5.30", true)]
+    [InlineData("3.6.11", "3.5.25", false)]
+    [InlineData("3.7.1", "3.6.11", true)]
+    [InlineData("3.7.1", "3.5.30", false)]
+    [InlineData("3.5.30", "3.5.16", true)]
+    [InlineData("3.5.30", "4.0.0", false)]
+    public void Check_Pair_AllowedOrNot(string from, string to, bool allowed) => Assert.Equal(allowed, IsAllowed(from, to));
+
+    private static bool IsAllowed(string from, string to) =>
+        SpecRules.Check(With(to), [With(from)], []).All(problem => problem.Path != "spec.etcd.version");
+
+    private static ControlPlaneSpec With(string etcd)
+    {
+        var spec = new ControlPlaneSpec { Version = "v1.30.0" };
+        return spec with { Etcd = spec.Etcd with { Version = etcd } };
+    }
+}
