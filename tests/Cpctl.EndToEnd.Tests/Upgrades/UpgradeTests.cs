@@ -175,7 +175,7 @@ public sealed class UpgradeTests(SharedCluster cluster)
         Assert.Equal(0, (await first.CpctlAsync("rollout", "pause")).ExitCode);
         await Edit.SetAsync("etcd", "version", OldEtcd, Cancellation);
         await IsWrittenForAsync(OldEtcd);
-        await RejoinsAsync(cluster.Nodes[2]);
+        await DataDamage.RejoinsAsync(cluster, "rm -r member");
         await IsWrittenForAsync(OldEtcd);
         await Edit.SetAsync("etcd", "version", NewEtcd, Cancellation);
         await IsWrittenForAsync(NewEtcd);
@@ -203,16 +203,6 @@ public sealed class UpgradeTests(SharedCluster cluster)
                 $"none of {report.Acknowledged} acknowledged writes lost; longest time without any {report.Etcd.WriteGap?.Length.TotalMilliseconds:0} ms"
             )
         );
-    }
-
-    private static async Task RejoinsAsync(Node node)
-    {
-        await MemberFaults.DamageAsync(node, "rm -r member");
-        await Eventually.HoldsAsync($"{node.Name} votes again", OfOneNode, async () =>
-        {
-            await node.EtcdctlAsync("endpoint health");
-            return null;
-        });
     }
 
     private Task IsWrittenForAsync(string etcd) => Eventually.HoldsAsync($"the data is written for {etcd}", OfOneNode, async () =>
