@@ -43,7 +43,8 @@ public sealed record ContentVerdict(ContentSide Side, string Reason)
         return with >= quorum
                 ? new(
                     ContentSide.Majority,
-                    Text(
+                    string.Create(
+                        CultureInfo.InvariantCulture,
                         $"it and {with - 1} other {(with == 2 ? "voter" : "voters")} hold the same keys at revision {told.Revision}{(against.Count == 0 ? "" : $", and {Names(against)} not")}"
                     )
                 )

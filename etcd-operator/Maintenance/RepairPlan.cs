@@ -64,7 +64,8 @@ internal static class RepairPlan
         if (!hasMajority && known is null)
         {
             return new RepairStep.Refuse(
-                Text(
+                string.Create(
+                    CultureInfo.InvariantCulture,
                     $"{string.Join(", ", differing.Select(m => m.Info.Display))} hold different keys at revision {comparison.Revision}, and no {view.Quorum} of {view.Voters.Count()} voters are known to hold the same keys"
                 ),
                 (answering.Count < view.Voters.Count() ? $"Start the members that are down and try again. {DownBesideAWrongOne} " : "")

@@ -68,9 +68,8 @@ public static class EncryptionFile
         var isText = Convert.TryFromBase64String((string?)key?["secret"] ?? "", secret, out var length);
         if (keyName.Length == 0 || !isText || !EncryptionKey.IsSize(provider, length))
         {
-            problems.Add(
-                $"{file}: key \"{keyName}\" of {name}: {(keyName.Length == 0 ? "it has no name" : "its secret is not valid base64 or has the wrong length for the provider")}"
-            );
+            var fault = keyName.Length == 0 ? "it has no name" : "its secret is not valid base64 or has the wrong length for the provider";
+            problems.Add($"{file}: key \"{keyName}\" of {name}: {fault}");
             return;
         }
 

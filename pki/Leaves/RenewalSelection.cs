@@ -35,6 +35,7 @@ internal static class RenewalSelection
         var known = asked.SelectMany(other => other.Status?.Certificates ?? []).ToList();
         if (name is not null && !known.Any(certificate => certificate.Name == name && certificate.RenewedBy is not null))
         {
+            var renewable = known.Where(certificate => certificate.RenewedBy is not null).Select(certificate => certificate.Name);
             throw known.Any(certificate => certificate.Name == name)
                 ? new CpctlException(
                     ExitCode.BadInput,
@@ -45,7 +46,7 @@ internal static class RenewalSelection
                 : new CpctlException(
                     ExitCode.BadInput,
                     $"there is no certificate {name}",
-                    $"certificates are {string.Join(", ", known.Where(certificate => certificate.RenewedBy is not null).Select(certificate => certificate.Name).Distinct(StringComparer.Ordinal))}",
+                    $"certificates are {string.Join(", ", renewable.Distinct(StringComparer.Ordinal))}",
                     "`cpctl certs list` lists all certificates."
                 );
         }

@@ -229,11 +229,10 @@ internal sealed class DrillRun(
         }
         catch (KubernetesApiException e) when (e.Status == HttpStatusCode.InternalServerError)
         {
-            throw NotRead(
-                secret,
-                $"{(secret.EncryptedBy is { } by ? $"the keys in the bundle do not decrypt it, it is encrypted by {by}" : "it is not encrypted")}: {e.Message}",
-                e
-            );
+            var why = secret.EncryptedBy is { } by
+                ? $"the keys in the bundle do not decrypt it, it is encrypted by {by}"
+                : "it is not encrypted";
+            throw NotRead(secret, $"{why}: {e.Message}", e);
         }
         catch (Exception e) when (e is KubernetesApiException or KubernetesTransportException)
         {

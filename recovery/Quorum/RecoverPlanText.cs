@@ -57,11 +57,11 @@ internal static class RecoverPlanText
             text.AppendLine("the highest term, and then the highest number, has lost the least.");
         }
 
-        text.AppendLine(
-            TerminalLine.Of(
-                $"Nothing was changed. When {(situation.Absent.Count == 0 ? "this is" : $"{string.Join(" and ", situation.Absent)} {(situation.Absent.Count == 1 ? "is" : "are")} off permanently and this is")} what you want, run:"
-            )
-        );
+        var condition =
+            situation.Absent.Count == 0
+                ? "this is"
+                : $"{string.Join(" and ", situation.Absent)} {(situation.Absent.Count == 1 ? "is" : "are")} off permanently and this is";
+        text.AppendLine(TerminalLine.Of($"Nothing was changed. When {condition} what you want, run:"));
         text.Append(TerminalLine.Of($"  {QuorumRule.Command(situation)}"));
         return text.ToString();
     }

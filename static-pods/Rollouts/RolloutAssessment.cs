@@ -113,9 +113,10 @@ public static class RolloutAssessment
             );
     }
 
+    // The kubelet first: without it no other component gets ready.
     private static string? Busy(ControlPlaneNodeStatus status) =>
         (
-            status.Components.FirstOrDefault(component => !component.Ready && component.Name == ComponentNames.Kubelet) // without it no other gets ready
+            status.Components.FirstOrDefault(component => !component.Ready && component.Name == ComponentNames.Kubelet)
             ?? status.Components.FirstOrDefault(component => !component.Ready)
         )
             is { } component

@@ -1,3 +1,4 @@
+using System.Globalization;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Etcd.Membership;
 
@@ -15,10 +16,12 @@ internal static class ContentDifference
         var names = string.Join(", ", differing);
         var voters = Voters(etcd);
         return voters.Except(differing, StringComparer.Ordinal).Count() >= ClusterView.QuorumOf(voters.Count)
-            ? FormattableString.Invariant(
+            ? string.Create(
+                CultureInfo.InvariantCulture,
                 $"etcd on {names} holds other keys than the majority (revision {comparison.Revision}): run `cpctl etcd repair` on a control-plane node to replace it"
             )
-            : FormattableString.Invariant(
+            : string.Create(
+                CultureInfo.InvariantCulture,
                 $"{names} hold different keys (revision {comparison.Revision}), and no majority is known: `cpctl etcd repair` on a control-plane node shows what you can do"
             );
     }

@@ -1,3 +1,4 @@
+using System.Globalization;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Etcd.Client;
 
@@ -26,7 +27,8 @@ internal static class EtcdConsistentRule
         return etcd.Comparison is not { } comparison ? NotCompared("the members have not been compared yet")
             : ContentDifference.NotCompared(etcd) is { Count: > 0 } missing
                 ? NotCompared(
-                    FormattableString.Invariant(
+                    string.Create(
+                        CultureInfo.InvariantCulture,
                         $"{string.Join(", ", missing)} could not be compared; {string.Join(", ", comparison.Compared)} hold the same keys at revision {comparison.Revision}"
                     )
                 )

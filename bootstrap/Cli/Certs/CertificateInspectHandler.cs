@@ -54,9 +54,13 @@ internal sealed class CertificateInspectHandler(CliServices services)
             output.WriteLine(
                 $"    valid       {ReadableTime.Seconds(certificate.NotBefore)} to {ReadableTime.Seconds(certificate.NotAfter)}, {RemainingTime.Text(certificate.NotAfter - now)} left"
             );
-            output.WriteLine(
-                $"    key         {found.Key}{found.HasItsKey switch { true => ", its private key is there", false => ", the private key is not its own", null => "" }}"
-            );
+            var privateKey = found.HasItsKey switch
+            {
+                true => ", its private key is there",
+                false => ", the private key is not its own",
+                null => "",
+            };
+            output.WriteLine($"    key         {found.Key}{privateKey}");
             if (!found.IsAuthority)
                 output.WriteLine($"    uses        {found.Uses}");
             output.WriteLine($"    sha256      {certificate.Fingerprint}");

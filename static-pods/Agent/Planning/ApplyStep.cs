@@ -103,7 +103,9 @@ internal abstract record ApplyStep
     public sealed record SkipContentCheck(bool Skip, string Reason) : ApplyStep
     {
         public override string Text =>
-            $"{(Skip ? "let etcd start without comparing its data with its peers" : "let etcd compare its data with its peers when it starts")}: {Reason}";
+            Skip
+                ? $"let etcd start without comparing its data with its peers: {Reason}"
+                : $"let etcd compare its data with its peers when it starts: {Reason}";
     }
 
     /// <summary>

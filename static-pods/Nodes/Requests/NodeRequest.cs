@@ -120,9 +120,12 @@ internal static class NodeRequest
         ?? throw new CpctlException(
             ExitCode.BadInput,
             $"there is no control-plane node {name}",
-            $"control-plane nodes are {string.Join(", ", nodes.Where(node => node.Spec.Role == NodeRoles.ControlPlane).Select(node => node.Metadata.Name).Order(StringComparer.Ordinal))}",
+            $"control-plane nodes are {string.Join(", ", ControlPlaneNames(nodes))}",
             "`cpctl status` shows all nodes."
         );
+
+    private static IEnumerable<string?> ControlPlaneNames(IEnumerable<ControlPlaneNode> nodes) =>
+        nodes.Where(node => node.Spec.Role == NodeRoles.ControlPlane).Select(node => node.Metadata.Name).Order(StringComparer.Ordinal);
 
     private static CpctlException Refused(string what, string why, string remedy) => new(ExitCode.Refused, what, why, remedy);
 }

@@ -85,7 +85,8 @@ internal static class EtcdManifest
             $"--cert-file={NodeFiles.EtcdPki("server.crt")}",
             "--client-cert-auth=true",
             $"--key-file={NodeFiles.EtcdPki("server.key")}",
-            $"--listen-client-urls=https://127.0.0.1:{ComponentPorts.EtcdClients},https://{NodePlaceholders.NodeUrlHost}:{ComponentPorts.EtcdClients}",
+            $"--listen-client-urls=https://127.0.0.1:{ComponentPorts.EtcdClients},"
+                + $"https://{NodePlaceholders.NodeUrlHost}:{ComponentPorts.EtcdClients}",
             $"--listen-metrics-urls=http://127.0.0.1:{MetricsPort}",
             $"--listen-peer-urls=https://{NodePlaceholders.NodeUrlHost}:{ComponentPorts.EtcdPeers}",
             $"--peer-cert-file={NodeFiles.EtcdPki("peer.crt")}",
