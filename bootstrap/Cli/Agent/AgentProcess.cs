@@ -23,6 +23,7 @@ internal static class AgentProcess
     public static async Task<int> RunAsync(CliServices services, CancellationToken cancellationToken)
     {
         using var loggers = new LineLoggerFactory(services.Console.Error, services.Time);
+        using var trim = new MemoryTrim(services.Time);
         using var cri = new CriClient(services.Paths.RuntimeSocket, services.Time);
         using var members = new EtcdMemberPool(EtcdCredentialFiles.Agent(services.Paths));
         var podName = Environment.GetEnvironmentVariable("CPCTL_POD_NAME");

@@ -20,6 +20,7 @@ internal static partial class OperatorProcess
     public static async Task<int> RunAsync(CliServices services, CancellationToken cancellationToken)
     {
         using var loggers = new LineLoggerFactory(services.Console.Error, services.Time);
+        using var trim = new MemoryTrim(services.Time);
         var logger = loggers.CreateLogger("operator");
         var identity = NodeIdentity.TryLoad(services.Paths)
             ?? throw new CpctlException(
