@@ -70,7 +70,7 @@ public static class EffectiveSpec
             target.CpctlImage is { } image && (spec.Images.Cpctl is not { } own || IsLaterImage(image, own)) ? image : spec.Images.Cpctl;
         return kubernetes with
         {
-            Etcd = etcd == kubernetes.EtcdVersion ? spec.Etcd : spec.Etcd with { Version = etcd },
+            Etcd = etcd == kubernetes.EtcdVersion ? spec.Etcd : spec.Etcd.WithVersionOfUpdate(etcd),
             Images = spec.Images with { Cpctl = cpctl },
         };
     }

@@ -3,6 +3,8 @@ namespace Cpctl.Api.Contract.Resources;
 /// <summary>How etcd runs.</summary>
 public sealed record EtcdSpec : ComponentSpec
 {
+    private bool _isVersionOfUpdate;
+
     /// <summary>
     /// Version and, as image tags have it, an optional build suffix: 3.5.24-0. Null: the one that belongs to the release of Kubernetes.
     /// What runs is <see cref="SupportedReleases"/>.EtcdVersion.
@@ -23,6 +25,11 @@ public sealed record EtcdSpec : ComponentSpec
     public string AutoCompactionRetention { get; set; } = "0";
 
     public DefragmentationSpec Defragmentation { get; set; } = new();
+
+    /// <summary>The user has named the version, and not an update in the place of none. A method: every property is a field of the API.</summary>
+    internal bool IsVersionWritten() => !string.IsNullOrEmpty(Version) && !_isVersionOfUpdate;
+
+    internal EtcdSpec WithVersionOfUpdate(string version) => this with { Version = version, _isVersionOfUpdate = !IsVersionWritten() };
 }
 
 /// <summary>When members' databases are rewritten without holes.</summary>

@@ -38,6 +38,28 @@ public sealed class EtcdStepTests
     [InlineData("3.5.30", "4.0.0", false)]
     public void Check_Pair_AllowedOrNot(string from, string to, bool allowed) => Assert.Equal(allowed, IsAllowed(from, to));
 
+    /// <summary>An update has chosen a later patch than the one that belongs to Kubernetes, so the effective spec always names a version.</summary>
+    [Theory]
+    [InlineData(null, false)]
+    [InlineData("3.6.11", true)]
+    public void Check_OlderEtcdOfAnUpdate_IsADowngradeOnlyWhenTheUserWroteOne(string? written, bool allowed)
+    {
+        var running = new ControlPlaneSpec
+        {
+            Version = "v1.36.2",
+            Etcd = new EtcdSpec { Version = "3.7.1" },
+        };
+        var spec = running with
+        {
+            Updates = new UpdatesSpec(),
+            Etcd = new EtcdSpec { Version = written },
+        };
+        var effective = EffectiveSpec.Of(spec, new UpdateTarget { Kubernetes = "v1.36.2", Etcd = "3.6.99" });
+
+        Assert.Equal("3.6.99", effective.Etcd.Version);
+        Assert.Equal(allowed, SpecRules.Check(effective, [running], []).All(problem => problem.Path != "spec.etcd.version"));
+    }
+
     private static bool IsAllowed(string from, string to) =>
         SpecRules.Check(With(to), [With(from)], []).All(problem => problem.Path != "spec.etcd.version");
 

@@ -57,7 +57,7 @@ internal static class ChangeRules
                 $"Go to {old.Major}.{old.Minor - 1} first."
             );
         }
-        else if (string.IsNullOrEmpty(to.Etcd.Version))
+        else if (!to.Etcd.IsVersionWritten())
         {
             // Whoever removes a field does not expect a downgrade.
             yield return new ConfigProblem(
