@@ -4,6 +4,8 @@ using System.Text.Json;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Etcd.Database;
 using Cpctl.Etcd.Restoration;
+using Cpctl.StaticPods.Agent.Registries;
+using Cpctl.StaticPods.Revisions;
 
 namespace Cpctl.Bootstrap.Members;
 
@@ -19,6 +21,12 @@ namespace Cpctl.Bootstrap.Members;
 /// <param name="LatestRevision">The highest number of a revision's Secret; 0 when there is none.</param>
 public sealed record SnapshotFacts(ControlPlane ControlPlane, IReadOnlyList<ControlPlaneNode> Nodes, long LatestRevision)
 {
+    /// <summary>etcd's key of <see cref="RegistryCredentials"/>.</summary>
+    public const string RegistryCredentialsKey = $"{RegistryKeys.Secrets}{RevisionSecret.Namespace}/{RegistryCredentialsSecret.Name}";
+
+    /// <summary>The Secret with which nodes pull images, encrypted as etcd holds it; null when there is none.</summary>
+    public ReadOnlyMemory<byte>? RegistryCredentials { get; init; }
+
     /// <summary>Of the cluster that the snapshot is of; a restored one has the next.</summary>
     public long Epoch => ControlPlane.Status?.Etcd?.Epoch ?? 1;
 
@@ -52,6 +60,7 @@ public sealed record SnapshotFacts(ControlPlane ControlPlane, IReadOnlyList<Cont
         private readonly List<ControlPlaneNode> _nodes = [];
         private ControlPlane? _controlPlane;
         private long _revision;
+        private ReadOnlyMemory<byte>? _credentials;
 
         public void Add(ReadOnlySpan<byte> key, ReadOnlySpan<byte> value)
         {
@@ -62,6 +71,10 @@ public sealed record SnapshotFacts(ControlPlane ControlPlane, IReadOnlyList<Cont
             else if (RegistryKeys.IsBelow(key, RegistryKeys.ControlPlaneNodes))
             {
                 _nodes.Add(Parse(key, value, ApiJson.Default.ControlPlaneNode));
+            }
+            else if (RegistryKeys.Is(key, RegistryCredentialsKey))
+            {
+                _credentials = value.ToArray();
             }
             else if (
                 RegistryKeys.IsBelow(key, RegistryKeys.Revisions)
@@ -84,7 +97,10 @@ public sealed record SnapshotFacts(ControlPlane ControlPlane, IReadOnlyList<Cont
                     EffectiveSpec.Proven(_controlPlane).WithEndpointInUse(),
                     [.. _nodes.OrderBy(node => node.Metadata.Name, StringComparer.Ordinal)],
                     _revision
-                );
+                )
+                {
+                    RegistryCredentials = _credentials,
+                };
     }
 
     private static T Parse<T>(

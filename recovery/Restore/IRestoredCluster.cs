@@ -27,7 +27,7 @@ internal interface IRestoredCluster : IDisposable
     void SaveSigners(NodePaths paths);
 
     /// <summary>With which its nodes pulled images; null when they are not known.</summary>
-    CredentialsFile? RegistryCredentials(CancellationToken cancellationToken);
+    CredentialsFile? RegistryCredentials { get; }
 
     /// <summary>What is about to be done, for a person.</summary>
     string Plan(BootstrapRequest.Resolved request);

@@ -32,8 +32,7 @@ internal sealed record OpenedBackup(OpenedBundle Bundle, SnapshotFacts Facts) : 
 
     public void SaveSigners(NodePaths paths) => Bundle.Signers.Save(paths);
 
-    public CredentialsFile? RegistryCredentials(CancellationToken cancellationToken) =>
-        StoredSecrets.RegistryCredentials(Bundle.Snapshot, Bundle.Signers.Encryption, cancellationToken);
+    public CredentialsFile? RegistryCredentials => StoredSecrets.RegistryCredentials(Facts, Bundle.Signers.Encryption);
 
     public string Plan(BootstrapRequest.Resolved request) => RestorePlanText.Of(request, this);
 

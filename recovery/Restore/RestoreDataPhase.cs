@@ -28,7 +28,7 @@ internal sealed class RestoreDataPhase(Installation installation, IRestoredClust
         cluster.SaveSigners(installation.Paths);
 
         // Credentials that somebody has put on this machine may be newer than the backup's.
-        if (!File.Exists(installation.Paths.RegistryCredentialsFile) && cluster.RegistryCredentials(cancellationToken) is { } credentials)
+        if (!File.Exists(installation.Paths.RegistryCredentialsFile) && cluster.RegistryCredentials is { } credentials)
             new KubeletCredentials(installation.Paths, installation.Time).Add(credentials);
         var directory = installation.Paths.BootstrapEtcdDataDirectory;
 

@@ -1,6 +1,8 @@
+using System.Text;
 using System.Text.Json;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Node.Registries;
+using Cpctl.Bootstrap.Members;
 using Cpctl.Etcd.Database;
 using Cpctl.Etcd.Restoration;
 using Cpctl.Pki.Signers;
@@ -22,13 +24,17 @@ internal static class StoredSecrets
         Find(snapshot, RevisionSecret.NameOf(number), keys, cancellationToken) is { } secret ? RevisionSecret.Read(secret) : null;
 
     /// <returns>Null when the cluster had none, a KMS encrypts them, or they are no credentials: a pull that needs them says so.</returns>
-    public static CredentialsFile? RegistryCredentials(IByteSource snapshot, EncryptionKeys keys, CancellationToken cancellationToken)
+    public static CredentialsFile? RegistryCredentials(SnapshotFacts facts, EncryptionKeys keys)
     {
+        if (facts.RegistryCredentials is not { } stored)
+            return null;
+
         try
         {
-            return Find(snapshot, RegistryCredentialsSecret.Name, keys, cancellationToken) is { } secret
-                ? RegistryCredentialsSecret.Read(secret)
-                : null;
+            var key = Encoding.UTF8.GetBytes(SnapshotFacts.RegistryCredentialsKey);
+            return RegistryCredentialsSecret.Read(
+                Open(RegistryCredentialsSecret.Name, key, stored.Span, new ValueDecryptor([.. keys.All]))
+            );
         }
         catch (Exception e) when (e is InvalidDataException or JsonException)
         {

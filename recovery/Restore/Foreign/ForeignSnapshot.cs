@@ -70,7 +70,7 @@ internal sealed class ForeignSnapshot : IRestoredCluster
     /// <summary>Its configuration names none: see <see cref="ConfigFile.ReadForeignClusterAsync"/>.</summary>
     public IReadOnlyList<RevisionFile> SourcedFiles => [];
 
-    public CredentialsFile? RegistryCredentials(CancellationToken cancellationToken) => null;
+    public CredentialsFile? RegistryCredentials => null;
 
     public void Build(RestoredSpec spec, string directory, FirstMember member, CancellationToken cancellationToken) =>
         ForeignData.Build(_file, Facts, _prefix, _keys, directory, member, cancellationToken);

@@ -105,6 +105,10 @@ public sealed class CrdSchemaTests
         );
 
     [Fact]
+    public void Names_AreThoseOfTheDefinitions() =>
+        Assert.Equal(CrdCatalog.All.Select(definition => (string?)definition["metadata"]!["name"]), CrdCatalog.Names);
+
+    [Fact]
     public void Crds_AreWhatKubernetes120Takes()
     {
         foreach (var crd in CrdCatalog.For(new ReleaseVersion(1, 20, 2)))

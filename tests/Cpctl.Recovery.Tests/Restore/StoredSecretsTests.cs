@@ -1,6 +1,8 @@
 using System.Text;
 using System.Text.Json.Nodes;
 using Cpctl.Api.Contract.Resources;
+using Cpctl.Bootstrap.Members;
+using Cpctl.Etcd.Database;
 using Cpctl.Pki.Signers;
 using Cpctl.Recovery.Restore;
 using Cpctl.Recovery.Restore.Foreign;
@@ -44,6 +46,20 @@ public sealed class StoredSecretsTests
         var read = RevisionSecret.Read(StoredSecrets.Open("revision-7", Encoding.UTF8.GetBytes(Place), value, new ValueDecryptor([Key])));
 
         Assert.Equal(Last.Content.Files, read.Content.Files);
+    }
+
+    [Fact]
+    public void RegistryCredentials_AmongTheFactsOfABackup_AreDecrypted()
+    {
+        const string place = "/registry/secrets/cpctl-system/registry-credentials";
+        var file = """{"auths":{"registry.example.org":{"username":"cluster","password":"secret"}}}"""u8.ToArray();
+        var keys = EncryptionKeys.Create(EncryptionProvider.Secretbox);
+        var facts = SnapshotFacts.Of([
+            new(RegistryKeys.ControlPlane, """{"metadata":{"name":"cluster"},"spec":{"version":"v1.36.2"}}"""u8.ToArray()),
+            new(place, Stored.Encrypt(keys.All.First(), Stored.SecretWith(".dockerconfigjson", file), place)),
+        ]);
+
+        Assert.Equal("cluster", StoredSecrets.RegistryCredentials(facts, keys)?.For("registry.example.org/etcd:3.6.13")?.Username);
     }
 
     [Fact]
