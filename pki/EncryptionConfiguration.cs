@@ -48,7 +48,8 @@ public static class EncryptionConfiguration
     /// </summary>
     private static string Provider(EncryptionKey key, string resource) =>
         key.Kms is { } kms
-            ? $"  - kms:\n      apiVersion: v2\n      name: {key.Name}.{resource}\n      endpoint: {kms.Endpoint}\n      timeout: {kms.Timeout}\n"
+            ? $"  - kms:\n      apiVersion: v2\n      name: {key.Name}.{resource}\n"
+                + $"      endpoint: {kms.Endpoint}\n      timeout: {kms.Timeout}\n"
             : $"  - {ProviderName(key)}:\n      keys:\n      - name: {key.Name}\n        secret: {Convert.ToBase64String(key.Secret)}\n";
 
     private static string ProviderName(EncryptionKey key) =>

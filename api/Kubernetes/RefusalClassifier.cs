@@ -126,7 +126,8 @@ public static partial class RefusalClassifier
                 RefusalKind.FlowControl,
                 null,
                 "the API server has too many requests and rejected this one (priority and fairness)",
-                "find out who sends them: `kubectl get --raw /debug/api_priority_and_fairness/dump_priority_levels`; check whether a FlowSchema assigns cpctl's requests to an overloaded priority level"
+                "find out who sends them: `kubectl get --raw /debug/api_priority_and_fairness/dump_priority_levels`; "
+                    + "check whether a FlowSchema assigns cpctl's requests to an overloaded priority level"
             )
             : null;
 
@@ -157,8 +158,10 @@ public static partial class RefusalClassifier
         return new(
             RefusalKind.Encryption,
             key,
-            $"{(key is null ? "a value in etcd" : $"etcd's value of {key}")} is encrypted with a key that the API server does not have, so objects of its kind can't be listed",
-            "check that every node has the same encryption keys (`cpctl certs list`); a value whose key is lost exists only in an earlier backup"
+            $"{(key is null ? "a value in etcd" : $"etcd's value of {key}")} is encrypted with a key that the API server does not have, "
+                + "so objects of its kind can't be listed",
+            "check that every node has the same encryption keys (`cpctl certs list`); "
+                + "a value whose key is lost exists only in an earlier backup"
         );
     }
 

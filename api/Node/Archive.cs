@@ -165,7 +165,8 @@ public sealed class Archive(string directory, TimeProvider time)
         throw new IOException(
             string.Create(
                 CultureInfo.InvariantCulture,
-                $"there is not enough space for {source} in {directory}: it has {size / 1e6:0.0} MB, {free / 1e6:0.0} MB are free there, and {Reserve / 1e6:0} MB must stay free. Free space with `cpctl archive prune`"
+                $"there is not enough space for {source} in {directory}: it has {size / 1e6:0.0} MB, "
+                    + $"{free / 1e6:0.0} MB are free there, and {Reserve / 1e6:0} MB must stay free. Free space with `cpctl archive prune`"
             )
         );
     }

@@ -38,7 +38,8 @@ internal static class CommandTree
     public static RootCommand Build(CliServices services)
     {
         var root = new RootCommand(
-            "A self-hosted Kubernetes control plane: bootstrap the first node, join others, then change the ControlPlane object with kubectl."
+            "A self-hosted Kubernetes control plane: "
+                + "bootstrap the first node, join others, then change the ControlPlane object with kubectl."
         )
         {
             PreflightCommand.Create(services),

@@ -23,7 +23,8 @@ internal static class CommonOptions
         new("--node-ip")
         {
             Description =
-                "Address at which other nodes reach this one. With dual stack, one of each family: A,B. [default: the address of the default route]",
+                "Address at which other nodes reach this one. "
+                + "With dual stack, one of each family: A,B. [default: the address of the default route]",
             HelpName = "IP",
         };
 
@@ -31,7 +32,8 @@ internal static class CommonOptions
         new("--image")
         {
             Description =
-                "Image of the agent and the operator; sets spec.images.cpctl. [default: the image of this version, from the node or its registry]",
+                "Image of the agent and the operator; sets spec.images.cpctl. "
+                + "[default: the image of this version, from the node or its registry]",
             HelpName = "IMAGE",
         };
 

@@ -42,7 +42,8 @@ internal sealed class RenewalCheck(IKubernetesClient api, CliConsole console, Ti
     public async Task<string> ExplainAsync(ControlPlane seen, CancellationToken cancellationToken)
     {
         var told = SilentOperator.Why(await api.ListAllAsync(ResourceTypes.ControlPlaneNodes, null, null, cancellationToken));
-        return $"no operator works: {LastRenewed(seen)}; {told}{(await RefusalAsync(cancellationToken) is { } refusal ? $"; writes are refused: {refusal}" : "")}";
+        return $"no operator works: {LastRenewed(seen)}; "
+            + $"{told}{(await RefusalAsync(cancellationToken) is { } refusal ? $"; writes are refused: {refusal}" : "")}";
     }
 
     /// <summary>

@@ -48,7 +48,8 @@ public sealed class BootstrapRequest(IHost host, ICri cri, NodePaths paths, Time
         {
             RefuseOtherNode(arguments, identity);
             var text =
-                $"This node ({identity.Name}) already runs the control plane of cluster {identity.ClusterId} at {identity.Endpoint} since {ReadableTime.Minutes(finished.Time)}. Nothing to do."
+                $"This node ({identity.Name}) already runs the control plane of cluster {identity.ClusterId} "
+                + $"at {identity.Endpoint} since {ReadableTime.Minutes(finished.Time)}. Nothing to do."
                 + $"{Environment.NewLine}To change its settings: kubectl edit controlplane cluster{Environment.NewLine}";
             return new Resolved(given, IsResumed: false, text);
         }
@@ -73,7 +74,8 @@ public sealed class BootstrapRequest(IHost host, ICri cri, NodePaths paths, Time
                 ExitCode.BadInput,
                 "these CAs can't be used for the cluster",
                 string.Join('\n', import.Problems),
-                "Use other CAs, or remove them from the directory: cpctl generates those that are missing. `cpctl certs inspect FILE` describes a certificate. Nothing was changed."
+                "Use other CAs, or remove them from the directory: cpctl generates those that are missing. "
+                    + "`cpctl certs inspect FILE` describes a certificate. Nothing was changed."
             );
     }
 
@@ -126,7 +128,8 @@ public sealed class BootstrapRequest(IHost host, ICri cri, NodePaths paths, Time
             ExitCode.Refused,
             "this node has an unfinished installation with other settings",
             string.Join('\n', drift),
-            "Run bootstrap with the original settings and change them afterwards (kubectl edit controlplane cluster), or abort the installation with `cpctl reset`."
+            "Run bootstrap with the original settings and change them afterwards (kubectl edit controlplane cluster), "
+                + "or abort the installation with `cpctl reset`."
         );
     }
 

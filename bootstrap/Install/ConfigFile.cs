@@ -92,7 +92,8 @@ public static class ConfigFile
                 new ConfigProblem(
                     "spec.apiServer.extraArgs.etcd-prefix",
                     $"a new cluster can't store its objects under {EtcdPrefix.Of(spec)} in etcd",
-                    $"cpctl looks for them under {EtcdPrefix.Default}: it could not restore the cluster's backups, nor recover a lost quorum",
+                    $"cpctl looks for them under {EtcdPrefix.Default}: "
+                        + "it could not restore the cluster's backups, nor recover a lost quorum",
                     "Remove this flag."
                 ),
             ];
@@ -106,7 +107,8 @@ public static class ConfigFile
                     $"spec.{used.Field}.extraFilesFrom",
                     "a restored cluster can't begin with files from new Secrets or ConfigMaps",
                     $"{used.Component} starts before these objects exist",
-                    "Remove it here, and flags that need the files. When the cluster runs, create the objects in namespace cpctl-system, then set both with kubectl."
+                    "Remove it here, and flags that need the files. "
+                        + "When the cluster runs, create the objects in namespace cpctl-system, then set both with kubectl."
                 )),
         ];
 

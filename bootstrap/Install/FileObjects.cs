@@ -30,7 +30,8 @@ public sealed record FileObjects(IReadOnlyList<Secret> Secrets, IReadOnlyList<Co
             ExitCode.BadInput,
             "components can't get their files from Secrets and ConfigMaps",
             string.Join('\n', problems.Select(problem => $"{problem.Path}: {problem.What}")),
-            "Specify a file with the Secrets and ConfigMaps that extraFilesFrom names with --objects, and run the same command again. Nothing was changed."
+            "Specify a file with the Secrets and ConfigMaps that extraFilesFrom names with --objects, and run the same command again. "
+                + "Nothing was changed."
         );
     }
 

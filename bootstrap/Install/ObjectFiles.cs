@@ -76,7 +76,8 @@ internal static class ObjectFiles
             { Name: null or "" } => throw new FormatException("an object has no metadata.name"),
             { Namespace: null or "" or ClusterNames.SystemNamespace } => metadata with { Namespace = ClusterNames.SystemNamespace },
             _ => throw new FormatException(
-                $"{metadata.Name} is in namespace {metadata.Namespace}; components get files only from namespace {ClusterNames.SystemNamespace}"
+                $"{metadata.Name} is in namespace {metadata.Namespace}; "
+                    + $"components get files only from namespace {ClusterNames.SystemNamespace}"
             ),
         };
 }

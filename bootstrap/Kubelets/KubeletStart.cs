@@ -22,7 +22,8 @@ internal static class KubeletStart
             limit,
             _ => Task.FromResult(kubelet.Find() is null ? "waiting for the kubelet to be started by its supervisor" : null),
             progress.Say,
-            $"Check the kubelet's log. Without systemd, your own supervisor must start the kubelet as soon as {paths.KubeletEnvironmentFile} exists: "
+            "Check the kubelet's log. "
+                + $"Without systemd, your own supervisor must start the kubelet as soon as {paths.KubeletEnvironmentFile} exists: "
                 + $". {paths.KubeletEnvironmentFile}; exec kubelet $CPCTL_KUBELET_ARGS",
             cancellationToken
         );

@@ -94,7 +94,8 @@ internal sealed class KubeletSupervision(IHost host, NodePaths paths)
             ExitCode.Failed,
             $"systemctl {string.Join(' ', arguments)} failed",
             run.Error.Trim(),
-            $"`systemctl status {arguments[^1]}` and `journalctl -u {arguments[^1]}` show the cause. Correct it, then run the same command again."
+            $"`systemctl status {arguments[^1]}` and `journalctl -u {arguments[^1]}` show the cause. "
+                + "Correct it, then run the same command again."
         );
     }
 }

@@ -80,7 +80,8 @@ public sealed class MemberMaintenance(NodeServices services, Func<string, Task> 
             if (!dryRun)
                 await EtcdErrors.ExplainAsync(() => etcd.Pool.At(view.Leader!.Info.ClientUrl!).DisarmAsync(alarm, cancellationToken));
             await SayAsync(
-                $"alarm {alarm.Kind} of {view.Find(alarm.MemberId)?.Info.Display ?? MemberId.ToText(alarm.MemberId)} {(dryRun ? "would be disarmed" : "disarmed; etcd raises it again at the next write if the database is still full")}"
+                $"alarm {alarm.Kind} of {view.Find(alarm.MemberId)?.Info.Display ?? MemberId.ToText(alarm.MemberId)} "
+                    + $"{(dryRun ? "would be disarmed" : "disarmed; etcd raises it again at the next write if the database is still full")}"
             );
         }
 

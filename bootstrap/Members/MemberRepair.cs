@@ -148,7 +148,8 @@ public sealed class MemberRepair(NodeServices services, Func<string, Task> tell)
             ExitCode.Failed,
             $"{string.Join(", ", removed.Select(member => member.Name))} has not joined again within {Rejoining.TotalMinutes:0} minutes",
             problem ?? "the members could not be compared",
-            "etcd accepts writes again, and the node continues without this command. `cpctl status` on the node shows what it waits for. If the machine does not come back, run `cpctl node remove`."
+            "etcd accepts writes again, and the node continues without this command. "
+                + "`cpctl status` on the node shows what it waits for. If the machine does not come back, run `cpctl node remove`."
         );
     }
 
@@ -163,8 +164,10 @@ public sealed class MemberRepair(NodeServices services, Func<string, Task> tell)
             throw new CpctlException(
                 ExitCode.Refused,
                 "another etcd cluster answers; nothing was changed",
-                $"this node's member belongs to cluster {identity.ClusterId}, and {MemberId.ToText(view.ClusterId)} answers at its addresses",
-                "Run the command on a node of the cluster that you want to repair; `cpctl etcd members` shows to which cluster a node belongs."
+                $"this node's member belongs to cluster {identity.ClusterId}, "
+                    + $"and {MemberId.ToText(view.ClusterId)} answers at its addresses",
+                "Run the command on a node of the cluster that you want to repair; "
+                    + "`cpctl etcd members` shows to which cluster a node belongs."
             );
         }
     }

@@ -54,7 +54,8 @@ public sealed class NodeEtcdAccess : IDisposable
                 ExitCode.Unreachable,
                 "no etcd member answers",
                 view.Problem ?? "none could be reached",
-                "`cpctl status` shows what this node's agent knows. `crictl ps -a` and etcd's log in /var/log/pods show why etcd does not run."
+                "`cpctl status` shows what this node's agent knows. "
+                    + "`crictl ps -a` and etcd's log in /var/log/pods show why etcd does not run."
             );
     }
 

@@ -40,7 +40,8 @@ public sealed class ImagePull(ImagePuller puller)
             ExitCode.Failed,
             $"{failures.Count} of {images.Count} images can't be pulled",
             string.Join('\n', failures),
-            "Run the same command again afterwards. Without a way to a registry: `cpctl images save` where there is one, `cpctl images load` here."
+            "Run the same command again afterwards. "
+                + "Without a way to a registry: `cpctl images save` where there is one, `cpctl images load` here."
         );
     }
 }

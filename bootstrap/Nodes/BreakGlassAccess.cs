@@ -63,7 +63,8 @@ public sealed class BreakGlassAccess(NodeServices services, TextWriter output)
         var hasEvent = await TryTellAsync(node, signers, detail, cancellationToken);
         return string.Create(
                 CultureInfo.InvariantCulture,
-                $"This kubeconfig has all permissions until {ReadableTime.Minutes(until)}. Only a rotation of the cluster CA revokes it earlier. "
+                $"This kubeconfig has all permissions until {ReadableTime.Minutes(until)}. "
+                    + $"Only a rotation of the cluster CA revokes it earlier. "
             )
             + $"It is recorded in {services.Paths.BreakGlassJournal}"
             + (hasEvent ? " and as an Event of the ControlPlane." : "; no API server answered, so there is no Event.");
@@ -81,7 +82,8 @@ public sealed class BreakGlassAccess(NodeServices services, TextWriter output)
                 ExitCode.Failed,
                 "no certificate was issued",
                 $"the cluster CA cannot sign: {e.Message}",
-                "Check the machine's clock, and the expiry of the CA with `cpctl certs list`. A CA must be rotated before it expires: see docs/certificates.md."
+                "Check the machine's clock, and the expiry of the CA with `cpctl certs list`. "
+                    + "A CA must be rotated before it expires: see docs/certificates.md."
             );
         }
     }

@@ -65,8 +65,10 @@ public static class CpctlImage
             [] => throw new CpctlException(
                 ExitCode.BadInput,
                 "no image for cpctl's agent and operator",
-                $"neither --image nor spec.images.cpctl is set, containerd has no image */cpctl:{version}*, and this build of cpctl is not a release with a registry",
-                "Load the image with `cpctl images load FILE`, or specify one in a registry with `cpctl bootstrap --image` or spec.images.cpctl."
+                $"neither --image nor spec.images.cpctl is set, containerd has no image */cpctl:{version}*, "
+                    + "and this build of cpctl is not a release with a registry",
+                "Load the image with `cpctl images load FILE`, "
+                    + "or specify one in a registry with `cpctl bootstrap --image` or spec.images.cpctl."
             ),
             _ => throw new CpctlException(
                 ExitCode.BadInput,

@@ -79,7 +79,8 @@ public static partial class RuntimeChoice
             : throw new CpctlException(
                 ExitCode.BadInput,
                 $"the socket {path} is in no directory of its own",
-                "cpctl's agent sees the directory of the socket, because a restarted runtime makes a new one, and must not see everything there",
+                "cpctl's agent sees the directory of the socket, "
+                    + "because a restarted runtime makes a new one, and must not see everything there",
                 "Have the runtime listen in a directory of its own, such as /run/crio."
             );
     }

@@ -17,7 +17,8 @@ public static class PreflightCatalog
         new(
             "node-address",
             FindingLevel.Problem,
-            "the node's address belongs to this machine, and is outside the ranges of pods and Services. With dual stack, the node has one of each family. `spec.virtualIP` is in one of its networks"
+            "the node's address belongs to this machine, and is outside the ranges of pods and Services. "
+                + "With dual stack, the node has one of each family. `spec.virtualIP` is in one of its networks"
         )
         {
             CanBeIgnored = false,
@@ -107,7 +108,8 @@ public static class PreflightCatalog
         new(
             "sysctls",
             FindingLevel.Problem,
-            "the kernel forwards packets; with `spec.kubelet.protectKernelDefaults`, the kernel has the settings that the kubelet then requires"
+            "the kernel forwards packets; "
+                + "with `spec.kubelet.protectKernelDefaults`, the kernel has the settings that the kubelet then requires"
         )
         {
             Fix = "sets them, now and at every boot (`/etc/sysctl.d/cpctl.conf`)",
@@ -183,7 +185,8 @@ public static class PreflightCatalog
         new(
             "kms-plugin",
             FindingLevel.Problem,
-            "the plugin of a [KMS](certificates.md#encrypt-with-a-kms) that encrypts Secrets answers, for `cpctl restore` and when a control-plane node joins"
+            "the plugin of a [KMS](certificates.md#encrypt-with-a-kms) that encrypts Secrets answers, "
+                + "for `cpctl restore` and when a control-plane node joins"
         );
 
     public static CheckDescription Images { get; } =

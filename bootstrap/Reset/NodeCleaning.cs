@@ -84,7 +84,8 @@ internal sealed class NodeCleaning(
             Limit,
             _ => StopPodsOnceAsync(say, cancellationToken),
             say,
-            "The container runtime's log shows the cause, and `crictl pods` lists the remaining pods. Run the same command again: it continues where it stopped.",
+            "The container runtime's log shows the cause, and `crictl pods` lists the remaining pods. "
+                + "Run the same command again: it continues where it stopped.",
             cancellationToken
         );
 

@@ -55,7 +55,8 @@ public sealed class NodeReset(NodeServices services, KubernetesClientOptions opt
             + (
                 holder is not null
                     ? TerminalLine.Of($"Its copies of the cluster's keys were destroyed; {holder} still holds the keys.\n")
-                    : "They include the cluster's private keys, because no other node is known to hold them: protect that directory, or destroy it.\n"
+                    : "They include the cluster's private keys, because no other node is known to hold them: "
+                        + "protect that directory, or destroy it.\n"
             );
     }
 
@@ -63,7 +64,8 @@ public sealed class NodeReset(NodeServices services, KubernetesClientOptions opt
     {
         var who = situation.Identity is { } identity ? $"node {identity.Name} of cluster {identity.ClusterId}" : "this machine";
         var leave = plan.Kind == ResetKind.LeaveFirst ? "leave etcd and the API, then " : "";
-        return $"reset would make {who} {leave}stop everything and move its files to {services.Paths.ArchiveDirectory}; the cluster's keys are destroyed instead if another node holds them. Reason: {plan.Reason}.";
+        return $"reset would make {who} {leave}stop everything and move its files to {services.Paths.ArchiveDirectory}; "
+            + $"the cluster's keys are destroyed instead if another node holds them. Reason: {plan.Reason}.";
     }
 
     private static CpctlException Refused(ResetPlan plan) =>

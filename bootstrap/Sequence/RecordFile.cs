@@ -30,7 +30,8 @@ public static class RecordFile
             throw new CpctlException(
                 ExitCode.Refused,
                 $"{path} is damaged",
-                $"it records how to continue an unfinished command on this node, and it can't be read: {(e is NullReferenceException ? "a field is missing" : e.Message)}",
+                "it records how to continue an unfinished command on this node, and it can't be read: "
+                    + $"{(e is NullReferenceException ? "a field is missing" : e.Message)}",
                 "Restore the file, or move it away to forget the unfinished command. Nothing was changed.",
                 e
             );

@@ -73,7 +73,8 @@ public sealed class SupportCollection(NodeServices services, Func<KubernetesClie
 
         var heading = string.Create(
             CultureInfo.InvariantCulture,
-            $"cpctl {BuildInfo.Version}, collected {services.Time.GetUtcNow():u}. Keys, tokens and passwords are replaced by {Redaction.Mark}. "
+            $"cpctl {BuildInfo.Version}, collected {services.Time.GetUtcNow():u}. "
+                + $"Keys, tokens and passwords are replaced by {Redaction.Mark}. "
                 + $"Review the archive before you share it."
         );
         await archive.FinishAsync(heading, cancellationToken);

@@ -89,7 +89,9 @@ internal static class SupportFiles
             var size = entry is FileInfo file ? file.Length : 0;
             text.AppendLine(
                 CultureInfo.InvariantCulture,
-                $"{Convert.ToString((int)entry.UnixFileMode, 8), 5} {size, 12} {ReadableTime.Seconds(new DateTimeOffset(entry.LastWriteTimeUtc))} {paths.OnNode(entry.FullName)}{(entry.LinkTarget is { } target ? $" -> {target}" : "")}"
+                $"{Convert.ToString((int)entry.UnixFileMode, 8), 5} {size, 12} "
+                    + $"{ReadableTime.Seconds(new DateTimeOffset(entry.LastWriteTimeUtc))} "
+                    + $"{paths.OnNode(entry.FullName)}{(entry.LinkTarget is { } target ? $" -> {target}" : "")}"
             );
         }
 

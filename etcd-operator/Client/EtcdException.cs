@@ -56,7 +56,8 @@ public sealed class EtcdException : Exception
             EtcdFailure.Timeout when !fromEtcd => "no answer within the deadline",
             EtcdFailure.Unreachable => RootCause(error),
             _ when AuthErrors.Any(said => reason.StartsWith(said, StringComparison.Ordinal)) =>
-                $"authentication is enabled in etcd, which cpctl and the API server do not support ({reason}); disable it with `etcdctl auth disable` as etcd's user root",
+                $"authentication is enabled in etcd, which cpctl and the API server do not support ({reason}); "
+                    + "disable it with `etcdctl auth disable` as etcd's user root",
             _ => reason,
         };
         return new EtcdException(failure, endpoint, text, error);

@@ -48,7 +48,8 @@ public static class EtcdLaunch
 
         data.Stamp(identity);
         log.WriteLine(
-            $"cpctl etcd-launch: starting {identity.Name}, cluster {identity.ClusterId ?? "(new)"}, member {identity.MemberId ?? "(new)"}, epoch {identity.Epoch}"
+            $"cpctl etcd-launch: starting {identity.Name}, cluster {identity.ClusterId ?? "(new)"}, "
+                + $"member {identity.MemberId ?? "(new)"}, epoch {identity.Epoch}"
         );
         await log.FlushAsync();
         return Give(

@@ -25,7 +25,8 @@ internal sealed class Predecessor(TimeProvider time, TextWriter log)
             if (waited >= nextLog)
             {
                 log.WriteLine(
-                    $"cpctl etcd-launch: waiting for the present etcd to stop: {held} ({waited.TotalSeconds:0} s of {timeout.TotalSeconds:0} s)"
+                    $"cpctl etcd-launch: waiting for the present etcd to stop: "
+                        + $"{held} ({waited.TotalSeconds:0} s of {timeout.TotalSeconds:0} s)"
                 );
                 nextLog = waited + LogEvery;
             }

@@ -45,7 +45,8 @@ public sealed record ContentVerdict(ContentSide Side, string Reason)
                     ContentSide.Majority,
                     string.Create(
                         CultureInfo.InvariantCulture,
-                        $"it and {with - 1} other {(with == 2 ? "voter" : "voters")} hold the same keys at revision {told.Revision}{(against.Count == 0 ? "" : $", and {Names(against)} not")}"
+                        $"it and {with - 1} other {(with == 2 ? "voter" : "voters")} hold the same keys at "
+                            + $"revision {told.Revision}{(against.Count == 0 ? "" : $", and {Names(against)} not")}"
                     )
                 )
             : against.GroupBy(other => other.Hash.Hash).Any(group => group.Count() >= quorum)

@@ -39,7 +39,8 @@ internal static class MaintenancePlan
                 ),
             ],
             m =>
-                $"at least {Megabytes(Defragmentation.Holes(m))} of {Megabytes(m.Status!.DbSize)} MB would be freed, and the database has reached its quota"
+                $"at least {Megabytes(Defragmentation.Holes(m))} of {Megabytes(m.Status!.DbSize)} MB would be freed, "
+                + "and the database has reached its quota"
         );
         if (step is not null)
             return step;
@@ -47,8 +48,10 @@ internal static class MaintenancePlan
         return full.Count == 0
             ? new MaintenanceStep.Disarm(alarm)
             : new MaintenanceStep.Wait(
-                $"the database of {full[0].Info.Display} holds {Megabytes(full[0].Status!.DbSizeInUse)} MB of data, the quota is {Megabytes(rules.QuotaBytes)} MB: "
-                    + "objects have to be deleted (deletions still work); `cpctl etcd alarms disarm` lets you raise spec.etcd.quotaBackendBytes at once"
+                $"the database of {full[0].Info.Display} holds {Megabytes(full[0].Status!.DbSizeInUse)} MB of data, "
+                    + $"the quota is {Megabytes(rules.QuotaBytes)} MB: "
+                    + "objects have to be deleted (deletions still work); "
+                    + "`cpctl etcd alarms disarm` lets you raise spec.etcd.quotaBackendBytes at once"
             );
     }
 

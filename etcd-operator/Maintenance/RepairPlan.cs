@@ -13,7 +13,8 @@ namespace Cpctl.Etcd.Maintenance;
 internal static class RepairPlan
 {
     private const string DownBesideAWrongOne =
-        "A member that does not start because its content differs from a wrong member starts when the machine of the wrong one is shut down. The wrong one joins again when it is back.";
+        "A member that does not start because its content differs from a wrong member starts "
+        + "when the machine of the wrong one is shut down. The wrong one joins again when it is back.";
 
     private const string Retry = "Check the members with `cpctl etcd status`, and try again in a moment.";
 
@@ -56,7 +57,8 @@ internal static class RepairPlan
         if (known is not null && !differing.Contains(known))
         {
             return new RepairStep.Refuse(
-                $"{known.Info.Display} is not the wrong member: {string.Join(", ", differing.Select(m => m.Info.Display))} differ from the majority",
+                $"{known.Info.Display} is not the wrong member: "
+                    + $"{string.Join(", ", differing.Select(m => m.Info.Display))} differ from the majority",
                 "Run the command without a name."
             );
         }
@@ -66,11 +68,14 @@ internal static class RepairPlan
             return new RepairStep.Refuse(
                 string.Create(
                     CultureInfo.InvariantCulture,
-                    $"{string.Join(", ", differing.Select(m => m.Info.Display))} hold different keys at revision {comparison.Revision}, and no {view.Quorum} of {view.Voters.Count()} voters are known to hold the same keys"
+                    $"{string.Join(", ", differing.Select(m => m.Info.Display))} hold different keys at revision {comparison.Revision}, "
+                        + $"and no {view.Quorum} of {view.Voters.Count()} voters are known to hold the same keys"
                 ),
                 (answering.Count < view.Voters.Count() ? $"Start the members that are down and try again. {DownBesideAWrongOne} " : "")
-                    + "If you know from elsewhere which member is wrong (for example from a failed disk or `cpctl etcd inspect` on a copy), specify "
-                    + "it: `cpctl etcd repair MEMBER`; its data stays in the archive of its node. Or return to a backup: `cpctl restore BUNDLE --in-place`."
+                    + "If you know from elsewhere which member is wrong "
+                    + "(for example from a failed disk or `cpctl etcd inspect` on a copy), specify "
+                    + "it: `cpctl etcd repair MEMBER`; its data stays in the archive of its node. "
+                    + "Or return to a backup: `cpctl restore BUNDLE --in-place`."
             );
         }
 

@@ -36,7 +36,7 @@ public sealed class ClusterEpochProbe(EtcdMemberPool pool, TimeProvider time)
         return (choice, view);
     }
 
-    /// <summary>A member of the own cluster has answered under its id at each endpoint. The loopback address is a second one of a node.</summary>
+    /// <summary>At each endpoint a member of the own cluster has answered under its id. Loopback only repeats one of them.</summary>
     internal static bool IsAlone(ClusterView view, IEnumerable<string> endpoints, ulong? own) =>
         view.IsLinearizable
         && view.ClusterId == own

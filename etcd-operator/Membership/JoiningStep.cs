@@ -44,7 +44,8 @@ internal static class JoiningStep
         var right = view.Voters.Where(m => m.IsHealthy && !view.IsDiffering(m)).MaxBy(m => m.Status!.RaftAppliedIndex);
         return right is null
             ? new MembershipStep.Wait(
-                $"{joining} can join when the members agree: {string.Join(", ", view.Differing)} hold different keys (run `cpctl etcd repair`)"
+                $"{joining} can join when the members agree: "
+                    + $"{string.Join(", ", view.Differing)} hold different keys (run `cpctl etcd repair`)"
             )
             : new MembershipStep.MoveLeader(
                 leader.Id,

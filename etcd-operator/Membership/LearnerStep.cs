@@ -62,7 +62,8 @@ internal static class LearnerStep
             return clock.StalledFor(learner.Id) >= limits.LearnerCatchUp || clock.LearnerFor(learner.Id) >= limits.LearnerLongest
                 ? new MembershipStep.RemoveStaleLearner(
                     learner.Id,
-                    $"the learner of {request.NodeName} is still {lag} entries behind and has made no progress for {clock.StalledFor(learner.Id).TotalMinutes:0} min"
+                    $"the learner of {request.NodeName} is still {lag} entries behind "
+                        + $"and has made no progress for {clock.StalledFor(learner.Id).TotalMinutes:0} min"
                 )
                 : new MembershipStep.Wait(
                     $"the learner of {request.NodeName} is {lag} entries behind the leader (at most {limits.MaxLearnerLag})"

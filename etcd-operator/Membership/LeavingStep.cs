@@ -78,7 +78,8 @@ internal static class LeavingStep
             return new MembershipStep.Wait(
                 rest.Count == 0
                     ? $"{member.Info.Display} is the last voter and can't be removed ({reason})"
-                    : $"{member.Info.Display} can't be removed: {healthy} of the other {rest.Count} voters are healthy, {needed} are needed ({reason})"
+                    : $"{member.Info.Display} can't be removed: "
+                        + $"{healthy} of the other {rest.Count} voters are healthy, {needed} are needed ({reason})"
             );
         }
 

@@ -27,14 +27,16 @@ internal static class ManualEtcdChangesRule
             if (requests.Of(member, view) is not { } request)
             {
                 found.Add(
-                    $"etcd {(member.IsLearner ? "learner" : "voter")} {member.Info.Display} ({id}, {string.Join(",", member.Info.PeerUrls)}) belongs to no node "
+                    $"etcd {(member.IsLearner ? "learner" : "voter")} {member.Info.Display} "
+                        + $"({id}, {string.Join(",", member.Info.PeerUrls)}) belongs to no node "
                         + $"(if nobody needs it, run `etcdctl member remove {id}`)"
                 );
             }
             else if (member.Info.PeerUrls.Count > 1 && member.Info.HasPeerUrl(request.PeerUrl))
             {
                 found.Add(
-                    $"etcd member {member.Info.Display} has the peer URLs {string.Join(",", member.Info.PeerUrls)}, but its node is at {request.PeerUrl} "
+                    $"etcd member {member.Info.Display} has the peer URLs {string.Join(",", member.Info.PeerUrls)}, "
+                        + $"but its node is at {request.PeerUrl} "
                         + $"(run `etcdctl member update {id} --peer-urls={request.PeerUrl}`)"
                 );
             }

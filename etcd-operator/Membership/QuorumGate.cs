@@ -76,7 +76,8 @@ public static class QuorumGate
         if (view.ContentDiffers)
         {
             return GateDecision.Refuse(
-                $"members hold different keys ({string.Join(", ", view.Differing)}); repair them with `cpctl etcd repair` on a control-plane node",
+                $"members hold different keys ({string.Join(", ", view.Differing)}); "
+                    + "repair them with `cpctl etcd repair` on a control-plane node",
                 GateRule.ContentDiffers
             );
         }
@@ -86,7 +87,8 @@ public static class QuorumGate
             : allowOutage
                 ? GateDecision.Allow($"{voters} voters need all members for a quorum; spec.rollout.allowOutage accepts the outage")
             : GateDecision.Refuse(
-                $"{voters} voters need all members for a quorum: writes would stop until it is back (set spec.rollout.allowOutage to accept that)",
+                $"{voters} voters need all members for a quorum: "
+                    + "writes would stop until it is back (set spec.rollout.allowOutage to accept that)",
                 GateRule.NoVoterToSpare
             );
     }

@@ -113,7 +113,8 @@ public static class RestoredDirectory
         )
         {
             throw new IOException(
-                $"the data that was written to {path} is damaged ({(report.IsIntact ? $"{report.Keys} keys of {expected.Keys}" : report.Damage[0].What)}): check the disk"
+                $"the data that was written to {path} is damaged "
+                    + $"({(report.IsIntact ? $"{report.Keys} keys of {expected.Keys}" : report.Damage[0].What)}): check the disk"
             );
         }
     }

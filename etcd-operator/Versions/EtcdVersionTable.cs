@@ -59,7 +59,8 @@ public static class EtcdVersionTable
             VersionRange.Of($"3.{SupportedReleases.NewestEtcdMinor + 1}.0", Newest),
             new(
                 false,
-                $"this cpctl knows etcd up to 3.{SupportedReleases.NewestEtcdMinor}: it uses the flags of that release, and its table of known faults says nothing about newer ones"
+                $"this cpctl knows etcd up to 3.{SupportedReleases.NewestEtcdMinor}: "
+                    + "it uses the flags of that release, and its table of known faults says nothing about newer ones"
             )
         ),
     ];
@@ -84,7 +85,8 @@ public static class EtcdVersionTable
             return $"etcd {to} can't be upgraded to 3.6 again: choose {FirstThatRepairsPromotions} or a later 3.5 release";
 
         return from.Minor == 5 && to.Minor == 6 && from < FirstThatRepairsPromotions
-            ? $"etcd {from} may contain learner promotions that 3.6 rejects: first upgrade to {FirstThatRepairsPromotions} or a later 3.5 release"
+            ? $"etcd {from} may contain learner promotions that 3.6 rejects: "
+                + $"first upgrade to {FirstThatRepairsPromotions} or a later 3.5 release"
             : null;
     }
 }

@@ -68,7 +68,8 @@ public static class AuthorityFolder
                 .GroupBy(pair => Convert.ToHexString(pair.Value.Key.PublicKeyInfo))
                 .Where(same => same.Count() > 1)
                 .Select(same =>
-                    $"{directory}: {string.Join(" and ", same.Select(pair => Pairs.Single(known => known.Kind == pair.Key).Name))} use the same key: a certificate of one would be accepted as one of the other"
+                    $"{directory}: {string.Join(" and ", same.Select(pair => Pairs.Single(known => known.Kind == pair.Key).Name))} "
+                    + "use the same key: a certificate of one would be accepted as one of the other"
                 )
         );
         return new AuthorityImport(found, problems);

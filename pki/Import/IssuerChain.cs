@@ -13,7 +13,8 @@ internal static class IssuerChain
         var root = certificates.ToList().FindIndex(CertificateDefects.IsSelfSigned);
         if (root >= 0 && root < certificates.Count - 1)
         {
-            yield return $"{place}: {certificates[root].Subject} is self-signed but followed by {Names(certificates.Skip(root + 1))}: put the signing CA first, then its issuers, and the root last";
+            yield return $"{place}: {certificates[root].Subject} is self-signed but followed by {Names(certificates.Skip(root + 1))}: "
+                + "put the signing CA first, then its issuers, and the root last";
             yield break;
         }
 
@@ -21,13 +22,17 @@ internal static class IssuerChain
         {
             if (!CertificateDefects.IsSignedBy(certificates[index - 1], certificates[index]))
             {
-                yield return $"{place}: {certificates[index - 1].Subject} is not signed by {certificates[index].Subject}, which follows it: the chain is out of order or lacks an issuer";
+                yield return $"{place}: {certificates[index - 1].Subject} is not signed by {certificates[index].Subject}, "
+                    + "which follows it: the chain is out of order or lacks an issuer";
                 yield break;
             }
         }
 
         if (root < 0)
-            yield return $"{place}: {certificates[^1].Subject} is signed by {certificates[^1].Issuer}, which is not in the file: add the issuers of the intermediate, up to the root";
+        {
+            yield return $"{place}: {certificates[^1].Subject} is signed by {certificates[^1].Issuer}, which is not in the file: "
+                + "add the issuers of the intermediate, up to the root";
+        }
 
         // One that has its issuer's name does not count (RFC 5280, 4.2.1.9).
         for (var index = 0; index < certificates.Count; index++)
@@ -41,7 +46,8 @@ internal static class IssuerChain
                 && constraints.PathLengthConstraint < below
             )
             {
-                yield return $"{place}: {certificates[index].Subject} allows a path length of {constraints.PathLengthConstraint}, and {below} {(below == 1 ? "CA follows" : "CAs follow")} below it";
+                yield return $"{place}: {certificates[index].Subject} allows a path length of {constraints.PathLengthConstraint}, "
+                    + $"and {below} {(below == 1 ? "CA follows" : "CAs follow")} below it";
             }
         }
     }

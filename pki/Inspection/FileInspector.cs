@@ -114,7 +114,10 @@ public sealed partial class FileInspector(DateTimeOffset now, X509Certificate2Co
     {
         var mode = File.GetUnixFileMode(path);
         if ((mode & Others) != UnixFileMode.None)
-            yield return $"{path}: its mode {Convert.ToString((int)mode, 8).PadLeft(4, '0')} lets other users read or change a private key; set it to 0600";
+        {
+            yield return $"{path}: its mode {Convert.ToString((int)mode, 8).PadLeft(4, '0')} lets other users read "
+                + "or change a private key; set it to 0600";
+        }
     }
 
     // On a line of its own: comments of YAML may speak of it.

@@ -85,7 +85,8 @@ internal static class PairInspection
             return (
                 false,
                 [
-                    $"{Named(place, "key")}: the private key is unreadable: it is damaged, encrypted, or of a type that Kubernetes does not support",
+                    $"{Named(place, "key")}: the private key is unreadable: "
+                        + "it is damaged, encrypted, or of a type that Kubernetes does not support",
                 ]
             );
         }
@@ -96,7 +97,10 @@ internal static class PairInspection
         for (var index = 1; index < chain.Count; index++)
         {
             if (!CertificateDefects.IsSignedBy(chain[index - 1], chain[index]))
-                yield return $"{PlaceOf(place, index - 1, isBundle: false)}: not signed by the certificate that follows it: the chain is out of order or lacks an intermediate";
+            {
+                yield return $"{PlaceOf(place, index - 1, isBundle: false)}: not signed by the certificate that follows it: "
+                    + "the chain is out of order or lacks an intermediate";
+            }
         }
     }
 

@@ -108,8 +108,8 @@ public sealed class CertificateRequester(IKubernetesClient client, TimeProvider 
             "NodeRemoved" or "NodeEvicted" => "To join the machine again, run `cpctl reset` on it first and use a new token.",
             "AddressOfAnother" => "Run `cpctl reset` on the machine, then join it again with its current address.",
             "NameTaken" or "NameReserved" => "Join with another name, or remove the existing node first.",
-            "AddressTaken" =>
-                "Join with another address of this machine. If the node that has this address no longer exists, delete it first (kubectl delete node NAME).",
+            "AddressTaken" => "Join with another address of this machine. "
+                + "If the node that has this address no longer exists, delete it first (kubectl delete node NAME).",
             _ => "Join with the same version of cpctl as the cluster.",
         };
 }

@@ -139,7 +139,8 @@ public static class JoinRequestPolicy
                 ? null
                 : JoinDecision.Deny(
                     "NameTaken",
-                    $"a worker {terms.Node} exists; if it no longer exists, remove it first (cpctl node remove {terms.Node}), or choose another name"
+                    $"a worker {terms.Node} exists; "
+                        + $"if it no longer exists, remove it first (cpctl node remove {terms.Node}), or choose another name"
                 );
         }
 

@@ -55,7 +55,8 @@ internal static class PinnedChain
             found.Count == 0
                 ? $"expected a CA with {pin}, but the server presents none"
                 : $"expected {pin}, but the server presents {string.Join(" and ", found)}",
-            "Compare the hash with the output of `cpctl token create` on a control-plane node. This may be another cluster, its CA may have been rotated, or something may intercept the connection. Nothing was sent."
+            "Compare the hash with the output of `cpctl token create` on a control-plane node. "
+                + "This may be another cluster, its CA may have been rotated, or something may intercept the connection. Nothing was sent."
         );
     }
 

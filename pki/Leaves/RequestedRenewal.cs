@@ -70,7 +70,8 @@ public sealed class RequestedRenewal(IKubernetesClient api, TimeProvider time, T
                 seen = await api.TryGetAsync(ResourceTypes.ControlPlaneNodes, null, node, token);
                 return seen?.Status?.RenewedCertificates == id
                     ? null
-                    : $"the agent of {node} last reported at {(seen?.Status?.LastHeartbeat is { } last ? ReadableTime.TimeOfDay(last) : "no time")}";
+                    : $"the agent of {node} last reported at "
+                        + $"{(seen?.Status?.LastHeartbeat is { } last ? ReadableTime.TimeOfDay(last) : "no time")}";
             },
             "The agent renews them as soon as it can; check with `cpctl certs list`.",
             cancellationToken

@@ -12,7 +12,8 @@ public static class RotationForecast
     {
         List<string> lines =
         [
-            $"would rotate the {RotationName.Title(name)}: {Names(nodes, NodeRoles.ControlPlane)} accept a new one beside the old one, then use it instead, then stop accepting the old one",
+            $"would rotate the {RotationName.Title(name)}: {Names(nodes, NodeRoles.ControlPlane)} accept a new one beside the old one, "
+                + "then use it instead, then stop accepting the old one",
             $"  restarts, one node at a time: {Restarts(name)}",
         ];
         if (name == RotationName.Cluster && nodes.Any(node => node.Spec.Role == NodeRoles.Worker))

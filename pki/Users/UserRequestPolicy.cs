@@ -28,7 +28,8 @@ internal static partial class UserRequestPolicy
             : new CpctlException(
                 ExitCode.BadInput,
                 $"\"{name}\" can't be the name of a user",
-                "it must have at most 64 letters, digits and . _ - @ +, and begin with a letter or digit; names with a colon belong to components of the cluster",
+                "it must have at most 64 letters, digits and . "
+                    + "_ - @ +, and begin with a letter or digit; names with a colon belong to components of the cluster",
                 "Use a name such as jane or jane@example.org."
             );
 
@@ -38,7 +39,8 @@ internal static partial class UserRequestPolicy
             LeafCatalog.MastersGroup => Refused(
                 group,
                 "it has all permissions, whatever the roles of the cluster are; the cluster signs no certificate for it",
-                "For an administrator, use --cluster-role cluster-admin. To repair broken roles, run `cpctl certs break-glass` on a control-plane node."
+                "For an administrator, use --cluster-role cluster-admin. "
+                    + "To repair broken roles, run `cpctl certs break-glass` on a control-plane node."
             ),
             LeafCatalog.AdministratorsGroup or "kubeadm:cluster-admins" => Refused(
                 group,

@@ -109,7 +109,8 @@ internal sealed class BackupCopies(BackupAccess access, DirectoryInfo directory)
                     $"there is not enough space for a copy of {name}",
                     string.Create(
                         CultureInfo.InvariantCulture,
-                        $"{directory.Parent?.FullName} has {free / 1e6:0} MB left after {copy.Length / 1e6:0} MB of it, and cpctl keeps {Reserve / 1e6:0} MB free"
+                        $"{directory.Parent?.FullName} has {free / 1e6:0} MB left after {copy.Length / 1e6:0} MB of it, "
+                            + $"and cpctl keeps {Reserve / 1e6:0} MB free"
                     ),
                     "Set TMPDIR to a directory with more space, or decompress the backup to a file and use that."
                 );

@@ -20,7 +20,8 @@ public static class BackupErrors
                 path,
                 e,
                 e.Failure == AgeFailure.OtherKey
-                    ? "Specify the key file of one of its recipients with --identity. `cpctl backup keygen` and `age-keygen` create such files."
+                    ? "Specify the key file of one of its recipients with --identity. "
+                        + "`cpctl backup keygen` and `age-keygen` create such files."
                     : "Use another copy of it, or an earlier backup."
             );
         }

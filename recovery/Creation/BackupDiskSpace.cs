@@ -63,7 +63,8 @@ internal static class BackupDiskSpace
             ? null
             : string.Create(
                 CultureInfo.InvariantCulture,
-                $"while it was written to {directory}, {space.Free / 1e6:0.0} MB were left free, and {FileSystemSpace.ReserveForEtcd / 1e6:0} MB must stay free for etcd"
+                $"while it was written to {directory}, {space.Free / 1e6:0.0} MB were left free, "
+                    + $"and {FileSystemSpace.ReserveForEtcd / 1e6:0} MB must stay free for etcd"
             );
     }
 

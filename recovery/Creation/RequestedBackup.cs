@@ -53,7 +53,8 @@ public sealed class RequestedBackup(NodeServices services, TextWriter news)
         }
 
         await SayAsync(
-            $"{(dryRun ? "would take" : "taking")} the data of {source.Info.Display} ({Role(view, source)}, {Megabytes(source.Status!.DbSize)} MB) into {target}, {Openers(readers)}"
+            $"{(dryRun ? "would take" : "taking")} the data of {source.Info.Display} "
+                + $"({Role(view, source)}, {Megabytes(source.Status!.DbSize)} MB) into {target}, {Openers(readers)}"
         );
         if (dryRun)
             return target;
@@ -66,7 +67,8 @@ public sealed class RequestedBackup(NodeServices services, TextWriter news)
             )
         );
         await SayAsync(
-            $"revision {report.Manifest.Snapshot.Revision}, {report.Snapshot!.Database.Keys} keys, hash {report.Manifest.Snapshot.Hash}; read back and verified ({services.Time.GetElapsedTime(started).TotalSeconds:0.0} s)"
+            $"revision {report.Manifest.Snapshot.Revision}, {report.Snapshot!.Database.Keys} keys, hash {report.Manifest.Snapshot.Hash}; "
+                + $"read back and verified ({services.Time.GetElapsedTime(started).TotalSeconds:0.0} s)"
         );
         return target;
     }
@@ -79,7 +81,8 @@ public sealed class RequestedBackup(NodeServices services, TextWriter news)
                 ExitCode.Refused,
                 "no recipient was given",
                 "a backup contains every Secret and the private keys of all CAs: whoever reads an unencrypted one controls the cluster",
-                "Create a key with `cpctl backup keygen -o FILE`, store it elsewhere, and pass the recipient that it prints as --recipient. To create an unencrypted backup, add --plaintext."
+                "Create a key with `cpctl backup keygen -o FILE`, store it elsewhere, "
+                    + "and pass the recipient that it prints as --recipient. To create an unencrypted backup, add --plaintext."
             );
         }
 

@@ -62,6 +62,7 @@ internal static class ConfiguredDestination
             ExitCode.BadInput,
             "the store's credentials can't be read",
             why,
-            $"`kubectl -n {ClusterNames.SystemNamespace} create secret generic {name} --from-literal={AccessKey}=… --from-literal={SecretKey}=…` creates it."
+            $"`kubectl -n {ClusterNames.SystemNamespace} create secret generic {name} "
+                + $"--from-literal={AccessKey}=… --from-literal={SecretKey}=…` creates it."
         );
 }

@@ -20,7 +20,8 @@ internal static class DrillDiskSpace
             ? null
             : string.Create(
                 CultureInfo.InvariantCulture,
-                $"{free / 1e6:0} MB are free, and {needed / 1e6:0} MB are needed, of which {FileSystemSpace.ReserveForEtcd / 1e6:0} MB stay free"
+                $"{free / 1e6:0} MB are free, and {needed / 1e6:0} MB are needed, "
+                    + $"of which {FileSystemSpace.ReserveForEtcd / 1e6:0} MB stay free"
             );
     }
 }

@@ -119,7 +119,8 @@ internal sealed class DrillPods(NodePaths paths, ICri cri, TimeProvider time)
                 return ("its container exited and was removed", true);
             var lines = ContainerLog.ReadLastLines(paths.At(status.LogPath), LogLines);
             return (
-                $"it exited with code {status.ExitCode}{(status.Reason is "" or "Error" ? "" : $" ({status.Reason})")}: {string.Join(" / ", lines)}",
+                $"it exited with code {status.ExitCode}{(status.Reason is "" or "Error" ? "" : $" ({status.Reason})")}: "
+                    + $"{string.Join(" / ", lines)}",
                 true
             );
         }

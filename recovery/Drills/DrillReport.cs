@@ -24,6 +24,7 @@ internal sealed record DrillReport(
     public string Text =>
         string.Create(
             CultureInfo.InvariantCulture,
-            $"revision {Revision} restored, {Keys} keys with hash {Hash} as in the bundle, {ReadSecrets} of {Secrets} Secrets read through an API server"
+            $"revision {Revision} restored, {Keys} keys with hash {Hash} as in the bundle, "
+                + $"{ReadSecrets} of {Secrets} Secrets read through an API server"
         );
 }

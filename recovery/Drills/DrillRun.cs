@@ -268,7 +268,8 @@ internal sealed class DrillRun(
             ExitCode.Failed,
             $"Secret {secret.Namespace}/{secret.Name} can't be read from the restored data",
             why,
-            "A cluster restored from this bundle would not have this Secret. Find an earlier bundle that passes a drill. `cpctl certs list` and the condition Degraded show whether encryption keys are being rotated.",
+            "A cluster restored from this bundle would not have this Secret. Find an earlier bundle that passes a drill. "
+                + "`cpctl certs list` and the condition Degraded show whether encryption keys are being rotated.",
             cause
         );
 

@@ -87,12 +87,14 @@ public sealed class RequestedDrill(BackupAccess access, TextWriter results, Text
     {
         await results.WriteLineAsync(
             TerminalLine.Of(
-                $"  restored: etcd serves {report.Keys} keys, hash {report.Hash}, as computed from the bundle ({report.LeasedKeys} more were removed with their leases)"
+                $"  restored: etcd serves {report.Keys} keys, hash {report.Hash}, "
+                    + $"as computed from the bundle ({report.LeasedKeys} more were removed with their leases)"
             )
         );
         await results.WriteLineAsync(
             TerminalLine.Of(
-                $"  served: an API server gives ControlPlane/cluster and {report.ReadSecrets} of {report.Secrets} Secrets; {report.EncryptedSecrets} are encrypted in etcd ({took.TotalSeconds:0} s)"
+                $"  served: an API server gives ControlPlane/cluster and {report.ReadSecrets} of {report.Secrets} Secrets; "
+                    + $"{report.EncryptedSecrets} are encrypted in etcd ({took.TotalSeconds:0} s)"
             )
         );
     }

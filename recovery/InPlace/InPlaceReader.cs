@@ -40,7 +40,8 @@ internal sealed class InPlaceReader(NodeServices services, NodeEtcdAccess etcd, 
                 ExitCode.Refused,
                 "etcd has no quorum",
                 view.Problem ?? "there is no leader at the moment",
-                "A restore in place needs a working cluster. Start the other control-plane nodes. If they are lost, run `cpctl recover quorum` first."
+                "A restore in place needs a working cluster. Start the other control-plane nodes. "
+                    + "If they are lost, run `cpctl recover quorum` first."
             );
         }
 

@@ -48,7 +48,8 @@ internal static class InPlaceRule
                 "objects in the backup use an encryption key that has been rotated since",
                 string.Create(
                     CultureInfo.InvariantCulture,
-                    $"{situation.Content.Unreadable} of them are encrypted with {situation.Content.ForeignKey}, and API servers now use {situation.Signers.Encryption.Active.Name}"
+                    $"{situation.Content.Unreadable} of them are encrypted with {situation.Content.ForeignKey}, "
+                        + $"and API servers now use {situation.Signers.Encryption.Active.Name}"
                 ),
                 "Restore on a new machine: `cpctl restore` without --in-place also restores the keys of the backup."
             );
@@ -125,7 +126,8 @@ internal static class InPlaceRule
                 "there is not enough space to prepare the restored data",
                 string.Create(
                     CultureInfo.InvariantCulture,
-                    $"{situation.Needed / 1048576} MiB are needed on the file system of etcd's data, {situation.Free / 1048576} MiB are free"
+                    $"{situation.Needed / 1048576} MiB are needed on the file system of etcd's data, "
+                        + $"{situation.Free / 1048576} MiB are free"
                 ),
                 "Free space there. Nothing was changed."
             );
@@ -139,7 +141,8 @@ internal static class InPlaceRule
                 "there is not enough space to record the progress of the restore",
                 string.Create(
                     CultureInfo.InvariantCulture,
-                    $"{StateNeeded / 1048576} MiB are needed on the file system of cpctl's state, {situation.StateFree / 1048576} MiB are free"
+                    $"{StateNeeded / 1048576} MiB are needed on the file system of cpctl's state, "
+                        + $"{situation.StateFree / 1048576} MiB are free"
                 ),
                 "Free space there, for example with `cpctl archive prune`. Nothing was changed."
             );

@@ -26,8 +26,10 @@ internal static class QuorumRule
             ExitCode.Refused,
             "the quorum is not lost",
             situation.Serving
-                ?? $"{string.Join(", ", there)} are present: {there.Count} voters, and {situation.Majority} of {situation.Voters.Count} are a majority{Unasked(situation)}",
-            "`cpctl etcd members` shows which members are missing. To replace one lost node, join another and run `cpctl node replace OLD NEW`. Repair a node that can't be queried, or switch it off."
+                ?? $"{string.Join(", ", there)} are present: "
+                    + $"{there.Count} voters, and {situation.Majority} of {situation.Voters.Count} are a majority{Unasked(situation)}",
+            "`cpctl etcd members` shows which members are missing. To replace one lost node, "
+                + "join another and run `cpctl node replace OLD NEW`. Repair a node that can't be queried, or switch it off."
         );
     }
 
@@ -53,8 +55,10 @@ internal static class QuorumRule
             ? new CpctlException(
                 ExitCode.Refused,
                 "another survivor has newer data",
-                $"{newer.Name} is in term {newer.Term} and knows entry {newer.Committed} as committed; the log here ends at entry {situation.Log.LastIndex} of term {situation.Log.LastTerm}",
-                $"Run the same command on {newer.Name}. If the log there ends in a lower term than here, or earlier in the same term, switch {newer.Name} off and start here."
+                $"{newer.Name} is in term {newer.Term} and knows entry {newer.Committed} as committed; "
+                    + $"the log here ends at entry {situation.Log.LastIndex} of term {situation.Log.LastTerm}",
+                $"Run the same command on {newer.Name}. If the log there ends in a lower term than here, "
+                    + $"or earlier in the same term, switch {newer.Name} off and start here."
             )
         : null;
 
@@ -66,7 +70,8 @@ internal static class QuorumRule
             return new CpctlException(
                 ExitCode.BadInput,
                 "you have not confirmed that the absent voters are off",
-                $"{string.Join(", ", absent)} do not answer. One member cannot tell whether they are down or only unreachable; if they still run, there would be two clusters",
+                $"{string.Join(", ", absent)} do not answer. "
+                    + "One member cannot tell whether they are down or only unreachable; if they still run, there would be two clusters",
                 $"Make sure that they are off and stay off, then run: {Command(situation)}"
             );
         }

@@ -14,7 +14,8 @@ internal static class RecoverPlanText
         var text = new StringBuilder();
         text.AppendLine(
             TerminalLine.Of(
-                $"etcd has lost its quorum: {situation.There.Count} of {situation.Voters.Count} voters are present, {situation.Majority} are needed."
+                $"etcd has lost its quorum: "
+                    + $"{situation.There.Count} of {situation.Voters.Count} voters are present, {situation.Majority} are needed."
             )
         );
         foreach (
@@ -30,29 +31,34 @@ internal static class RecoverPlanText
         text.AppendLine("recover quorum would make this node's member the only one, with every entry in its log:");
         text.AppendLine(
             TerminalLine.Of(
-                $"  kept      all {log.LastIndex} entries, including the {log.LastIndex - Math.Min(log.LastIndex, log.RecordedCommit)} after the last one recorded as committed"
+                $"  kept      all {log.LastIndex} entries, including the "
+                    + $"{log.LastIndex - Math.Min(log.LastIndex, log.RecordedCommit)} after the last one recorded as committed"
             )
         );
         text.AppendLine(
             TerminalLine.Of(
-                $"  lost      writes that were acknowledged but never reached this node, because only the absent voters had them{(situation.Voters.Count > 3 || situation.OtherSurvivors.Count > 0 ? " or other survivors" : "")}"
+                $"  lost      writes that were acknowledged but never reached this node, because only the absent voters "
+                    + $"had them{(situation.Voters.Count > 3 || situation.OtherSurvivors.Count > 0 ? " or other survivors" : "")}"
             )
         );
         text.AppendLine(
             TerminalLine.Of(
-                $"  etcd      a new cluster with the next epoch; the revision rises by {RestoredDirectory.Bump}, and earlier revisions count as compacted"
+                $"  etcd      a new cluster with the next epoch; "
+                    + $"the revision rises by {RestoredDirectory.Bump}, and earlier revisions count as compacted"
             )
         );
         text.AppendLine(TerminalLine.Of($"  archived  {dataDirectory}, unchanged: `cpctl archive list` shows where"));
         text.AppendLine("  others    old nodes that boot again archive their data and join again by themselves");
         text.AppendLine(
-            "The API server of this node stops during the recovery. Objects with an etcd lease, such as Events, are lost, and Kubernetes leases start again."
+            "The API server of this node stops during the recovery. "
+                + "Objects with an etcd lease, such as Events, are lost, and Kubernetes leases start again."
         );
         text.AppendLine();
         if (situation.OtherSurvivors.Count > 0)
         {
             text.AppendLine(
-                "From here, only the committed entries of the other survivors are visible. Compare the output of `cpctl recover quorum` on each: the node whose last entry has"
+                "From here, only the committed entries of the other survivors are visible. "
+                    + "Compare the output of `cpctl recover quorum` on each: the node whose last entry has"
             );
             text.AppendLine("the highest term, and then the highest number, has lost the least.");
         }
@@ -70,7 +76,8 @@ internal static class RecoverPlanText
         voter.IsThisNode
             ? string.Create(
                 CultureInfo.InvariantCulture,
-                $"this node; its log ends at entry {situation.Log.LastIndex} of term {situation.Log.LastTerm}, {situation.Log.RecordedCommit} is recorded as committed{Revision(voter)}"
+                $"this node; its log ends at entry {situation.Log.LastIndex} of term {situation.Log.LastTerm}, "
+                    + $"{situation.Log.RecordedCommit} is recorded as committed{Revision(voter)}"
             )
         : voter.Answers
             ? string.Create(

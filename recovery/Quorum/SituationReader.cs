@@ -34,7 +34,8 @@ internal sealed class SituationReader(NodePaths paths, NodeIdentity node, EtcdMe
                 ExitCode.Failed,
                 $"this node's etcd data in {directory} is damaged",
                 e.Message,
-                "Nothing was changed. Run the command on another surviving node. If there is none, restore the cluster from a backup with `cpctl restore`.",
+                "Nothing was changed. Run the command on another surviving node. "
+                    + "If there is none, restore the cluster from a backup with `cpctl restore`.",
                 e
             );
         }

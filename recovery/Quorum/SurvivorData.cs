@@ -12,7 +12,8 @@ internal static class SurvivorData
             ExitCode.Failed,
             $"this node's etcd data in {paths.EtcdDataDirectory} is damaged",
             cause.Message,
-            "It is unchanged. Restart what was stopped with `cpctl recover quorum --abort`, then run the command on another surviving node. If there is none, restore the cluster from a backup with `cpctl restore`.",
+            "It is unchanged. Restart what was stopped with `cpctl recover quorum --abort`, then run the command "
+                + "on another surviving node. If there is none, restore the cluster from a backup with `cpctl restore`.",
             cause
         );
 }

@@ -35,7 +35,8 @@ internal static class OldMembers
             ExitCode.Refused,
             "the cluster in this backup still runs",
             $"its etcd answers at {string.Join(" and ", living.Select(url => url.Authority))}",
-            "To make its nodes yield to the restored cluster and join it, add --take-over. To replace them, stop them first (run `cpctl reset` on each, or power them off). "
+            "To make its nodes yield to the restored cluster and join it, add --take-over. "
+                + "To replace them, stop them first (run `cpctl reset` on each, or power them off). "
                 + "To keep the old cluster, restore on an isolated network."
         );
     }

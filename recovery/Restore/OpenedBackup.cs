@@ -21,7 +21,8 @@ internal sealed record OpenedBackup(OpenedBundle Bundle, SnapshotFacts Facts) : 
     public string Display =>
         string.Create(
             CultureInfo.InvariantCulture,
-            $"the backup of cluster {Manifest.Cluster.Id} made {Rfc3339.Seconds(Manifest.CreatedAt)} on {Manifest.Cluster.Node}, revision {Manifest.Snapshot.Revision}, hash {Manifest.Snapshot.Hash}"
+            $"the backup of cluster {Manifest.Cluster.Id} made {Rfc3339.Seconds(Manifest.CreatedAt)} on {Manifest.Cluster.Node}, "
+                + $"revision {Manifest.Snapshot.Revision}, hash {Manifest.Snapshot.Hash}"
         );
 
     public IReadOnlyList<MemberInfo> Members => Bundle.Report.Snapshot!.Database.Members;
@@ -52,7 +53,8 @@ internal sealed record OpenedBackup(OpenedBundle Bundle, SnapshotFacts Facts) : 
                 ExitCode.BadInput,
                 $"{path} is a plain etcd snapshot",
                 "it does not contain the private keys of the CAs or the keys that decrypt the Secrets",
-                "Use a bundle from `cpctl backup create`. For a cluster that cpctl did not create, specify its PKI directory with --pki and its settings with --config."
+                "Use a bundle from `cpctl backup create`. "
+                    + "For a cluster that cpctl did not create, specify its PKI directory with --pki and its settings with --config."
             );
         }
 

@@ -37,8 +37,10 @@ internal static class OriginRule
                 : new CpctlException(
                     ExitCode.Refused,
                     "the origin of the backup is unknown",
-                    "it is not signed. Bundles of earlier cpctl releases are not, but anybody with write access to the destination could have created it",
-                    "If you know that it is yours, add --allow-unsigned. Or use a signed bundle; `cpctl backup inspect` shows whether it is signed."
+                    "it is not signed. Bundles of earlier cpctl releases are not, "
+                        + "but anybody with write access to the destination could have created it",
+                    "If you know that it is yours, add --allow-unsigned. "
+                        + "Or use a signed bundle; `cpctl backup inspect` shows whether it is signed."
                 );
         }
 
@@ -48,7 +50,8 @@ internal static class OriginRule
                 ExitCode.Refused,
                 "the backup was not made by this cluster",
                 $"it is not signed by a CA that this node trusts; the CA in the backup has {origin.Pin}",
-                "Use another backup. If the cluster CA has been rotated since the backup, and this is the pin that it had then, pass it as --authority-pin."
+                "Use another backup. If the cluster CA has been rotated since the backup, "
+                    + "and this is the pin that it had then, pass it as --authority-pin."
             );
     }
 }

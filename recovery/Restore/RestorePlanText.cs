@@ -45,7 +45,8 @@ internal static class RestorePlanText
     private static string TakenOut(TakenOver? old, SnapshotFacts facts) =>
         old is null
             ? $"taken out   {Names(facts.ControlPlaneNodes)}: to add a node again, run `cpctl reset` and `cpctl join` on it"
-            : $"taken over  {string.Join(", ", old.Running)}: they serve until this machine does, then archive their etcd data and join; writes since the backup are lost to the cluster";
+            : $"taken over  {string.Join(", ", old.Running)}: they serve until this machine does, then archive their etcd data and join; "
+                + $"writes since the backup are lost to the cluster";
 
     private static IndentedText Off(TakenOver? old) =>
         new(

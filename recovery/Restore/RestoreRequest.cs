@@ -98,7 +98,8 @@ internal sealed class RestoreRequest(IHost host, ICri cri, NodePaths paths)
             ExitCode.Refused,
             "this machine is already a node",
             $"it is {identity.Name} ({identity.Ip}) of cluster {identity.ClusterId} at {identity.Endpoint}",
-            "To return this cluster to the backup, add --in-place. Otherwise restore on a new machine, or run `cpctl reset` on this one first."
+            "To return this cluster to the backup, add --in-place. "
+                + "Otherwise restore on a new machine, or run `cpctl reset` on this one first."
         );
     }
 

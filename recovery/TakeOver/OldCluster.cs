@@ -67,7 +67,8 @@ internal sealed record OldCluster(IReadOnlyList<string> Members, IReadOnlyList<s
             ExitCode.Refused,
             "the old cluster's etcd answers but has no quorum",
             string.Join("; ", reasons),
-            "Without a quorum its nodes can't be told to yield. Its data is newer than any backup: recover it with `cpctl recover quorum` on one of its nodes. "
+            "Without a quorum its nodes can't be told to yield. "
+                + "Its data is newer than any backup: recover it with `cpctl recover quorum` on one of its nodes. "
                 + "To abandon it, stop its nodes (run `cpctl reset` on each, or power them off) and restore without --take-over."
         );
     }

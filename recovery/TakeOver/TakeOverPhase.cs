@@ -57,7 +57,8 @@ internal sealed class TakeOverPhase(Installation installation, TakenOver old, Et
         }
 
         progress.Warn(
-            $"The old cluster's etcd no longer answers, so {string.Join(", ", old.Running)} could not be told to yield. Keep them off, or run `cpctl reset` on them and join them again."
+            $"The old cluster's etcd no longer answers, so {string.Join(", ", old.Running)} could not be told to yield. "
+                + "Keep them off, or run `cpctl reset` on them and join them again."
         );
     }
 

@@ -34,7 +34,8 @@ internal static class TakeOverRule
                 "the cluster's keys have been rotated since the backup",
                 string.Create(
                     CultureInfo.InvariantCulture,
-                    $"the backup has generation {generation}, and the running nodes have generation {running.ControlPlane.Status!.Keys!.Generation}"
+                    $"the backup has generation {generation}, "
+                        + $"and the running nodes have generation {running.ControlPlane.Status!.Keys!.Generation}"
                 ),
                 "Use a newer backup. Or stop the nodes (run `cpctl reset` on each), restore without --take-over, and join them again."
             );

@@ -14,8 +14,8 @@ internal static class DrainProgress
         var name = node.Metadata.Name;
         return node.Spec switch
         {
-            { Drain: { State: NodeDrain.Blocked } drain } =>
-                $"{name} can't be drained for {drain.Reason}: {drain.Message} (make room for these pods, or set spec.drain.afterTimeout of a NodePool to Proceed)",
+            { Drain: { State: NodeDrain.Blocked } drain } => $"{name} can't be drained for {drain.Reason}: "
+                + $"{drain.Message} (make room for these pods, or set spec.drain.afterTimeout of a NodePool to Proceed)",
             { Drain: { State: NodeDrain.Evicting } drain } =>
                 $"{name} is being drained for {drain.Reason}{(drain.Message is null ? "" : ": ")}{drain.Message}",
             { Drain: { } drain, Reboot: null } => $"{name} is drained for {drain.Reason}",

@@ -19,8 +19,8 @@ internal static partial class ApplyRefusal
             { Cause.Kind: RefusalKind.WebhookDenied or RefusalKind.AdmissionPolicy } =>
                 $"{refusal.ServerMessage}; correct the manifest, or exempt the object from this rule",
             { Cause: not null } => RefusalClassifier.Explain(refusal),
-            { IsConflict: true } =>
-                $"{refusal.ServerMessage}; remove these fields from the manifest; to overwrite them, remove {AppliedObject.HashAnnotation} from the object's annotations",
+            { IsConflict: true } => $"{refusal.ServerMessage}; remove these fields from the manifest; "
+                + $"to overwrite them, remove {AppliedObject.HashAnnotation} from the object's annotations",
             { Status: HttpStatusCode.UnprocessableEntity } when refusal.ServerMessage.Contains("immutable", StringComparison.Ordinal) =>
                 $"{refusal.ServerMessage}; delete the object, and it is created again",
             { Status: HttpStatusCode.NotFound } => $"{refusal.ServerMessage}; add the missing object to a set",

@@ -13,7 +13,8 @@ internal sealed class RolloutMetrics
     private static readonly MetricDefinition Phase = new(
         "cpctl_rollout_phase",
         MetricKind.Gauge,
-        "1 for the current phase of the rollout: settled, moving, waiting (for a node), gated (held back by the quorum gate), paused, stopped (a revision failed).",
+        "1 for the current phase of the rollout: "
+            + "settled, moving, waiting (for a node), gated (held back by the quorum gate), paused, stopped (a revision failed).",
         "phase"
     );
 

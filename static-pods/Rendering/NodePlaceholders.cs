@@ -74,7 +74,8 @@ public static partial class NodePlaceholders
                         SlotPort => slotPort.ToString(CultureInfo.InvariantCulture),
                         ComponentRevision => componentRevision.ToString(CultureInfo.InvariantCulture),
                         var unknown => throw new InvalidDataException(
-                            $"{file.Path} contains the placeholder {unknown}, which this version of cpctl does not know: a newer version wrote it"
+                            $"{file.Path} contains the placeholder {unknown}, "
+                                + "which this version of cpctl does not know: a newer version wrote it"
                         ),
                     });
     }

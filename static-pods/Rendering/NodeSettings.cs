@@ -55,7 +55,7 @@ public static class NodeSettings
         return settings;
     }
 
-    /// <summary>The settings of a revision; every other field has its default. All callers get the same object: copy it to change it.</summary>
+    /// <summary>The settings of a revision; every other field has its default. Callers share the object: do not change it.</summary>
     /// <exception cref="InvalidDataException">It has none.</exception>
     public static ControlPlaneSpec Of(Revision revision) => Parsed.GetValue(revision, Parse);
 

@@ -79,7 +79,7 @@ internal sealed class RevisionOfSpec(ClusterFacts facts, Func<IReadOnlyList<Cont
     }
 
     /// <summary>host:port that the cluster uses; null while there is no revision.</summary>
-    internal string? EndpointOf(Revision? latest) => latest is null ? null : NodeSettings.Of(latest).ControlPlaneEndpoint;
+    internal static string? EndpointOf(Revision? latest) => latest is null ? null : NodeSettings.Of(latest).ControlPlaneEndpoint;
 
     /// <summary>Null unless the spec requests another endpoint than the newest revision has.</summary>
     internal EndpointMove? MoveOf(ControlPlane controlPlane, Revision? latest) =>

@@ -22,7 +22,8 @@ internal static class RevisionPath
         if (!Roots.Any(root => IsBelow(path, root.Directory, root.HasLevels)))
         {
             throw new InvalidDataException(
-                $"a file of the revision has the path \"{path}\", which is not below {string.Join(", ", Roots.Select(root => root.Directory))}: cpctl did not create this revision"
+                $"a file of the revision has the path \"{path}\", "
+                    + $"which is not below {string.Join(", ", Roots.Select(root => root.Directory))}: cpctl did not create this revision"
             );
         }
     }

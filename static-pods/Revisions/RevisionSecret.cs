@@ -96,8 +96,10 @@ public static class RevisionSecret
         var revision = Read(secret);
         return RevisionVerdict.Of(secret, revision, own) is RevisionVerdict.Foreign foreign
             ? throw new InvalidDataException(
-                $"Secret {Namespace}/{secret.Metadata.Name} is not used: {foreign.Why}. The leading operator signs it or recreates it (see docs/security.md). "
-                    + "During an upgrade, an older operator that does not sign may lead: restart it with `cpctl node restart NODE cpctl-operator`, so that another one leads"
+                $"Secret {Namespace}/{secret.Metadata.Name} is not used: {foreign.Why}. "
+                    + "The leading operator signs it or recreates it (see docs/security.md). "
+                    + "During an upgrade, an older operator that does not sign may lead: "
+                    + "restart it with `cpctl node restart NODE cpctl-operator`, so that another one leads"
             )
             : revision;
     }

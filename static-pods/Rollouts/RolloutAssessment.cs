@@ -22,7 +22,8 @@ public static class RolloutAssessment
             PendingGeneration(controlPlane) is { } generation
                 ? (
                     RolloutPhase.Pending,
-                    $"generation {generation} of the spec has no revision yet{(progressing is { Reason: ConditionReasons.RevisionPending, Message: { } message } ? $" ({message})" : "")}"
+                    $"generation {generation} of the spec has no revision "
+                        + $"yet{(progressing is { Reason: ConditionReasons.RevisionPending, Message: { } message } ? $" ({message})" : "")}"
                 )
             : spec?.Status == ConditionStatus.False ? (RolloutPhase.Failed, $"the spec gets no revision: {spec.Message}")
             : (PhaseOf(progressing), progressing?.Message ?? "no operator has reported yet");

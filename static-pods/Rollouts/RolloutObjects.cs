@@ -22,7 +22,9 @@ public sealed class RolloutObjects(IKubernetesClient api)
                 ExitCode.Failed,
                 "the ControlPlane object was deleted",
                 "nodes keep running, but without the object nothing is rolled out, joined, rotated or backed up",
-                "Apply your file again: `kubectl apply -f cluster.yaml`. Revision numbers continue, and completed rotations are not repeated. If you have no file, the newest backup contains the object in its snapshot."
+                "Apply your file again: `kubectl apply -f cluster.yaml`. "
+                    + "Revision numbers continue, and completed rotations are not repeated. "
+                    + "If you have no file, the newest backup contains the object in its snapshot."
             )
             : new CpctlException(
                 ExitCode.Failed,

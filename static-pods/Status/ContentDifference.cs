@@ -18,11 +18,13 @@ internal static class ContentDifference
         return voters.Except(differing, StringComparer.Ordinal).Count() >= ClusterView.QuorumOf(voters.Count)
             ? string.Create(
                 CultureInfo.InvariantCulture,
-                $"etcd on {names} holds other keys than the majority (revision {comparison.Revision}): run `cpctl etcd repair` on a control-plane node to replace it"
+                $"etcd on {names} holds other keys than the majority (revision {comparison.Revision}): "
+                    + $"run `cpctl etcd repair` on a control-plane node to replace it"
             )
             : string.Create(
                 CultureInfo.InvariantCulture,
-                $"{names} hold different keys (revision {comparison.Revision}), and no majority is known: `cpctl etcd repair` on a control-plane node shows what you can do"
+                $"{names} hold different keys (revision {comparison.Revision}), and no majority is known: "
+                    + $"`cpctl etcd repair` on a control-plane node shows what you can do"
             );
     }
 

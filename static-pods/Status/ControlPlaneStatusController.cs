@@ -115,7 +115,7 @@ public sealed partial class ControlPlaneStatusController : ControlPlaneControlle
             Unrevised = problems.Count > 0 ? null : _ofSpec.Difference(controlPlane, latest, told, files.Files),
             Latest = Math.Max(latest?.Number ?? 0, told) is > 0 and var number ? number : null,
             CpctlImage = latest is null ? null : Images.OfAgent(latest),
-            Endpoint = _ofSpec.EndpointOf(latest),
+            Endpoint = RevisionOfSpec.EndpointOf(latest),
             Move = problems.Count > 0 ? null : _ofSpec.MoveOf(controlPlane, latest),
             ClockOffset = _caches.Clocks.OffsetOf,
             VersionOf = revised => _caches.Revisions.Find(revised) is { } revision ? NodeSettings.Of(revision).Version : null,

@@ -31,7 +31,8 @@ internal static class DegradedRule
             ConditionReasons.ClockDiffers,
             string.Create(
                 CultureInfo.InvariantCulture,
-                $"the clock of {node.Metadata.Name} is {offset.Value.Duration().TotalMinutes:0} minutes {(offset.Value > TimeSpan.Zero ? "ahead of" : "behind")} the clock of the leading operator: one of the two is wrong"
+                $"the clock of {node.Metadata.Name} is {offset.Value.Duration().TotalMinutes:0} minutes "
+                    + $"{(offset.Value > TimeSpan.Zero ? "ahead of" : "behind")} the clock of the leading operator: one of the two is wrong"
             )
         );
 }

@@ -17,7 +17,8 @@ internal static class EtcdConsistentRule
             return Verdict.False(
                 ConditionTypes.EtcdConsistent,
                 ConditionReasons.CorruptAlarm,
-                "etcd has found that members differ and raised the alarm Corrupt: it rejects writes until you replace the wrong member with `cpctl etcd repair` on a control-plane node"
+                "etcd has found that members differ and raised the alarm Corrupt: "
+                    + "it rejects writes until you replace the wrong member with `cpctl etcd repair` on a control-plane node"
             );
         }
 
@@ -29,7 +30,8 @@ internal static class EtcdConsistentRule
                 ? NotCompared(
                     string.Create(
                         CultureInfo.InvariantCulture,
-                        $"{string.Join(", ", missing)} could not be compared; {string.Join(", ", comparison.Compared)} hold the same keys at revision {comparison.Revision}"
+                        $"{string.Join(", ", missing)} could not be compared; "
+                            + $"{string.Join(", ", comparison.Compared)} hold the same keys at revision {comparison.Revision}"
                     )
                 )
             : Verdict.True(ConditionTypes.EtcdConsistent, ConditionReasons.AsExpected, "all members hold the same keys");

@@ -38,7 +38,8 @@ internal sealed class ManifestsRule(Func<ManifestsReport?> lastReport) : ICondit
             return Verdict.True(
                 ConditionTypes.ManifestsApplied,
                 ConditionReasons.NoPods,
-                $"{applied}, but {string.Join("; ", report.Stopped.Take(Told))}; `kubectl describe` and `kubectl logs` of the pods show why{kept}"
+                $"{applied}, but {string.Join("; ", report.Stopped.Take(Told))}; "
+                    + $"`kubectl describe` and `kubectl logs` of the pods show why{kept}"
             );
         }
 

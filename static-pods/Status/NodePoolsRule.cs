@@ -40,7 +40,8 @@ internal sealed class NodePoolsRule(Func<IReadOnlyList<NodePool>?> listPools, Fu
             return Verdict.False(
                 ConditionTypes.NodePoolsApplied,
                 ConditionReasons.PoolMissing,
-                $"{string.Join("; ", missing)}: nodes keep what they have until you create the pool, or choose another one with `cpctl node pool`"
+                $"{string.Join("; ", missing)}: "
+                    + "nodes keep what they have until you create the pool, or choose another one with `cpctl node pool`"
             );
         }
 

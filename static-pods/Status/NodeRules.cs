@@ -57,7 +57,8 @@ internal static class NodeRules
         where node.Failed is { } failed && failed == node.Target
         select (
             ConditionReasons.RevisionFailed,
-            $"revision {node.Failed} failed on {node.Name}{(node.LastGood is { } good ? $", which runs {good} again" : "")}: {node.FailureReason ?? "no reason was given"} "
+            $"revision {node.Failed} failed on {node.Name}{(node.LastGood is { } good ? $", which runs {good} again" : "")}: "
+                + $"{node.FailureReason ?? "no reason was given"} "
                 + "(correct the spec, or retry with `cpctl rollout retry`)"
         );
 
@@ -74,8 +75,10 @@ internal static class NodeRules
         where node.Spec.RegisterNode is not null && node.Spec.Leave != true
         select (
             ConditionReasons.NodeDeleted,
-            $"the Node of {node.Metadata.Name} was deleted while its agent reports: its kubelet recreates it when it restarts, which its agent "
-                + $"{(node.Status?.RegisteredNode == node.Spec.RegisterNode ? "has asked for" : "will ask for")}; it stays a member of etcd (to remove the node: `cpctl node remove {node.Metadata.Name}`)"
+            $"the Node of {node.Metadata.Name} was deleted while its agent reports: "
+                + "its kubelet recreates it when it restarts, which its agent "
+                + $"{(node.Status?.RegisteredNode == node.Spec.RegisterNode ? "has asked for" : "will ask for")}; "
+                + $"it stays a member of etcd (to remove the node: `cpctl node remove {node.Metadata.Name}`)"
         );
 
     private static IEnumerable<(string, string)> MissingSigners(StatusInputs inputs) =>
@@ -83,7 +86,8 @@ internal static class NodeRules
         where node.Status?.Signers?.Problem is not null
         select (
             ConditionReasons.SignersMissing,
-            $"the cluster's keys on {node.Metadata.Name} can't be used: {node.Status!.Signers!.Problem} (its agent restores them from the copy that is sealed to the node; if it can't, run `cpctl reset` there and join the node again)"
+            $"the cluster's keys on {node.Metadata.Name} can't be used: {node.Status!.Signers!.Problem} (its agent restores "
+                + "them from the copy that is sealed to the node; if it can't, run `cpctl reset` there and join the node again)"
         );
 
     private static IEnumerable<(string, string)> KmsPlugins(StatusInputs inputs) =>
@@ -92,7 +96,8 @@ internal static class NodeRules
         where plugin.Problem is not null
         select (
             ConditionReasons.KmsPluginNotReady,
-            $"the KMS plugin at {plugin.Endpoint} on {node.Metadata.Name} can't be used: {plugin.Problem} (start or repair it; until then, changes of the encryption key and new API servers that need it wait)"
+            $"the KMS plugin at {plugin.Endpoint} on {node.Metadata.Name} can't be used: "
+                + $"{plugin.Problem} (start or repair it; until then, changes of the encryption key and new API servers that need it wait)"
         );
 
     private static IEnumerable<(string, string)> StrayManifests(StatusInputs inputs) =>
@@ -100,7 +105,8 @@ internal static class NodeRules
         from file in node.Status?.StrayManifests ?? []
         select (
             ConditionReasons.StrayManifest,
-            $"{file} on {node.Metadata.Name} is in the manifest directory, and the kubelet runs it whatever its suffix (move it away; copies of cpctl's own manifests are archived)"
+            $"{file} on {node.Metadata.Name} is in the manifest directory, "
+                + "and the kubelet runs it whatever its suffix (move it away; copies of cpctl's own manifests are archived)"
         );
 
     private static IEnumerable<(string, string)> UnreadyComponents(StatusInputs inputs, RefusalCause? cause) =>
@@ -110,7 +116,8 @@ internal static class NodeRules
         where !component.Ready && (!node.IsBusy || component.Name == ComponentNames.Kubelet)
         select (
             ConditionReasons.ComponentNotReady,
-            $"{component.Name} on {node.Name} is not ready{(component.Message is { Length: > 0 } message ? $": {message}" : "")}{LeaseLoss.Note(component.Name, cause)}"
+            $"{component.Name} on {node.Name} is not "
+                + $"ready{(component.Message is { Length: > 0 } message ? $": {message}" : "")}{LeaseLoss.Note(component.Name, cause)}"
         );
 
     /// <summary>Not of a node in a rollout: its agent gets the right to ask the network only when it is replaced.</summary>
@@ -140,7 +147,8 @@ internal static class NodeRules
             ),
             (CertificateState.NotYetValid, _) => (
                 ConditionReasons.CertificateNotYetValid,
-                $"certificate {certificate.Name} on {node} is not valid before {Rfc3339.Seconds(certificate.NotBefore!.Value)}: a clock is wrong"
+                $"certificate {certificate.Name} on {node} is not valid before {Rfc3339.Seconds(certificate.NotBefore!.Value)}: "
+                    + "a clock is wrong"
             ),
             (CertificateState.Overdue, null) => (
                 ConditionReasons.AuthorityExpiresSoon,
@@ -148,7 +156,8 @@ internal static class NodeRules
             ),
             (CertificateState.Overdue, _) => (
                 ConditionReasons.CertificateOverdue,
-                $"certificate {certificate.Name} on {node} should have been renewed at {Rfc3339.Seconds(certificate.RenewAt!.Value)} and expires at {Rfc3339.Seconds(certificate.NotAfter)}"
+                $"certificate {certificate.Name} on {node} should have been renewed at {Rfc3339.Seconds(certificate.RenewAt!.Value)} "
+                    + $"and expires at {Rfc3339.Seconds(certificate.NotAfter)}"
             ),
             _ => null,
         };

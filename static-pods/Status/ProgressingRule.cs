@@ -62,5 +62,6 @@ internal static class ProgressingRule
         );
 
     private static string Count(StatusInputs inputs) =>
-        $"{inputs.Rollout.Count(node => node.IsCommitted && node.Current == inputs.Latest)} of {inputs.Rollout.Count} nodes run revision {inputs.Latest}";
+        $"{inputs.Rollout.Count(node => node.IsCommitted && node.Current == inputs.Latest)} "
+        + $"of {inputs.Rollout.Count} nodes run revision {inputs.Latest}";
 }

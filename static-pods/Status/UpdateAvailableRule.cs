@@ -16,7 +16,8 @@ internal sealed class UpdateAvailableRule : IConditionRule
                 { Target: { FinishedAt: null } target } => Verdict.True(
                     Type,
                     ConditionReasons.ReleaseInstalling,
-                    $"release {ReleaseText.Of(target)} is being installed{(target.CompletedAt is null ? "" : ": the control plane runs it, and kubelets follow")}"
+                    $"release {ReleaseText.Of(target)} is being "
+                        + $"installed{(target.CompletedAt is null ? "" : ": the control plane runs it, and kubelets follow")}"
                 ),
                 { Available: { } release } => Verdict.True(
                     Type,
@@ -28,7 +29,8 @@ internal sealed class UpdateAvailableRule : IConditionRule
                 _ => Verdict.False(
                     Type,
                     ConditionReasons.AsExpected,
-                    $"channel {updates.Channel} has no later {(updates.Automatic == AutomaticUpdates.Minor ? "" : "patch ")}release than the versions that run"
+                    $"channel {updates.Channel} has no later "
+                        + $"{(updates.Automatic == AutomaticUpdates.Minor ? "" : "patch ")}release than the versions that run"
                 ),
             };
 

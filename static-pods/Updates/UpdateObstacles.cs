@@ -49,7 +49,9 @@ internal static class UpdateObstacles
         {
             yield return Of(
                 ConditionReasons.ReleaseTooNew,
-                $"release {release.Name} is installed from {Rfc3339.Seconds(release.Published!.Value + GoDuration.Parse(updates.SoakDuration))} on (spec.updates.soakDuration is {updates.SoakDuration})"
+                $"release {release.Name} is installed from "
+                    + $"{Rfc3339.Seconds(release.Published!.Value + GoDuration.Parse(updates.SoakDuration))} on "
+                    + $"(spec.updates.soakDuration is {updates.SoakDuration})"
             );
         }
 
@@ -60,7 +62,8 @@ internal static class UpdateObstacles
         {
             yield return Of(
                 ConditionReasons.KubeletsBehind,
-                $"the next minor version waits until the kubelet of {string.Join(", ", behind.Take(MostNodesNamed))} runs {controlPlane.Spec.Version}"
+                "the next minor version waits "
+                    + $"until the kubelet of {string.Join(", ", behind.Take(MostNodesNamed))} runs {controlPlane.Spec.Version}"
             );
         }
 
@@ -72,7 +75,8 @@ internal static class UpdateObstacles
         {
             yield return Of(
                 ConditionReasons.UpgradeRefused,
-                $"etcd {release.Etcd} can't be installed on two control-plane nodes without stopping writes: join a third node, or set spec.rollout.allowOutage"
+                $"etcd {release.Etcd} can't be installed on two control-plane nodes without stopping writes: "
+                    + "join a third node, or set spec.rollout.allowOutage"
             );
         }
 
@@ -120,7 +124,8 @@ internal static class UpdateObstacles
             ? null
             : string.Create(
                 CultureInfo.InvariantCulture,
-                $"the window closes {Rfc3339.Seconds(closes)}, and {situation.Nodes} nodes may need {GoDuration.Format(needed)} (spec.rollout.verifyTimeout for each); {next}"
+                $"the window closes {Rfc3339.Seconds(closes)}, "
+                    + $"and {situation.Nodes} nodes may need {GoDuration.Format(needed)} (spec.rollout.verifyTimeout for each); {next}"
             );
     }
 

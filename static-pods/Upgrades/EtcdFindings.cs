@@ -33,7 +33,8 @@ internal static class EtcdFindings
             yield return new(
                 UpgradeFindingLevel.Warning,
                 ComponentNames.Etcd,
-                $"downgrade from {from} to {to}: all members first prepare their data for {to.Major}.{to.Minor}, then they restart one by one",
+                $"downgrade from {from} to {to}: "
+                    + $"all members first prepare their data for {to.Major}.{to.Minor}, then they restart one by one",
                 "Take a backup first."
             );
         }

@@ -90,7 +90,8 @@ internal static class UpgradeFindings
             yield return new(
                 UpgradeFindingLevel.Note,
                 ComponentNames.ApiServer,
-                $"once the last node runs v{to}, you can't return to v1.{from.Minor}; until then, set spec.version to {before.Version} again to return",
+                $"once the last node runs v{to}, you can't return to v1.{from.Minor}; "
+                    + $"until then, set spec.version to {before.Version} again to return",
                 "Read the release notes: settings in extraArgs and featureGates may have been removed."
             );
         }

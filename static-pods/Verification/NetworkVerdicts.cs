@@ -34,7 +34,8 @@ internal static class NetworkVerdicts
             ? new(
                 node,
                 $"{result.Target} does not resolve: {result.Problem}",
-                $"Check the DNS pods (`kubectl -n kube-system get pods -l k8s-app=kube-dns`), and clusterDNS and clusterDomain of the kubelet on {node}."
+                "Check the DNS pods (`kubectl -n kube-system get pods -l k8s-app=kube-dns`), "
+                    + $"and clusterDNS and clusterDomain of the kubelet on {node}."
             )
         : result.Addresses?.Contains(expected) == true ? null
         : new(

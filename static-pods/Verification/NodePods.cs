@@ -27,7 +27,8 @@ internal sealed class NodePods(IReadOnlyList<NodePod> all)
                     catch (Exception e) when (e is KubernetesApiException or KubernetesTransportException)
                     {
                         var remedy =
-                            $"Check that every API server reaches port 10250 on {pod.Node}, and the kubelet's log: `journalctl -u kubelet`.";
+                            $"Check that every API server reaches port 10250 on {pod.Node}, "
+                            + "and the kubelet's log: `journalctl -u kubelet`.";
                         return [new CheckProblem(pod.Node, e.Message, remedy)];
                     }
                 })

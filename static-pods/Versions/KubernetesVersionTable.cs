@@ -49,7 +49,8 @@ public static class KubernetesVersionTable
             Loopback,
             null,
             Until: 22,
-            "its default is an HTTP port open to the network, and --port=0 does not close it beside a configuration file; nothing listens since 1.23"
+            "its default is an HTTP port open to the network, and --port=0 does not close it beside a configuration file; "
+                + "nothing listens since 1.23"
         ),
         new(Scheduler, ConfigField, "metricsBindAddress", Loopback, null, Until: 22, "as healthzBindAddress"),
         new(Scheduler, ApiVersion, "KubeSchedulerConfiguration", "kubescheduler.config.k8s.io/v1beta1", null, Until: 22, "removed in 1.23"),

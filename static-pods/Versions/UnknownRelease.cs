@@ -15,7 +15,8 @@ internal static class UnknownRelease
     /// <summary>What is not checked for a release; null for one that is known.</summary>
     public static string? Of(string version) =>
         ReleaseVersion.TryParse(version) is { } release && release.Minor > SupportedReleases.NewestKubernetesMinor
-            ? $"this cpctl knows Kubernetes up to {Known}: it uses the settings of that release, and does not know which flags, feature gates and API versions v1.{release.Minor} removed"
+            ? $"this cpctl knows Kubernetes up to {Known}: it uses the settings of that release, "
+                + $"and does not know which flags, feature gates and API versions v1.{release.Minor} removed"
             : null;
 
     /// <summary>What to know before the next minor of a cluster; null when that one is known.</summary>

@@ -114,7 +114,8 @@ public static class ClusterConfigReader
                         "apiVersion",
                         $"is {OwnApi.Earlier}",
                         $"{OwnApi.Current} has the same fields and is supported for longer",
-                        "Run `cpctl config migrate` on the file once the cluster runs this release; earlier ones do not know the new version."
+                        "Run `cpctl config migrate` on the file once the cluster runs this release; "
+                            + "earlier ones do not know the new version."
                     )
                     {
                         File = fileName,
@@ -203,7 +204,9 @@ public static class ClusterConfigReader
             var point = Rune.TryGetRuneAt(text, index, out var rune) ? rune.Value : text[index];
             return string.Create(
                 CultureInfo.InvariantCulture,
-                $", and there is U+{point:X4} {(index == 0 ? "at its beginning" : $"after \"{text[Math.Max(0, index - Before)..index]}\"")}, which is {(VisibleText.TryFindHidden(text, out _, out var hidden) && hidden == index ? "invisible" : "not an ASCII letter")}"
+                $", and there is U+{point:X4} "
+                    + $"{(index == 0 ? "at its beginning" : $"after \"{text[Math.Max(0, index - Before)..index]}\"")}, which is "
+                    + $"{(VisibleText.TryFindHidden(text, out _, out var hidden) && hidden == index ? "invisible" : "not an ASCII letter")}"
             );
         }
     }

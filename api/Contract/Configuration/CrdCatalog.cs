@@ -17,7 +17,7 @@ public static class CrdCatalog
     public static IReadOnlyList<JsonObject> All =>
         [Copy(ControlPlanesCrd.Value), Copy(ControlPlaneNodesCrd.Value), Copy(EtcdBackupsCrd.Value), Copy(NodePoolsCrd.Value)];
 
-    /// <summary>Names of the definitions in <see cref="All"/>, as in nodepools.cpctl.dev: who needs no more is spared their schemas.</summary>
+    /// <summary>Names of the definitions in <see cref="All"/>, as in nodepools.cpctl.dev. No schema is loaded for them.</summary>
     public static IReadOnlyList<string> Names { get; } =
     [
         .. new[]

@@ -26,7 +26,7 @@ public sealed record EtcdSpec : ComponentSpec
 
     public DefragmentationSpec Defragmentation { get; set; } = new();
 
-    /// <summary>The user has named the version, and not an update in the place of none. A method: every property is a field of the API.</summary>
+    /// <summary>The user has written a version; an update may have raised it. A method: every property is a field of the API.</summary>
     internal bool IsVersionWritten() => !string.IsNullOrEmpty(Version) && !_isVersionOfUpdate;
 
     internal EtcdSpec WithVersionOfUpdate(string version) => this with { Version = version, _isVersionOfUpdate = !IsVersionWritten() };

@@ -47,7 +47,8 @@ internal sealed record Impersonation(IReadOnlyList<(string Name, string Value)> 
         )
         {
             throw new FormatException(
-                $"its user acts as {string.Join(" and ", several.Select(header => header.Value))} at once ({several.Key}), which cpctl can't pass on; use credentials that have these permissions themselves"
+                $"its user acts as {string.Join(" and ", several.Select(header => header.Value))} at once ({several.Key}), "
+                    + "which cpctl can't pass on; use credentials that have these permissions themselves"
             );
         }
 

@@ -84,7 +84,8 @@ internal sealed class KubeconfigReader
         if (user.Fields["auth-provider"] is not null || user.Fields["username"] is not null)
         {
             throw new FormatException(
-                "its user authenticates with an auth-provider or a password, which Kubernetes no longer supports; use a certificate, a token or an exec plugin"
+                "its user authenticates with an auth-provider or a password, which Kubernetes no longer supports; "
+                    + "use a certificate, a token or an exec plugin"
             );
         }
 

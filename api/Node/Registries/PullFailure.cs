@@ -48,7 +48,8 @@ public sealed record PullFailure(string Why, string Remedy)
             ),
             _ when Says("dial tcp", "i/o timeout", "connection reset by peer", "TLS handshake timeout", "Client.Timeout exceeded") => new(
                 $"the registry can't be reached ({cause})",
-                "Check the image's name, the network and the container runtime's proxy settings. Without a registry, use `cpctl images load`."
+                "Check the image's name, the network and the container runtime's proxy settings. "
+                    + "Without a registry, use `cpctl images load`."
             ),
             _ when Says("not found") => new($"the registry does not have it ({cause})", "Push the image, or correct its name or version."),
             _ => new(cause, "Correct the problem that the container runtime reports."),

@@ -65,7 +65,8 @@ internal sealed class ArchiveHandler(CliServices services)
         if (!hasData && entries.Any(entry => entry.HoldsData))
         {
             services.Console.Error.WriteLine(
-                $"{services.Paths.OnNode(services.Paths.EtcdDataDirectory)} holds no etcd data: archived etcd data may be the only copy and is kept"
+                $"{services.Paths.OnNode(services.Paths.EtcdDataDirectory)} holds no etcd data: "
+                    + $"archived etcd data may be the only copy and is kept"
             );
         }
         return (int)ExitCode.Done;

@@ -49,12 +49,14 @@ internal static class BundleText
         foreach (var problem in report.Problems)
             output.WriteLine($"  {problem}");
         output.WriteLine(
-            $"  of cluster {manifest.Cluster.Id} at {manifest.Cluster.Endpoint}, made {Rfc3339.Seconds(manifest.CreatedAt)} on {manifest.Cluster.Node} by cpctl {manifest.CpctlVersion}"
+            $"  of cluster {manifest.Cluster.Id} at {manifest.Cluster.Endpoint}, "
+                + $"made {Rfc3339.Seconds(manifest.CreatedAt)} on {manifest.Cluster.Node} by cpctl {manifest.CpctlVersion}"
         );
         if (report.Origin is { } origin)
             output.WriteLine($"  authority {OriginText.Of(origin)}");
         output.WriteLine(
-            $"  etcd {manifest.Snapshot.EtcdVersion}, cluster {manifest.Cluster.EtcdClusterId}, data of {manifest.Snapshot.Member}; signers, encryption keys and {manifest.Files.Count(IsOfRevision)} files of revision {manifest.Cluster.Revision}"
+            $"  etcd {manifest.Snapshot.EtcdVersion}, cluster {manifest.Cluster.EtcdClusterId}, data of {manifest.Snapshot.Member}; "
+                + $"signers, encryption keys and {manifest.Files.Count(IsOfRevision)} files of revision {manifest.Cluster.Revision}"
         );
     }
 

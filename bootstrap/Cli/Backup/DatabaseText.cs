@@ -17,7 +17,8 @@ internal static class DatabaseText
         var database = report.Database;
         output.WriteLine(
             report.IsIntact
-                ? $"{about["kind"]}: intact{(report.TrailerMatches is null ? ", without the SHA-256 that etcd appends" : ", and its SHA-256 matches")}"
+                ? $"{about["kind"]}: "
+                    + $"intact{(report.TrailerMatches is null ? ", without the SHA-256 that etcd appends" : ", and its SHA-256 matches")}"
                 : $"{about["kind"]}: DAMAGED"
         );
         WriteDamage(output, report);
@@ -63,7 +64,8 @@ internal static class DatabaseText
             output.WriteLine($"member {about["memberId"]} of cluster {cluster}");
             output.WriteLine(
                 about["log"] is { } log
-                    ? $"its log ends at entry {log["lastIndex"]} of term {log["lastTerm"]}; entry {log["recordedCommit"]} is the last one recorded as committed"
+                    ? $"its log ends at entry {log["lastIndex"]} of term {log["lastTerm"]}; "
+                        + $"entry {log["recordedCommit"]} is the last one recorded as committed"
                     : "its log is missing or DAMAGED"
             );
         }

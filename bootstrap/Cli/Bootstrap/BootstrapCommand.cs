@@ -18,7 +18,8 @@ internal static class BootstrapCommand
         var authorities = new Option<string?>("--authorities")
         {
             Description =
-                "Directory with your own CAs in kubeadm's layout: ca.crt and ca.key, etcd/ca.*, front-proxy-ca.*. [default: missing CAs are generated]",
+                "Directory with your own CAs in kubeadm's layout: ca.crt and ca.key, etcd/ca.*, front-proxy-ca.*. "
+                + "[default: missing CAs are generated]",
             HelpName = "DIRECTORY",
         };
         var socket = CommonOptions.CriSocket();
@@ -27,14 +28,16 @@ internal static class BootstrapCommand
         var manifest = new Option<string[]>("--manifest")
         {
             Description =
-                "File with manifests that the cluster needs from the start, such as a network plugin; adds them to spec.manifests. Repeatable.",
+                "File with manifests that the cluster needs from the start, such as a network plugin; "
+                + "adds them to spec.manifests. Repeatable.",
             HelpName = "FILE",
             DefaultValueFactory = _ => [],
         };
         var objects = new Option<string[]>("--objects")
         {
             Description =
-                "File with the Secrets and ConfigMaps that extraFilesFrom names in the configuration; creates them in the cluster. Repeatable.",
+                "File with the Secrets and ConfigMaps that extraFilesFrom names in the configuration; "
+                + "creates them in the cluster. Repeatable.",
             HelpName = "FILE",
             DefaultValueFactory = _ => [],
         };

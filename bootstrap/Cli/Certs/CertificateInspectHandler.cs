@@ -52,7 +52,8 @@ internal sealed class CertificateInspectHandler(CliServices services)
             if (certificate.Names.Count > 0)
                 output.WriteLine($"    names       {string.Join(", ", certificate.Names)}");
             output.WriteLine(
-                $"    valid       {ReadableTime.Seconds(certificate.NotBefore)} to {ReadableTime.Seconds(certificate.NotAfter)}, {RemainingTime.Text(certificate.NotAfter - now)} left"
+                $"    valid       {ReadableTime.Seconds(certificate.NotBefore)} to {ReadableTime.Seconds(certificate.NotAfter)}, "
+                    + $"{RemainingTime.Text(certificate.NotAfter - now)} left"
             );
             var privateKey = found.HasItsKey switch
             {

@@ -51,7 +51,8 @@ internal sealed class CertificateListHandler(CliServices services, string? kubec
             : throw new CpctlException(
                 ExitCode.BadInput,
                 $"no certificates of node {node} are known",
-                $"certificates are known of {string.Join(", ", list.Items.Select(item => item.Node).Concat(list.Silent).Distinct(StringComparer.Ordinal))}",
+                "certificates are known of "
+                    + $"{string.Join(", ", list.Items.Select(item => item.Node).Concat(list.Silent).Distinct(StringComparer.Ordinal))}",
                 "`cpctl certs list` without --node lists all reported certificates. As root on a node, it works without the API server."
             );
 }

@@ -45,7 +45,8 @@ internal sealed class CertificateRotateHandler(CliServices services, string? kub
         if (!wait)
         {
             await SayAsync(
-                $"the {RotationName.Title(name)} will be rotated; status.rotation of ControlPlane {ControlPlane.OnlyName} shows the progress"
+                $"the {RotationName.Title(name)} will be rotated; "
+                    + $"status.rotation of ControlPlane {ControlPlane.OnlyName} shows the progress"
             );
             return (int)ExitCode.Done;
         }
@@ -72,13 +73,15 @@ internal sealed class CertificateRotateHandler(CliServices services, string? kub
 
         var seconds = (done.CompletedAt!.Value - done.StartedAt!.Value).TotalSeconds.ToString("0", CultureInfo.InvariantCulture);
         return SayAsync(
-            $"the {RotationName.Title(done.Name)} was rotated in {seconds} s; no node accepts the old one{new IndentedText(Aftermath(done.Name), 0)}"
+            $"the {RotationName.Title(done.Name)} was rotated in {seconds} s; "
+                + $"no node accepts the old one{new IndentedText(Aftermath(done.Name), 0)}"
         );
     }
 
     private static string Aftermath(string name) =>
         name == RotationName.Cluster
-            ? "\nOlder copies of admin.conf and older join commands no longer work: copy /etc/kubernetes/admin.conf again, and create new join commands with `cpctl token create`."
+            ? "\nOlder copies of admin.conf and older join commands no longer work: "
+                + "copy /etc/kubernetes/admin.conf again, and create new join commands with `cpctl token create`."
             : "";
 
     private Task SayAsync(TerminalLine text) => services.Console.Out.WriteLineAsync(text);

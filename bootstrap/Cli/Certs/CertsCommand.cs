@@ -156,7 +156,8 @@ internal static class CertsCommand
         var authorities = new Option<string?>("--authorities")
         {
             Description =
-                "Directory with your own CA in kubeadm's layout, for example etcd/ca.crt and etcd/ca.key; an intermediate is followed by its issuers. [default: a new CA is generated]",
+                "Directory with your own CA in kubeadm's layout, for example etcd/ca.crt and etcd/ca.key; "
+                + "an intermediate is followed by its issuers. [default: a new CA is generated]",
             HelpName = "DIRECTORY",
         };
         var dryRun = CommonOptions.DryRun("Show what would be rotated. Changes nothing.");

@@ -37,8 +37,8 @@ internal sealed class DiffHandler(CliServices services, string? kubeconfig)
                 { Possible: false } => "refused: the operator would not apply this configuration",
                 { Changes.Count: 0 } => "no changes",
                 { Restarts.Count: 0 } => "possible: nothing restarts",
-                _ =>
-                    $"possible: {string.Join(", ", preview.Restarts)} restart{(preview.Restarts.Count == 1 ? "s" : "")} on {string.Join(", ", preview.Nodes)}, one node after the other",
+                _ => $"possible: {string.Join(", ", preview.Restarts)} restart{(preview.Restarts.Count == 1 ? "s" : "")} "
+                    + $"on {string.Join(", ", preview.Nodes)}, one node after the other",
             }
         );
         UpgradeTable.WriteFindings(output, preview.Findings);

@@ -69,7 +69,8 @@ internal static class MembersReport
         {
             output.WriteLine();
             output.WriteLine(
-                "Corrupt: members hold different keys, and etcd rejects writes. `cpctl etcd repair` replaces the member that differs and disarms the alarm."
+                "Corrupt: members hold different keys, and etcd rejects writes. "
+                    + "`cpctl etcd repair` replaces the member that differs and disarms the alarm."
             );
         }
 
@@ -77,10 +78,12 @@ internal static class MembersReport
         {
             output.WriteLine();
             output.WriteLine(
-                "NoSpace: etcd rejects writes. The operator compacts, defragments and disarms the alarm within a minute. If the alarm stays, the objects fill the quota:"
+                "NoSpace: etcd rejects writes. The operator compacts, defragments and disarms the alarm within a minute. "
+                    + "If the alarm stays, the objects fill the quota:"
             );
             output.WriteLine(
-                "objects have to be deleted (deletions still work). Or run `cpctl etcd alarms disarm` and raise spec.etcd.quotaBackendBytes at once."
+                "objects have to be deleted (deletions still work). "
+                    + "Or run `cpctl etcd alarms disarm` and raise spec.etcd.quotaBackendBytes at once."
             );
         }
     }

@@ -23,7 +23,8 @@ internal sealed class JoinHandler(CliServices services)
             if (services.Host.IsRoot)
                 new JoinStaging(services.Paths).Remove();
             await services.Console.Out.WriteLineAsync(
-                $"This node ({identity.Name}) is already part of cluster {identity.ClusterId} at {identity.Endpoint} since {ReadableTime.Minutes(finished.Time)}. Nothing to do."
+                $"This node ({identity.Name}) is already part of cluster {identity.ClusterId} at "
+                    + $"{identity.Endpoint} since {ReadableTime.Minutes(finished.Time)}. Nothing to do."
             );
             return (int)ExitCode.Done;
         }
@@ -39,7 +40,8 @@ internal sealed class JoinHandler(CliServices services)
             cancellationToken
         );
         await services.Console.Out.WriteLineAsync(
-            $"This machine is now {(joining.IsWorker ? "a worker" : "a control-plane node")} of cluster {joining.Identity.ClusterId} at {joining.Identity.Endpoint}: {input.Node.Name} ({input.Node.Ip})."
+            $"This machine is now {(joining.IsWorker ? "a worker" : "a control-plane node")} of cluster "
+                + $"{joining.Identity.ClusterId} at {joining.Identity.Endpoint}: {input.Node.Name} ({input.Node.Ip})."
         );
         return (int)ExitCode.Done;
     }

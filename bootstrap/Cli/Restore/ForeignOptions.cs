@@ -10,7 +10,8 @@ internal sealed class ForeignOptions
     private readonly Option<string?> _pki = new("--pki")
     {
         Description =
-            "For an etcd snapshot: PKI directory of the old cluster in kubeadm's layout: ca.crt and ca.key, etcd/ca.*, front-proxy-ca.*, sa.key and sa.pub.",
+            "For an etcd snapshot: PKI directory of the old cluster in kubeadm's layout: "
+            + "ca.crt and ca.key, etcd/ca.*, front-proxy-ca.*, sa.key and sa.pub.",
         HelpName = "DIRECTORY",
     };
 

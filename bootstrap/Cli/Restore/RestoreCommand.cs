@@ -38,7 +38,8 @@ internal static class RestoreCommand
         var pin = new Option<string?>("--authority-pin")
         {
             Description =
-                "Accept only a bundle of the cluster CA with this pin. With --in-place: the pin of a former CA, for a bundle from before a rotation.",
+                "Accept only a bundle of the cluster CA with this pin. "
+                + "With --in-place: the pin of a former CA, for a bundle from before a rotation.",
             HelpName = "sha256:HEX",
         };
         var unsigned = new Option<bool>("--allow-unsigned")

@@ -14,7 +14,8 @@ internal sealed class RolloutUndoHandler(NodePaths paths, CliConsole console)
         var before = await agent.StatusAsync(cancellationToken);
         await agent.UndoAsync(cancellationToken);
         await console.Out.WriteLineAsync(
-            $"{before.Node.Metadata.Name} returns from revision {before.Node.Status?.CurrentRevision} to the previous one; `cpctl status` shows the progress. Its operator then leads and applies the current spec"
+            $"{before.Node.Metadata.Name} returns from revision {before.Node.Status?.CurrentRevision} to the previous one; "
+                + $"`cpctl status` shows the progress. Its operator then leads and applies the current spec"
         );
         return (int)ExitCode.Done;
     }

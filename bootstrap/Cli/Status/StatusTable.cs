@@ -17,7 +17,9 @@ internal static class StatusTable
         if (report.Cluster is { } cluster)
         {
             output.WriteLine(
-                $"cluster: {cluster.Name} at {cluster.Endpoint}, Kubernetes {VersionText(cluster)}, revision {cluster.LatestRevision?.ToString(CultureInfo.InvariantCulture) ?? "-"}{(cluster.PendingGeneration is { } generation ? $"; generation {generation} of the spec has no revision yet" : "")}"
+                $"cluster: {cluster.Name} at {cluster.Endpoint}, Kubernetes {VersionText(cluster)}, "
+                    + $"revision {cluster.LatestRevision?.ToString(CultureInfo.InvariantCulture) ?? "-"}"
+                    + $"{(cluster.PendingGeneration is { } generation ? $"; generation {generation} of the spec has no revision yet" : "")}"
             );
         }
         output.WriteLine($"health: {(report.Health == Health.Healthy ? "healthy" : "degraded")}");

@@ -32,7 +32,8 @@ public sealed class EndpointGuard(Installation installation, IApiServerSlots slo
             ExitCode.Refused,
             $"a cluster is already served at {endpoint}",
             $"the server there presents a certificate of the CA {AuthorityPin.Of(authority)} ({authority.Subject})",
-            "To join this machine to that cluster, run `cpctl token create` on one of its nodes: it prints the join command. To create a separate cluster, set another spec.controlPlaneEndpoint."
+            "To join this machine to that cluster, run `cpctl token create` on one of its nodes: it prints the join command. "
+                + "To create a separate cluster, set another spec.controlPlaneEndpoint."
         );
     }
 
@@ -74,6 +75,7 @@ public sealed class EndpointGuard(Installation installation, IApiServerSlots slo
             ExitCode.Refused,
             $"another bootstrap won {installation.Endpoint}",
             $"the server there presents a certificate of the CA {AuthorityPin.Of(theirs)}, which is older than this node's CA",
-            "Run `cpctl reset --yes` on this node, then join it with the command that the other node printed. `cpctl token create` there prints a new one."
+            "Run `cpctl reset --yes` on this node, then join it with the command that the other node printed. "
+                + "`cpctl token create` there prints a new one."
         );
 }

@@ -35,7 +35,8 @@ public sealed class FirstHolder : IAsyncDisposable
                 ExitCode.Refused,
                 "this node can't have the virtual address",
                 problem,
-                "Set spec.virtualIP.address to a free address of this machine's network, and spec.virtualIP.interface if the machine has several networks."
+                "Set spec.virtualIP.address to a free address of this machine's network, "
+                    + "and spec.virtualIP.interface if the machine has several networks."
             );
         }
     }

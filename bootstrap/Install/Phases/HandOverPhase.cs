@@ -23,7 +23,8 @@ public sealed class HandOverPhase(Installation installation) : IPhase
             Limit,
             token => MissingAsync(remains, token),
             progress.Say,
-            "The operator removes it as soon as the node's own member serves. Check the operator's log and `cpctl status`, then run the same command again to continue.",
+            "The operator removes it as soon as the node's own member serves. "
+                + "Check the operator's log and `cpctl status`, then run the same command again to continue.",
             cancellationToken
         );
     }

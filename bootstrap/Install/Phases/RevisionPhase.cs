@@ -39,7 +39,8 @@ public sealed class RevisionPhase(Installation installation) : IPhase
                 ExitCode.Failed,
                 $"revision {failed} failed on this node",
                 status.FailureReason ?? "the agent gave no reason",
-                "Find the cause in the agent's log and `cpctl status`. If it is in the ControlPlane object, correct that. Then run the same command again."
+                "Find the cause in the agent's log and `cpctl status`. "
+                    + "If it is in the ControlPlane object, correct that. Then run the same command again."
             );
         }
 

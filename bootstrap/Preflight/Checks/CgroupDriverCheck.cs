@@ -43,7 +43,8 @@ internal sealed class CgroupDriverCheck(ICri cri) : IPreflightCheck
             Finding.Problem(
                 $"containerd uses the cgroup driver {runtime}, and the kubelet {kubelet}",
                 kubelet == "systemd"
-                    ? "Write containerd's complete configuration: containerd config default > /etc/containerd/config.toml (keep your own changes). In it, set "
+                    ? "Write containerd's complete configuration: "
+                        + "containerd config default > /etc/containerd/config.toml (keep your own changes). In it, set "
                         + "SystemdCgroup = true for runc. Then run: systemctl restart containerd."
                     : "Remove cgroupDriver from spec.kubelet: cpctl then sets systemd."
             ),

@@ -22,7 +22,8 @@ internal sealed class ClockCheck(TimeProvider time) : IPreflightCheck
                 :
                 [
                     Finding.Problem(
-                        $"the clock of this machine shows {ReadableTime.Seconds(now)}, which is before the build time of cpctl ({ReadableTime.Seconds(BuildInfo.BuiltAt)})",
+                        $"the clock of this machine shows {ReadableTime.Seconds(now)}, "
+                            + $"which is before the build time of cpctl ({ReadableTime.Seconds(BuildInfo.BuiltAt)})",
                         Remedy
                     ),
                 ]

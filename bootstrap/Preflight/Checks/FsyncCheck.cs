@@ -21,7 +21,8 @@ internal sealed class FsyncCheck(IHost host) : IPreflightCheck
                     Finding.Warning(
                         string.Create(
                             CultureInfo.InvariantCulture,
-                            $"the disk under {subject.Paths.EtcdDataDirectory} needs {latency.TotalMilliseconds:0.#} ms for an fsync; etcd recommends less than {Advised.TotalMilliseconds:0} ms"
+                            $"the disk under {subject.Paths.EtcdDataDirectory} needs {latency.TotalMilliseconds:0.#} ms for an fsync; "
+                                + $"etcd recommends less than {Advised.TotalMilliseconds:0} ms"
                         ),
                         "Put /var/lib/etcd on a local SSD, or raise spec.etcd.heartbeatInterval and electionTimeout."
                     ),

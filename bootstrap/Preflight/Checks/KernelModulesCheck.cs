@@ -14,7 +14,8 @@ internal sealed class KernelModulesCheck : IPreflightCheck
                 ?
                 [
                     Finding.Warning(
-                        $"the kernel module {KernelSettings.BridgeFilter} is not loaded: with a plugin that uses a bridge, such as Flannel, some Services do not answer",
+                        $"the kernel module {KernelSettings.BridgeFilter} is not loaded: "
+                            + "with a plugin that uses a bridge, such as Flannel, some Services do not answer",
                         $"Run: modprobe {KernelSettings.BridgeFilter}. For every boot, write its name into {KernelSettings.ModulesFile}."
                     ),
                 ]

@@ -18,7 +18,8 @@ internal sealed class KmsPluginCheck(TimeProvider time) : IPreflightCheck
                 .Select(plugin =>
                     Finding.Problem(
                         $"a KMS encrypts the cluster's Secrets, and its plugin at {plugin.Endpoint} can't be used: {plugin.Problem}",
-                        "Start the plugin on this machine, with access to the same KMS key. If a pod runs it, which can only start later, add `--ignore kms-plugin`."
+                        "Start the plugin on this machine, with access to the same KMS key. "
+                            + "If a pod runs it, which can only start later, add `--ignore kms-plugin`."
                     )
                 ),
         ];

@@ -17,7 +17,8 @@ internal sealed class MountOptionsCheck : IPreflightCheck
                 [
                     Finding.Problem(
                         $"{found.Point} is mounted with noexec, and etcd is started by a program in {programs}",
-                        $"Run: mount -o remount,exec {found.Point}. Remove noexec from its line in /etc/fstab, or mount another file system at /var/lib/cpctl."
+                        $"Run: mount -o remount,exec {found.Point}. "
+                            + "Remove noexec from its line in /etc/fstab, or mount another file system at /var/lib/cpctl."
                     ),
                 ]
                 : []

@@ -30,7 +30,8 @@ internal sealed class NetworkLeftoversCheck : IPreflightCheck
                 ?
                 [
                     Finding.Warning(
-                        $"/{Folder} contains the network configuration of an earlier cluster: {string.Join(", ", files.Select(Path.GetFileName))}",
+                        $"/{Folder} contains the network configuration of an earlier cluster: "
+                            + $"{string.Join(", ", files.Select(Path.GetFileName))}",
                         "Remove it. The new cluster's network plugin writes its own."
                     ),
                 ]

@@ -25,7 +25,8 @@ internal sealed class NetworkPluginsCheck(ICri cri) : IPreflightCheck
                 :
                 [
                     Finding.Warning(
-                        $"containerd looks for network plugins in {string.Join(", ", folders)}, and Flannel, Calico and Cilium install themselves in {Usual}",
+                        $"containerd looks for network plugins in {string.Join(", ", folders)}, "
+                            + $"and Flannel, Calico and Cilium install themselves in {Usual}",
                         $"In /etc/containerd/config.toml, set bin_dir = \"{Usual}\". Then run: systemctl restart containerd."
                     ),
                 ];

@@ -24,7 +24,8 @@ internal sealed class NodeNameCheck : IPreflightCheck
             ? null
             : Finding.Problem(
                 $"'{name}' is not a valid node name",
-                "With --node-name, specify a name of at most 63 lower-case letters, digits, '-' and '.', whose last part is not a number (such as 10, 0x1f or 1.2.3.4)."
+                "With --node-name, specify a name of at most 63 lower-case letters, digits, "
+                    + "'-' and '.', whose last part is not a number (such as 10, 0x1f or 1.2.3.4)."
             );
     }
 }

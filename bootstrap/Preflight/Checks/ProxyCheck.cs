@@ -35,7 +35,8 @@ internal sealed class ProxyCheck(IHost host) : IPreflightCheck
         return missing.Count == 0
             ? null
             : Finding.Warning(
-                $"{where} sets {proxy}, and NO_PROXY does not exclude {string.Join(", ", missing)}: requests to the cluster would go to the proxy",
+                $"{where} sets {proxy}, and NO_PROXY does not exclude {string.Join(", ", missing)}: "
+                    + "requests to the cluster would go to the proxy",
                 $"Set NO_PROXY={string.Join(',', present.Concat(missing))}"
             );
     }

@@ -19,7 +19,8 @@ internal sealed class ResolverCheck : IPreflightCheck
                 :
                 [
                     Finding.Warning(
-                        $"/etc/resolv.conf names only {string.Join(", ", unusable)}, which pods cannot reach: the cluster's DNS would not resolve names outside the cluster",
+                        $"/etc/resolv.conf names only {string.Join(", ", unusable)}, which pods cannot reach: "
+                            + "the cluster's DNS would not resolve names outside the cluster",
                         "Write a file that names the DNS servers behind it, on every node, and set spec.kubelet.resolvConf to its path."
                     ),
                 ]

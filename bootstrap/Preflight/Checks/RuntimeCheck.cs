@@ -16,7 +16,8 @@ internal sealed class RuntimeCheck(ICri cri, IHost host) : IPreflightCheck
             [
                 Finding.Problem(
                     $"containerd is not available: there is no socket at {socket}",
-                    "Install and start containerd, 1.6 or newer, with your package manager. If the runtime listens elsewhere, add --cri-socket."
+                    "Install and start containerd, 1.6 or newer, with your package manager. "
+                        + "If the runtime listens elsewhere, add --cri-socket."
                 ),
             ];
         }
@@ -39,7 +40,8 @@ internal sealed class RuntimeCheck(ICri cri, IHost host) : IPreflightCheck
             [
                 Finding.Problem(
                     $"containerd does not answer CRI v1: {e.Message}",
-                    "Check `systemctl status containerd`. Version 1.6 or newer is required, and disabled_plugins in /etc/containerd/config.toml must not contain the CRI plugin."
+                    "Check `systemctl status containerd`. Version 1.6 or newer is required, "
+                        + "and disabled_plugins in /etc/containerd/config.toml must not contain the CRI plugin."
                 ),
             ];
         }
@@ -62,7 +64,9 @@ internal sealed class RuntimeCheck(ICri cri, IHost host) : IPreflightCheck
     private static Finding WithoutType(string runtime) =>
         Finding.Problem(
             $"containerd can't start pods: its configuration has no runtime_type for {runtime}",
-            $"In /etc/containerd/config.toml, add runtime_type = \"io.containerd.runc.v2\" to the table of {runtime}, above its options. Or write the complete "
-                + "configuration: containerd config default > /etc/containerd/config.toml (keep your own changes). Then run: systemctl restart containerd."
+            $"In /etc/containerd/config.toml, add runtime_type = \"io.containerd.runc.v2\" to the table of {runtime}, above its options. "
+                + "Or write the complete "
+                + "configuration: containerd config default > /etc/containerd/config.toml (keep your own changes). "
+                + "Then run: systemctl restart containerd."
         );
 }

@@ -16,8 +16,10 @@ internal sealed class SELinuxCheck(ICri cri) : IPreflightCheck
                 ?
                 [
                     Finding.Warning(
-                        "SELinux is enforced and containerd confines containers: the control plane may not read its files in /var/lib/cpctl",
-                        "In /etc/containerd/config.toml, set enable_selinux = false, which is the default. Then run: systemctl restart containerd."
+                        "SELinux is enforced and containerd confines containers: "
+                            + "the control plane may not read its files in /var/lib/cpctl",
+                        "In /etc/containerd/config.toml, set enable_selinux = false, which is the default. "
+                            + "Then run: systemctl restart containerd."
                     ),
                 ]
                 : [];

@@ -33,5 +33,6 @@ internal sealed class SysctlsCheck : IPreflightCheck
         string.Join(", ", settings.Select(setting => $"{setting.Name} = {setting.Now}"));
 
     private static string Remedy(IEnumerable<KernelSetting> settings) =>
-        $"Write these lines into {KernelSettings.SysctlFile}, and run `sysctl --system`: {string.Join(", ", settings.Select(setting => setting.Line))}.";
+        $"Write these lines into {KernelSettings.SysctlFile}, and run `sysctl --system`: "
+        + $"{string.Join(", ", settings.Select(setting => setting.Line))}.";
 }

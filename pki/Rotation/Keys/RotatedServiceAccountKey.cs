@@ -49,8 +49,8 @@ internal sealed class RotatedServiceAccountKey() : RotatedKey(RotationName.Servi
         {
             RotationSteps.Trusting =>
                 $"a new {Title} is published; every API server starts to accept its tokens beside those of the old one",
-            RotationSteps.Reissuing =>
-                $"every API server accepts tokens of the new {Title}; it signs from now on, and tokens of the old one expire or are signed again",
+            RotationSteps.Reissuing => $"every API server accepts tokens of the new {Title}; "
+                + "it signs from now on, and tokens of the old one expire or are signed again",
             RotationSteps.Dropping => $"no token of the old {Title} is in use; every API server stops accepting them",
             _ => $"the {Title} was rotated; no API server accepts tokens of the old one",
         };

@@ -110,7 +110,8 @@ public sealed class ProvidedAuthority(IKubernetesClient client)
         return SignedBoxes.Of(signers) is { } signed && signed.IsSignedBy(authorities, clusterId)
             ? signed.Genuine(signers)
             : throw CannotBeSealed(
-                $"Secret {ClusterNames.SystemNamespace}/{ClusterNames.SignersSecret} is not signed by the cluster CA: either an older operator leads, or somebody else wrote it"
+                $"Secret {ClusterNames.SystemNamespace}/{ClusterNames.SignersSecret} is not signed by the cluster CA: "
+                    + "either an older operator leads, or somebody else wrote it"
             );
     }
 

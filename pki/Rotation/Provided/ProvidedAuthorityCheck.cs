@@ -28,14 +28,16 @@ internal static class ProvidedAuthorityCheck
             : own.Count > 0
                 ?
                 [
-                    $"{brought.Certificate.Subject} has the same key as the current {Title(kind)}: a rotation must replace the key, not only the certificate",
+                    $"{brought.Certificate.Subject} has the same key as the current {Title(kind)}: "
+                        + "a rotation must replace the key, not only the certificate",
                 ]
             : Array.Empty<string>(),
             .. same.Select(other => other.Kind)
                 .Where(other => other != kind)
                 .Distinct()
                 .Select(other =>
-                    $"{brought.Certificate.Subject} has the same key as the {Title(other)}: a certificate of one would be accepted as one of the other"
+                    $"{brought.Certificate.Subject} has the same key as the {Title(other)}: "
+                    + "a certificate of one would be accepted as one of the other"
                 ),
         ];
     }

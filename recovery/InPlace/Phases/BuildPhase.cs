@@ -44,7 +44,8 @@ internal sealed class BuildPhase(RecoveryWork recovery, InPlaceOrder order, Open
             );
             var built = string.Create(
                 CultureInfo.InvariantCulture,
-                $"{content.Keys} keys of revision {content.OldRevision}, revision {order.PresentRevision} became {content.Revision}, epoch {order.Record.Epoch}{(content.LeftOut is { } mode ? $"; left out: {mode}" : "")}"
+                $"{content.Keys} keys of revision {content.OldRevision}, revision {order.PresentRevision} became {content.Revision}, "
+                    + $"epoch {order.Record.Epoch}{(content.LeftOut is { } mode ? $"; left out: {mode}" : "")}"
             );
             recovery.Journal.Append(Name, Step, JournalState.Done, built);
             progress.Say(built);
@@ -56,7 +57,8 @@ internal sealed class BuildPhase(RecoveryWork recovery, InPlaceOrder order, Open
                 ExitCode.Failed,
                 "the restored data could not be built",
                 e.Message,
-                $"Nothing was changed, and the cluster still serves. Free space in {recovery.Paths.EtcdDataDirectory} or repair the disk, then run the same command again.",
+                "Nothing was changed, and the cluster still serves. "
+                    + $"Free space in {recovery.Paths.EtcdDataDirectory} or repair the disk, then run the same command again.",
                 e
             );
         }

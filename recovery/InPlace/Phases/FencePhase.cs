@@ -17,7 +17,8 @@ namespace Cpctl.Recovery.InPlace.Phases;
 internal sealed class FencePhase(RecoveryWork recovery, EtcdMemberPool pool) : IPhase
 {
     private const string Remedy =
-        "Run the same command again, or abort with `cpctl restore --in-place --abort`: this node returns to its previous state, and removed nodes join again by themselves.";
+        "Run the same command again, or abort with `cpctl restore --in-place --abort`: "
+        + "this node returns to its previous state, and removed nodes join again by themselves.";
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(5);
     private readonly string _own = EtcdUrls.Client(recovery.Node.Ip);
     private readonly MemberFence _fence = new(pool, EtcdUrls.Client(recovery.Node.Ip), EtcdUrls.Peer(recovery.Node.Ip));

@@ -40,7 +40,8 @@ internal sealed class CopyPhase(RecoveryWork recovery) : IPhase
                 ExitCode.Failed,
                 "the node's etcd data could not be copied",
                 e.Message,
-                $"The data is unchanged. Free space in {recovery.Paths.RecoveryDirectory} or repair the disk, then run the same command again. `cpctl recover quorum --abort` returns the node to its previous state.",
+                $"The data is unchanged. Free space in {recovery.Paths.RecoveryDirectory} or repair the disk, "
+                    + "then run the same command again. `cpctl recover quorum --abort` returns the node to its previous state.",
                 e
             );
         }

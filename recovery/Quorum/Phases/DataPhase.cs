@@ -70,7 +70,8 @@ internal sealed class DataPhase(RecoveryWork recovery, long knownEpoch, Func<Can
             JournalState.Done,
             string.Create(
                 CultureInfo.InvariantCulture,
-                $"{content.Keys} keys, revision {content.OldRevision} became {content.Revision}, epoch {epoch}{(content.LeftOut is { } mode ? $"; left out: {mode}" : "")}"
+                $"{content.Keys} keys, revision {content.OldRevision} became {content.Revision}, "
+                    + $"epoch {epoch}{(content.LeftOut is { } mode ? $"; left out: {mode}" : "")}"
             )
         );
     }

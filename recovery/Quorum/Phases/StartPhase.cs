@@ -26,7 +26,8 @@ internal sealed class StartPhase(RecoveryWork recovery) : IPhase
                 : await LocalApi.FaultAsync(api, token) is not null ? await AboutAsync(manifests, ComponentNames.ApiServer, token)
                 : null,
             progress.Say,
-            "Correct the problem that its log shows, then run the same command again to continue. The agent does the remaining work even without this command.",
+            "Correct the problem that its log shows, then run the same command again to continue. "
+                + "The agent does the remaining work even without this command.",
             cancellationToken
         );
     }

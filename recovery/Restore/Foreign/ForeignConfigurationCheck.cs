@@ -27,7 +27,8 @@ internal static class ForeignConfigurationCheck
         facts.IsOfCpctl
             ?
             [
-                "the snapshot is from a cluster that cpctl created, whose keys are not in a PKI directory: use a bundle from `cpctl backup create`",
+                "the snapshot is from a cluster that cpctl created, whose keys are not in a PKI directory: "
+                    + "use a bundle from `cpctl backup create`",
             ]
             :
             [
@@ -43,9 +44,15 @@ internal static class ForeignConfigurationCheck
         // The second of two ranges, where there are two, is of no concern here.
         var first = ServiceNetwork.Address(spec.Networking.ServiceSubnet, 1);
         if (facts.ServiceAddress is null)
-            yield return $"the snapshot has no Service default/kubernetes under {EtcdPrefix.Of(spec)}: it is not from the etcd of an API server, or the API server used another --etcd-prefix (in {config}: spec.apiServer.extraArgs)";
+        {
+            yield return $"the snapshot has no Service default/kubernetes under {EtcdPrefix.Of(spec)}: it is not from the etcd "
+                + $"of an API server, or the API server used another --etcd-prefix (in {config}: spec.apiServer.extraArgs)";
+        }
         else if (facts.ServiceAddress != first)
-            yield return $"{config}: spec.networking.serviceSubnet {spec.Networking.ServiceSubnet} starts with {first}, but Service default/kubernetes has {facts.ServiceAddress}: use the range of the old cluster";
+        {
+            yield return $"{config}: spec.networking.serviceSubnet {spec.Networking.ServiceSubnet} starts with {first}, "
+                + $"but Service default/kubernetes has {facts.ServiceAddress}: use the range of the old cluster";
+        }
     }
 
     private static IEnumerable<string> Networking(KubeadmSettings? kubeadm, ControlPlaneSpec spec, string config)
@@ -59,7 +66,8 @@ internal static class ForeignConfigurationCheck
         return fields
             .Where(field => field.Old is not null && field.Old != field.New)
             .Select(field =>
-                $"{config}: spec.networking.{field.Field} is {field.New}, and that of the old cluster is {field.Old} (kubeadm-config): {field.Why}"
+                $"{config}: spec.networking.{field.Field} is {field.New}, "
+                + $"and that of the old cluster is {field.Old} (kubeadm-config): {field.Why}"
             );
     }
 
@@ -67,7 +75,8 @@ internal static class ForeignConfigurationCheck
         writtenFor is not null && !ClusterVersion.CanBeReadBy(writtenFor, ReleaseVersion.Parse(spec.EtcdVersion))
             ?
             [
-                $"{config}: spec.etcd.version {spec.EtcdVersion} is older than the data, which was written for {writtenFor.Major}.{writtenFor.Minor}",
+                $"{config}: spec.etcd.version {spec.EtcdVersion} is older than the data, "
+                    + $"which was written for {writtenFor.Major}.{writtenFor.Minor}",
             ]
             : [];
 
@@ -81,10 +90,16 @@ internal static class ForeignConfigurationCheck
             ? (written, "kubeadm-config")
             : (Newest(facts.ControlPlaneNodes), "the kubelets of its control-plane nodes");
         if (old is not null && (version.Minor < old.Minor || version.Minor > old.Minor + 1))
-            yield return $"{config}: spec.version is {spec.Version}, and the old cluster had v{old} ({source}): restore with that minor version or the next one, and upgrade afterwards";
+        {
+            yield return $"{config}: spec.version is {spec.Version}, and the old cluster had v{old} ({source}): "
+                + "restore with that minor version or the next one, and upgrade afterwards";
+        }
 
         if (Newest(facts.Workers) is { } kubelet && kubelet.Minor > version.Minor)
-            yield return $"{config}: spec.version is {spec.Version}, and workers run kubelet v{kubelet}: no kubelet may be newer than the API server";
+        {
+            yield return $"{config}: spec.version is {spec.Version}, and workers run kubelet v{kubelet}: "
+                + "no kubelet may be newer than the API server";
+        }
     }
 
     private static ReleaseVersion? Newest(IEnumerable<ForeignNode> nodes) =>
@@ -97,10 +112,12 @@ internal static class ForeignConfigurationCheck
             yield return $"the snapshot contains values that begin with {use.Prefix} ({use.Values}): "
                 + (
                     use.Prefix.StartsWith(Kms, StringComparison.Ordinal)
-                        ? "a KMS encrypted them, and its key is in no file. In the old cluster, change to a local key, write the Secrets again, and take another snapshot"
+                        ? "a KMS encrypted them, and its key is in no file. "
+                            + "In the old cluster, change to a local key, write the Secrets again, and take another snapshot"
                     : file is null ? "specify the old cluster's EncryptionConfiguration with --encryption-config"
                     : use.IsKeyKnown
-                        ? $"the key of that name in {file} does not decrypt {(use.Unreadable == use.Values ? "them" : $"{use.Unreadable} of them")}: it is another key"
+                        ? $"the key of that name in {file} does not decrypt "
+                            + $"{(use.Unreadable == use.Values ? "them" : $"{use.Unreadable} of them")}: it is another key"
                     : $"{file} has no usable key with that provider and name (supported are aescbc, aesgcm and secretbox)"
                 );
         }

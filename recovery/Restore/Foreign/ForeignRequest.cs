@@ -58,7 +58,8 @@ internal sealed class ForeignRequest(IHost host, ICri cri, NodePaths paths)
             ExitCode.Refused,
             "this node has an unfinished restore with other settings",
             string.Join('\n', drift),
-            "Run the command with the original settings and change them afterwards (kubectl edit controlplane cluster), or abort the restore with `cpctl reset`."
+            "Run the command with the original settings and change them afterwards (kubectl edit controlplane cluster), "
+                + "or abort the restore with `cpctl reset`."
         );
     }
 }

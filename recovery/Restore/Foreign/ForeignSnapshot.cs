@@ -45,7 +45,8 @@ internal sealed class ForeignSnapshot : IRestoredCluster
     public string Display =>
         string.Create(
             CultureInfo.InvariantCulture,
-            $"an etcd snapshot, revision {Revision}, hash {_report.Database.Hash:x}, from the cluster with the CA {Signers.Cluster.Active.Pin}"
+            $"an etcd snapshot, revision {Revision}, hash {_report.Database.Hash:x}, "
+                + $"from the cluster with the CA {Signers.Cluster.Active.Pin}"
         );
 
     /// <summary>What is switched on in its etcd and will not be in the restored one.</summary>

@@ -29,7 +29,8 @@ internal sealed class MachineKeeper(
         Id = MachineConfiguration.NoneId,
         Phase = MachinePhases.Unavailable,
         Message =
-            "the machine has no service of cpctl: it has no systemd, or an earlier release installed it. With systemd, reset it and let it join again",
+            "the machine has no service of cpctl: it has no systemd, or an earlier release installed it. "
+            + "With systemd, reset it and let it join again",
     };
 
     private MachineRequest? _request;

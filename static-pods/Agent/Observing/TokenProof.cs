@@ -86,7 +86,8 @@ internal sealed class TokenProof(
     /// <param name="signer">Of the API server that rejects a token; null for a key of cpctl's.</param>
     private static string Remedy(string? signer) =>
         signer is null
-            ? "spec.apiServer.serviceAccountPublicKeys must contain the key of the external signer, and its key id must be the one that Kubernetes derives from the key"
+            ? "spec.apiServer.serviceAccountPublicKeys must contain the key of the external signer, "
+                + "and its key id must be the one that Kubernetes derives from the key"
             : "the external signer must also publish the key that signed them, under the same key id";
 
     private static bool IsAnswer(Exception error) => error is KubernetesApiException or KubernetesTransportException or CpctlException;

@@ -76,7 +76,8 @@ internal static class EtcdSteps
         {
             EtcdRefusal.InconsistentData => Inconsistent(node),
             not EtcdRefusal.None when etcd.HasNoMajority => Waits.ForOthers(
-                $"etcd refuses its data ({etcd.Refusal}), and the other members differ without a majority: it joins again once `cpctl etcd repair` has repaired them",
+                $"etcd refuses its data ({etcd.Refusal}), and the other members differ without a majority: "
+                    + "it joins again once `cpctl etcd repair` has repaired them",
                 ComponentNames.Etcd
             ),
             EtcdRefusal.ForeignData when !etcd.HasStarted => Archive(node, identity: false, "it belongs to another member"),
@@ -109,12 +110,15 @@ internal static class EtcdSteps
                 reason
             ),
             { Side: ContentSide.Majority, Reason: var reason } => Waits.ForOthers(
-                $"etcd starts again without comparing its data: {reason}; then run `cpctl etcd repair` on a control-plane node to replace the member that is wrong",
+                $"etcd starts again without comparing its data: {reason}; "
+                    + "then run `cpctl etcd repair` on a control-plane node to replace the member that is wrong",
                 ComponentNames.Etcd
             ),
             var verdict => Waits.ForOthers(
-                $"etcd found that its content differs from a peer's, and it is unknown which one is wrong: {verdict?.Reason ?? "the others have not been asked yet"}; "
-                    + "its data stays. `cpctl etcd repair` on a control-plane node shows what you can do. etcd starts here when the machine of the wrong member is shut down",
+                "etcd found that its content differs from a peer's, and it is unknown which one is wrong: "
+                    + $"{verdict?.Reason ?? "the others have not been asked yet"}; "
+                    + "its data stays. `cpctl etcd repair` on a control-plane node shows what you can do. "
+                    + "etcd starts here when the machine of the wrong member is shut down",
                 ComponentNames.Etcd
             ),
         };

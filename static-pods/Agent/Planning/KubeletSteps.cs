@@ -21,7 +21,8 @@ internal static class KubeletSteps
             return new ApplyStep.FallBack(
                 node.Target.Number,
                 ComponentNames.Kubelet,
-                "the agent stopped under the kubelet's new configuration and was not restarted in time: the host restored the previous configuration"
+                "the agent stopped under the kubelet's new configuration and was not restarted in time: "
+                    + "the host restored the previous configuration"
             );
         }
 
@@ -60,7 +61,8 @@ internal static class KubeletSteps
     private static string? ProgramFault(NodeObservation node) =>
         node.Target.KubeletProgram is not { } wanted ? null
         : node.StartedKubelet is { } started ? started.Fault(wanted)
-        : "the kubelet's unit on this node can't start a kubelet from an image: an earlier release of cpctl wrote it, or another supervisor "
+        : "the kubelet's unit on this node can't start a kubelet from an image: "
+            + "an earlier release of cpctl wrote it, or another supervisor "
             + "starts the kubelet. Reset the node and let it join again, or leave it its own kubelet with source.type None in a NodePool";
 
     private static ApplyStep Proving(NodeObservation node)

@@ -68,7 +68,8 @@ internal sealed record ServiceRoute(IPAddress Node, IPAddress? Service)
 
     /// <summary>While another node has the address, connections to it leave this one.</summary>
     private static string WhileHere(IPAddress address, IPAddress node, int slot) =>
-        $"{Family(node)} daddr {address} tcp dport {ComponentPorts.ApiServer} fib daddr type local dnat {Family(node)} to {new IPEndPoint(node, slot)}";
+        $"{Family(node)} daddr {address} tcp dport {ComponentPorts.ApiServer} "
+        + $"fib daddr type local dnat {Family(node)} to {new IPEndPoint(node, slot)}";
 
     private static string Family(IPAddress address) => address.AddressFamily == AddressFamily.InterNetworkV6 ? "ip6" : "ip";
 
@@ -76,6 +77,7 @@ internal sealed record ServiceRoute(IPAddress Node, IPAddress? Service)
     {
         var family = Family(node);
         var before = service is null ? "" : $"{service} . {ServicePort}, ";
-        return $"{family} daddr . tcp dport {{ {before}{node} . {ComponentPorts.ApiServer} }} dnat {family} to {new IPEndPoint(node, slot)}";
+        return $"{family} daddr . tcp dport {{ {before}{node} . "
+            + $"{ComponentPorts.ApiServer} }} dnat {family} to {new IPEndPoint(node, slot)}";
     }
 }

@@ -44,7 +44,8 @@ internal static class MachinePlan
             MachinePhases.Verifying when isConfirmed => new MachineStep.Commit(),
             // A node that is cut off would never hear that it may reboot, nor of a correction.
             MachinePhases.Verifying or MachinePhases.RebootRequired when isOverdue => new MachineStep.GiveUp(
-                $"the node was not healthy after {GoDuration.Format(request.VerifyTimeout)}: {request.Objection ?? "its agent did not answer"}"
+                $"the node was not healthy after {GoDuration.Format(request.VerifyTimeout)}: "
+                    + $"{request.Objection ?? "its agent did not answer"}"
             ),
             _ => state.IsSettled() ? new MachineStep.CheckDrift() : new MachineStep.Wait(),
         };

@@ -57,7 +57,8 @@ internal sealed class EvictionWatch(IKubernetesClient api, TimeProvider time, Te
             if (left.Count == 0)
             {
                 return (
-                    $"the cluster accepts no key that {name} held; create new join commands with `cpctl token create`, and copy admin.conf again",
+                    $"the cluster accepts no key that {name} held; "
+                        + "create new join commands with `cpctl token create`, and copy admin.conf again",
                     ExitCode.Done
                 );
             }
@@ -68,7 +69,9 @@ internal sealed class EvictionWatch(IKubernetesClient api, TimeProvider time, Te
                 return (progress, null);
             return left.All(rotation => RotationRequest.WouldNeverEnd(rotation, controlPlane, members))
                 ? (
-                    $"{string.Join(", ", left)} can't be rotated yet, and {name} still holds its keys: with two etcd members, none may be restarted. Keep {name} off the network. Then join a third control-plane node or set spec.rollout.allowOutage; the operator continues by itself.",
+                    $"{string.Join(", ", left)} can't be rotated yet, and {name} still holds its keys: "
+                        + $"with two etcd members, none may be restarted. Keep {name} off the network. "
+                        + "Then join a third control-plane node or set spec.rollout.allowOutage; the operator continues by itself.",
                     ExitCode.Failed
                 )
                 : ($"the operator will rotate {string.Join(", ", left)}", null);

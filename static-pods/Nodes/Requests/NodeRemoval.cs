@@ -72,7 +72,8 @@ public sealed class NodeRemoval(IKubernetesClient api, TimeProvider time, TextWr
         if (dryRun)
         {
             return await SayAsync(
-                $"{old} would leave {(isAlive ? "once" : "at once, for its etcd member does not answer; then")} {next} {(isAlive ? "votes in etcd" : "joins")}"
+                $"{old} would leave {(isAlive ? "once" : "at once, for its etcd member does not answer; then")} "
+                    + $"{next} {(isAlive ? "votes in etcd" : "joins")}"
             );
         }
         await AskAsync(old, new JsonObject { ["spec"] = new JsonObject { ["replacedBy"] = next } }, cancellationToken);
@@ -100,7 +101,8 @@ public sealed class NodeRemoval(IKubernetesClient api, TimeProvider time, TextWr
             cancellationToken
         );
         await SayAsync(
-            $"{name} is no longer a {(isWorker ? "worker" : "control-plane node")}; if its machine still runs, archive its files there with `cpctl reset`"
+            $"{name} is no longer a {(isWorker ? "worker" : "control-plane node")}; "
+                + $"if its machine still runs, archive its files there with `cpctl reset`"
         );
     }
 

@@ -31,7 +31,8 @@ internal static partial class SensitiveValues
             var (name, value) = (match.Groups["name"].Value, match.Groups["value"].Value);
             return !Is(name, value)
                 ? match.Value
-                : $"{match.Groups["lead"].Value}{name}{match.Groups["sign"].Value}{(known is null || known.Contains(value) ? Hidden : HiddenAndChanged)}";
+                : $"{match.Groups["lead"].Value}{name}{match.Groups["sign"].Value}"
+                    + $"{(known is null || known.Contains(value) ? Hidden : HiddenAndChanged)}";
         }
     }
 

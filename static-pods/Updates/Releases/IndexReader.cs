@@ -26,7 +26,8 @@ internal static partial class IndexReader
         if (index is not { ApiVersion: ReleaseIndex.SupportedApiVersion, Kind: ReleaseIndex.OnlyKind })
         {
             throw new InvalidDataException(
-                $"it is {index?.ApiVersion} {index?.Kind}, and this cpctl reads {ReleaseIndex.SupportedApiVersion} {ReleaseIndex.OnlyKind}: a later cpctl may be needed"
+                $"it is {index?.ApiVersion} {index?.Kind}, "
+                    + $"and this cpctl reads {ReleaseIndex.SupportedApiVersion} {ReleaseIndex.OnlyKind}: a later cpctl may be needed"
             );
         }
 

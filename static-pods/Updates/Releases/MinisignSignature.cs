@@ -74,7 +74,8 @@ internal sealed record MinisignSignature(ulong KeyId, bool IsOfHash, byte[] Sign
     {
         var key = keys.FirstOrDefault(key => key.Id == KeyId)
             ?? throw new InvalidDataException(
-                $"it is signed with key {MinisignKey.NameOf(KeyId)}, and the public keys are {string.Join(", ", keys.Select(key => key.Name))}"
+                $"it is signed with key {MinisignKey.NameOf(KeyId)}, "
+                    + $"and the public keys are {string.Join(", ", keys.Select(key => key.Name))}"
             );
         if (!IsSigned(key, Signature, IsOfHash ? Hash(content) : content))
             throw new InvalidDataException($"its signature with key {key.Name} does not match: it was changed, or is not complete");

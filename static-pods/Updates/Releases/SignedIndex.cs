@@ -32,7 +32,8 @@ internal sealed record SignedIndex(byte[] Content, string Signature)
         if (index.Sequence < seen)
         {
             throw new InvalidDataException(
-                $"its sequence is {index.Sequence}, and index {seen} was accepted before: the server has an old copy, or somebody withholds the new one"
+                $"its sequence is {index.Sequence}, and index {seen} was accepted before: "
+                    + "the server has an old copy, or somebody withholds the new one"
             );
         }
 

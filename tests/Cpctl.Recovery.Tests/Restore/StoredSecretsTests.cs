@@ -53,10 +53,10 @@ public sealed class StoredSecretsTests
     {
         const string place = "/registry/secrets/cpctl-system/registry-credentials";
         var file = """{"auths":{"registry.example.org":{"username":"cluster","password":"secret"}}}"""u8.ToArray();
-        var keys = EncryptionKeys.Create(EncryptionProvider.Secretbox);
+        var keys = new EncryptionKeys { Active = Key };
         var facts = SnapshotFacts.Of([
             new(RegistryKeys.ControlPlane, """{"metadata":{"name":"cluster"},"spec":{"version":"v1.36.2"}}"""u8.ToArray()),
-            new(place, Stored.Encrypt(keys.All.First(), Stored.SecretWith(".dockerconfigjson", file), place)),
+            new(place, Stored.Encrypt(Key, Stored.SecretWith(".dockerconfigjson", file), place)),
         ]);
 
         Assert.Equal("cluster", StoredSecrets.RegistryCredentials(facts, keys)?.For("registry.example.org/etcd:3.6.13")?.Username);

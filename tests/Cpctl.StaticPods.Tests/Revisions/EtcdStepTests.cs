@@ -38,7 +38,7 @@ public sealed class EtcdStepTests
     [InlineData("3.5.30", "4.0.0", false)]
     public void Check_Pair_AllowedOrNot(string from, string to, bool allowed) => Assert.Equal(allowed, IsAllowed(from, to));
 
-    /// <summary>An update has chosen a later patch than the one that belongs to Kubernetes, so the effective spec always names a version.</summary>
+    /// <summary>An update has chosen a later patch than that of Kubernetes, so the effective spec always names a version.</summary>
     [Theory]
     [InlineData(null, false)]
     [InlineData("3.6.11", true)]

@@ -105,7 +105,8 @@ internal static class AddressFamilyRules
                 PodField,
                 $"is an {name} range, and the address of this node is {address}",
                 "pods could not reach the node or its API server",
-                $"Specify an {name} address with --node-ip. For a new cluster, you can give podSubnet and serviceSubnet {other} ranges instead."
+                $"Specify an {name} address with --node-ip. "
+                    + $"For a new cluster, you can give podSubnet and serviceSubnet {other} ranges instead."
             );
     }
 

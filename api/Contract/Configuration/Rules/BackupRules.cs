@@ -44,7 +44,8 @@ internal static class BackupRules
                 $"{Path}.recipients",
                 "it is empty",
                 "a bundle contains every Secret and the private keys of all CAs: whoever reads an unencrypted one controls the cluster",
-                "Create a key with `cpctl backup keygen -o FILE`, store it elsewhere, and add the recipient that it prints. To create unencrypted bundles, set plaintext: true."
+                "Create a key with `cpctl backup keygen -o FILE`, store it elsewhere, and add the recipient that it prints. "
+                    + "To create unencrypted bundles, set plaintext: true."
             );
         }
 

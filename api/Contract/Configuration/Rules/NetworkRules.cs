@@ -128,7 +128,8 @@ internal static class NetworkRules
             yield return new ConfigProblem(
                 PodField,
                 $"/{pods.Prefix} is too small",
-                $"every node needs a /{perNode} of it, so it would suffice for {(pods.Prefix > perNode ? "no node" : $"{1 << (perNode - pods.Prefix)} nodes")}",
+                $"every node needs a /{perNode} of it, "
+                    + $"so it would suffice for {(pods.Prefix > perNode ? "no node" : $"{1 << (perNode - pods.Prefix)} nodes")}",
                 $"Choose a prefix length of at most {perNode - 2}."
             );
         }

@@ -23,7 +23,8 @@ internal static class PublishRules
                 ExitCode.BadInput,
                 "the images can't be copied",
                 hasSource ? "nothing says where they go" : "nothing says where they come from",
-                $"Name their repository with {(hasSource ? "--images-to" : "--images-from")}. Without images, publish to a directory or a registry."
+                $"Name their repository with {(hasSource ? "--images-to" : "--images-from")}. "
+                    + "Without images, publish to a directory or a registry."
             );
     }
 
