@@ -1,0 +1,37 @@
+using System.Runtime.InteropServices;
+
+namespace Cpctl.Api.Node;
+
+/// <summary>
+/// Returns memory to the system after a burst of work, until it is disposed. Agent and operator then allocate so little that .NET would
+/// collect its old generations only after hours, and both it and glibc keep the pages that they have freed.
+/// </summary>
+public sealed partial class MemoryTrim : IDisposable
+{
+    /// <summary>Bytes. More than the young generations take at rest, which would only be taken again.</summary>
+    private const long WorthReturning = 6 << 20;
+
+    private static readonly TimeSpan Interval = TimeSpan.FromSeconds(15);
+
+    private readonly ITimer _timer;
+    private long _afterLastTrim;
+
+    public MemoryTrim(TimeProvider time) => _timer = time.CreateTimer(_ => Look(), state: null, Interval, Interval);
+
+    public void Dispose() => _timer.Dispose();
+
+    private void Look()
+    {
+        // The resident set: the collector's own count is from before it has returned anything.
+        if (Environment.WorkingSet - _afterLastTrim < WorthReturning)
+            return;
+
+        GC.Collect(GC.MaxGeneration, GCCollectionMode.Aggressive, blocking: true, compacting: true);
+        _ = TrimNativeHeap(0);
+        _afterLastTrim = Environment.WorkingSet;
+    }
+
+    /// <summary>What OpenSSL held for connections that have ended.</summary>
+    [LibraryImport("libc", EntryPoint = "malloc_trim")]
+    private static partial int TrimNativeHeap(nuint keep);
+}
