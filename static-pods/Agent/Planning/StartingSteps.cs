@@ -30,7 +30,7 @@ internal static class StartingSteps
 
             // An API server whose etcd does not answer exits, and the kubelet then lets it wait.
             ComponentNames.ApiServer => node.Failover == EtcdFailoverState.Temporary
-                || node is { LastGood: null, Failover: EtcdFailoverState.Open }
+                || node is { LastGood: null, Failover: EtcdFailoverState.Open, Etcd.Refusal: EtcdRefusal.None }
                 || node.Etcd is { State: MemberState.Voter or MemberState.Unknown, Health.IsHealthy: true },
 
             // Its successor is a matter of handing over, not of starting.
@@ -46,7 +46,7 @@ internal static class StartingSteps
 
     /// <summary>The API server runs, and does not wait for a learner: that can take minutes.</summary>
     private static bool IsAboutToServe(NodeObservation node) =>
-        node.Failover != EtcdFailoverState.Open
+        (node.LastGood is not null || node.Failover == EtcdFailoverState.Temporary || node.Etcd.State == MemberState.Voter)
         && node.Target.Pod(ComponentNames.ApiServer) is { } server
         && node.RunOf(server) is not null;
 }

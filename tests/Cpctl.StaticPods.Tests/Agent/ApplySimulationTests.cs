@@ -86,12 +86,16 @@ public sealed class ApplySimulationTests : IDisposable
     }
 
     [Fact]
-    public async Task FirstRevision_AfterJoin_StartsTheApiServerOnceItsEtcdHasAVote()
+    public async Task FirstRevision_AfterJoin_StartsTheApiServerBesideTheLearnerAndServesOnceItHasAVote()
     {
         _node.AfterJoin();
 
         await _node.UntilAsync(() => _node.Node.Running("kube-apiserver-r1") is not null);
+        Assert.Equal(MemberState.Learner, _node.Node.Etcd.Listed);
+        Assert.Equal(EtcdFailoverState.Open, _node.Node.Failover.State);
+        await _node.UntilAsync(() => _node.Node.Slots.Current is not null);
         Assert.Equal(MemberState.Voter, _node.Node.Etcd.Listed);
+        Assert.Equal(EtcdFailoverState.Closed, _node.Node.Failover.State);
         await _node.ConvergeAsync();
 
         Assert.Equal(1, _node.State.LastGood);

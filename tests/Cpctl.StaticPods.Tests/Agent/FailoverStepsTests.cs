@@ -78,6 +78,35 @@ public sealed class FailoverStepsTests
         Assert.IsType<ApplyStep.CloseFailover>(ApplyPlan.Next(started with { Etcd = started.Etcd with { State = MemberState.Voter } }));
     }
 
+    /// <summary>They would end again and again, because port 6443 leads nowhere yet.</summary>
+    [Theory]
+    [InlineData(nameof(MemberState.Learner), nameof(EtcdFailoverState.Left))]
+    [InlineData(nameof(MemberState.Unknown), nameof(EtcdFailoverState.Closed))]
+    public void Next_JoiningNodeHasLostItsRelay_StartsNoClientOfTheApiServer(string standing, string failover)
+    {
+        var node = Joining(ComponentNames.Agent, ComponentNames.Etcd, ComponentNames.ApiServer);
+
+        Assert.IsNotType<ApplyStep.WriteManifest>(
+            StartingSteps.Next(
+                node with
+                {
+                    Failover = Enum.Parse<EtcdFailoverState>(failover),
+                    Etcd = node.Etcd with { State = Enum.Parse<MemberState>(standing) },
+                }
+            )
+        );
+    }
+
+    /// <summary>The repair takes the API server away first: started again, it would keep the repair from going on.</summary>
+    [Fact]
+    public void Next_JoiningNodesLearnerRefusesItsData_TheApiServerStaysAway()
+    {
+        var node = Joining(ComponentNames.Agent, ComponentNames.Etcd) with { Failover = EtcdFailoverState.Open };
+        var damaged = node.Etcd with { Refusal = EtcdRefusal.DamagedData, Health = PodHealth.Bad("it has ended") };
+
+        Assert.Equal(new ApplyStep.RemoveManifest("etcd-r2"), ApplyPlan.Next(node with { Etcd = damaged }));
+    }
+
     [Fact]
     public void Next_LearnerOfTheFirstNodeOrOfARepair_IsNotLedToOthers()
     {
