@@ -28,6 +28,11 @@ public static class RolloutAssessment
             : spec?.Status == ConditionStatus.False ? (RolloutPhase.Failed, $"the spec gets no revision: {spec.Message}")
             : (PhaseOf(progressing), progressing?.Message ?? "no operator has reported yet");
         var latest = status?.LatestRevision;
+
+        // `cpctl rollout resume` changes no generation: for a moment the condition is older than the object.
+        if (phase == RolloutPhase.Paused && !IsHeld(controlPlane, now))
+            (phase, reason) = (RolloutPhase.RollingOut, "the rollout is no longer paused");
+
         if (
             phase == RolloutPhase.Complete
             && nodes.FirstOrDefault(node =>
@@ -55,6 +60,9 @@ public static class RolloutAssessment
         controlPlane.Status?.ObservedGeneration is { } seen && seen >= (controlPlane.Metadata.Generation ?? 0)
             ? null
             : controlPlane.Metadata.Generation ?? 0;
+
+    private static bool IsHeld(ControlPlane controlPlane, DateTimeOffset now) =>
+        PauseAnnotation.IsRolloutPaused(controlPlane) || UpdateGate.ForRollout(controlPlane, done: 0, now) is RolloutStep.Paused;
 
     private static RolloutPhase PhaseOf(Condition? progressing) =>
         progressing switch

@@ -50,6 +50,23 @@ public sealed class RolloutStatusTests : IDisposable
         Assert.Contains("unknown flag", (string?)_simulation.Json["nodes"]![0]!["why"], StringComparison.Ordinal);
     }
 
+    /// <summary>As right after `cpctl rollout resume`, which tells the user to watch. An update that is held stays paused.</summary>
+    [Theory]
+    [InlineData(false, "rollingOut")]
+    [InlineData(true, "paused")]
+    public async Task Show_ConditionSaysPausedAndNobodyPauses_GoesOnUnlessAnUpdateIsHeld(bool isHeld, string expected)
+    {
+        _simulation.Put("Paused", "False", "the rollout is paused", latest: 5);
+        var cluster = _simulation.ControlPlane;
+        cluster.Spec.Updates = new UpdatesSpec { Hold = isHeld };
+        cluster.Status!.Updates = new UpdatesStatus { Target = new UpdateTarget { Kubernetes = cluster.Spec.Version } };
+        _simulation.Api.Put(ResourceTypes.ControlPlanes, cluster);
+
+        await ShowAsync(OutputFormat.Json);
+
+        Assert.Equal(expected, (string?)_simulation.Json["phase"]);
+    }
+
     [Theory]
     [InlineData("AsExpected", "False", 1, "complete")]
     [InlineData("Paused", "False", 1, "paused")]
@@ -59,7 +76,7 @@ public sealed class RolloutStatusTests : IDisposable
     [InlineData("RevisionPending", "True", 1, "pending")]
     public async Task Show_Condition_IsThePhase(string reason, string status, long generation, string expected)
     {
-        _simulation.Put(reason, status, "so it is", latest: 5, generation: generation);
+        _simulation.Put(reason, status, "so it is", latest: 5, paused: reason == "Paused", generation: generation);
 
         await ShowAsync(OutputFormat.Json);
 
@@ -123,7 +140,7 @@ public sealed class RolloutStatusTests : IDisposable
     [InlineData("Paused", "paused")]
     public async Task Watch_ItWillNotEnd_ExitsWith1(string reason, string phase)
     {
-        _simulation.Put(reason, "False", "so it is", latest: 5);
+        _simulation.Put(reason, "False", "so it is", latest: 5, paused: reason == "Paused");
 
         var code = await new RolloutStatusHandler(_simulation.Api, _simulation.Console, _simulation.Time).WatchAsync(
             OutputFormat.Table,
