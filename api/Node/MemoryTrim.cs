@@ -22,7 +22,7 @@ public sealed partial class MemoryTrim : IDisposable
 
     private void Look()
     {
-        // The resident set: the collector's own count is from before it has returned anything.
+        // The resident set, because the collector's own count lacks glibc's heap.
         if (Environment.WorkingSet - _afterLastTrim < WorthReturning)
             return;
 
