@@ -5,8 +5,8 @@ using Microsoft.Win32.SafeHandles;
 namespace Cpctl.Api.Node;
 
 /// <summary>
-/// What the base library does not offer: fsync of a directory, writing that begins early, rename with its errno, flock, chown, and who owns
-/// a file.
+/// What the base library does not offer: fsync of a directory, writing that begins early, rename with its errno, flock, chown, who owns
+/// a file, and returning free memory.
 /// </summary>
 internal static partial class LibC
 {
@@ -103,6 +103,12 @@ internal static partial class LibC
     }
 
     private static IOException LastError(string action) => new($"{action}: {new Win32Exception(Marshal.GetLastPInvokeError()).Message}");
+
+    /// <summary>Returns free pages of glibc's heap to the system, such as what OpenSSL held for ended connections.</summary>
+    internal static void TrimHeap() => _ = MallocTrim(0);
+
+    [LibraryImport("libc", EntryPoint = "malloc_trim")]
+    private static partial int MallocTrim(nuint keep);
 
     [LibraryImport("libc", EntryPoint = "open", SetLastError = true, StringMarshalling = StringMarshalling.Utf8)]
     private static partial int Open(string path, int flags, int mode);

@@ -1,12 +1,10 @@
-using System.Runtime.InteropServices;
-
 namespace Cpctl.Api.Node;
 
 /// <summary>
 /// Returns memory to the system after a burst of work, until it is disposed. Agent and operator then allocate so little that .NET would
 /// collect its old generations only after hours, and both it and glibc keep the pages that they have freed.
 /// </summary>
-public sealed partial class MemoryTrim : IDisposable
+public sealed class MemoryTrim : IDisposable
 {
     /// <summary>Bytes. More than the young generations take at rest, which would only be taken again.</summary>
     private const long WorthReturning = 6 << 20;
@@ -27,11 +25,7 @@ public sealed partial class MemoryTrim : IDisposable
             return;
 
         GC.Collect(GC.MaxGeneration, GCCollectionMode.Aggressive, blocking: true, compacting: true);
-        _ = TrimNativeHeap(0);
+        LibC.TrimHeap();
         _afterLastTrim = Environment.WorkingSet;
     }
-
-    /// <summary>What OpenSSL held for connections that have ended.</summary>
-    [LibraryImport("libc", EntryPoint = "malloc_trim")]
-    private static partial int TrimNativeHeap(nuint keep);
 }
