@@ -6,7 +6,7 @@ namespace Cpctl.Api.Node;
 
 /// <summary>
 /// What the base library does not offer: fsync of a directory, writing that begins early, rename with its errno, flock, chown, who owns
-/// a file, and returning free memory.
+/// a file, returning free memory, and the environment of native libraries.
 /// </summary>
 internal static partial class LibC
 {
@@ -106,6 +106,12 @@ internal static partial class LibC
 
     /// <summary>Returns free pages of glibc's heap to the system, such as what OpenSSL held for ended connections.</summary>
     internal static void TrimHeap() => _ = MallocTrim(0);
+
+    /// <summary>Sets an environment variable for native libraries, which do not see those that .NET sets.</summary>
+    internal static void SetVariable(string name, string value) => _ = SetEnvironment(name, value, overwrite: 1);
+
+    [LibraryImport("libc", EntryPoint = "setenv", StringMarshalling = StringMarshalling.Utf8)]
+    private static partial int SetEnvironment(string name, string value, int overwrite);
 
     [LibraryImport("libc", EntryPoint = "malloc_trim")]
     private static partial int MallocTrim(nuint keep);

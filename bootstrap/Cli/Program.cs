@@ -7,4 +7,6 @@ if (args is ["etcd-launch", ..])
 // Nothing but its own work is to count in the times of a verification.
 if (args is ["verify-pod", ..])
     return await Cpctl.StaticPods.Verification.TestPodProgram.RunAsync(args[1..], Console.Out, TimeProvider.System);
+
+Cpctl.Api.Node.DefaultTrustStore.Disable();
 return await CommandLine.RunAsync(args, CliServices.OfProcess(), CancellationToken.None);

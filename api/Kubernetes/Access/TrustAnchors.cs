@@ -21,6 +21,9 @@ public sealed class TrustAnchors(X509Certificate2Collection authorities)
         return new TrustAnchors(authorities);
     }
 
+    /// <summary>The machine's, for servers outside the cluster. Reading them takes a tenth of a second.</summary>
+    public static TrustAnchors OfSystem() => new(SystemAuthorities.Read(Environment.GetEnvironmentVariable));
+
     /// <summary>Whoever is connected to must show a certificate of these, for the name by which it was asked for.</summary>
     public SslClientAuthenticationOptions ClientOptions() =>
         new() { CertificateChainPolicy = Policy(), RemoteCertificateValidationCallback = Judge };

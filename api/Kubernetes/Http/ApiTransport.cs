@@ -145,9 +145,9 @@ internal sealed class ApiTransport : IDisposable
 
     private static SslClientAuthenticationOptions TlsFor(ClusterAccess access)
     {
-        var options = access.AuthorityPem is { } authorities
-            ? TrustAnchors.FromPem(authorities).ClientOptions()
-            : new SslClientAuthenticationOptions();
+        var options = (
+            access.AuthorityPem is { } authorities ? TrustAnchors.FromPem(authorities) : TrustAnchors.OfSystem()
+        ).ClientOptions();
         if (access.SkipTlsVerification)
             options.RemoteCertificateValidationCallback = (_, _, _, _) => true;
 

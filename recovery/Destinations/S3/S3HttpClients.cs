@@ -1,5 +1,5 @@
-using System.Security.Cryptography.X509Certificates;
 using Amazon.Runtime;
+using Cpctl.Api.Kubernetes.Access;
 
 namespace Cpctl.Recovery.Destinations.S3;
 
@@ -12,29 +12,16 @@ internal sealed class S3HttpClients(HttpMessageHandler handler) : HttpClientFact
     private readonly HttpClient _http = new(handler) { Timeout = AnswerWithin };
 
     /// <param name="authorities">PEM; null for those of this system.</param>
-    public static SocketsHttpHandler Handler(string? authorities)
-    {
-        // Redirects are answers for people: another region, another host. Nothing signed for one is good for the other.
-        var handler = new SocketsHttpHandler
+    public static SocketsHttpHandler Handler(string? authorities) =>
+        new()
         {
             ConnectTimeout = TimeSpan.FromSeconds(10),
             UseCookies = false,
-            AllowAutoRedirect = false,
-        };
-        if (authorities is not null)
-        {
-            // A chain policy leaves the check of the host name in force; a validation callback would replace it.
-            var policy = new X509ChainPolicy
-            {
-                TrustMode = X509ChainTrustMode.CustomRootTrust,
-                RevocationMode = X509RevocationMode.NoCheck,
-            };
-            policy.CustomTrustStore.ImportFromPem(authorities);
-            handler.SslOptions.CertificateChainPolicy = policy;
-        }
 
-        return handler;
-    }
+            // Redirects are answers for people: another region, another host. Nothing signed for one is good for the other.
+            AllowAutoRedirect = false,
+            SslOptions = (authorities is null ? TrustAnchors.OfSystem() : TrustAnchors.FromPem(authorities)).ClientOptions(),
+        };
 
     public override HttpClient CreateHttpClient(IClientConfig clientConfig) => _http;
 

@@ -26,7 +26,7 @@ internal sealed class RemoteAccess(TrustAnchors? trust, CredentialsFile? credent
         {
             UseCookies = false,
             UseProxy = useProxy,
-            SslOptions = trust?.ClientOptions() ?? new(),
+            SslOptions = (trust ?? TrustAnchors.OfSystem()).ClientOptions(),
         }
     )
     {
