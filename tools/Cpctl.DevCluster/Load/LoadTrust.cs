@@ -9,15 +9,25 @@ namespace Cpctl.DevCluster.Load;
 /// </summary>
 public sealed class LoadTrust(string authorityPem)
 {
-    private volatile string _authorityPem = authorityPem;
+    private string _authorityPem = authorityPem;
+    private volatile TrustAnchors _anchors = TrustAnchors.FromPem(authorityPem);
 
     /// <summary>What new connections are judged by.</summary>
-    public void Replace(string authorityPem) => _authorityPem = authorityPem;
-
-    internal bool Judge(X509Certificate? certificate, X509Chain? presented, SslPolicyErrors errors)
+    public void Replace(string authorityPem)
     {
-        return certificate is X509Certificate2 server
+        if (authorityPem != _authorityPem)
+            (_authorityPem, _anchors) = (authorityPem, TrustAnchors.FromPem(authorityPem));
+    }
+
+    /// <summary>TLS builds a chain to the authorities of this moment; a second one is built only when they have been replaced.</summary>
+    internal SslClientAuthenticationOptions ClientOptions()
+    {
+        var first = _anchors;
+        var options = first.ClientOptions();
+        options.RemoteCertificateValidationCallback = (_, certificate, presented, errors) =>
+            certificate is X509Certificate2 server
             && (errors & ~SslPolicyErrors.RemoteCertificateChainErrors) == SslPolicyErrors.None
-            && TrustAnchors.FromPem(_authorityPem).Vouch(server, presented?.ChainPolicy.ExtraStore);
+            && ((errors == SslPolicyErrors.None && first == _anchors) || _anchors.Vouch(server, presented?.ChainPolicy.ExtraStore));
+        return options;
     }
 }

@@ -1,5 +1,4 @@
 using System.Net;
-using System.Net.Security;
 
 namespace Cpctl.DevCluster.Load;
 
@@ -26,10 +25,7 @@ public sealed record LoadUser(LoadToken Token, LoadTrust Trust)
             PooledConnectionLifetime = keepsConnection ? Timeout.InfiniteTimeSpan : TimeSpan.Zero,
             KeepAlivePingDelay = TimeSpan.FromSeconds(10),
             KeepAlivePingTimeout = TimeSpan.FromSeconds(5),
-            SslOptions = new SslClientAuthenticationOptions
-            {
-                RemoteCertificateValidationCallback = (_, server, chain, errors) => Trust.Judge(server, chain, errors),
-            },
+            SslOptions = Trust.ClientOptions(),
         };
         return new HttpClient(new LoadTokenHandler(Token, handler))
         {

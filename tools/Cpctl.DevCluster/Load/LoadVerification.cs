@@ -38,7 +38,7 @@ internal static class LoadVerification
         await UntilDoneAsync(node, $"{Etcdctl} del --prefix {prefix}", cancellationToken);
         await UntilDoneAsync(
             node,
-            $"kubectl --kubeconfig /etc/kubernetes/admin.conf delete configmaps -n {LoadNamespace.Name} --all --wait=false",
+            $"kubectl --kubeconfig /etc/kubernetes/admin.conf delete --raw {LoadNamespace.ConfigMapsPath}",
             cancellationToken
         );
     }
