@@ -1,3 +1,4 @@
+using System.ComponentModel;
 using Cpctl.Etcd.Versions;
 
 namespace Cpctl.Etcd.Launch;
@@ -12,7 +13,7 @@ public static class EtcdLaunch
     /// <param name="arguments">What follows "etcd-launch".</param>
     /// <param name="log">Standard error; becomes the container's log.</param>
     /// <param name="time">For the bounded wait.</param>
-    /// <returns>Only when etcd was not started: a <see cref="LaunchExit"/>.</returns>
+    /// <returns>Only when it did not become etcd: a <see cref="LaunchExit"/>, or the exit code of a <see cref="CatchUpRun"/>.</returns>
     public static async Task<int> RunAsync(IReadOnlyList<string> arguments, TextWriter log, TimeProvider time)
     {
         LaunchOptions options;
@@ -51,12 +52,39 @@ public static class EtcdLaunch
             $"cpctl etcd-launch: starting {identity.Name}, cluster {identity.ClusterId ?? "(new)"}, "
                 + $"member {identity.MemberId ?? "(new)"}, epoch {identity.Epoch}"
         );
-        await log.FlushAsync();
-        return Give(
-            log,
-            LaunchExit.ExecFailed,
-            $"cannot execute {options.Command[0]}: {LaunchLibC.Execute(CommandFor(options, identity))}"
+        return await StartAsync(
+            options,
+            identity,
+            joins: identity.InitialClusterState == MemberIdentity.StateExisting && !data.HasLog,
+            log
         );
+    }
+
+    private static async Task<int> StartAsync(LaunchOptions options, MemberIdentity identity, bool joins, TextWriter log)
+    {
+        try
+        {
+            if (joins)
+            {
+                if (await CatchUpRun.RunAsync(CommandFor(options, identity), log) is { } exitCode)
+                    return exitCode;
+
+                // etcd does not compare a new member's data with its peers' either: it has just come from them.
+                identity = identity with { SkipsContentCheck = true };
+                log.WriteLine("cpctl etcd-launch: the member has the cluster's data; starting etcd again to serve it");
+            }
+
+            await log.FlushAsync();
+            throw LaunchLibC.Execute(CommandFor(options, identity));
+        }
+        catch (Win32Exception e)
+        {
+            return Give(
+                log,
+                LaunchExit.ExecFailed,
+                $"cannot execute {options.Command[0]}: {new Win32Exception(e.NativeErrorCode).Message}"
+            );
+        }
     }
 
     /// <summary>

@@ -60,7 +60,7 @@ internal static unsafe partial class LaunchLibC
     /// <summary>
     /// Becomes another program: same process id, so that signals and the exit code are its own. Returns only on failure, with the reason.
     /// </summary>
-    internal static string Execute(IReadOnlyList<string> command)
+    internal static Win32Exception Execute(IReadOnlyList<string> command)
     {
         // .NET ignores SIGPIPE, and what is ignored stays so across exec; blocked signals too.
         var none = stackalloc byte[128];
@@ -77,7 +77,7 @@ internal static unsafe partial class LaunchLibC
             _ = Exec(command[0], pointer);
         }
 
-        return new Win32Exception(Marshal.GetLastPInvokeError()).Message;
+        return new Win32Exception(Marshal.GetLastPInvokeError());
     }
 
     [LibraryImport("libc", EntryPoint = "open", SetLastError = true, StringMarshalling = StringMarshalling.Utf8)]

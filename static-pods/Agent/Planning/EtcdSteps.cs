@@ -30,8 +30,8 @@ internal static class EtcdSteps
         );
 
     /// <summary>
-    /// A first install's container starts at once, and its launcher waits for the identity. From 3.6 on, a member that joins after the
-    /// cluster's first hundred writes gets a snapshot, misses in it the answer to its own first request, and serves 7 s later.
+    /// A first install's container starts at once, and its launcher waits for the identity: the member catches up while the API server
+    /// starts.
     /// </summary>
     private static ApplyStep.WriteManifest? Early(NodeObservation node, TargetPod pod) =>
         node is { LastGood: null, Failover: EtcdFailoverState.Temporary, Etcd: { HasIdentity: false, HasData: false } }

@@ -15,7 +15,7 @@ internal sealed class LaunchedProcess : IAsyncDisposable
         AppDomain.CurrentDomain.ProcessExit += (_, _) =>
         {
             foreach (var process in Running.Values)
-                process.Kill();
+                process.Kill(entireProcessTree: true);
         };
 
     internal LaunchedProcess(IEnumerable<string> arguments)
@@ -61,7 +61,7 @@ internal sealed class LaunchedProcess : IAsyncDisposable
 
     internal async Task KillAsync()
     {
-        _process.Kill();
+        _process.Kill(entireProcessTree: true);
         await ExitCodeAsync(TimeSpan.FromSeconds(10));
     }
 

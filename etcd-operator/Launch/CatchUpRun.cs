@@ -1,0 +1,52 @@
+using System.Diagnostics;
+
+namespace Cpctl.Etcd.Launch;
+
+/// <summary>
+/// A joining member's first run, which only fetches the cluster's data. etcd serves when it has applied its own first request. Where the
+/// leader's snapshot already contains that request, the member never sees it, and repeats it only after seven seconds. A member that starts
+/// with the snapshot on its disk serves at once. See docs/decisions/catch-up-run.md.
+/// </summary>
+internal static class CatchUpRun
+{
+    /// <summary>
+    /// The last of a flag counts. Nobody finds this run, so nobody promotes a member that is about to stop; and its log can be read.
+    /// </summary>
+    private static readonly string[] Overrides =
+    [
+        "--listen-client-urls=https://127.0.0.1:0",
+        "--listen-metrics-urls=",
+        "--log-level=info",
+        "--log-outputs=stderr",
+    ];
+
+    /// <summary>
+    /// Of etcd 3.4 to 3.7 (etcdserver/server.go). The snapshot is on the disk, and etcd begins the index that the next run builds anyway;
+    /// or the member needed no snapshot.
+    /// </summary>
+    private static readonly string[] LastMessages = ["restoring mvcc store", "published local member to cluster through raft"];
+
+    /// <summary>Runs etcd until it has the data, and kills it: etcd recovers from that at any point, and the member has no vote yet.</summary>
+    /// <param name="command">etcd and its arguments.</param>
+    /// <param name="log">Gets etcd's log.</param>
+    /// <returns>Null when the data is there; etcd's exit code when it ended before.</returns>
+    /// <exception cref="System.ComponentModel.Win32Exception">etcd can't be executed.</exception>
+    public static async Task<int?> RunAsync(IReadOnlyList<string> command, TextWriter log)
+    {
+        using var etcd = Process.Start(
+            new ProcessStartInfo(command[0], [.. command.Skip(1), .. Overrides]) { RedirectStandardError = true }
+        )!;
+        var hasData = false;
+        while (!hasData && await etcd.StandardError.ReadLineAsync() is { } line)
+        {
+            await log.WriteLineAsync(line);
+            hasData = Array.Exists(LastMessages, message => line.Contains(message, StringComparison.Ordinal));
+        }
+
+        if (hasData)
+            etcd.Kill();
+
+        await etcd.WaitForExitAsync();
+        return hasData ? null : etcd.ExitCode;
+    }
+}
