@@ -19,17 +19,17 @@ internal sealed class BoltPageSink(Stream output, int pageSize)
     /// <param name="content">Every element's key and value, in their order.</param>
     /// <returns>The page's number.</returns>
     /// <exception cref="IOException">It can't be written.</exception>
-    public ulong Write(int kind, IReadOnlyList<BoltElement> elements, ReadOnlySpan<byte> content)
+    public ulong Write(int kind, ReadOnlySpan<BoltElement> elements, ReadOnlySpan<byte> content)
     {
-        var count = (int)((SizeOf(elements.Count, content.Length) + pageSize - 1) / pageSize);
+        var count = (int)((SizeOf(elements.Length, content.Length) + pageSize - 1) / pageSize);
         var page = Cleared(count * pageSize);
         BinaryPrimitives.WriteUInt64LittleEndian(page, Next);
         BinaryPrimitives.WriteUInt16LittleEndian(page[8..], (ushort)kind);
-        BinaryPrimitives.WriteUInt16LittleEndian(page[10..], checked((ushort)elements.Count));
+        BinaryPrimitives.WriteUInt16LittleEndian(page[10..], checked((ushort)elements.Length));
         BinaryPrimitives.WriteInt32LittleEndian(page[12..], count - 1);
-        var at = BoltPage.Header + (elements.Count * BoltPage.ElementSize);
+        var at = BoltPage.Header + (elements.Length * BoltPage.ElementSize);
         content.CopyTo(page[at..]);
-        for (var i = 0; i < elements.Count; i++)
+        for (var i = 0; i < elements.Length; i++)
         {
             // Where a key is, is told from where its own element begins.
             var start = BoltPage.Header + (i * BoltPage.ElementSize);

@@ -1,9 +1,10 @@
 using System.Buffers;
+using System.Runtime.InteropServices;
 
 namespace Cpctl.Etcd.Database;
 
 /// <summary>
-/// Builds one bucket's tree from entries in the order of their keys: full leaves first, then level by level what leads to them.
+/// Builds one bucket's tree from entries in the order of their keys: full leaves, and between them the branches that have become full.
 /// </summary>
 internal sealed class BoltTreeWriter(BoltPageSink sink)
 {
@@ -12,25 +13,26 @@ internal sealed class BoltTreeWriter(BoltPageSink sink)
 
     private readonly List<BoltElement> _elements = [];
     private readonly ArrayBufferWriter<byte> _content = new();
-    private readonly List<(byte[] Key, ulong Page)> _leaves = [];
-    private byte[] _first = [];
-    private byte[] _last = [];
+    private readonly ArrayBufferWriter<byte> _last = new();
+
+    /// <summary>The leaves first.</summary>
+    private readonly List<Level> _levels = [];
 
     /// <exception cref="InvalidDataException">The key is not after the one before.</exception>
     /// <exception cref="IOException">A page can't be written.</exception>
     public void Add(ReadOnlySpan<byte> key, ReadOnlySpan<byte> value, bool isBucket = false)
     {
-        if (_elements.Count > 0 || _leaves.Count > 0)
+        if (_elements.Count > 0)
         {
-            if (key.SequenceCompareTo(_last) <= 0)
+            if (key.SequenceCompareTo(_last.WrittenSpan) <= 0)
                 throw new InvalidDataException("the keys are not in order");
 
             if (BoltPageSink.SizeOf(_elements.Count + 1, (long)_content.WrittenCount + key.Length + value.Length) > sink.PageSize)
                 EndLeaf();
         }
 
-        _last = key.ToArray();
-        _first = _elements.Count == 0 ? _last : _first;
+        _last.ResetWrittenCount();
+        _last.Write(key);
         _elements.Add(new BoltElement(key.Length, value.Length, IsBucket: isBucket));
         _content.Write(key);
         _content.Write(value);
@@ -40,45 +42,69 @@ internal sealed class BoltTreeWriter(BoltPageSink sink)
     /// <exception cref="IOException">A page can't be written.</exception>
     public ulong Finish()
     {
-        if (_leaves.Count == 0 || _elements.Count > 0)
-            EndLeaf();
+        EndLeaf();
+        for (var height = 0; ; height++)
+        {
+            var level = _levels[height];
+            if (height == _levels.Count - 1 && level.Pages is [var root])
+                return root.Child;
 
-        var level = _leaves;
-        while (level.Count > 1)
-            level = Above(level);
-
-        return level[0].Page;
+            var places = PlacesFor(level);
+            for (var branches = (level.Pages.Count + places - 1) / places; branches > 0; branches--)
+                EndBranch(height, level.Pages.Count / branches);
+        }
     }
 
     private void EndLeaf()
     {
-        if (_elements.Count == 0 && _leaves.Count > 0)
-            return;
-
-        _leaves.Add((_first, sink.Write(BoltPage.Leaf, _elements, _content.WrittenSpan)));
+        var first = _content.WrittenSpan[..(_elements.Count > 0 ? _elements[0].KeySize : 0)];
+        AddPage(0, first, sink.Write(BoltPage.Leaf, CollectionsMarshal.AsSpan(_elements), _content.WrittenSpan));
         _elements.Clear();
         _content.ResetWrittenCount();
     }
 
-    private List<(byte[] Key, ulong Page)> Above(List<(byte[] Key, ulong Page)> level)
+    private void AddPage(int height, ReadOnlySpan<byte> firstKey, ulong page)
     {
-        var longest = level.Max(child => child.Key.Length);
-        var places = Math.Max(FewestPlaces, (sink.PageSize - BoltPage.Header) / (BoltPage.ElementSize + longest));
-        var pages = (level.Count + places - 1) / places;
-        var above = new List<(byte[] Key, ulong Page)>(pages);
-        for (var page = 0; page < pages; page++)
-        {
-            var (start, end) = ((int)((long)level.Count * page / pages), (int)((long)level.Count * (page + 1) / pages));
-            var children = level.GetRange(start, end - start);
-            _content.ResetWrittenCount();
-            foreach (var child in children)
-                _content.Write(child.Key);
+        if (height == _levels.Count)
+            _levels.Add(new Level());
 
-            var elements = children.ConvertAll(child => new BoltElement(child.Key.Length, 0, child.Page));
-            above.Add((children[0].Key, sink.Write(BoltPage.Branch, elements, _content.WrittenSpan)));
-        }
+        var level = _levels[height];
+        level.Pages.Add(new BoltElement(firstKey.Length, 0, page));
+        level.Keys.AddRange(firstKey);
+        level.LongestKey = Math.Max(level.LongestKey, firstKey.Length);
 
-        return above;
+        // As many stay behind as are written, so that the last branch has enough children whenever the entries end.
+        var places = PlacesFor(level);
+        if (level.Pages.Count >= 2 * places)
+            EndBranch(height, places);
+    }
+
+    private void EndBranch(int height, int count)
+    {
+        var level = _levels[height];
+        var children = CollectionsMarshal.AsSpan(level.Pages)[..count];
+        var size = 0;
+        foreach (var child in children)
+            size += child.KeySize;
+
+        var keys = CollectionsMarshal.AsSpan(level.Keys)[..size];
+        AddPage(height + 1, keys[..children[0].KeySize], sink.Write(BoltPage.Branch, children, keys));
+        level.Pages.RemoveRange(0, count);
+        level.Keys.RemoveRange(0, size);
+    }
+
+    private int PlacesFor(Level level) =>
+        Math.Max(FewestPlaces, (sink.PageSize - BoltPage.Header) / (BoltPage.ElementSize + level.LongestKey));
+
+    /// <summary>Pages of one height that no branch leads to yet.</summary>
+    private sealed class Level
+    {
+        public List<BoltElement> Pages { get; } = [];
+
+        /// <summary>The first key of each, one after the other.</summary>
+        public List<byte> Keys { get; } = [];
+
+        public int LongestKey { get; set; }
     }
 }
 

@@ -3,9 +3,8 @@ using System.Buffers.Binary;
 namespace Cpctl.Etcd.Database;
 
 /// <summary>
-/// Writes a new bbolt file from beginning to end, without holes: what <see cref="BoltWalk"/> reads and any etcd opens. Memory grows with
-/// the number of leaf pages, some 70 bytes each, not with what is in them. Format: go.etcd.io/bbolt, version 2; no list of free pages, as
-/// etcd leaves it out too.
+/// Writes a new bbolt file from beginning to end, without holes: what <see cref="BoltWalk"/> reads and any etcd opens. Memory is a few
+/// pages for each level of a tree. Format: go.etcd.io/bbolt, version 2; no list of free pages, as etcd leaves it out too.
 /// </summary>
 internal sealed class BoltWriter
 {

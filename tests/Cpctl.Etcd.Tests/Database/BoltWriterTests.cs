@@ -74,6 +74,36 @@ public sealed class BoltWriterTests
     }
 
     [Fact]
+    public void Finish_KeysOfAnyLength_ReadBackAndEveryBranchHasTwoChildren() =>
+        Gen.Frequency((30, Gen.Int[0, 10]), (1, Gen.Int[0, 1500]))
+            .Array[0, 3000]
+            .Sample(
+                lengths =>
+                {
+                    var keys = lengths.Select((length, i) => $"{i:00000}{new string('k', length)}").ToList();
+                    using var output = new MemoryStream();
+                    var writer = new BoltWriter(output, 1024);
+                    writer.Bucket("key"u8);
+                    foreach (var key in keys)
+                        writer.Add(Encoding.UTF8.GetBytes(key), new byte[600]);
+
+                    writer.Finish();
+
+                    var bytes = output.ToArray();
+                    var (found, damage) = Read(bytes);
+                    Assert.Empty(damage.First);
+                    Assert.Equal(keys.Select(key => $"{key} 600"), found.Lines.Skip(1));
+                    for (var at = 2 * 1024; at < bytes.Length; )
+                    {
+                        var page = new BoltPage(bytes.AsSpan(at));
+                        Assert.True(page.Kind == BoltPage.Leaf || page.Count >= 2);
+                        at += ((int)page.Overflow + 1) * 1024;
+                    }
+                },
+                iter: 40
+            );
+
+    [Fact]
     public void Add_KeysOutOfOrder_Refused()
     {
         using var output = new MemoryStream();
