@@ -12,7 +12,7 @@ internal sealed class KeyStatistics
 {
     private const int LargestTold = 10;
     private const string None = "-";
-    private readonly Dictionary<ulong, Present> _present = [];
+    private readonly KeyTable<ulong, Present> _present = new();
     private readonly Names _types = new();
     private readonly Names _namespaces = new();
     private readonly Dictionary<ulong, (int Type, int Namespace)> _groups = [];
@@ -26,7 +26,7 @@ internal sealed class KeyStatistics
             return;
         }
 
-        ref var present = ref CollectionsMarshal.GetValueRefOrAddDefault(_present, hash, out var exists);
+        ref var present = ref _present.GetOrAdd(hash, out var exists);
         if (!exists)
             (present.Type, present.Namespace) = GroupOf(pair.Key);
 

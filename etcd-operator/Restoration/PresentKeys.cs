@@ -6,11 +6,11 @@ namespace Cpctl.Etcd.Restoration;
 
 /// <summary>
 /// Which write of each key is the one that counts: the first of two passes over a database. A key is remembered by half of its SHA-256:
-/// some 60 bytes each, a fraction of what etcd itself needs for it.
+/// some 45 bytes each, a fraction of what etcd itself needs for it.
 /// </summary>
 internal sealed class PresentKeys : IBoltVisitor
 {
-    private readonly Dictionary<UInt128, (long Main, long Sub)> _last = [];
+    private readonly KeyTable<(ulong, ulong), (long Main, long Sub)> _last = new();
     private bool _isKeys;
     private bool _isMeta;
 
@@ -39,13 +39,14 @@ internal sealed class PresentKeys : IBoltVisitor
         if (revision.IsDeletion)
             _last.Remove(digest);
         else
-            _last[digest] = (revision.Main, revision.Sub);
+            _last.GetOrAdd(digest, out _) = (revision.Main, revision.Sub);
     }
 
-    private static UInt128 Digest(ReadOnlySpan<byte> key)
+    // Not a UInt128, whose alignment would make each entry a fifth larger.
+    private static (ulong, ulong) Digest(ReadOnlySpan<byte> key)
     {
         Span<byte> hash = stackalloc byte[SHA256.HashSizeInBytes];
         SHA256.HashData(key, hash);
-        return BinaryPrimitives.ReadUInt128LittleEndian(hash);
+        return (BinaryPrimitives.ReadUInt64LittleEndian(hash), BinaryPrimitives.ReadUInt64LittleEndian(hash[8..]));
     }
 }
