@@ -17,9 +17,13 @@ internal readonly record struct ResourceKey(string Type, string? Namespace)
 
     /// <summary>
     /// Whether keys that differ only behind their last slash are of one type and namespace: so deep, the name alone stands there.
+    /// Only below "services" the third part can be a type.
     /// </summary>
     public static bool IsDecidedByParent(ReadOnlySpan<byte> key) =>
-        key.Length <= LongestKey && key.Count((byte)'/') > 3 && System.Text.Unicode.Utf8.IsValid(key);
+        key.Length <= LongestKey
+        && key.Count((byte)'/') is var depth
+        && (depth > 3 || (depth == 3 && key.IndexOf("/services/"u8) < 0))
+        && System.Text.Unicode.Utf8.IsValid(key);
 
     public static ResourceKey Parse(ReadOnlySpan<byte> key)
     {

@@ -22,7 +22,7 @@ internal sealed class RestoredObjects(SnapshotFacts facts, RestoredSpec spec)
         if (RegistryKeys.Is(key, RegistryKeys.ControlPlane))
             return KeyEdit.Replace(ControlPlane(value));
 
-        if (ScrubRules.IsDropped(Encoding.UTF8.GetString(key), _lost))
+        if (ScrubRules.IsDropped(key, _lost))
             return KeyEdit.Drop;
 
         // A worker stays what it was.

@@ -1,3 +1,4 @@
+using System.Text;
 using Cpctl.Etcd.Database;
 
 namespace Cpctl.Recovery.Restore;
@@ -39,10 +40,30 @@ internal static class ScrubRules
 
     /// <param name="key">A key of etcd.</param>
     /// <param name="lostNodes">Names of the old control-plane nodes.</param>
-    public static bool IsDropped(string key, IReadOnlyCollection<string> lostNodes) =>
-        Keys.Contains(key, StringComparer.Ordinal)
-        || Folders.Any(folder => key.StartsWith(folder, StringComparison.Ordinal))
-        || OfNode.Any(prefix =>
-            key.StartsWith(prefix, StringComparison.Ordinal) && lostNodes.Contains(key[prefix.Length..], StringComparer.Ordinal)
-        );
+    public static bool IsDropped(ReadOnlySpan<byte> key, IReadOnlyCollection<string> lostNodes)
+    {
+        // Asked for every key of a database: a text and a closure for each would be most of what a restore allocates.
+        foreach (var dropped in Keys)
+        {
+            if (RegistryKeys.Is(key, dropped))
+                return true;
+        }
+
+        foreach (var folder in Folders)
+        {
+            if (RegistryKeys.IsBelow(key, folder))
+                return true;
+        }
+
+        foreach (var prefix in OfNode)
+        {
+            if (
+                RegistryKeys.IsBelow(key, prefix)
+                && lostNodes.Contains(Encoding.UTF8.GetString(key[prefix.Length..]), StringComparer.Ordinal)
+            )
+                return true;
+        }
+
+        return false;
+    }
 }

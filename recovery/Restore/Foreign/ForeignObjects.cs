@@ -1,3 +1,4 @@
+using System.Text;
 using Cpctl.Etcd.Database;
 using Cpctl.Etcd.Restoration;
 
@@ -16,7 +17,7 @@ internal sealed class ForeignObjects(ForeignFacts facts, ForeignKeys places, Val
     {
         if (places.Normal(key) is not { } place)
             return KeyEdit.Keep;
-        if (ScrubRules.IsDropped(place, _lost))
+        if (ScrubRules.IsDropped(Encoding.UTF8.GetBytes(place), _lost))
             return KeyEdit.Drop;
 
         // cpctl encrypts Secrets alone; whatever else was encrypted, its API servers would not read.

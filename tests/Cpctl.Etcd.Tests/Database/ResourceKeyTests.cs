@@ -37,7 +37,8 @@ public sealed class ResourceKeyTests
     [InlineData("/registry/configmaps/default/one", true)]
     [InlineData("/registry/services/specs/default/one", true)]
     [InlineData("/registry/services/endpoints", false)]
-    [InlineData("/registry/namespaces/default", false)]
+    [InlineData("/registry/namespaces/default", true)]
+    [InlineData("/registry/health", false)]
     public void IsDecidedByParent_Depth_Decides(string key, bool expected) =>
         Assert.Equal(expected, ResourceKey.IsDecidedByParent(Encoding.UTF8.GetBytes(key)));
 

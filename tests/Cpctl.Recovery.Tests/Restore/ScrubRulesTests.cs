@@ -1,3 +1,4 @@
+using System.Text;
 using Cpctl.Recovery.Restore;
 
 namespace Cpctl.Recovery.Tests.Restore;
@@ -29,5 +30,5 @@ public sealed class ScrubRulesTests
     [InlineData("/registry/pods/kube-system/etcd-cp1", false)]
     [InlineData("compact_rev_key", false)]
     public void IsDropped_Key_OnlyWhatTheOldMachinesKnew(string key, bool expected) =>
-        Assert.Equal(expected, ScrubRules.IsDropped(key, ["cp1", "cp2"]));
+        Assert.Equal(expected, ScrubRules.IsDropped(Encoding.UTF8.GetBytes(key), ["cp1", "cp2"]));
 }

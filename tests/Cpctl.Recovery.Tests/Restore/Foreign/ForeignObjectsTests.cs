@@ -44,6 +44,15 @@ public sealed class ForeignObjectsTests
         Assert.Equal(isDropped ? KeyEdit.Drop : KeyEdit.Keep, Edit("/registry/pods/kube-system/etcd-cp1", Stored.Pod(node, isMirror)));
 
     [Fact]
+    public void Edit_AnotherPrefix_TheSameRulesHoldBelowIt()
+    {
+        var objects = new ForeignObjects(Facts, new ForeignKeys("/other"), new ValueDecryptor([Key]));
+
+        Assert.Equal(KeyEdit.Drop, objects.Edit("/other/minions/cp1"u8, "{}"u8));
+        Assert.Equal(KeyEdit.Keep, objects.Edit("/registry/minions/cp1"u8, "{}"u8));
+    }
+
+    [Fact]
     public void Edit_EncryptedSecret_StaysAsItIs() =>
         Assert.Equal(KeyEdit.Keep, Edit("/registry/secrets/a/b", Stored.Encrypt(Key, Stored.Secret, "/registry/secrets/a/b")));
 
