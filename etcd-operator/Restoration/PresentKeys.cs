@@ -19,6 +19,21 @@ internal sealed class PresentKeys : IBoltVisitor
 
     public int Count => _last.Count;
 
+    /// <summary>Makes the pass, unless an <see cref="IndexedSnapshot"/> has it behind it.</summary>
+    /// <exception cref="InvalidDataException">The database is damaged.</exception>
+    /// <exception cref="IOException">It can't be read.</exception>
+    public static PresentKeys Of(IByteSource source, BoltMeta meta, CancellationToken cancellationToken)
+    {
+        var indexed = source as IndexedSnapshot;
+        if (indexed?.Present is { } known)
+            return known;
+
+        var present = new PresentKeys();
+        StrictBoltWalk.Run(source, meta, present, cancellationToken);
+        indexed?.Present = present;
+        return present;
+    }
+
     /// <summary>Whether a key is present with this very write.</summary>
     public bool IsLast(StoredKey revision, ReadOnlySpan<byte> key) =>
         !revision.IsDeletion && _last.TryGetValue(Digest(key), out var last) && last == (revision.Main, revision.Sub);

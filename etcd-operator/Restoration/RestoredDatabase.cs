@@ -56,8 +56,7 @@ internal sealed class RestoredDatabase : IBoltVisitor
     )
     {
         var meta = BoltMeta.Read(source);
-        var present = new PresentKeys();
-        StrictBoltWalk.Run(source, meta, present, cancellationToken);
+        var present = PresentKeys.Of(source, meta, cancellationToken);
         var writer = new BoltWriter(output, meta.PageSize);
         var restored = new RestoredDatabase(writer, present, rule, edit);
         StrictBoltWalk.Run(source, meta, restored, cancellationToken);

@@ -11,8 +11,7 @@ public static class SnapshotKeys
     public static void Visit(IByteSource source, KeyVisitor visit, CancellationToken cancellationToken)
     {
         var meta = BoltMeta.Read(source);
-        var present = new PresentKeys();
-        StrictBoltWalk.Run(source, meta, present, cancellationToken);
+        var present = PresentKeys.Of(source, meta, cancellationToken);
         StrictBoltWalk.Run(source, meta, new Visitor(present, visit), cancellationToken);
     }
 

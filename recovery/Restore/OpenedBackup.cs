@@ -6,6 +6,7 @@ using Cpctl.Api.Node.Registries;
 using Cpctl.Bootstrap.Install;
 using Cpctl.Bootstrap.Members;
 using Cpctl.Etcd.Client;
+using Cpctl.Etcd.Database;
 using Cpctl.Etcd.Restoration;
 using Cpctl.Pki.Signers;
 using Cpctl.Recovery.Bundles;
@@ -17,6 +18,8 @@ namespace Cpctl.Recovery.Restore;
 internal sealed record OpenedBackup(OpenedBundle Bundle, SnapshotFacts Facts) : IRestoredCluster
 {
     private BundleManifest Manifest => Bundle.Report.Manifest;
+
+    private IByteSource Snapshot { get; init; } = Bundle.Snapshot;
 
     public string Display =>
         string.Create(
@@ -40,7 +43,7 @@ internal sealed record OpenedBackup(OpenedBundle Bundle, SnapshotFacts Facts) : 
     public IReadOnlyList<RevisionFile> SourcedFiles { get; private init; } = [];
 
     public void Build(RestoredSpec spec, string directory, FirstMember member, CancellationToken cancellationToken) =>
-        RestoredData.Build(Bundle.Snapshot, Facts, spec, directory, member, cancellationToken);
+        RestoredData.Build(Snapshot, Facts, spec, directory, member, cancellationToken);
 
     /// <exception cref="CpctlException">
     /// Bad input (2): it can't be read or no key was given; failed (1): it is damaged or of other keys.
@@ -64,8 +67,7 @@ internal sealed record OpenedBackup(OpenedBundle Bundle, SnapshotFacts Facts) : 
             var bundle = await OpenedBundle.OpenAsync(path, keys, cancellationToken);
             try
             {
-                var facts = SnapshotFacts.Read(bundle.Snapshot, cancellationToken);
-                return new OpenedBackup(bundle, facts) { SourcedFiles = Sourced(bundle, facts, cancellationToken) };
+                return Read(bundle, cancellationToken);
             }
             catch
             {
@@ -75,16 +77,23 @@ internal sealed record OpenedBackup(OpenedBundle Bundle, SnapshotFacts Facts) : 
         });
     }
 
-    private static IReadOnlyList<RevisionFile> Sourced(OpenedBundle bundle, SnapshotFacts facts, CancellationToken cancellationToken) =>
-        FileSources.UsedBy(facts.ControlPlane.Spec).Count > 0 && RevisionOf(bundle, facts, cancellationToken) is { } revision
-            ? FileSources.OfRevision(revision, facts.ControlPlane.Spec)
+    private static OpenedBackup Read(OpenedBundle bundle, CancellationToken cancellationToken)
+    {
+        var snapshot = new IndexedSnapshot(bundle.Snapshot);
+        var backup = new OpenedBackup(bundle, SnapshotFacts.Read(snapshot, cancellationToken)) { Snapshot = snapshot };
+        return backup with { SourcedFiles = backup.Sourced(cancellationToken) };
+    }
+
+    private IReadOnlyList<RevisionFile> Sourced(CancellationToken cancellationToken) =>
+        FileSources.UsedBy(Facts.ControlPlane.Spec).Count > 0 && NewestRevision(cancellationToken) is { } revision
+            ? FileSources.OfRevision(revision, Facts.ControlPlane.Spec)
             : [];
 
-    /// <summary>The newest one; where a KMS encrypts Secrets, the one that the node ran which made the backup.</summary>
-    private static Revision? RevisionOf(OpenedBundle bundle, SnapshotFacts facts, CancellationToken cancellationToken) =>
-        bundle.Signers.Encryption.KmsEndpoints.Count == 0
-            ? StoredSecrets.Revision(bundle.Snapshot, facts.LatestRevision, bundle.Signers.Encryption, cancellationToken)
-        : bundle.Revision is { } published ? RevisionJson.Read(published)
+    /// <summary>Where a KMS encrypts Secrets, the one that the node ran which made the backup.</summary>
+    private Revision? NewestRevision(CancellationToken cancellationToken) =>
+        Bundle.Signers.Encryption.KmsEndpoints.Count == 0
+            ? StoredSecrets.Revision(Snapshot, Facts.LatestRevision, Bundle.Signers.Encryption, cancellationToken)
+        : Bundle.Revision is { } published ? RevisionJson.Read(published)
         : null;
 
     public void Dispose() => Bundle.Dispose();

@@ -61,7 +61,9 @@ internal static class ScrubRules
                 RegistryKeys.IsBelow(key, prefix)
                 && lostNodes.Contains(Encoding.UTF8.GetString(key[prefix.Length..]), StringComparer.Ordinal)
             )
+            {
                 return true;
+            }
         }
 
         return false;

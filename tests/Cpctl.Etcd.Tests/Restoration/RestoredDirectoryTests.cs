@@ -34,6 +34,26 @@ public sealed class RestoredDirectoryTests : IDisposable
     }
 
     [Fact]
+    public void Build_IndexedSnapshotThatWasReadBefore_TheSameOfTheFirstPass()
+    {
+        var source = new SampleDatabase();
+        source.Put("/registry/a", 5, "one");
+        source.Put("/registry/b", 6, "two");
+        source.Put("/registry/a", 7, "three");
+        source.Delete("/registry/b", 8);
+        var snapshot = new IndexedSnapshot(new MemoryBytes(source.Build()));
+        SnapshotKeys.Visit(snapshot, (_, _) => { }, Cancellation);
+        var first = snapshot.Present;
+
+        var content = RestoredDirectory.Build(snapshot, Target, Member, new RevisionRule(1000), (_, _) => KeyEdit.Keep, Cancellation);
+
+        Assert.NotNull(first);
+        Assert.Same(first, snapshot.Present);
+        Assert.Equal(new RestoredContent(8, 1008, 1, 0, 0, 0), content);
+        Assert.Equal(["three"], Values("/registry/a"));
+    }
+
+    [Fact]
     public void Build_KeysRenewed_EachIsAWriteOfTheNewRevision()
     {
         var source = new SampleDatabase();
