@@ -60,5 +60,5 @@ internal static class TestObjects
         };
 
     private static ResourceType<TestObject> Type(string group, string version, string kind, string plural, bool namespaced = true) =>
-        new(group, version, kind, plural, namespaced, VerificationJson.Default.TestObject, VerificationJson.Default.ResourceListTestObject);
+        new(group, version, kind, plural, namespaced) { Serializers = VerificationJson.Default };
 }

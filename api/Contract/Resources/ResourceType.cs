@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using System.Text.Json.Serialization.Metadata;
 
 namespace Cpctl.Api.Contract.Resources;
@@ -8,19 +9,22 @@ namespace Cpctl.Api.Contract.Resources;
 /// <param name="Kind">Kind, as in <c>Secret</c>.</param>
 /// <param name="Plural">Resource name in URLs, as in <c>secrets</c>.</param>
 /// <param name="Namespaced">Whether objects live in a namespace.</param>
-/// <param name="Json">Serializer of one object.</param>
-/// <param name="ListJson">Serializer of a list.</param>
-public sealed record ResourceType<T>(
-    string Group,
-    string Version,
-    string Kind,
-    string Plural,
-    bool Namespaced,
-    JsonTypeInfo<T> Json,
-    JsonTypeInfo<ResourceList<T>> ListJson
-)
+public sealed record ResourceType<T>(string Group, string Version, string Kind, string Plural, bool Namespaced)
     where T : class, IKubeObject
 {
+    /// <summary>
+    /// Knows <typeparamref name="T"/> and its list. Asked only when they are needed: preparing those of all kinds takes a short command a
+    /// fifth of its time.
+    /// </summary>
+    public JsonSerializerContext Serializers { get; init; } = ApiJson.Default;
+
+    /// <summary>Serializer of one object.</summary>
+    public JsonTypeInfo<T> Json => (JsonTypeInfo<T>)Serializers.Options.GetTypeInfo(typeof(T));
+
+    /// <summary>Serializer of a list.</summary>
+    public JsonTypeInfo<ResourceList<T>> ListJson =>
+        (JsonTypeInfo<ResourceList<T>>)Serializers.Options.GetTypeInfo(typeof(ResourceList<T>));
+
     public string ApiVersion => Group.Length == 0 ? Version : $"{Group}/{Version}";
 
     /// <summary>URL path of the collection, or of one object or its subresource.</summary>
@@ -45,143 +49,53 @@ public sealed record ResourceType<T>(
 public static class ResourceTypes
 {
     public static ResourceType<ControlPlane> ControlPlanes { get; } =
-        new(
-            OwnApi.Group,
-            OwnApi.RequestedVersion,
-            "ControlPlane",
-            "controlplanes",
-            false,
-            ApiJson.Default.ControlPlane,
-            ApiJson.Default.ResourceListControlPlane
-        );
+        new(OwnApi.Group, OwnApi.RequestedVersion, "ControlPlane", "controlplanes", false);
 
     public static ResourceType<ControlPlaneNode> ControlPlaneNodes { get; } =
-        new(
-            OwnApi.Group,
-            OwnApi.RequestedVersion,
-            "ControlPlaneNode",
-            "controlplanenodes",
-            false,
-            ApiJson.Default.ControlPlaneNode,
-            ApiJson.Default.ResourceListControlPlaneNode
-        );
+        new(OwnApi.Group, OwnApi.RequestedVersion, "ControlPlaneNode", "controlplanenodes", false);
 
     public static ResourceType<EtcdBackup> EtcdBackups { get; } =
-        new(
-            OwnApi.Group,
-            OwnApi.RequestedVersion,
-            "EtcdBackup",
-            "etcdbackups",
-            false,
-            ApiJson.Default.EtcdBackup,
-            ApiJson.Default.ResourceListEtcdBackup
-        );
+        new(OwnApi.Group, OwnApi.RequestedVersion, "EtcdBackup", "etcdbackups", false);
 
-    public static ResourceType<NodePool> NodePools { get; } =
-        new(
-            OwnApi.Group,
-            OwnApi.RequestedVersion,
-            "NodePool",
-            "nodepools",
-            false,
-            ApiJson.Default.NodePool,
-            ApiJson.Default.ResourceListNodePool
-        );
+    public static ResourceType<NodePool> NodePools { get; } = new(OwnApi.Group, OwnApi.RequestedVersion, "NodePool", "nodepools", false);
 
-    public static ResourceType<Secret> Secrets { get; } =
-        new("", "v1", "Secret", "secrets", true, ApiJson.Default.Secret, ApiJson.Default.ResourceListSecret);
+    public static ResourceType<Secret> Secrets { get; } = new("", "v1", "Secret", "secrets", true);
 
-    public static ResourceType<ConfigMap> ConfigMaps { get; } =
-        new("", "v1", "ConfigMap", "configmaps", true, ApiJson.Default.ConfigMap, ApiJson.Default.ResourceListConfigMap);
+    public static ResourceType<ConfigMap> ConfigMaps { get; } = new("", "v1", "ConfigMap", "configmaps", true);
 
-    public static ResourceType<Namespace> Namespaces { get; } =
-        new("", "v1", "Namespace", "namespaces", false, ApiJson.Default.Namespace, ApiJson.Default.ResourceListNamespace);
+    public static ResourceType<Namespace> Namespaces { get; } = new("", "v1", "Namespace", "namespaces", false);
 
-    public static ResourceType<KubeNode> Nodes { get; } =
-        new("", "v1", "Node", "nodes", false, ApiJson.Default.KubeNode, ApiJson.Default.ResourceListKubeNode);
+    public static ResourceType<KubeNode> Nodes { get; } = new("", "v1", "Node", "nodes", false);
 
-    public static ResourceType<Pod> Pods { get; } =
-        new("", "v1", "Pod", "pods", true, ApiJson.Default.Pod, ApiJson.Default.ResourceListPod);
+    public static ResourceType<Pod> Pods { get; } = new("", "v1", "Pod", "pods", true);
 
-    public static ResourceType<Endpoints> Endpoints { get; } =
-        new("", "v1", "Endpoints", "endpoints", true, ApiJson.Default.Endpoints, ApiJson.Default.ResourceListEndpoints);
+    public static ResourceType<Endpoints> Endpoints { get; } = new("", "v1", "Endpoints", "endpoints", true);
 
-    public static ResourceType<KubeEvent> Events { get; } =
-        new("", "v1", "Event", "events", true, ApiJson.Default.KubeEvent, ApiJson.Default.ResourceListKubeEvent);
+    public static ResourceType<KubeEvent> Events { get; } = new("", "v1", "Event", "events", true);
 
-    public static ResourceType<Lease> Leases { get; } =
-        new("coordination.k8s.io", "v1", "Lease", "leases", true, ApiJson.Default.Lease, ApiJson.Default.ResourceListLease);
+    public static ResourceType<Lease> Leases { get; } = new("coordination.k8s.io", "v1", "Lease", "leases", true);
 
     public static ResourceType<CertificateSigningRequest> CertificateSigningRequests { get; } =
-        new(
-            "certificates.k8s.io",
-            "v1",
-            "CertificateSigningRequest",
-            "certificatesigningrequests",
-            false,
-            ApiJson.Default.CertificateSigningRequest,
-            ApiJson.Default.ResourceListCertificateSigningRequest
-        );
+        new("certificates.k8s.io", "v1", "CertificateSigningRequest", "certificatesigningrequests", false);
 
     public static ResourceType<RoleBinding> RoleBindings { get; } =
-        new(
-            "rbac.authorization.k8s.io",
-            "v1",
-            "RoleBinding",
-            "rolebindings",
-            true,
-            ApiJson.Default.RoleBinding,
-            ApiJson.Default.ResourceListRoleBinding
-        );
+        new("rbac.authorization.k8s.io", "v1", "RoleBinding", "rolebindings", true);
 
     public static ResourceType<RoleBinding> ClusterRoleBindings { get; } =
-        new(
-            "rbac.authorization.k8s.io",
-            "v1",
-            "ClusterRoleBinding",
-            "clusterrolebindings",
-            false,
-            ApiJson.Default.RoleBinding,
-            ApiJson.Default.ResourceListRoleBinding
-        );
+        new("rbac.authorization.k8s.io", "v1", "ClusterRoleBinding", "clusterrolebindings", false);
 
     /// <summary>Evictions of one pod: a subresource that is only ever created.</summary>
-    public static ResourceType<PodEviction> Evictions(string pod) =>
-        new("", "v1", "Eviction", $"pods/{pod}/eviction", true, ApiJson.Default.PodEviction, ApiJson.Default.ResourceListPodEviction);
+    public static ResourceType<PodEviction> Evictions(string pod) => new("", "v1", "Eviction", $"pods/{pod}/eviction", true);
 
     /// <summary>Tokens of one ServiceAccount: a subresource that is only ever created.</summary>
     public static ResourceType<TokenRequest> TokenRequests(string serviceAccount) =>
-        new(
-            "",
-            "v1",
-            "TokenRequest",
-            $"serviceaccounts/{serviceAccount}/token",
-            true,
-            ApiJson.Default.TokenRequest,
-            ApiJson.Default.ResourceListTokenRequest
-        );
+        new("", "v1", "TokenRequest", $"serviceaccounts/{serviceAccount}/token", true);
 
     public static ResourceType<TokenReview> TokenReviews { get; } =
-        new(
-            "authentication.k8s.io",
-            "v1",
-            "TokenReview",
-            "tokenreviews",
-            false,
-            ApiJson.Default.TokenReview,
-            ApiJson.Default.ResourceListTokenReview
-        );
+        new("authentication.k8s.io", "v1", "TokenReview", "tokenreviews", false);
 
     public static ResourceType<SubjectAccessReview> SubjectAccessReviews { get; } =
-        new(
-            "authorization.k8s.io",
-            "v1",
-            "SubjectAccessReview",
-            "subjectaccessreviews",
-            false,
-            ApiJson.Default.SubjectAccessReview,
-            ApiJson.Default.ResourceListSubjectAccessReview
-        );
+        new("authorization.k8s.io", "v1", "SubjectAccessReview", "subjectaccessreviews", false);
 
     /// <summary>CustomResourceDefinitions, by their metadata.</summary>
     public static ResourceType<PartialObject> Definitions { get; } =
@@ -189,5 +103,5 @@ public static class ResourceTypes
 
     /// <summary>A kind that cpctl has no record of, or of which it needs none.</summary>
     public static ResourceType<PartialObject> Any(string group, string version, string plural, bool isNamespaced) =>
-        new(group, version, "", plural, isNamespaced, ApiJson.Default.PartialObject, ApiJson.Default.ResourceListPartialObject);
+        new(group, version, "", plural, isNamespaced);
 }
