@@ -1,7 +1,5 @@
-using System.Globalization;
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Kubernetes.Http;
 
@@ -46,18 +44,16 @@ public static class KubernetesClientExtensions
     /// When the definition of one of cpctl's kinds was made, by the API server's clock; null while there is none, and while it is being
     /// deleted.
     /// </summary>
-    public static async Task<DateTimeOffset?> DefinedAtAsync(
+    public static async Task<DateTimeOffset?> DefinedAtAsync<T>(
         this IKubernetesClient client,
-        string kind,
+        ResourceType<T> type,
         CancellationToken cancellationToken
     )
-    {
-        var manifest = CrdCatalog.All.Single(one => (string?)one["spec"]!["names"]!["kind"] == kind);
-        var metadata = (await client.TryGetAsync(manifest, cancellationToken))?["metadata"];
-        return metadata?["deletionTimestamp"] is null && (string?)metadata?["creationTimestamp"] is { } created
-            ? DateTimeOffset.Parse(created, CultureInfo.InvariantCulture)
+        where T : class, IKubeObject =>
+        await client.TryGetAsync(ResourceTypes.Definitions, null, $"{type.Plural}.{type.Group}", cancellationToken)
+            is { Metadata: { DeletionTimestamp: null } metadata }
+            ? metadata.CreationTimestamp
             : null;
-    }
 
     /// <summary>What stands at a path, of a kind that there is no record for.</summary>
     /// <exception cref="KubernetesTransportException">The answer is no JSON object.</exception>

@@ -33,7 +33,8 @@ public sealed partial class ControlPlaneRestorer(
 
     private async Task MakeAsync(IKubernetesClient admin, ControlPlane lost, CancellationToken cancellationToken)
     {
-        if (await admin.DefinedAtAsync(nameof(ControlPlane), cancellationToken) is not { } defined || !WentWithDefinition(lost, defined))
+        var definedAt = await admin.DefinedAtAsync(ResourceTypes.ControlPlanes, cancellationToken);
+        if (definedAt is not { } defined || !WentWithDefinition(lost, defined))
             return;
         var again = lost with { Metadata = lost.Metadata with { CreationTimestamp = null } };
         if (await admin.TryCreateAsync(ResourceTypes.ControlPlanes, again, cancellationToken))

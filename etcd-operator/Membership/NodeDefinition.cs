@@ -22,7 +22,7 @@ public static class NodeDefinition
     /// <exception cref="KubernetesApiException">The API server refused to tell.</exception>
     /// <exception cref="KubernetesTransportException">No API server answers.</exception>
     public static async Task<TimeSpan> AgeAsync(IKubernetesClient client, TimeProvider time, CancellationToken cancellationToken) =>
-        await client.DefinedAtAsync(nameof(ControlPlaneNode), cancellationToken) is { } made
+        await client.DefinedAtAsync(ResourceTypes.ControlPlaneNodes, cancellationToken) is { } made
         && time.GetUtcNow() - made is { Ticks: > 0 } age
             ? age
             : TimeSpan.Zero;
