@@ -13,6 +13,8 @@ public sealed class TrustAnchors(X509Certificate2Collection authorities)
 {
     private const X509ChainStatusFlags Unrooted = X509ChainStatusFlags.PartialChain | X509ChainStatusFlags.UntrustedRoot;
 
+    private static readonly Lazy<TrustAnchors> OfMachine = new(() => new(SystemAuthorities.Read(Environment.GetEnvironmentVariable)));
+
     /// <exception cref="CryptographicException">No PEM.</exception>
     public static TrustAnchors FromPem(string pem)
     {
@@ -21,8 +23,10 @@ public sealed class TrustAnchors(X509Certificate2Collection authorities)
         return new TrustAnchors(authorities);
     }
 
-    /// <summary>The machine's, for servers outside the cluster. Reading them takes a tenth of a second.</summary>
-    public static TrustAnchors OfSystem() => new(SystemAuthorities.Read(Environment.GetEnvironmentVariable));
+    /// <summary>The machine's, for servers outside the cluster. The first call reads them, which takes a tenth of a second.</summary>
+    public static TrustAnchors OfSystem() => OfMachine.Value;
+
+    public TrustAnchors With(X509Certificate2Collection others) => new([.. authorities, .. others]);
 
     /// <summary>Whoever is connected to must show a certificate of these, for the name by which it was asked for.</summary>
     public SslClientAuthenticationOptions ClientOptions() =>

@@ -1,6 +1,6 @@
 namespace Cpctl.EndToEnd.Tests.Security;
 
-/// <summary>The published program hides the machine's authorities from .NET: it still trusts them, and so do programs that it starts.</summary>
+/// <summary>cpctl hides the machine's authorities from .NET: it still trusts them, and so do programs that it starts.</summary>
 [Collection(SingleNodeCluster.Collection)]
 [Trait("Category", "Nodes")]
 public sealed class SystemAuthoritiesTests(SharedCluster cluster)

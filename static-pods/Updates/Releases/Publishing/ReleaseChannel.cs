@@ -257,9 +257,7 @@ public sealed class ReleaseChannel : IDisposable
             );
         }
 
-        using var machine = new X509Store(StoreName.Root, StoreLocation.LocalMachine, OpenFlags.ReadOnly);
-        authorities.AddRange(machine.Certificates);
-        return new TrustAnchors(authorities);
+        return TrustAnchors.OfSystem().With(authorities);
     }
 
     private static CpctlException Missing(string source) =>
