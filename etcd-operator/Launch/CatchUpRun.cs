@@ -10,15 +10,9 @@ namespace Cpctl.Etcd.Launch;
 internal static class CatchUpRun
 {
     /// <summary>
-    /// The last of a flag counts. Nobody finds this run, so nobody promotes a member that is about to stop; and its log can be read.
+    /// The last of a flag counts. No client finds this run, so nobody promotes a member that is about to stop; and its log can be read.
     /// </summary>
-    private static readonly string[] Overrides =
-    [
-        "--listen-client-urls=https://127.0.0.1:0",
-        "--listen-metrics-urls=",
-        "--log-level=info",
-        "--log-outputs=stderr",
-    ];
+    private static readonly string[] Overrides = ["--listen-client-urls=https://127.0.0.1:0", "--log-level=info", "--log-outputs=stderr"];
 
     /// <summary>
     /// Of etcd 3.4 to 3.7 (etcdserver/server.go). The snapshot is on the disk, and etcd begins the index that the next run builds anyway;
@@ -26,7 +20,7 @@ internal static class CatchUpRun
     /// </summary>
     private static readonly string[] LastMessages = ["restoring mvcc store", "published local member to cluster through raft"];
 
-    /// <summary>Runs etcd until it has the data, and kills it: etcd recovers from that at any point, and the member has no vote yet.</summary>
+    /// <summary>Runs etcd until it has the data, and kills it: etcd recovers from that, and the member has no vote yet.</summary>
     /// <param name="command">etcd and its arguments.</param>
     /// <param name="log">Gets etcd's log.</param>
     /// <returns>Null when the data is there; etcd's exit code when it ended before.</returns>
@@ -34,7 +28,7 @@ internal static class CatchUpRun
     public static async Task<int?> RunAsync(IReadOnlyList<string> command, TextWriter log)
     {
         using var etcd = Process.Start(
-            new ProcessStartInfo(command[0], [.. command.Skip(1), .. Overrides]) { RedirectStandardError = true }
+            new ProcessStartInfo(command[0], Arguments(command)) { RedirectStandardError = true, UseShellExecute = false }
         )!;
         var hasData = false;
         while (!hasData && await etcd.StandardError.ReadLineAsync() is { } line)
@@ -49,4 +43,8 @@ internal static class CatchUpRun
         await etcd.WaitForExitAsync();
         return hasData ? null : etcd.ExitCode;
     }
+
+    /// <summary>etcd refuses to rotate a log that is no file.</summary>
+    private static IEnumerable<string> Arguments(IReadOnlyList<string> command) =>
+        command.Skip(1).Where(argument => !argument.StartsWith("--enable-log-rotation", StringComparison.Ordinal)).Concat(Overrides);
 }

@@ -56,6 +56,18 @@ public sealed class CatchUpRunTests
     }
 
     [Fact]
+    public async Task Launch_LogGoesToARotatedFileAndHasOnlyErrors_Joins()
+    {
+        await using var cluster = await TestCluster.StartAsync("testing", "cp1");
+        var node = cluster.Node("cp2");
+        node.ExtraArguments = ["--log-level=error", $"--log-outputs={cluster.Scratch("etcd.log")}", "--enable-log-rotation=true"];
+
+        await cluster.JoinAsync("cp2", cluster.Client("cp1"));
+
+        Assert.Contains(SecondRun, node.Process.Log, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task Launch_EtcdEndsInTheFirstRun_EndsWithItsCodeAndWords()
     {
         await using var cluster = await TestCluster.StartAsync("testing", "cp1");

@@ -42,6 +42,9 @@ internal sealed class TestMember(string directory, string name, EtcdRelease rele
     /// </summary>
     internal int SnapshotCount { get; init; } = new EtcdSpec().SnapshotCount;
 
+    /// <summary>As spec.etcd.extraArgs, for the next launch.</summary>
+    internal IReadOnlyList<string> ExtraArguments { get; set; } = [];
+
     /// <summary>The release of the next launch.</summary>
     internal EtcdRelease Release { get; set; } = release;
 
@@ -74,6 +77,7 @@ internal sealed class TestMember(string directory, string name, EtcdRelease rele
                 $"--peer-trusted-ca-file={certificates.Authority}",
                 $"--peer-cert-file={certificates.Certificate("member")}",
                 $"--peer-key-file={certificates.Key("member")}",
+                .. ExtraArguments,
             ])
         );
         return Process;
