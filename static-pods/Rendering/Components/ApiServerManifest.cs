@@ -94,7 +94,8 @@ internal static class ApiServerManifest
         flags["service-cluster-ip-range"] = spec.Networking.ServiceSubnet;
 
         // Without shutdown-send-retry-after: with it, every kept connection that is used while the server drains waits for 5 s instead of
-        // one second, and rarely even that.
+        // one second, and rarely even that. Without shutdown-watch-termination-grace-period: the server would exit a minute sooner, but
+        // answer 503 to watches that are opened again on their connection.
         flags["shutdown-delay-duration"] = spec.ApiServer.ShutdownDelayDuration;
         flags["event-ttl"] = spec.ApiServer.EventTTL;
         flags["max-requests-inflight"] = Text(spec.ApiServer.MaxRequestsInflight);
