@@ -12,6 +12,9 @@ internal sealed record RolloutMeasurement(string What, TimeSpan Took, LoadReport
 {
     private static readonly TimeSpan Rest = TimeSpan.FromSeconds(10);
 
+    /// <summary>Per second. Fewer than were asked for when the load alone is too much for the machine.</summary>
+    public double EtcdWritesAtRest => AtRest.Etcd.Requests / Rest.TotalSeconds;
+
     /// <summary>Starts clients, lets them work for a while, makes the change, and verifies what they wrote.</summary>
     /// <param name="nodes">Those that the clients use.</param>
     /// <param name="balancer">The load balancer's address; null for none.</param>

@@ -15,6 +15,7 @@ internal sealed class RolloutReport(TextWriter writer, Toolchain toolchain)
         var (during, rest) = (measured.During, measured.AtRest);
         writer.WriteLine();
         writer.WriteLine($"{nodes} node(s), {measured.What}: {measured.Took.TotalSeconds:0.0} s");
+        writer.WriteLine($"  before the change, etcd took {measured.EtcdWritesAtRest:0} writes/s");
         writer.WriteLine("  way                      requests  again  failed   longest gap of reads      of writes   (at rest)");
         foreach (var (route, before) in during.Api.Zip(rest.Api))
         {
