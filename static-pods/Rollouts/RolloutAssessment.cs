@@ -19,12 +19,7 @@ public static class RolloutAssessment
         var progressing = status?.Conditions.FirstOrDefault(condition => condition.Type == ConditionTypes.Progressing);
         var spec = status?.Conditions.FirstOrDefault(condition => condition.Type == ConditionTypes.SpecValid);
         var (phase, reason) =
-            PendingGeneration(controlPlane) is { } generation
-                ? (
-                    RolloutPhase.Pending,
-                    $"generation {generation} of the spec has no revision "
-                        + $"yet{(progressing is { Reason: ConditionReasons.RevisionPending, Message: { } message } ? $" ({message})" : "")}"
-                )
+            PendingGeneration(controlPlane) is { } generation ? (RolloutPhase.Pending, WhyPending(generation, progressing))
             : spec?.Status == ConditionStatus.False ? (RolloutPhase.Failed, $"the spec gets no revision: {spec.Message}")
             : (PhaseOf(progressing), progressing?.Message ?? "no operator has reported yet");
         var latest = status?.LatestRevision;
@@ -60,6 +55,15 @@ public static class RolloutAssessment
         controlPlane.Status?.ObservedGeneration is { } seen && seen >= (controlPlane.Metadata.Generation ?? 0)
             ? null
             : controlPlane.Metadata.Generation ?? 0;
+
+    /// <summary>The operator's message may say the same, and why.</summary>
+    private static string WhyPending(long generation, Condition? progressing)
+    {
+        var pending = $"generation {generation} of the spec has no revision yet";
+        return progressing is not { Reason: ConditionReasons.RevisionPending, Message: { } message } ? pending
+            : message.StartsWith(pending, StringComparison.Ordinal) ? message
+            : $"{pending} ({message})";
+    }
 
     private static bool IsHeld(ControlPlane controlPlane, DateTimeOffset now) =>
         PauseAnnotation.IsRolloutPaused(controlPlane) || UpdateGate.ForRollout(controlPlane, done: 0, now) is RolloutStep.Paused;

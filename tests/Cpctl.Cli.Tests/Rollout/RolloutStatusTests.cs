@@ -83,6 +83,18 @@ public sealed class RolloutStatusTests : IDisposable
         Assert.Equal(expected, (string?)_simulation.Json["phase"]);
     }
 
+    [Theory]
+    [InlineData("generation 2 of the spec has no revision yet: no key", "generation 2 of the spec has no revision yet: no key")]
+    [InlineData("revision 5 was deleted", "generation 2 of the spec has no revision yet (revision 5 was deleted)")]
+    public async Task Show_PendingGeneration_SaysSoOnce(string message, string expected)
+    {
+        _simulation.Put("RevisionPending", "True", message, latest: 5, generation: 2);
+
+        await ShowAsync(OutputFormat.Json);
+
+        Assert.Equal(expected, (string?)_simulation.Json["reason"]);
+    }
+
     [Fact]
     public async Task Show_ConditionIsOlderThanWhatANodeIsTold_IsNotComplete()
     {
