@@ -59,16 +59,18 @@ internal sealed class LaunchedProcess : IAsyncDisposable
         await ExitCodeAsync(TimeSpan.FromSeconds(20));
     }
 
+    /// <summary>At once: looking for its children first would give other members time to write what a test wants lost.</summary>
     internal async Task KillAsync()
     {
-        _process.Kill(entireProcessTree: true);
+        _process.Kill();
         await ExitCodeAsync(TimeSpan.FromSeconds(10));
     }
 
     public async ValueTask DisposeAsync()
     {
-        if (!_process.HasExited)
-            await KillAsync();
+        // A launcher may have a catch-up run.
+        _process.Kill(entireProcessTree: true);
+        await ExitCodeAsync(TimeSpan.FromSeconds(10));
 
         Running.TryRemove(_process.Id, out _);
         _process.Dispose();
