@@ -11,6 +11,11 @@ internal static class SharedLibraries
         var result = await new Command("ldd", program).RunAsync(cancellationToken);
         if (result.ExitCode != 0)
             return [];
+
+        // ldd says so also of Go's position-independent programs, which need no library but are started by the loader.
+        if (result.Output.Contains("statically linked", StringComparison.Ordinal))
+            return [.. (await OfAsync("/bin/sh", cancellationToken)).Where(file => file.Target.Contains("/ld-", StringComparison.Ordinal))];
+
         // "libc.so.6 => /lib/x86_64-linux-gnu/libc.so.6 (0x…)", or "/lib64/ld-linux-x86-64.so.2 (0x…)" for the loader.
         return
         [
