@@ -7,7 +7,7 @@ namespace Cpctl.Dev.Benchmarks.Measuring;
 /// <param name="Program">agent or operator.</param>
 /// <param name="PssMebibytes">Proportional set size: pages shared with other processes are divided among them.</param>
 /// <param name="RssMebibytes">Resident set size.</param>
-/// <param name="CpuPercent">Of one core.</param>
+/// <param name="CpuPercent">Of one core, with the programs that it runs.</param>
 internal sealed record ProcessCost(string Program, double PssMebibytes, double RssMebibytes, double CpuPercent)
 {
     private const int MeasuredSeconds = 30;
@@ -19,7 +19,7 @@ internal sealed record ProcessCost(string Program, double PssMebibytes, double R
         for program in agent operator; do
           pids=$(pgrep -f "cpctl $program" | head -1)
           [ -n "$pids" ] || continue
-          echo "$program $pids $(awk '/^Pss:/{p=$2} /^Rss:/{r=$2} END{print p, r}' /proc/$pids/smaps_rollup) $(awk '{print $14 + $15}' /proc/$pids/stat)"
+          echo "$program $pids $(awk '/^Pss:/{p=$2} /^Rss:/{r=$2} END{print p, r}' /proc/$pids/smaps_rollup) $(awk '{print $14 + $15 + $16 + $17}' /proc/$pids/stat)"
         done
         """;
 
