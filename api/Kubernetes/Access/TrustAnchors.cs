@@ -26,6 +26,10 @@ public sealed class TrustAnchors(X509Certificate2Collection authorities)
     /// <summary>The machine's, for servers outside the cluster. The first call reads them, which takes a tenth of a second.</summary>
     public static TrustAnchors OfSystem() => OfMachine.Value;
 
+    /// <param name="pem">Null for the machine's.</param>
+    /// <exception cref="CryptographicException">No PEM.</exception>
+    public static TrustAnchors FromPemOrSystem(string? pem) => pem is null ? OfSystem() : FromPem(pem);
+
     public TrustAnchors With(X509Certificate2Collection others) => new([.. authorities, .. others]);
 
     /// <summary>Whoever is connected to must show a certificate of these, for the name by which it was asked for.</summary>

@@ -128,6 +128,7 @@ internal sealed class ApiTransport : IDisposable
         new()
         {
             SslOptions = TlsFor(access),
+            ConnectCallback = (context, cancellationToken) => TcpConnector.ConnectAsync(context.DnsEndPoint, cancellationToken),
             ConnectTimeout = options.ConnectTimeout,
             UseCookies = false,
             UseProxy = access.Proxy is not null,
@@ -145,9 +146,7 @@ internal sealed class ApiTransport : IDisposable
 
     private static SslClientAuthenticationOptions TlsFor(ClusterAccess access)
     {
-        var options = (
-            access.AuthorityPem is { } authorities ? TrustAnchors.FromPem(authorities) : TrustAnchors.OfSystem()
-        ).ClientOptions();
+        var options = TrustAnchors.FromPemOrSystem(access.AuthorityPem).ClientOptions();
         if (access.SkipTlsVerification)
             options.RemoteCertificateValidationCallback = (_, _, _, _) => true;
 

@@ -14,8 +14,10 @@ internal sealed class StatusHandler(CliServices services, string? kubeconfig)
 {
     public async Task<int> RunAsync(OutputFormat format, CancellationToken cancellationToken)
     {
+        // Most of the time goes into preparing TLS and JSON, once for each kind of request: side by side, another core shares it.
+        var local = Task.Run(() => LocalAsync(cancellationToken), cancellationToken);
         var report = await new ApiOrAgent(services, kubeconfig).AskAsync(
-            api => FromApiAsync(api, cancellationToken),
+            api => FromApiAsync(api, local, cancellationToken),
             StatusAssessment.OfNode,
             cancellationToken
         );
@@ -26,12 +28,12 @@ internal sealed class StatusHandler(CliServices services, string? kubeconfig)
         return (int)(report.Health == Health.Healthy ? ExitCode.Done : ExitCode.Failed);
     }
 
-    private async Task<StatusReport> FromApiAsync(KubernetesClient api, CancellationToken cancellationToken)
+    private async Task<StatusReport> FromApiAsync(KubernetesClient api, Task<NodeReport?> local, CancellationToken cancellationToken)
     {
+        var nodes = Task.Run(() => api.ListAllAsync(ResourceTypes.ControlPlaneNodes, null, null, cancellationToken), cancellationToken);
         var controlPlane = await new RolloutObjects(api).ControlPlaneAsync(cancellationToken);
-        var nodes = await api.ListAllAsync(ResourceTypes.ControlPlaneNodes, null, null, cancellationToken);
         var silence = await new RenewalCheck(api, services.Console, services.Time).ProblemAsync(controlPlane, cancellationToken);
-        return StatusAssessment.OfCluster(controlPlane, nodes, services.Time.GetUtcNow(), silence, await LocalAsync(cancellationToken));
+        return StatusAssessment.OfCluster(controlPlane, await nodes, services.Time.GetUtcNow(), silence, await local);
     }
 
     /// <summary>

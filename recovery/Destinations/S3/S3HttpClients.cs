@@ -20,7 +20,7 @@ internal sealed class S3HttpClients(HttpMessageHandler handler) : HttpClientFact
 
             // Redirects are answers for people: another region, another host. Nothing signed for one is good for the other.
             AllowAutoRedirect = false,
-            SslOptions = (authorities is null ? TrustAnchors.OfSystem() : TrustAnchors.FromPem(authorities)).ClientOptions(),
+            SslOptions = TrustAnchors.FromPemOrSystem(authorities).ClientOptions(),
         };
 
     public override HttpClient CreateHttpClient(IClientConfig clientConfig) => _http;
