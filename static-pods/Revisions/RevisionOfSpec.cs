@@ -98,6 +98,9 @@ internal sealed class RevisionOfSpec(ClusterFacts facts, Func<IReadOnlyList<Cont
         return pools;
     }
 
+    /// <summary>The clause for a spec that is newer than the newest revision.</summary>
+    internal static string Pending(long? generation) => $"generation {generation} of the spec has no revision yet";
+
     /// <summary>Why the newest revision is not that of the spec, as a clause; null when it is.</summary>
     /// <param name="controlPlane">As for <see cref="Render"/>.</param>
     /// <param name="latest">The newest revision that exists; null while there is none.</param>
@@ -110,8 +113,7 @@ internal sealed class RevisionOfSpec(ClusterFacts facts, Func<IReadOnlyList<Cont
         {
             return (latest?.Number ?? 0) < told ? $"revision {told} was deleted and has not been recreated yet{why}"
                 : latest is null ? $"there is no revision yet{why}"
-                : Render(controlPlane, latest, files).Hash != latest.Content.Hash
-                    ? $"generation {controlPlane.Metadata.Generation} of the spec has no revision yet{why}"
+                : Render(controlPlane, latest, files).Hash != latest.Content.Hash ? Pending(controlPlane.Metadata.Generation) + why
                 : null;
         }
         catch (Exception e) when (e is not OperationCanceledException)

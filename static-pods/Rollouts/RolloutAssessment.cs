@@ -2,6 +2,7 @@ using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Contract.Text;
 using Cpctl.StaticPods.Nodes;
 using Cpctl.StaticPods.Rendering;
+using Cpctl.StaticPods.Revisions;
 using Cpctl.StaticPods.Status;
 
 namespace Cpctl.StaticPods.Rollouts;
@@ -59,7 +60,7 @@ public static class RolloutAssessment
     /// <summary>The operator's message may say the same, and why.</summary>
     private static string WhyPending(long generation, Condition? progressing)
     {
-        var pending = $"generation {generation} of the spec has no revision yet";
+        var pending = RevisionOfSpec.Pending(generation);
         return progressing is not { Reason: ConditionReasons.RevisionPending, Message: { } message } ? pending
             : message.StartsWith(pending, StringComparison.Ordinal) ? message
             : $"{pending} ({message})";
