@@ -15,14 +15,12 @@ internal sealed class Wakeup(TimeProvider time)
     /// <summary>Returns after <paramref name="pause"/>, or when set.</summary>
     public async Task PauseAsync(TimeSpan pause, CancellationToken cancellationToken)
     {
-        try
-        {
-            await _set.Task.WaitAsync(pause, time, cancellationToken);
-        }
-        catch (TimeoutException)
-        {
+        // A pause usually runs out, and an exception for that costs more than the turn that follows.
+        var set = _set.Task;
+        await set.WaitAsync(pause, time, cancellationToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        cancellationToken.ThrowIfCancellationRequested();
+        if (!set.IsCompleted)
             return;
-        }
 
         lock (_gate)
             _set = New();
