@@ -21,6 +21,7 @@ internal sealed class NodePreparation(
 ) : INodePreparation
 {
     private readonly OwnSigners _own = new(paths);
+    private readonly LaunchPrograms _programs = new(paths);
 
     public KeysStatus? Keys { get; private set; }
 
@@ -35,7 +36,7 @@ internal sealed class NodePreparation(
         // The kubelet makes it for everybody to read when it starts this agent. etcd keeps a mode that is there.
         NodeDirectory.Ensure(paths.EtcdDataDirectory, FileModes.SecretDirectory);
         await RenewAsync(asked: null, RevisionKeys.Of(target)?.Generation ?? 0, cancellationToken);
-        LaunchPrograms.Publish(paths, LaunchPrograms.OfThisProcess());
+        _programs.Publish(LaunchPrograms.OfThisProcess());
     }
 
     public Task RenewCertificatesAsync(CertificateRenewal? asked, CancellationToken cancellationToken) =>

@@ -7,7 +7,7 @@ namespace Cpctl.StaticPods.Agent.Execution;
 /// Puts this program, its loader and its libraries on the host: for the machine service, and for etcd-launch, which must run in etcd's
 /// container, whose image has no libc.
 /// </summary>
-internal static class LaunchPrograms
+internal sealed class LaunchPrograms(NodePaths paths)
 {
     /// <summary>As ld-linux-x86-64.so.2 and ld-linux-aarch64.so.1.</summary>
     private const string LoaderPrefix = "ld-linux";
@@ -24,6 +24,8 @@ internal static class LaunchPrograms
         "libstdc++.so",
         "libz.so",
     ];
+
+    private readonly Dictionary<string, (FileState Source, FileState Target)> _published = new(StringComparer.Ordinal);
 
     /// <summary>
     /// Name below bin/ and source of each file; empty unless this process is a program of its own (in tests it is the runtime's).
@@ -52,16 +54,34 @@ internal static class LaunchPrograms
         return files;
     }
 
-    /// <summary>Replaces each file that differs, by rename: a running launcher keeps the file it was started from.</summary>
-    public static void Publish(NodePaths paths, IReadOnlyDictionary<string, string> files)
+    /// <summary>
+    /// Replaces each file that differs, by rename: a running launcher keeps the file it was started from. Files that nobody has touched
+    /// since the last call are not read again, which would take each node half a second in every rollout.
+    /// </summary>
+    public void Publish(IReadOnlyDictionary<string, string> files)
     {
         foreach (var (name, source) in files)
-            AtomicFile.Copy(source, Path.Combine(paths.BinDirectory, name), FileModes.PublicDirectory);
+        {
+            var target = Path.Combine(paths.BinDirectory, name);
+            if (_published.TryGetValue(name, out var known) && known == (FileState.Of(source), FileState.Of(target)))
+                continue;
+
+            AtomicFile.Copy(source, target, FileModes.PublicDirectory);
+            _published[name] = (FileState.Of(source), FileState.Of(target));
+        }
     }
 
     private static string? PathOf(string line)
     {
         var start = line.IndexOf('/', StringComparison.Ordinal);
         return start < 0 ? null : line[start..];
+    }
+
+    private sealed record FileState(long Length, DateTime Written, UnixFileMode Mode)
+    {
+        public static FileState Of(string path) =>
+            new FileInfo(path) is { Exists: true } file
+                ? new(file.Length, file.LastWriteTimeUtc, file.UnixFileMode)
+                : new(-1, default, default);
     }
 }

@@ -26,6 +26,7 @@ internal sealed class WorkerPreparation(
 ) : INodePreparation
 {
     private readonly WorkerTrust _trust = new(client, paths);
+    private readonly LaunchPrograms _programs = new(paths);
 
     /// <summary>What its components were started with, not what lies on its disk.</summary>
     public KeysStatus? Keys => committed() is { } revision ? RevisionKeys.Of(revision) : null;
@@ -35,7 +36,7 @@ internal sealed class WorkerPreparation(
     public Task PrepareAsync(TargetRevision target, CancellationToken cancellationToken)
     {
         SettingsFile.Write(target, paths);
-        LaunchPrograms.Publish(paths, LaunchPrograms.OfThisProcess());
+        _programs.Publish(LaunchPrograms.OfThisProcess());
         return RenewAsync(RevisionKeys.Of(target)?.KeyRing(RotationName.Cluster), cancellationToken);
     }
 

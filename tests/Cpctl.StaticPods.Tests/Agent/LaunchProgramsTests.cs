@@ -41,14 +41,50 @@ public sealed class LaunchProgramsTests : IDisposable
         var paths = new NodePaths(_root.FullName);
         var source = Path.Combine(_root.FullName, "program");
         File.WriteAllText(source, "one");
-        LaunchPrograms.Publish(paths, new Dictionary<string, string> { ["lib/libc.so.6"] = source });
+        new LaunchPrograms(paths).Publish(new Dictionary<string, string> { ["lib/libc.so.6"] = source });
         File.WriteAllText(source, "two");
 
-        LaunchPrograms.Publish(paths, new Dictionary<string, string> { ["lib/libc.so.6"] = source });
+        new LaunchPrograms(paths).Publish(new Dictionary<string, string> { ["lib/libc.so.6"] = source });
 
         var published = Path.Combine(paths.BinDirectory, "lib/libc.so.6");
         Assert.Equal("two", File.ReadAllText(published));
         Assert.Equal(FileModes.PublicDirectory, File.GetUnixFileMode(published));
+    }
+
+    [Theory]
+    [InlineData("deleted")]
+    [InlineData("truncated")]
+    [InlineData("overwritten")]
+    [InlineData("not executable")]
+    public void Publish_AgainAfterTheCopyWasDamaged_PutsItBack(string damage)
+    {
+        var paths = new NodePaths(_root.FullName);
+        var (source, published) = (Path.Combine(_root.FullName, "program"), Path.Combine(paths.BinDirectory, "cpctl"));
+        var files = new Dictionary<string, string> { ["cpctl"] = source };
+        var programs = new LaunchPrograms(paths);
+        File.WriteAllText(source, "one");
+        programs.Publish(files);
+        var later = File.GetLastWriteTimeUtc(published).AddSeconds(1);
+        switch (damage)
+        {
+            case "deleted":
+                File.Delete(published);
+                break;
+            case "truncated":
+                File.WriteAllText(published, "");
+                break;
+            case "overwritten":
+                File.WriteAllText(published, "two");
+                File.SetLastWriteTimeUtc(published, later);
+                break;
+            default:
+                File.SetUnixFileMode(published, FileModes.Secret);
+                break;
+        }
+
+        programs.Publish(files);
+
+        Assert.Equal(("one", FileModes.PublicDirectory), (File.ReadAllText(published), File.GetUnixFileMode(published)));
     }
 
     public void Dispose() => _root.Delete(recursive: true);
