@@ -16,6 +16,7 @@ internal sealed class DatabaseInspection : IBoltVisitor
     private readonly List<BucketUse> _buckets = [];
     private readonly List<MemberInfo> _members = [];
     private readonly List<string> _modes = [];
+    private readonly bool _followsKeys;
     private Crc32C _hash;
     private string _bucket = "";
     private long _entries;
@@ -24,16 +25,24 @@ internal sealed class DatabaseInspection : IBoltVisitor
     private long _compactRevision;
     private ReleaseVersion? _writtenFor;
 
-    private DatabaseInspection() { }
+    private DatabaseInspection(bool followsKeys) => _followsKeys = followsKeys;
 
     /// <summary>Damage is part of the report. Memory is some 45 bytes for each present key and a megabyte or two beside it.</summary>
     /// <exception cref="InvalidDataException">It is no bbolt database at all: both meta pages are broken.</exception>
     /// <exception cref="IOException">Its beginning can't be read.</exception>
-    public static DatabaseReport Run(IByteSource file, CancellationToken cancellationToken)
+    public static DatabaseReport Run(IByteSource file, CancellationToken cancellationToken) =>
+        Run(file, followsKeys: true, cancellationToken);
+
+    /// <summary>The same checks in memory that does not grow with the keys: the report counts no present keys and names none.</summary>
+    /// <inheritdoc cref="Run(IByteSource, CancellationToken)" path="/exception"/>
+    public static DatabaseReport RunWithoutKeyStatistics(IByteSource file, CancellationToken cancellationToken) =>
+        Run(file, followsKeys: false, cancellationToken);
+
+    private static DatabaseReport Run(IByteSource file, bool followsKeys, CancellationToken cancellationToken)
     {
         var meta = BoltMeta.Read(file);
         var damage = new DamageList(meta.PageSize);
-        var inspection = new DatabaseInspection();
+        var inspection = new DatabaseInspection(followsKeys);
         var walk = new BoltWalk(file, meta, inspection, damage);
         walk.Run(cancellationToken);
         foreach (var missing in RequiredBuckets.Missing(inspection._buckets.Select(bucket => bucket.Name).Append(inspection._bucket)))
@@ -63,7 +72,9 @@ internal sealed class DatabaseInspection : IBoltVisitor
             case KeyBucket:
                 var revision = StoredKey.Parse(key);
                 _revision = revision.Main;
-                _keys.Add(revision, StoredPair.Parse(value));
+                var pair = StoredPair.Parse(value);
+                if (_followsKeys)
+                    _keys.Add(revision, pair);
                 break;
             case "members":
                 _members.Add(StoredMember.Parse(key, value));

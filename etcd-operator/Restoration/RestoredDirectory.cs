@@ -101,11 +101,14 @@ public static class RestoredDirectory
     private static void Check(string path, FirstMember member, RestoredContent expected, CancellationToken cancellationToken)
     {
         using var file = new FileBytes(Path.Combine(path, "member", "snap", "db"));
-        var report = DatabaseInspection.Run(file, cancellationToken);
+        var report = DatabaseInspection.RunWithoutKeyStatistics(file, cancellationToken);
+
+        // A restored database has one write of each key.
+        var keys = report.Buckets.FirstOrDefault(bucket => bucket.Name == DatabaseInspection.KeyBucket)?.Entries;
         var owner = LogMetadata.TryRead(path);
         if (
             !report.IsIntact
-            || report.Keys != expected.Keys
+            || keys != expected.Keys
             || report.CompactRevision != expected.Revision
             || report.Members.Count != 1
             || report.Members[0].Id != member.MemberId
@@ -114,7 +117,7 @@ public static class RestoredDirectory
         {
             throw new IOException(
                 $"the data that was written to {path} is damaged "
-                    + $"({(report.IsIntact ? $"{report.Keys} keys of {expected.Keys}" : report.Damage[0].What)}): check the disk"
+                    + $"({(report.IsIntact ? $"{keys} keys of {expected.Keys}" : report.Damage[0].What)}): check the disk"
             );
         }
     }
