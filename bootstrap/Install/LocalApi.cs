@@ -18,13 +18,23 @@ public static class LocalApi
         new(NodeAdministrator.Access(paths, time).WithEndpoints([Url]), time, NullLogger.Instance);
 
     /// <summary>Null when the server is ready, else why not.</summary>
-    public static async Task<string?> FaultAsync(IKubernetesClient api, CancellationToken cancellationToken)
+    public static Task<string?> FaultAsync(IKubernetesClient api, CancellationToken cancellationToken) =>
+        FaultAsync(api, "/readyz", cancellationToken);
+
+    /// <summary>
+    /// Null when the server is ready, or lacks only Kubernetes' default roles: a new cluster's takes seconds to create them one by one, and
+    /// its first administrator needs none.
+    /// </summary>
+    internal static Task<string?> FaultForAdministratorAsync(IKubernetesClient api, CancellationToken cancellationToken) =>
+        FaultAsync(api, "/readyz?exclude=poststarthook/rbac/bootstrap-roles", cancellationToken);
+
+    private static async Task<string?> FaultAsync(IKubernetesClient api, string path, CancellationToken cancellationToken)
     {
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         limit.CancelAfter(LookLimit);
         try
         {
-            await api.GetRawAsync("/readyz", limit.Token);
+            await api.GetRawAsync(path, limit.Token);
             return null;
         }
         catch (KubernetesApiException e)

@@ -21,8 +21,17 @@ internal static class LeavingStep
             wait ??= step;
         }
 
-        return wait;
+        return wait ?? FromBootstrap(view);
     }
+
+    /// <summary>
+    /// The temporary member gives up leadership as soon as another can lead, while the API server still stores in it. During a transfer the
+    /// leader refuses a write at once, but one that a follower forwards is lost, and its client waits seven seconds for the error.
+    /// </summary>
+    private static MembershipStep.MoveLeader? FromBootstrap(ClusterView view) =>
+        view.Leader is { } leader && IsBootstrap(leader) && view.SuccessorOf(leader.Id) is { } successor
+            ? new(leader.Id, successor.Id, "the temporary member leaves soon")
+            : null;
 
     private static string? ReasonToLeave(
         ObservedMember member,

@@ -6,7 +6,7 @@ using Cpctl.StaticPods.Rendering;
 
 namespace Cpctl.Bootstrap.Install.Phases;
 
-/// <summary>Leads port 6443 to the first API server, unless a later one has it already, and waits until the API is ready.</summary>
+/// <summary>Leads port 6443 to the first API server, unless a later one has it already, and waits until the API takes objects.</summary>
 public sealed class ApiServerPhase(Installation installation, IApiServerSlots slots) : IPhase
 {
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(5);
@@ -33,7 +33,7 @@ public sealed class ApiServerPhase(Installation installation, IApiServerSlots sl
             "the API server to be ready",
             Limit,
             async token =>
-                await LocalApi.FaultAsync(installation.Api, token) is not { } fault ? null
+                await LocalApi.FaultForAdministratorAsync(installation.Api, token) is not { } fault ? null
                 : installation.IsHandedOver ? fault
                 : await pod.DescribeAsync(podName, token),
             progress.Say,

@@ -1,4 +1,5 @@
 using Cpctl.Api.Kubernetes.Resilience;
+using Cpctl.Api.Node;
 using Cpctl.Bootstrap.Kubelets;
 using Cpctl.Bootstrap.Sequence;
 using Cpctl.Etcd.Client;
@@ -46,6 +47,7 @@ public sealed class EtcdPhase(Installation installation) : IPhase
         try
         {
             await temporary.AddLearnerAsync(EtcdUrls.Peer(installation.Record.NodeIp), cancellationToken);
+            installation.Journal.Append(Name, "learner", JournalState.Done);
         }
         catch (EtcdException)
         {

@@ -95,6 +95,7 @@ internal sealed class NodeEtcd : INodeEtcd, IDisposable
             HasOtherVoters = id is { } self && _view.SuccessorOf(self) is not null,
             Backends = [.. Backends(id)],
             Gate = id is { } member ? QuorumGate.MayRestart(_view, member, hints.AllowOutage) : GateDecision.Allow("it is not a member"),
+            BootstrapMemberLeads = _view.Leader?.Info.Name == MembershipRequests.BootstrapName,
             BootstrapMemberIsGone = BootstrapLeftovers.IsGone(_view, _node),
         };
     }

@@ -27,6 +27,12 @@ internal static class ApiServerSteps
         return node.OldManifestsOf(pod).FirstOrDefault() is { } old ? new ApplyStep.RemoveManifest(old.PodName) : null;
     }
 
+    /// <summary>The wait for the target's API server while it runs and is not healthy; null also when it has yet to be started.</summary>
+    public static ApplyStep? Unready(NodeObservation node) =>
+        node.Target.Pod(ComponentNames.ApiServer) is { } pod && node.IsWritten(pod) && node.RunOf(pod) is not null
+            ? InPlaceSteps.Settling(node, pod)
+            : null;
+
     private static ApplyStep Starting(NodeObservation node, TargetPod pod)
     {
         // Somebody changed our file: put back without taking it away, for it may be the only one.

@@ -55,11 +55,16 @@ internal sealed record EtcdFacts
     /// <summary>Where other voters that are healthy serve clients, the leader first: who could stand in for this member.</summary>
     public IReadOnlyList<string> Backends { get; init; } = [];
 
+    public bool IsHealthyVoter => Health.IsHealthy && State == MemberState.Voter;
+
     /// <summary>It serves, and nobody could stand in for it: requests wait from the moment it stops.</summary>
-    public bool ServesAlone => Health.IsHealthy && State == MemberState.Voter && Backends.Count == 0;
+    public bool ServesAlone => IsHealthyVoter && Backends.Count == 0;
 
     /// <summary>Whether the member may go down now.</summary>
     public GateDecision Gate { get; init; } = GateDecision.Refuse("not asked");
+
+    /// <summary>The temporary member of a first install is the leader.</summary>
+    public bool BootstrapMemberLeads { get; init; }
 
     /// <summary>The temporary member of a first install is gone from the list of a quorum.</summary>
     public bool BootstrapMemberIsGone { get; init; }

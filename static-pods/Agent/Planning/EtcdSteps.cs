@@ -202,7 +202,7 @@ internal static class EtcdSteps
     private static string? OwnerOf(NodeObservation node) =>
         node.LiveRunsOf(ComponentNames.Etcd).Where(run => run.IsRunning).MinBy(run => run.RunningSince)?.PodName;
 
-    private static ApplyStep.Wait? Settling(NodeObservation node, TargetPod pod)
+    private static ApplyStep? Settling(NodeObservation node, TargetPod pod)
     {
         if (node.RunOf(pod) is null)
             return Waits.ForComponent(ComponentNames.Etcd, $"{pod.PodName} has not started yet");
@@ -211,8 +211,9 @@ internal static class EtcdSteps
                 ? Waits.ForComponent(ComponentNames.Etcd, $"{pod.PodName} is not healthy: {node.Etcd.Health.Message}")
             : node.Etcd.State == MemberState.Learner
                 ? Waits.ForOthers("the operator has not promoted this node's learner yet", ComponentNames.Etcd)
-            : node.Failover == EtcdFailoverState.Temporary
-                ? Waits.ForOthers("the API server still stores in the temporary etcd", ComponentNames.Etcd)
-            : null;
+            : node.Failover != EtcdFailoverState.Temporary ? null
+            : node.Etcd.BootstrapMemberLeads
+                ? Waits.ForOthers("the operator has not moved leadership away from the temporary etcd yet", ComponentNames.Etcd)
+            : ApiServerSteps.Unready(node) ?? Waits.ForOthers("the API server still stores in the temporary etcd", ComponentNames.Etcd);
     }
 }

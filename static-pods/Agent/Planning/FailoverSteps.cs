@@ -27,14 +27,12 @@ internal static class FailoverSteps
             ? new ApplyStep.OpenFailover(node.Etcd.Backends)
             : null;
 
-    /// <returns>
-    /// Null when it is closed already. A first install's stays open until the node's own member has a vote: nobody else has the data.
-    /// </returns>
+    /// <returns>Null when it is closed already, or is a first install's and has to stay.</returns>
     public static ApplyStep? Close(NodeObservation node) =>
         node.Failover switch
         {
             EtcdFailoverState.Closed => null,
-            EtcdFailoverState.Temporary when node.Etcd is not { State: MemberState.Voter, Health.IsHealthy: true } => null,
+            EtcdFailoverState.Temporary when !MayLeaveTemporary(node) => null,
             _ => new ApplyStep.CloseFailover(),
         };
 
@@ -42,6 +40,14 @@ internal static class FailoverSteps
     /// Closes it when this node's etcd is as wanted, or the node is no member any more: then it must not write through others.
     /// </summary>
     public static ApplyStep? CloseWhenDone(NodeObservation node) => !IsMember(node) || IsBack(node) ? Close(node) : null;
+
+    /// <summary>
+    /// Not before the node's own member has a vote: nobody else has the data. And right after the controller manager got its manifest:
+    /// the kubelet asks the API server before it starts a pod, and would wait a second while that connects again. A temporary member that
+    /// has left is nothing to wait in.
+    /// </summary>
+    private static bool MayLeaveTemporary(NodeObservation node) =>
+        node.Etcd.IsHealthyVoter && (node.ManifestsOf(ComponentNames.ControllerManager).Any() || node.Etcd.BootstrapMemberIsGone);
 
     private static bool IsMember(NodeObservation node) =>
         !node.IsLeaving && node.Etcd.State is not (MemberState.NotListed or MemberState.Invited or MemberState.Foreign);

@@ -36,9 +36,11 @@ internal static class StartingSteps
             // Its successor is a matter of handing over, not of starting.
             ComponentNames.Agent => node.SelfPodName is not null,
 
-            // While it starts, it ends at the first write that fails, and some do when the API server leaves the temporary etcd. Its
-            // successor would wait 15 s for the lease.
-            ComponentNames.ControllerManager when node.Failover == EtcdFailoverState.Temporary => false,
+            // While it starts, it ends at the first write that fails, and its successor waits 15 s for the lease. Writes fail when etcd's
+            // leader changes, and when the API server leaves the temporary etcd, which it does in the turn after this step.
+            ComponentNames.ControllerManager when node.Failover == EtcdFailoverState.Temporary => node.Etcd
+                is { IsHealthyVoter: true, BootstrapMemberLeads: false }
+                && ApiServerSteps.Unready(node) is null,
 
             // They exit when this node's API server does not answer within some seconds.
             _ => node.Redirect is not null || IsAboutToServe(node),

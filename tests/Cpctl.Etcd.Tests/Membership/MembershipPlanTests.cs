@@ -85,7 +85,13 @@ public sealed class MembershipPlanTests
     public static TheoryData<string, ClusterView, MembershipRequests, MembershipStep> Leaving =>
         new()
         {
-            { "bootstrap still needed", Of(Bootstrap, Voter(1, BootstrapId)), Requests(Stays(1)), new MembershipStep.Nothing() },
+            { "bootstrap still needed", Of(Voter(BootstrapId), Voter(1)), Requests(Stays(1)), new MembershipStep.Nothing() },
+            {
+                "bootstrap still needed, but not as the leader",
+                Of(Bootstrap, Voter(1, BootstrapId)),
+                Requests(Stays(1)),
+                new MembershipStep.MoveLeader(BootstrapId, 1, "")
+            },
             {
                 "bootstrap leads",
                 Of(Bootstrap, Voter(1, BootstrapId)),

@@ -52,6 +52,17 @@ public sealed class ApplySimulationTests : IDisposable
     }
 
     [Fact]
+    public async Task FirstRevision_AnotherApiServerIsWantedBeforeTheCommit_LeavesTheTemporaryEtcdAndCommitsThatOne()
+    {
+        _node.AfterBootstrap().Offer(ApiServerChanged);
+
+        await _node.ConvergeAsync();
+
+        Assert.Equal((2, EtcdFailoverState.Closed), (_node.State.LastGood, _node.Node.Failover.State));
+        Assert.Empty(_node.Node.Violations);
+    }
+
+    [Fact]
     public async Task FirstRevision_AfterBootstrap_StartsWhatIsMissingBeforeEtcdHasJoined()
     {
         _node.AfterBootstrap();

@@ -159,6 +159,57 @@ public sealed class FailoverStepsTests
         Assert.IsNotType<ApplyStep.Commit>(step);
     }
 
+    [Theory]
+    [InlineData("ready", "follows", "start kube-controller-manager")]
+    [InlineData("ready", "leads", "wait for etcd")]
+    [InlineData("starting", "follows", "wait for kube-apiserver")]
+    [InlineData("ended", "follows", "start kube-controller-manager")]
+    [InlineData("of a corrected revision", "follows", "start kube-controller-manager")]
+    [InlineData("ready", "has left", "close")]
+    [InlineData("starting", "has left", "close")]
+    public void Next_FirstInstallWithAVoter_TheControllerManagerWaitsOnlyForWhatComesByItself(string server, string temporary, string first)
+    {
+        var settled = Observations.Settled;
+        var (manager, api) = (settled.Target.Pod(ComponentNames.ControllerManager)!, settled.Target.Pod(ComponentNames.ApiServer)!);
+        var node = settled with
+        {
+            LastGood = null,
+            Failover = EtcdFailoverState.Temporary,
+            Manifests =
+            [
+                .. settled
+                    .Manifests.Where(manifest => manifest.PodName != manager.PodName)
+                    .Select(manifest =>
+                        manifest.PodName == api.PodName && server == "of a corrected revision"
+                            ? new ManifestFile("kube-apiserver-r1", manifest.Text)
+                            : manifest
+                    ),
+            ],
+            Pods =
+            [
+                .. settled.Pods.Where(run =>
+                    run.PodName != manager.PodName && (run.PodName != api.PodName || server is "ready" or "starting")
+                ),
+            ],
+            Health = new Dictionary<string, PodHealth>(settled.Health, StringComparer.Ordinal)
+            {
+                [api.PodName] = server == "ready" ? PodHealth.Good : PodHealth.Bad("it answers 500"),
+            },
+            Etcd = settled.Etcd with { BootstrapMemberLeads = temporary == "leads", BootstrapMemberIsGone = temporary == "has left" },
+        };
+
+        Assert.Equal(
+            first,
+            ApplyPlan.Next(node) switch
+            {
+                ApplyStep.WriteManifest written => $"start {written.Pod.Component}",
+                ApplyStep.Wait wait => $"wait for {wait.Component}",
+                ApplyStep.CloseFailover => "close",
+                var other => other.ToString(),
+            }
+        );
+    }
+
     /// <summary>As from someone whose installation was interrupted. The restart comes after the commit.</summary>
     [Fact]
     public void Next_FirstInstallWhileAPersonWantsEtcdRestarted_TheApiServerLeavesTheTemporaryEtcdAllTheSame() =>

@@ -89,6 +89,10 @@ internal sealed class SimulatedEtcd(SimulatedNode node) : INodeEtcd
     {
         HasIdentity = true;
         Listed = MemberState.Learner;
+
+        // In a first install the agent asks no component for its health until this file exists.
+        Directory.CreateDirectory(Path.GetDirectoryName(node.Paths.MembershipFile)!);
+        File.WriteAllText(node.Paths.MembershipFile, "{}");
     }
 
     public void MarkStarted() => HasStarted = true;
