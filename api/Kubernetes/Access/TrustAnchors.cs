@@ -26,7 +26,7 @@ public sealed class TrustAnchors(X509Certificate2Collection authorities)
     /// <summary>The machine's, for servers outside the cluster. The first call reads them, which takes a tenth of a second.</summary>
     public static TrustAnchors OfSystem() => OfMachine.Value;
 
-    /// <param name="pem">Null for the machine's.</param>
+    /// <summary>The authorities that a setting names, or the machine's when it names none.</summary>
     /// <exception cref="CryptographicException">No PEM.</exception>
     public static TrustAnchors FromPemOrSystem(string? pem) => pem is null ? OfSystem() : FromPem(pem);
 

@@ -6,8 +6,8 @@ using Cpctl.StaticPods.Agent.Etcd;
 namespace Cpctl.Bootstrap.Install.Phases;
 
 /// <summary>
-/// Waits until the operator has taken the temporary member out of etcd, after moving leadership and proving that the rest serves writes;
-/// then nothing temporary is left on the node. The agent would do the same, had this process died.
+/// Waits until the operator has taken the temporary member out of etcd, after proving that the rest serves writes; then nothing temporary
+/// is left on the node. The agent would do the same, had this process died.
 /// </summary>
 public sealed class HandOverPhase(Installation installation) : IPhase
 {
