@@ -67,7 +67,7 @@ public sealed class ImageArchive(IHost host, ICri cri, NodePaths paths)
         {
             using var stream = File.OpenRead(file);
             using var tar = new TarReader(stream);
-            while (tar.GetNextEntry() is { } entry)
+            while (StrictTar.NextEntry(tar) is { } entry)
             {
                 if (entry is not { Name: "index.json", DataStream: { Length: <= LargestIndex } index })
                     continue;
@@ -78,17 +78,7 @@ public sealed class ImageArchive(IHost host, ICri cri, NodePaths paths)
 
             throw new InvalidDataException("it has no index.json");
         }
-        catch (Exception e)
-            when (e
-                    is IOException
-                        or UnauthorizedAccessException
-                        or InvalidDataException
-                        or FormatException
-                        or JsonException
-                        or ArgumentException
-                        or NotSupportedException
-                        or OverflowException
-            )
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException or InvalidDataException or JsonException)
         {
             throw new CpctlException(
                 ExitCode.BadInput,

@@ -2,6 +2,7 @@ using System.Formats.Tar;
 using System.Globalization;
 using System.IO.Compression;
 using System.Text;
+using Cpctl.Api.Node;
 
 namespace Cpctl.Bootstrap.Support;
 
@@ -69,7 +70,7 @@ internal sealed class SupportArchive : IAsyncDisposable
         await using var plain = new GZipStream(archive, CompressionMode.Decompress, leaveOpen: true);
         await using var tar = new TarReader(plain, leaveOpen: true);
         var (entries, left) = (0, MostFullEntries * mostBytesOfEntry);
-        while (await tar.GetNextEntryAsync(copyData: false, cancellationToken) is { } entry)
+        while (await StrictTar.NextEntryAsync(tar, cancellationToken) is { } entry)
         {
             // A few compressed kilobytes may be gigabytes.
             left -= entry.Length;

@@ -2,6 +2,7 @@ using System.Formats.Tar;
 using System.Globalization;
 using System.Security.Cryptography;
 using System.Text.Json;
+using Cpctl.Api.Node;
 using Cpctl.Etcd.Database;
 using Cpctl.Pki.Signers;
 using Cpctl.Recovery.Age;
@@ -101,7 +102,7 @@ internal sealed class BundleReader(IByteSource bundle, IByteSource? beside = nul
 
     private async Task<BundleManifest> ManifestAsync(TarReader tar, CancellationToken cancellationToken)
     {
-        var first = await tar.GetNextEntryAsync(cancellationToken: cancellationToken);
+        var first = await StrictTar.NextEntryAsync(tar, cancellationToken);
         if (first is not { Name: BundleLayout.Manifest, DataStream: { } data, Length: <= LargestManifest })
             throw new BundleException($"it does not begin with {BundleLayout.Manifest}");
 
@@ -132,7 +133,7 @@ internal sealed class BundleReader(IByteSource bundle, IByteSource? beside = nul
 
     private async Task FilesAsync(TarReader tar, BundleManifest manifest, CancellationToken cancellationToken)
     {
-        while (await tar.GetNextEntryAsync(cancellationToken: cancellationToken) is { } entry)
+        while (await StrictTar.NextEntryAsync(tar, cancellationToken) is { } entry)
         {
             if (entry.EntryType != TarEntryType.RegularFile)
             {

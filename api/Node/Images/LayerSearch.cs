@@ -28,16 +28,7 @@ internal sealed class LayerSearch(IReadOnlyList<string> candidates, string copy)
             await using var tar = new TarReader(unpacked);
             return await LookAsync(tar, cancellationToken);
         }
-        catch (Exception e)
-            when (e
-                    is InvalidDataException
-                        or EndOfStreamException
-                        or FormatException
-                        or ArgumentException
-                        or NotSupportedException
-                        or OverflowException
-                        or ZstdException
-            )
+        catch (Exception e) when (e is InvalidDataException or EndOfStreamException or ZstdException)
         {
             throw new ImageContentException($"a layer of it can't be read: {e.Message}. Push the image again.", e);
         }
@@ -46,7 +37,7 @@ internal sealed class LayerSearch(IReadOnlyList<string> candidates, string copy)
     private async Task<bool> LookAsync(TarReader tar, CancellationToken cancellationToken)
     {
         var (best, hidden) = (_left.Count, new HashSet<string>(StringComparer.Ordinal));
-        while (await tar.GetNextEntryAsync(copyData: false, cancellationToken) is { } entry)
+        while (await StrictTar.NextEntryAsync(tar, cancellationToken) is { } entry)
         {
             var path = "/" + string.Join('/', entry.Name.Split('/', StringSplitOptions.RemoveEmptyEntries).Where(part => part != "."));
             var rank = _left.IndexOf(path);

@@ -3,6 +3,7 @@ using System.Text;
 using System.Text.Json;
 using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Node;
 using Cpctl.StaticPods.Updates.Releases.Oci;
 
 namespace Cpctl.StaticPods.Updates.Releases.Publishing;
@@ -32,7 +33,7 @@ internal sealed class ArchiveReader(string path) : IIndexPlace, IImageSource
         {
             await using var stream = File.OpenRead(path);
             await using var tar = new TarReader(stream);
-            while (await tar.GetNextEntryAsync(copyData: false, cancellationToken) is { } entry)
+            while (await StrictTar.NextEntryAsync(tar, cancellationToken) is { } entry)
                 _files[entry.Name] = (entry.DataOffset, entry.Length);
             var layout = StrictJson.Parse(await NeededAsync(ArchiveWriter.LayoutIndex));
             foreach (var image in layout?["manifests"]?.AsArray() ?? [])

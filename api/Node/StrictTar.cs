@@ -1,0 +1,51 @@
+using System.Formats.Tar;
+
+namespace Cpctl.Api.Node;
+
+/// <summary>
+/// Reads the entries of a tar archive that may be damaged. TarReader by itself reports a damaged header with one of many exceptions, most
+/// of which otherwise mean a fault of the program.
+/// </summary>
+public static class StrictTar
+{
+#pragma warning disable RS0030 // This is what everybody else is to use in their place.
+    /// <returns>Null at the end. Its content can be read until the next entry is.</returns>
+    /// <exception cref="InvalidDataException">A header is damaged, or the archive ends within one.</exception>
+    /// <exception cref="IOException">The stream can't be read.</exception>
+    public static async ValueTask<TarEntry?> NextEntryAsync(TarReader tar, CancellationToken cancellationToken)
+    {
+        try
+        {
+            return await tar.GetNextEntryAsync(copyData: false, cancellationToken);
+        }
+        catch (Exception e) when (IsDamage(e))
+        {
+            throw new InvalidDataException(e.Message, e);
+        }
+    }
+
+    /// <inheritdoc cref="NextEntryAsync"/>
+    public static TarEntry? NextEntry(TarReader tar)
+    {
+        try
+        {
+            return tar.GetNextEntry();
+        }
+        catch (Exception e) when (IsDamage(e))
+        {
+            throw new InvalidDataException(e.Message, e);
+        }
+    }
+#pragma warning restore RS0030
+
+    /// <summary>Memory runs out where an extended header claims up to 2 GiB: TarReader asks for them before it reads.</summary>
+    private static bool IsDamage(Exception e) =>
+        e
+            is EndOfStreamException
+                or FormatException
+                or ArgumentException
+                or NotSupportedException
+                or OverflowException
+                or OutOfMemoryException
+                or (InvalidOperationException and not ObjectDisposedException);
+}
