@@ -267,5 +267,8 @@ public sealed record BundleReport(BundleManifest Manifest, IReadOnlyList<string>
     /// <summary>Null when its signers can't be read.</summary>
     public BundleOrigin? Origin { get; init; }
 
+    /// <summary><see cref="Problems"/>, then the damage of its snapshot.</summary>
+    public IEnumerable<string> ProblemsAndDamage => Problems.Concat(Snapshot?.Damage.Select(damage => damage.What) ?? []);
+
     public bool IsGood => Problems.Count == 0 && Snapshot is { IsIntact: true };
 }

@@ -70,10 +70,9 @@ internal sealed class OpenedBundle : IDisposable
             var report = await reader.ReadAsync(cancellationToken);
             if (report.Snapshot?.Database is { IsIntact: true } database && RevisionLimit.IsNear(database.LastRevision))
                 throw new BundleException(database.Notes[^1]);
-            var problems = report.Problems.Concat(report.Snapshot?.Damage.Select(damage => damage.What) ?? []);
             return report.IsGood && reader.Signers is { } signers && reader.SnapshotSource is { } snapshot
                 ? new OpenedBundle(report, signers, reader.Revision, snapshot, held)
-                : throw new BundleException($"it is damaged: {problems.FirstOrDefault() ?? "its signers are missing"}");
+                : throw new BundleException($"it is damaged: {report.ProblemsAndDamage.FirstOrDefault() ?? "its signers are missing"}");
         }
         catch
         {

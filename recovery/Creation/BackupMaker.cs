@@ -190,7 +190,7 @@ internal sealed class BackupMaker(NodePaths paths, TimeProvider time, string cpc
                 {
                     throw NotGood(
                         "the bundle that was written is damaged",
-                        written.Problems is [var first, ..] ? first : "its snapshot is damaged"
+                        written.ProblemsAndDamage.FirstOrDefault() ?? "its snapshot is damaged"
                     );
                 }
             }

@@ -12,7 +12,7 @@ public sealed record InspectedBackup(BundleReport? Bundle, SnapshotReport? Snaps
     public bool IsGood => Bundle?.IsGood ?? Snapshot is { IsIntact: true };
 
     /// <summary>Those of the bundle, then the damage of its snapshot.</summary>
-    public IEnumerable<string> Problems => (Bundle?.Problems ?? []).Concat(Snapshot?.Damage.Select(damage => damage.What) ?? []);
+    public IEnumerable<string> Problems => Bundle?.ProblemsAndDamage ?? Snapshot?.Damage.Select(damage => damage.What) ?? [];
 
     /// <param name="access">How the command reaches backups.</param>
     /// <param name="backup">A path, "-" (standard input), or s3://BUCKET/NAME.</param>
