@@ -74,13 +74,15 @@ public sealed class PreflightTests(FreshNodes nodes)
             TestContext.Current.CancellationToken
         );
         await PackagedKubelet.RunAsync(node, "/srv/theirs.conf");
-        var before = await node.BashAsync("pgrep -x kubelet");
+
+        // The oldest: a program that the kubelet starts has its name for a moment.
+        var before = await node.BashAsync("pgrep --oldest -x kubelet");
 
         var result = await node.CpctlAsync("bootstrap", "--config", "/etc/cpctl/cluster.yaml");
 
         Assert.Equal(3, result.ExitCode);
         Assert.Contains("another cluster, that of /srv/theirs.conf", result.Error, StringComparison.Ordinal);
-        Assert.Equal(before, await node.BashAsync("pgrep -x kubelet"));
+        Assert.Equal(before, await node.BashAsync("pgrep --oldest -x kubelet"));
         await nodes.RemoveAsync(node);
     }
 

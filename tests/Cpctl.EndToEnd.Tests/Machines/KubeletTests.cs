@@ -64,7 +64,7 @@ public sealed class KubeletTests(SharedCluster cluster)
     private static async Task<string> KubeletAsync(Node node, string previous) =>
         (
             await node.BashAsync(
-                $"for i in $(seq 600); do pid=$(pgrep -x kubelet); [ -n \"$pid\" ] && [ \"$pid\" != '{previous}' ] "
+                $"for i in $(seq 600); do pid=$(pgrep --oldest -x kubelet); [ -n \"$pid\" ] && [ \"$pid\" != '{previous}' ] "
                     + "&& curl -sf http://127.0.0.1:10248/healthz >/dev/null && { echo $pid; exit 0; }; sleep 0.1; done; exit 1"
             )
         ).Trim();
