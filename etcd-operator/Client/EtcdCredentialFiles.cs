@@ -12,15 +12,6 @@ public sealed record EtcdCredentialFiles(string Authority, string Certificate, s
     /// <summary>What the node's member itself shows.</summary>
     public static EtcdCredentialFiles Member(NodePaths paths) => Of(paths, "server");
 
-    /// <summary>Changes whenever one of the files does.</summary>
-    internal string Fingerprint() => string.Join('|', new[] { Authority, Certificate, Key }.Select(Describe));
-
-    private static string Describe(string path)
-    {
-        var file = new FileInfo(path);
-        return file.Exists ? $"{file.LastWriteTimeUtc.Ticks}:{file.Length}" : "";
-    }
-
     private static EtcdCredentialFiles Of(NodePaths paths, string client) =>
         new(
             Path.Combine(paths.EtcdPkiDirectory, "ca.crt"),

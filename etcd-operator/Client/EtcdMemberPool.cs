@@ -1,3 +1,5 @@
+using Cpctl.Api.Contract;
+
 namespace Cpctl.Etcd.Client;
 
 /// <summary>
@@ -8,21 +10,22 @@ public sealed class EtcdMemberPool(EtcdCredentialFiles files, EtcdTimeouts? time
 {
     private readonly Dictionary<string, EtcdMember> _members = new(StringComparer.OrdinalIgnoreCase);
     private EtcdCredentials? _credentials;
-    private string? _fingerprint;
+    private FileStamps? _stamps;
 
     /// <summary>To be called between rounds, when no call is under way: takes renewed certificates up.</summary>
     /// <exception cref="IOException">A file is missing or unreadable.</exception>
     /// <exception cref="InvalidDataException">A file is not a certificate or key.</exception>
     public void Refresh()
     {
-        var fingerprint = files.Fingerprint();
-        if (_credentials is not null && string.Equals(fingerprint, _fingerprint, StringComparison.Ordinal))
+        if (_credentials is not null && _stamps is { Changed: false })
             return;
 
+        // Stamped before they are read: a change in between is noticed next time.
+        var stamps = new FileStamps([files.Authority, files.Certificate, files.Key]);
         var renewed = EtcdCredentials.Load(files.Authority, files.Certificate, files.Key);
         Clear();
         _credentials = renewed;
-        _fingerprint = fingerprint;
+        _stamps = stamps;
     }
 
     /// <summary>The member at an endpoint, https://host:port; the pool disposes it.</summary>

@@ -1,3 +1,4 @@
+using Cpctl.Api.Contract;
 using Cpctl.Api.Node;
 using Cpctl.StaticPods.Rendering.Components;
 
@@ -25,7 +26,7 @@ internal sealed class LaunchPrograms(NodePaths paths)
         "libz.so",
     ];
 
-    private readonly Dictionary<string, (FileState Source, FileState Target)> _published = new(StringComparer.Ordinal);
+    private readonly Dictionary<(string Source, string Target), FileStamps> _published = [];
 
     /// <summary>
     /// Name below bin/ and source of each file; empty unless this process is a program of its own (in tests it is the runtime's).
@@ -63,11 +64,11 @@ internal sealed class LaunchPrograms(NodePaths paths)
         foreach (var (name, source) in files)
         {
             var target = Path.Combine(paths.BinDirectory, name);
-            if (_published.TryGetValue(name, out var known) && known == (FileState.Of(source), FileState.Of(target)))
+            if (_published.GetValueOrDefault((source, target)) is { Changed: false })
                 continue;
 
             AtomicFile.Copy(source, target, FileModes.PublicDirectory);
-            _published[name] = (FileState.Of(source), FileState.Of(target));
+            _published[(source, target)] = new FileStamps([source, target]);
         }
     }
 
@@ -75,13 +76,5 @@ internal sealed class LaunchPrograms(NodePaths paths)
     {
         var start = line.IndexOf('/', StringComparison.Ordinal);
         return start < 0 ? null : line[start..];
-    }
-
-    private sealed record FileState(long Length, DateTime Written, UnixFileMode Mode)
-    {
-        public static FileState Of(string path) =>
-            new FileInfo(path) is { Exists: true } file
-                ? new(file.Length, file.LastWriteTimeUtc, file.UnixFileMode)
-                : new(-1, default, default);
     }
 }
