@@ -32,8 +32,12 @@ internal sealed class StatusHandler(CliServices services, string? kubeconfig)
     {
         var nodes = Task.Run(() => api.ListAllAsync(ResourceTypes.ControlPlaneNodes, null, null, cancellationToken), cancellationToken);
         var controlPlane = await new RolloutObjects(api).ControlPlaneAsync(cancellationToken);
+        var isFresh = RenewalCheck.IsFresh(controlPlane, services.Time.GetUtcNow());
         var silence = await new RenewalCheck(api, services.Console, services.Time).ProblemAsync(controlPlane, cancellationToken);
-        return StatusAssessment.OfCluster(controlPlane, await nodes, services.Time.GetUtcNow(), silence, await local);
+
+        // Waiting for a renewal takes seconds: the agent's first answer is old then.
+        var own = isFresh ? await local : await LocalAsync(cancellationToken);
+        return StatusAssessment.OfCluster(controlPlane, await nodes, services.Time.GetUtcNow(), silence, own);
     }
 
     /// <summary>
