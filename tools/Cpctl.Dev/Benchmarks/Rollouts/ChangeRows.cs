@@ -1,4 +1,5 @@
 using Cpctl.Dev.Benchmarks.Results;
+using Cpctl.DevCluster;
 
 namespace Cpctl.Dev.Benchmarks.Rollouts;
 
@@ -11,11 +12,14 @@ internal sealed class ChangeRows(string id, string work, Goal? time = null, Goal
 
     public IReadOnlyList<Row> All => [_time, _wait, _failed];
 
+    /// <param name="progress">Is told why each request failed: the page has only their number.</param>
     /// <exception cref="InvalidOperationException">Writes were lost or members differ: no time is worth telling then.</exception>
-    public void Add(Measurements measured, RolloutMeasurement change)
+    public void Add(Measurements measured, RolloutMeasurement change, Progress progress)
     {
         if (change.During.Findings.Count > 0)
             throw new InvalidOperationException($"{change.What}: {string.Join("; ", change.During.Findings)}");
+        foreach (var fault in change.During.Faults())
+            progress.Say($"failed: {fault}");
         measured.Add(_time, change.Took.TotalSeconds);
         measured.Add(_wait, change.During.Api.Max(route => route.LongestWait).TotalMilliseconds);
         measured.Add(_failed, change.During.Api.Sum(route => route.Failures.Count));

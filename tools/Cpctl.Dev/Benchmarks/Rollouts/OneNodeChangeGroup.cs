@@ -50,7 +50,8 @@ internal sealed class OneNodeChangeGroup(
                 measured,
                 await shared.Progress.StepAsync(scenario.What, () =>
                     scenario.MeasureAsync([node], balancer: null, options.Load, cancellationToken)
-                )
+                ),
+                shared.Progress
             );
         }
     }

@@ -29,11 +29,11 @@ internal sealed class RolloutGroup(SuiteOptions options) : IBenchmarkGroup
     {
         var nodes = await shared.InstalledAsync(3, cancellationToken);
         for (var round = 0; round < options.Rounds; round++)
-            ApiServer.Add(measured, await RollOutAsync(RolloutScenario.ApiServerSetting));
+            ApiServer.Add(measured, await RollOutAsync(RolloutScenario.ApiServerSetting), shared.Progress);
         for (var round = 0; round < options.Rounds; round++)
         {
             var change = await RollOutAsync(RolloutScenario.EtcdSetting);
-            Etcd.Add(measured, change);
+            Etcd.Add(measured, change, shared.Progress);
             measured.Add(WriteGap, change.During.WorstEtcdClientGap.TotalMilliseconds, change.AtRest.WorstEtcdClientGap.TotalMilliseconds);
         }
 
