@@ -14,6 +14,12 @@ public sealed record KubernetesClientOptions
     /// </summary>
     public TimeSpan WatchIdleTimeout { get; init; } = TimeSpan.FromMinutes(2);
 
+    /// <summary>
+    /// How long a connection with requests on it may be silent before the server is pinged. <see cref="Timeout.InfiniteTimeSpan"/> sends
+    /// no pings, and saves a timer that wakes the process about once a second: for clients of this machine's servers that do not watch.
+    /// </summary>
+    public TimeSpan PingAfter { get; init; } = TimeSpan.FromSeconds(10);
+
     /// <summary>After failing over, the first endpoint is tried again after this time.</summary>
     public TimeSpan ReturnAfter { get; init; } = TimeSpan.FromMinutes(1);
 

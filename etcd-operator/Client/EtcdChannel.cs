@@ -17,7 +17,7 @@ internal static class EtcdChannel
             throw new ArgumentException($"etcd is spoken to by https only, not {endpoint}", nameof(endpoint));
 
         // The rest of the time is for TLS.
-        var connector = new MemberConnector(timeouts.Connect * 0.75);
+        var connector = new MemberConnector(timeouts.Connect * 0.75, timeouts.MachineLost);
         var handler = new SocketsHttpHandler
         {
             SslOptions = credentials.ToClientOptions(),
@@ -27,11 +27,6 @@ internal static class EtcdChannel
             AllowAutoRedirect = false,
             AutomaticDecompression = DecompressionMethods.None,
             EnableMultipleHttp2Connections = false,
-
-            // A peer that vanished without a reset (power, pulled cable) is noticed by pings, not by the next deadline only.
-            KeepAlivePingDelay = TimeSpan.FromSeconds(10),
-            KeepAlivePingTimeout = TimeSpan.FromSeconds(5),
-            KeepAlivePingPolicy = HttpKeepAlivePingPolicy.WithActiveRequests,
             PooledConnectionIdleTimeout = TimeSpan.FromMinutes(2),
         };
         return GrpcChannel.ForAddress(

@@ -19,4 +19,10 @@ public sealed record EtcdTimeouts
 
     /// <summary>How long a snapshot on its way may stand still. The whole of it has no deadline: databases have any size.</summary>
     public TimeSpan Silence { get; init; } = TimeSpan.FromSeconds(30);
+
+    /// <summary>
+    /// After so long without a packet from the member's machine, the connection ends and its calls fail, however far their deadlines are.
+    /// The kernel sees to it: HTTP/2's pings would wake the process about once a second for each member.
+    /// </summary>
+    public TimeSpan MachineLost { get; init; } = TimeSpan.FromSeconds(15);
 }

@@ -1,5 +1,6 @@
 using System.Net;
 using System.Net.Sockets;
+using Cpctl.Api.Node;
 
 namespace Cpctl.Etcd.Client;
 
@@ -8,7 +9,8 @@ namespace Cpctl.Etcd.Client;
 /// backs off between attempts.
 /// </summary>
 /// <param name="timeout">Of one attempt.</param>
-internal sealed class MemberConnector(TimeSpan timeout)
+/// <param name="lostAfter">See <see cref="EtcdTimeouts.MachineLost"/>.</param>
+internal sealed class MemberConnector(TimeSpan timeout, TimeSpan lostAfter)
 {
     /// <summary>
     /// How long a call waits for a machine that did not answer last time: one that is off must not slow every observation.
@@ -48,6 +50,7 @@ internal sealed class MemberConnector(TimeSpan timeout)
         try
         {
             await socket.ConnectAsync(member, deadline.Token);
+            TcpTimeouts.LimitSilence(socket, lostAfter);
             _last = SocketError.Success;
             return new NetworkStream(socket, ownsSocket: true);
         }

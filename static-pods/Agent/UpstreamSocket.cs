@@ -1,15 +1,13 @@
 using System.Net;
 using System.Net.Sockets;
+using Cpctl.Api.Node;
 
 namespace Cpctl.StaticPods.Agent;
 
 /// <summary>A socket to another machine that a relay of this node connects.</summary>
 internal static class UpstreamSocket
 {
-    /// <summary>TCP_USER_TIMEOUT of Linux, milliseconds: a machine that lost its power sends no farewell.</summary>
-    private const int UserTimeout = 18;
-
-    private const int UnacknowledgedMilliseconds = 5000;
+    private static readonly TimeSpan Unacknowledged = TimeSpan.FromSeconds(5);
 
     /// <summary>Tries every address of a host.</summary>
     /// <exception cref="SocketException">The name has no address, or none of them takes the connection.</exception>
@@ -41,7 +39,7 @@ internal static class UpstreamSocket
     private static Socket Create()
     {
         var socket = new Socket(SocketType.Stream, ProtocolType.Tcp) { NoDelay = true };
-        socket.SetRawSocketOption((int)SocketOptionLevel.Tcp, UserTimeout, BitConverter.GetBytes(UnacknowledgedMilliseconds));
+        TcpTimeouts.LimitUnacknowledged(socket, Unacknowledged);
         return socket;
     }
 }

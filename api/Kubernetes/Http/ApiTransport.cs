@@ -140,7 +140,7 @@ internal sealed class ApiTransport : IDisposable
 
             // A peer that lost power sends nothing, not even a reset; without pings a watch would wait for it.
             KeepAlivePingPolicy = HttpKeepAlivePingPolicy.WithActiveRequests,
-            KeepAlivePingDelay = TimeSpan.FromSeconds(10),
+            KeepAlivePingDelay = options.PingAfter,
             KeepAlivePingTimeout = TimeSpan.FromSeconds(5),
         };
 

@@ -12,6 +12,7 @@ internal sealed class ApiServerClients(NodePaths paths, TimeProvider time, ILogg
     {
         ConnectTimeout = TimeSpan.FromSeconds(2),
         RequestTimeout = TimeSpan.FromSeconds(5),
+        PingAfter = Timeout.InfiniteTimeSpan,
     };
     private readonly Dictionary<(string Kubeconfig, int Slot), KubernetesClient> _clients = [];
 
