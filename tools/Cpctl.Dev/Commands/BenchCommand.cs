@@ -29,7 +29,7 @@ internal static class BenchCommand
 
     private static Command CreateAll()
     {
-        var (version, sizes, rounds, writes) = (Version(), Sizes(), Rounds(), Writes());
+        var (version, sizes, rounds, writes, requests) = (Version(), Sizes(), Rounds(), Writes(), Requests());
         sizes.Description = "Sizes of etcd's data in MB: a small one, a large one, and optionally a third that is only restored.";
         var only = new Option<string[]>("--only")
         {
@@ -45,13 +45,14 @@ internal static class BenchCommand
             rounds,
             sizes,
             writes,
+            requests,
             compare,
         };
         command.SetAction(
             (parsed, cancellationToken) =>
                 new SuiteBenchmark(
                     parsed.GetValue(version),
-                    SuiteOptions.Of(parsed.GetValue(rounds), parsed.GetValue(sizes)!, parsed.GetValue(writes)),
+                    SuiteOptions.Of(parsed.GetValue(rounds), parsed.GetValue(sizes)!, parsed.GetValue(writes), parsed.GetValue(requests)),
                     parsed.GetValue(only) ?? [],
                     parsed.GetValue(compare)?.FullName,
                     new Progress(Console.Out)
@@ -112,11 +113,7 @@ internal static class BenchCommand
         };
         scenarios.AcceptOnlyFromAmong([.. RolloutScenario.All.Select(scenario => scenario.Name)]);
         var writes = Writes();
-        var requests = new Option<int>("--requests")
-        {
-            Description = "Requests per second on each way to the API.",
-            DefaultValueFactory = _ => 10,
-        };
+        var requests = Requests();
         var command = new Command(
             "rollout",
             "Changed settings of the API server and of etcd under load: time, failed requests, longest gaps, lost writes."
@@ -284,6 +281,9 @@ internal static class BenchCommand
 
     private static Option<int> Writes() =>
         new("--writes") { Description = "Writes per second through etcd.", DefaultValueFactory = _ => 500 };
+
+    private static Option<int> Requests() =>
+        new("--requests") { Description = "Requests per second on each way to the API.", DefaultValueFactory = _ => 10 };
 
     private static Option<int> Rounds() =>
         new("--rounds") { Description = "How often everything is measured.", DefaultValueFactory = _ => 3 };

@@ -6,7 +6,7 @@ namespace Cpctl.Dev.Tests.Benchmarks.Suite;
 [Trait("Category", "Unit")]
 public sealed class BenchmarkGroupsTests
 {
-    private static readonly SuiteOptions Options = SuiteOptions.Of(3, [1000, 100], 500);
+    private static readonly SuiteOptions Options = SuiteOptions.Of(3, [1000, 100], 500, 10);
 
     [Fact]
     public void All_Rows_HaveIdsOfTheirOwnAndARivalWhereTheGoalNeedsOne()
@@ -53,5 +53,5 @@ public sealed class BenchmarkGroupsTests
     [InlineData(3, new[] { 0, 100 })]
     [InlineData(3, new[] { 1, 2, 3, 4 })]
     public void Of_NothingToMeasureWith_IsRefused(int rounds, int[] sizes) =>
-        Assert.Throws<InvalidOperationException>(() => SuiteOptions.Of(rounds, sizes, 500));
+        Assert.Throws<InvalidOperationException>(() => SuiteOptions.Of(rounds, sizes, 500, 10));
 }

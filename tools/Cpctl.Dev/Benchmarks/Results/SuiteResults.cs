@@ -40,6 +40,7 @@ internal sealed record SuiteResults(
 }
 
 /// <param name="Load">The machine's load average when the run began.</param>
+/// <param name="RequestsPerSecond">On each way to the API. Results that do not say it are of runs with 10.</param>
 internal sealed record RunConditions(
     DateTimeOffset Began,
     string Kubernetes,
@@ -48,10 +49,11 @@ internal sealed record RunConditions(
     int Cores,
     double Load,
     int Rounds,
-    int WritesPerSecond
+    int WritesPerSecond,
+    int RequestsPerSecond = 10
 )
 {
     public override string ToString() =>
         $"{Began:yyyy-MM-dd HH:mm} UTC, Kubernetes {Kubernetes}, etcd {Etcd}, {Cpctl}, {Cores} cores, load average {Load:0.0} at the start, "
-        + $"{Rounds} round(s), {WritesPerSecond} writes/s during rollouts";
+        + $"{Rounds} round(s), {WritesPerSecond} writes/s to etcd and {RequestsPerSecond} requests/s on each way to the API during rollouts";
 }

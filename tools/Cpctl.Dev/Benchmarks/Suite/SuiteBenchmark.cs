@@ -50,7 +50,8 @@ internal sealed class SuiteBenchmark(
             Environment.ProcessorCount,
             double.Parse((await File.ReadAllTextAsync("/proc/loadavg", cancellationToken)).Split(' ')[0], CultureInfo.InvariantCulture),
             options.Rounds,
-            options.WritesPerSecond
+            options.Load.EtcdWritesPerSecond,
+            options.Load.ApiRequestsPerSecond
         );
 
     private async Task WriteAsync(string folder, SuiteResults results, SuiteResults? earlier, CancellationToken cancellationToken)

@@ -4,20 +4,19 @@ namespace Cpctl.Dev.Benchmarks.Suite;
 
 /// <summary>How much a run measures. Sizes are of etcd's data, in MB.</summary>
 /// <param name="Largest">Is only restored, to see whether the time grows with the size and no faster; null to leave that out.</param>
-internal sealed record SuiteOptions(int Rounds, int Small, int Large, int? Largest, int WritesPerSecond)
+/// <param name="Load">What clients do during rollouts.</param>
+internal sealed record SuiteOptions(int Rounds, int Small, int Large, int? Largest, LoadOptions Load)
 {
-    /// <summary>What clients do during rollouts.</summary>
-    public LoadOptions Load => new() { EtcdWritesPerSecond = WritesPerSecond };
-
     /// <exception cref="InvalidOperationException">Nothing can be measured with these.</exception>
-    public static SuiteOptions Of(int rounds, IEnumerable<int> sizes, int writesPerSecond)
+    public static SuiteOptions Of(int rounds, IEnumerable<int> sizes, int writesPerSecond, int requestsPerSecond)
     {
-        if (rounds < 1 || writesPerSecond < 1)
-            throw new InvalidOperationException("--rounds and --writes must be 1 or more.");
+        if (rounds < 1 || writesPerSecond < 1 || requestsPerSecond < 1)
+            throw new InvalidOperationException("--rounds, --writes and --requests must be 1 or more.");
+        var load = new LoadOptions { EtcdWritesPerSecond = writesPerSecond, ApiRequestsPerSecond = requestsPerSecond };
         return sizes.Distinct().Order().ToArray() switch
         {
-            [> 0 and var small, var large] => new(rounds, small, large, null, writesPerSecond),
-            [> 0 and var small, var large, var largest] => new(rounds, small, large, largest, writesPerSecond),
+            [> 0 and var small, var large] => new(rounds, small, large, null, load),
+            [> 0 and var small, var large, var largest] => new(rounds, small, large, largest, load),
             _ => throw new InvalidOperationException(
                 "--sizes takes two or three different sizes in MB, such as 100 1000 or 100 1000 8000."
             ),
