@@ -78,7 +78,8 @@ public sealed class ImageArchive(IHost host, ICri cri, NodePaths paths)
 
             throw new InvalidDataException("it has no index.json");
         }
-        catch (Exception e) when (e is IOException or UnauthorizedAccessException or InvalidDataException or JsonException)
+        catch (Exception e)
+            when (e is IOException or UnauthorizedAccessException or ArgumentException or InvalidDataException or JsonException)
         {
             throw new CpctlException(
                 ExitCode.BadInput,

@@ -50,6 +50,7 @@ public sealed class ImageArchiveTests : IDisposable
     public async Task Load_NoArchive_SaysWhichToGive()
     {
         Assert.Equal(ExitCode.BadInput, (await Assert.ThrowsAsync<CpctlException>(() => LoadAsync("/nonexistent.tar"))).Code);
+        Assert.Equal(ExitCode.BadInput, (await Assert.ThrowsAsync<CpctlException>(() => LoadAsync(""))).Code);
         var text = TemporaryNode.Write(Path.Combine(_node.Paths.Root, "notes.txt"), new string('x', 2000));
         Assert.Equal(ExitCode.BadInput, (await Assert.ThrowsAsync<CpctlException>(() => LoadAsync(text))).Code);
     }
