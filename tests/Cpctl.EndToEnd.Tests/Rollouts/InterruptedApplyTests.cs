@@ -3,7 +3,7 @@ using Cpctl.DevCluster.Installation;
 namespace Cpctl.EndToEnd.Tests.Rollouts;
 
 /// <summary>
-/// A node that loses power while it applies a revision goes on with it. In every run, <see cref="BadRevisionTests"/> has a node boot in the
+/// A node that loses power while it applies a revision goes on with it. In every run, <see cref="BadKubeletTests"/> has a node boot in the
 /// middle of one.
 /// </summary>
 [Collection(SharedCluster.Collection)]

@@ -1,0 +1,32 @@
+using Cpctl.DevCluster.Nodes;
+
+namespace Cpctl.EndToEnd.Tests.Rollouts;
+
+/// <summary>With such a kubelet no pod starts after a boot, so neither an agent nor an API server: the host goes back by itself.</summary>
+[Collection(SingleNodeCluster.Collection)]
+[Trait("Category", "Nodes")]
+public sealed class BadKubeletTests(SharedCluster cluster)
+{
+    [Fact]
+    public Task BadKubelet_NodeBootsBeforeTheProof_ComesBackByItself() =>
+        new BadRevisionScenario(cluster).RunAsync("kubelet", BootOnTrialAsync);
+
+    private async Task BootOnTrialAsync()
+    {
+        var (node, cancellationToken) = (cluster.Nodes[0], TestContext.Current.CancellationToken);
+        await Eventually.HoldsAsync("the node tries the kubelet's new configuration", RolloutSteps.WaitLimit, async () =>
+            (await node.ExecAsync(["test", "-e", "/run/cpctl/kubelet.trial"], cancellationToken: cancellationToken)).ExitCode == 0
+                ? null
+                : "it does not"
+        );
+        await node.KillAsync(cancellationToken);
+        await node.StartAsync(cancellationToken);
+        await Eventually.HoldsAsync("the host says that it went back", TimeSpan.FromMinutes(1), async () =>
+        {
+            var said = await node.Services.JournalAsync(NodeServices.Kubelet, cancellationToken);
+            return said.Contains("was not proved before the machine booted", StringComparison.Ordinal)
+                ? null
+                : said[Math.Max(0, said.Length - 1000)..];
+        });
+    }
+}
