@@ -11,22 +11,32 @@ internal static class EtcdChannel
     /// dotnet-etcd's own client is not used because it retries every call, MemberAdd and Txn too, spreads calls over all endpoints and
     /// stops at 4 MB: a decision about one member needs an answer from that member, and a change must be sent once.
     /// </summary>
-    internal static GrpcChannel Create(Uri endpoint, EtcdCredentials credentials, EtcdTimeouts timeouts)
+    /// <param name="forLongCall">
+    /// It pings the member, and so notices a frozen one, whose machine still answers. That takes a timer which wakes the process about once
+    /// a second as long as the channel lasts, so only a channel that ends with its call does.
+    /// </param>
+    internal static GrpcChannel Create(Uri endpoint, EtcdCredentials credentials, EtcdTimeouts timeouts, bool forLongCall)
     {
         if (!string.Equals(endpoint.Scheme, Uri.UriSchemeHttps, StringComparison.Ordinal))
             throw new ArgumentException($"etcd is spoken to by https only, not {endpoint}", nameof(endpoint));
 
+        // A long call is not to fail for a handshake on a busy machine.
+        var connect = forLongCall ? timeouts.Lost : timeouts.Connect;
+
         // The rest of the time is for TLS.
-        var connector = new MemberConnector(timeouts.Connect * 0.75, timeouts.MachineLost);
+        var connector = new MemberConnector(connect * 0.75, timeouts.Lost);
         var handler = new SocketsHttpHandler
         {
             SslOptions = credentials.ToClientOptions(),
             ConnectCallback = (context, cancellationToken) => connector.ConnectAsync(context.DnsEndPoint, cancellationToken),
-            ConnectTimeout = timeouts.Connect,
+            ConnectTimeout = connect,
             UseProxy = false,
             AllowAutoRedirect = false,
             AutomaticDecompression = DecompressionMethods.None,
             EnableMultipleHttp2Connections = false,
+            KeepAlivePingDelay = forLongCall ? timeouts.Lost * 2 / 3 : Timeout.InfiniteTimeSpan,
+            KeepAlivePingTimeout = timeouts.Lost / 3,
+            KeepAlivePingPolicy = HttpKeepAlivePingPolicy.WithActiveRequests,
             PooledConnectionIdleTimeout = TimeSpan.FromMinutes(2),
         };
         return GrpcChannel.ForAddress(

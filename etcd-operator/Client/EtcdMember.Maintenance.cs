@@ -1,5 +1,6 @@
 using Cpctl.Api.Contract.Resources;
 using Etcdserverpb;
+using MaintenanceClient = Etcdserverpb.Maintenance.MaintenanceClient;
 
 namespace Cpctl.Etcd.Client;
 
@@ -9,11 +10,7 @@ public sealed partial class EtcdMember
     public async Task<EtcdHash> HashAsync(long revision, CancellationToken cancellationToken)
     {
         ArgumentOutOfRangeException.ThrowIfNegativeOrZero(revision);
-        var answer = await CallAsync(
-            o => _maintenance.HashKVAsync(new HashKVRequest { Revision = revision }, o),
-            _timeouts.WholeDatabase,
-            cancellationToken
-        );
+        var answer = await HashAsync(new HashKVRequest { Revision = revision }, cancellationToken);
         return new EtcdHash(answer.Hash, revision, answer.CompactRevision);
     }
 
@@ -23,7 +20,7 @@ public sealed partial class EtcdMember
     /// </summary>
     public async Task<EtcdHash> HashNowAsync(CancellationToken cancellationToken)
     {
-        var answer = await CallAsync(o => _maintenance.HashKVAsync(new HashKVRequest(), o), _timeouts.WholeDatabase, cancellationToken);
+        var answer = await HashAsync(new HashKVRequest(), cancellationToken);
         return new EtcdHash(answer.Hash, Sent(answer.Header).Revision, answer.CompactRevision);
     }
 
@@ -61,7 +58,7 @@ public sealed partial class EtcdMember
         var request = new CompactionRequest { Revision = revision, Physical = true };
         try
         {
-            await CallAsync(o => _keyValues.CompactAsync(request, o), _timeouts.WholeDatabase, cancellationToken);
+            await LongCallAsync((channel, o) => new KV.KVClient(channel).CompactAsync(request, o), cancellationToken);
         }
         catch (EtcdException e) when (e.Reason.Contains("required revision has been compacted", StringComparison.Ordinal))
         {
@@ -71,7 +68,7 @@ public sealed partial class EtcdMember
 
     /// <summary>Rewrites this member's database without holes. The member serves nothing meanwhile (measured: 7.5 s for 1.3 GiB).</summary>
     public async Task DefragmentAsync(CancellationToken cancellationToken) =>
-        await CallAsync(o => _maintenance.DefragmentAsync(new DefragmentRequest(), o), _timeouts.WholeDatabase, cancellationToken);
+        await LongCallAsync((channel, o) => new MaintenanceClient(channel).DefragmentAsync(new DefragmentRequest(), o), cancellationToken);
 
     /// <summary>
     /// Whether somebody has enabled a downgrade of the cluster: asks whether one could be, which changes nothing. False before 3.5, which
@@ -117,4 +114,7 @@ public sealed partial class EtcdMember
             AlarmType.Corrupt => EtcdAlarmKind.Corrupt,
             _ => EtcdAlarmKind.Other,
         };
+
+    private Task<HashKVResponse> HashAsync(HashKVRequest request, CancellationToken cancellationToken) =>
+        LongCallAsync((channel, o) => new MaintenanceClient(channel).HashKVAsync(request, o), cancellationToken);
 }

@@ -11,6 +11,7 @@ namespace Cpctl.Etcd.Client;
 public sealed partial class EtcdMember : IDisposable
 {
     private readonly GrpcChannel _channel;
+    private readonly Func<GrpcChannel> _channelForLongCall;
     private readonly Etcdserverpb.Cluster.ClusterClient _cluster;
     private readonly Etcdserverpb.Maintenance.MaintenanceClient _maintenance;
     private readonly KV.KVClient _keyValues;
@@ -20,16 +21,21 @@ public sealed partial class EtcdMember : IDisposable
     /// <param name="endpoint">https://host:port; the host must be in the member's certificate.</param>
     /// <param name="credentials">Stays the caller's: dispose it after this.</param>
     public EtcdMember(Uri endpoint, EtcdCredentials credentials, EtcdTimeouts? timeouts = null)
-        : this(endpoint, EtcdChannel.Create(endpoint, credentials, timeouts ?? EtcdTimeouts.Default), timeouts ?? EtcdTimeouts.Default) { }
+        : this(
+            endpoint,
+            forLongCall => EtcdChannel.Create(endpoint, credentials, timeouts ?? EtcdTimeouts.Default, forLongCall),
+            timeouts ?? EtcdTimeouts.Default
+        ) { }
 
     /// <param name="endpoint">Named in errors.</param>
-    /// <param name="channel">To that endpoint; disposed with this.</param>
+    /// <param name="channel">Makes a channel to that endpoint, as <see cref="EtcdChannel.Create"/> does; this disposes it.</param>
     /// <param name="timeouts">Of each call.</param>
-    internal EtcdMember(Uri endpoint, GrpcChannel channel, EtcdTimeouts timeouts)
+    internal EtcdMember(Uri endpoint, Func<bool, GrpcChannel> channel, EtcdTimeouts timeouts)
     {
         Endpoint = endpoint;
         _timeouts = timeouts;
-        _channel = channel;
+        _channel = channel(false);
+        _channelForLongCall = () => channel(true);
         _cluster = new Etcdserverpb.Cluster.ClusterClient(_channel);
         _maintenance = new Etcdserverpb.Maintenance.MaintenanceClient(_channel);
         _keyValues = new KV.KVClient(_channel);
@@ -78,6 +84,13 @@ public sealed partial class EtcdMember : IDisposable
     private T Sent<T>(T? part)
         where T : class =>
         part ?? throw new EtcdException(EtcdFailure.Unreachable, Endpoint, "the server is not etcd: a part of its answer is missing");
+
+    /// <summary>For a call that reads the whole database.</summary>
+    private async Task<T> LongCallAsync<T>(Func<GrpcChannel, CallOptions, AsyncUnaryCall<T>> call, CancellationToken cancellationToken)
+    {
+        using var channel = _channelForLongCall();
+        return await CallAsync(options => call(channel, options), _timeouts.WholeDatabase, cancellationToken);
+    }
 
     private async Task<T> CallAsync<T>(Func<CallOptions, AsyncUnaryCall<T>> call, TimeSpan timeout, CancellationToken cancellationToken)
     {

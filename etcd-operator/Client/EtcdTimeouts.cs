@@ -21,8 +21,8 @@ public sealed record EtcdTimeouts
     public TimeSpan Silence { get; init; } = TimeSpan.FromSeconds(30);
 
     /// <summary>
-    /// After so long without a packet from the member's machine, the connection ends and its calls fail, however far their deadlines are.
-    /// The kernel sees to it: HTTP/2's pings would wake the process about once a second for each member.
+    /// A connection ends when the member's machine is silent for about so long, or, in a call that reads the whole database, the member
+    /// itself. Whole seconds, at least three.
     /// </summary>
-    public TimeSpan MachineLost { get; init; } = TimeSpan.FromSeconds(15);
+    public TimeSpan Lost { get; init; } = TimeSpan.FromSeconds(15);
 }

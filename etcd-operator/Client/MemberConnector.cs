@@ -9,7 +9,7 @@ namespace Cpctl.Etcd.Client;
 /// backs off between attempts.
 /// </summary>
 /// <param name="timeout">Of one attempt.</param>
-/// <param name="lostAfter">See <see cref="EtcdTimeouts.MachineLost"/>.</param>
+/// <param name="lostAfter">See <see cref="EtcdTimeouts.Lost"/>.</param>
 internal sealed class MemberConnector(TimeSpan timeout, TimeSpan lostAfter)
 {
     /// <summary>

@@ -16,7 +16,7 @@ internal sealed class AnsweringEtcd : HttpMessageHandler
     public EtcdMember Member =>
         field ??= new EtcdMember(
             Endpoint,
-            GrpcChannel.ForAddress(Endpoint, new GrpcChannelOptions { HttpHandler = this }),
+            _ => GrpcChannel.ForAddress(Endpoint, new GrpcChannelOptions { HttpHandler = this }),
             EtcdTimeouts.Default
         );
 

@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using System.Net;
+using System.Net.Security;
 using System.Net.Sockets;
 using Cpctl.Etcd.Client;
 using Cpctl.Etcd.Launch;
@@ -166,6 +167,34 @@ public sealed class EtcdMemberTests
         );
 
         Assert.Equal(EtcdFailure.Timeout, error.Failure);
+    }
+
+    /// <summary>A real member hashes too fast to be frozen within the call: this one ends the handshakes and says no more.</summary>
+    [Fact]
+    public async Task LongCall_MemberFreezes_FailsBeforeItsDeadline()
+    {
+        await using var cluster = await TestCluster.CreateAsync("testing");
+        var files = cluster.Certificates;
+        using var credentials = EtcdCredentials.Load(files.Authority, files.Certificate("member"), files.Key("member"));
+        using var listener = new TcpListener(IPAddress.Loopback, 0);
+        listener.Start();
+        using var pool = new EtcdMemberPool(
+            files.Client,
+            new EtcdTimeouts { Lost = TimeSpan.FromSeconds(9), WholeDatabase = TimeSpan.FromMinutes(1) }
+        );
+
+        var hash = pool.At($"https://{listener.LocalEndpoint}").HashNowAsync(Cancellation);
+        using var accepted = await listener.AcceptTcpClientAsync(Cancellation);
+        await using var frozen = new SslStream(accepted.GetStream());
+        var options = credentials.ToServerOptions();
+        options.ApplicationProtocols = [SslApplicationProtocol.Http2];
+        await frozen.AuthenticateAsServerAsync(options, Cancellation);
+        byte[] emptySettings = [0, 0, 0, 4, 0, 0, 0, 0, 0];
+        await frozen.WriteAsync(emptySettings, Cancellation);
+
+        var error = await Assert.ThrowsAsync<EtcdException>(() => hash);
+        Assert.Equal(EtcdFailure.Unreachable, error.Failure);
+        Assert.Contains("ping", error.Reason, StringComparison.OrdinalIgnoreCase);
     }
 
     [Fact]

@@ -65,7 +65,8 @@ internal static class WrongContent
         return EtcdChannel.Create(
             new Uri(cluster.Node(name).ClientUrl),
             EtcdCredentials.Load(files.Authority, files.Certificate, files.Key),
-            EtcdTimeouts.Default
+            EtcdTimeouts.Default,
+            forLongCall: false
         );
     }
 }
