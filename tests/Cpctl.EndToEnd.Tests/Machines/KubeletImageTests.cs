@@ -38,7 +38,7 @@ public sealed class KubeletImageTests(SharedCluster cluster)
             }
 
             await cluster.Edit().PatchAsync(RolloutSteps.Impatient([]), TestContext.Current.CancellationToken);
-            var apiServer = await member.BashAsync("pgrep --oldest -x kube-apiserver");
+            var apiServer = await member.BashAsync("pgrep -x kube-apiserver");
             await UseAsync($"cpctl.local/kubelet:{next}");
             await AssignAsync(member, Pool);
             await AssignAsync(worker, Pool);
@@ -53,7 +53,7 @@ public sealed class KubeletImageTests(SharedCluster cluster)
             await UseAsync($"{Broken}:{own}");
             await SaysAsync("KubeletFailed");
             await HaveAsync([member, worker], next);
-            Assert.Equal(apiServer, await member.BashAsync("pgrep --oldest -x kube-apiserver"));
+            Assert.Equal(apiServer, await member.BashAsync("pgrep -x kube-apiserver"));
 
             await UseAsync($"cpctl.local/kubelet:{next}");
             await SaysAsync("AsExpected");

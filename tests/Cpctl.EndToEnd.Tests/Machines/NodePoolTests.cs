@@ -21,7 +21,7 @@ public sealed class NodePoolTests(SharedCluster cluster)
         {
             await cluster.Installer.JoinAsync(first, [worker], worker: true, TestContext.Current.CancellationToken);
             await first.KubectlAsync("wait --for=condition=Ready node/w2 --timeout=120s");
-            var apiServer = await member.BashAsync("pgrep --oldest -x kube-apiserver");
+            var apiServer = await member.BashAsync("pgrep -x kube-apiserver");
             var unknown = await first.CpctlAsync("node", "pool", "w2", "small");
             Assert.Equal(2, unknown.ExitCode);
 
@@ -33,7 +33,7 @@ public sealed class NodePoolTests(SharedCluster cluster)
             await pool.SaysAsync("AsExpected", nodes: 2);
             Assert.Equal(2, (int?)(await first.GetAsync("nodepools", "small"))["status"]!["updated"]);
             Assert.DoesNotContain("57", await SettingsAsync(first, first), StringComparison.Ordinal);
-            Assert.Equal(apiServer, await member.BashAsync("pgrep --oldest -x kube-apiserver"));
+            Assert.Equal(apiServer, await member.BashAsync("pgrep -x kube-apiserver"));
             Assert.Matches("maxPods +57 +NodePool small", (await first.CpctlAsync("node", "describe", "w2")).Output);
 
             await pool.RemoveAsync(worker);

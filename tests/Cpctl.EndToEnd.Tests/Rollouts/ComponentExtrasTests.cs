@@ -16,7 +16,7 @@ public sealed class ComponentExtrasTests(SharedCluster cluster)
 
     /// <summary>As the scheduler's own user, in its own view of the file system.</summary>
     private const string Look = """
-        pid=$(pgrep --oldest -x kube-scheduler)
+        pid=$(pgrep -x kube-scheduler)
         tr '\0' '\n' < /proc/$pid/environ | grep ^CLUSTER_COLOUR=
         user=$(stat -c %u /proc/$pid)
         cd /proc/$pid/root/etc/cpctl/files
