@@ -20,7 +20,7 @@ public static class TcpTimeouts
     /// <param name="limit">Whole seconds, at least three.</param>
     public static void LimitSilence(Socket socket, TimeSpan limit)
     {
-        // With a user timeout, that ends the connection and not the number of probes; each that is lost is repeated after a second.
+        // The user timeout ends the connection, not a count of probes. An unanswered probe is repeated each second.
         LimitUnacknowledged(socket, limit);
         socket.SetSocketOption(SocketOptionLevel.Socket, SocketOptionName.KeepAlive, optionValue: true);
         socket.SetSocketOption(SocketOptionLevel.Tcp, SocketOptionName.TcpKeepAliveTime, (int)limit.TotalSeconds * 2 / 3);
