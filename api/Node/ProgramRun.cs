@@ -17,9 +17,7 @@ public sealed record ProgramRun(int ExitCode, string Output, string Error)
                 RedirectStandardOutput = true,
                 RedirectStandardError = true,
             };
-            using var process = Process.Start(start);
-            if (process is null)
-                return new ProgramRun(-1, "", $"{program} did not start");
+            using var process = Programs.Start(start);
             var output = process.StandardOutput.ReadToEndAsync(cancellationToken);
             var error = process.StandardError.ReadToEndAsync(cancellationToken);
             await process.WaitForExitAsync(cancellationToken);

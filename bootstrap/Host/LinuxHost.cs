@@ -3,6 +3,7 @@ using System.Globalization;
 using System.Net;
 using System.Net.NetworkInformation;
 using System.Net.Sockets;
+using Cpctl.Api.Contract;
 using Cpctl.Api.Node;
 using Cpctl.Api.Node.Links;
 
@@ -13,7 +14,6 @@ public sealed class LinuxHost : IHost
 {
     private const int FsyncSamples = 7;
     private static readonly TimeSpan ConnectLimit = TimeSpan.FromSeconds(3);
-    private static readonly string[] SystemFolders = ["/usr/local/sbin", "/usr/local/bin", "/usr/sbin", "/usr/bin", "/sbin", "/bin"];
 
     public bool IsRoot => Environment.IsPrivilegedProcess;
 
@@ -35,13 +35,7 @@ public sealed class LinuxHost : IHost
 
     public IReadOnlyList<ListeningPort> ListeningPorts() => ListeningSockets.Read("/proc");
 
-    public string? FindProgram(string name)
-    {
-        var folders = (Environment.GetEnvironmentVariable("PATH") ?? "")
-            .Split(':', StringSplitOptions.RemoveEmptyEntries)
-            .Concat(SystemFolders);
-        return folders.Select(folder => Path.Combine(folder, name)).FirstOrDefault(File.Exists);
-    }
+    public string? FindProgram(string name) => Programs.FindSystemTool(name);
 
     public IReadOnlyList<RunningProcess> FindProcesses(string name)
     {

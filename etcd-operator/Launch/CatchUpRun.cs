@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using Cpctl.Api.Contract;
 
 namespace Cpctl.Etcd.Launch;
 
@@ -27,9 +28,9 @@ internal static class CatchUpRun
     /// <exception cref="System.ComponentModel.Win32Exception">etcd can't be executed.</exception>
     public static async Task<int?> RunAsync(IReadOnlyList<string> command, TextWriter log)
     {
-        using var etcd = Process.Start(
+        using var etcd = Programs.Start(
             new ProcessStartInfo(command[0], Arguments(command)) { RedirectStandardError = true, UseShellExecute = false }
-        )!;
+        );
         var hasData = false;
         while (!hasData && await etcd.StandardError.ReadLineAsync() is { } line)
         {

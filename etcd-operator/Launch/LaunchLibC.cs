@@ -1,5 +1,6 @@
 using System.ComponentModel;
 using System.Runtime.InteropServices;
+using Cpctl.Api.Contract;
 using Microsoft.Win32.SafeHandles;
 
 namespace Cpctl.Etcd.Launch;
@@ -60,8 +61,11 @@ internal static unsafe partial class LaunchLibC
     /// <summary>
     /// Becomes another program: same process id, so that signals and the exit code are its own. Returns only on failure, with the reason.
     /// </summary>
+    /// <exception cref="Win32Exception">The program is not in PATH.</exception>
     internal static Win32Exception Execute(IReadOnlyList<string> command)
     {
+        var program = Programs.Resolve(command[0]);
+
         // .NET ignores SIGPIPE, and what is ignored stays so across exec; blocked signals too.
         var none = stackalloc byte[128];
         new Span<byte>(none, 128).Clear();
@@ -74,7 +78,7 @@ internal static unsafe partial class LaunchLibC
 
         fixed (nint* pointer = arguments)
         {
-            _ = Exec(command[0], pointer);
+            _ = Exec(program, pointer);
         }
 
         return new Win32Exception(Marshal.GetLastPInvokeError());
@@ -92,7 +96,7 @@ internal static unsafe partial class LaunchLibC
     [LibraryImport("libc", EntryPoint = "fsync", SetLastError = true)]
     private static partial int Sync(int descriptor);
 
-    [LibraryImport("libc", EntryPoint = "execvp", SetLastError = true, StringMarshalling = StringMarshalling.Utf8)]
+    [LibraryImport("libc", EntryPoint = "execv", SetLastError = true, StringMarshalling = StringMarshalling.Utf8)]
     private static partial int Exec(string program, nint* arguments);
 
     [LibraryImport("libc", EntryPoint = "signal")]

@@ -2,6 +2,7 @@ using System.Diagnostics;
 using System.Globalization;
 using System.Text;
 using System.Text.Json.Nodes;
+using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Resources;
 
 namespace Cpctl.Api.Kubernetes.Access;
@@ -61,7 +62,7 @@ internal sealed record ExecPlugin
             if (InteractiveMode == "Always" && !options.PluginMayAsk)
                 throw new FormatException("it needs user input, and standard input is not a terminal");
             var isInteractive = options.PluginMayAsk && InteractiveMode != "Never";
-            using var process = Process.Start(StartInfo(isInteractive)) ?? throw new InvalidOperationException("it did not start");
+            using var process = Programs.Start(StartInfo(isInteractive));
             try
             {
                 if (!isInteractive)

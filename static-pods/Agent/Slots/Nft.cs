@@ -1,5 +1,6 @@
 using System.ComponentModel;
 using System.Diagnostics;
+using Cpctl.Api.Contract;
 
 namespace Cpctl.StaticPods.Agent.Slots;
 
@@ -61,15 +62,15 @@ internal sealed class Nft(IReadOnlyList<string> program, TimeProvider time)
     {
         try
         {
-            return Process.Start(
-                new ProcessStartInfo(program[0], arguments)
+            return Programs.Start(
+                new ProcessStartInfo(Programs.FindSystemTool(program[0]) ?? program[0], arguments)
                 {
                     UseShellExecute = false,
                     RedirectStandardInput = true,
                     RedirectStandardOutput = true,
                     RedirectStandardError = true,
                 }
-            ) ?? throw new SlotException($"{program[0]} did not start");
+            );
         }
         catch (Win32Exception e)
         {

@@ -1,0 +1,67 @@
+using System.ComponentModel;
+using System.Diagnostics;
+using Cpctl.Api.Contract;
+using Cpctl.Api.Node;
+using Cpctl.Api.Tests.Testing;
+
+namespace Cpctl.Api.Tests;
+
+[Trait("Category", "Unit")]
+public sealed class ProgramsTests : IDisposable
+{
+    private readonly TempDirectory _folder = new();
+
+    public void Dispose() => _folder.Dispose();
+
+    [Fact]
+    public void Find_SeveralFolders_TakesTheFirstExecutableFile()
+    {
+        File.WriteAllText(Place("plain"), "");
+        Directory.CreateDirectory(Place("folder"));
+        File.CreateSymbolicLink(Place("dangling"), _folder.At("gone"));
+        File.CreateSymbolicLink(Place("loop"), Place("loop"));
+        File.CreateSymbolicLink(Place("link-to-plain"), Place("plain"));
+        File.CreateSymbolicLink(Place("first"), "/bin/true");
+        File.CreateSymbolicLink(Place("second"), "/bin/true");
+        string[] folders = ["missing", "plain", "folder", "dangling", "loop", "link-to-plain", "first", "second"];
+
+        Assert.Equal(Place("first"), Programs.Find("tool", string.Join(':', folders.Select(_folder.At))));
+    }
+
+    [Fact]
+    public void Find_RelativeFolderInPath_IsSkipped()
+    {
+        File.CreateSymbolicLink(Place("bin"), "/bin/true");
+
+        Assert.Null(Programs.Find("tool", $":.:{Path.GetRelativePath(Environment.CurrentDirectory, _folder.At("bin"))}"));
+    }
+
+    [Theory]
+    [InlineData(null)]
+    [InlineData("")]
+    public void Find_NoPath_SearchesTheSystemFolders(string? path) =>
+        Assert.EndsWith("/bin/sh", Programs.Find("sh", path), StringComparison.Ordinal);
+
+    [Fact]
+    public void Find_PathWithoutTheSystemFolders_DoesNotSearchThem() => Assert.Null(Programs.Find("sh", _folder.Path));
+
+    [Fact]
+    public async Task Start_ProgramBesideThisExecutable_IsNotFound()
+    {
+        var name = $"beside-{Guid.NewGuid():N}";
+        var link = File.CreateSymbolicLink(Path.Combine(AppContext.BaseDirectory, name), "/bin/true");
+        try
+        {
+            var refusal = Assert.Throws<Win32Exception>(() => Programs.Start(new ProcessStartInfo(name)));
+
+            Assert.Equal($"{name} was not found in PATH", refusal.Message);
+            Assert.Equal(-1, (await ProgramRun.RunAsync(name, [], TestContext.Current.CancellationToken)).ExitCode);
+        }
+        finally
+        {
+            link.Delete();
+        }
+    }
+
+    private string Place(string folder) => Path.Combine(Directory.CreateDirectory(_folder.At(folder)).FullName, "tool");
+}
