@@ -74,7 +74,10 @@ internal sealed class NodeCleaning(
     {
         if (!Directory.Exists(paths.ManifestsDirectory))
             return;
-        foreach (var manifest in Directory.GetFiles(paths.ManifestsDirectory))
+
+        // Hidden files belong to others, such as the kubelet's package, except those that an interrupted write of ours left.
+        var unfinished = Directory.GetFiles(paths.ManifestsDirectory, ".*.yaml.*.tmp");
+        foreach (var manifest in ManifestFolder.Files(paths).Concat(unfinished))
             archive.Move(manifest, NameOf(manifest));
     }
 

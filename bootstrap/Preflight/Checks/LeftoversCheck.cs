@@ -1,3 +1,5 @@
+using Cpctl.Api.Node;
+
 namespace Cpctl.Bootstrap.Preflight.Checks;
 
 /// <summary>Static pods, certificates or kubeconfigs of an earlier installation would start beside ours or be mistaken for ours.</summary>
@@ -8,13 +10,10 @@ internal sealed class LeftoversCheck : IPreflightCheck
         // A node that knows which cluster it belongs to is OtherClusterCheck's; its files are not leftovers.
         if (subject.IsResumed || File.Exists(subject.Paths.NodeIdentityFile))
             return Task.FromResult<IReadOnlyList<Finding>>([]);
-        var found = Entries(subject.Paths.ManifestsDirectory)
-            .Concat(Entries(subject.Paths.PkiDirectory))
-            .Concat(
-                Directory.Exists(subject.Paths.KubernetesDirectory)
-                    ? Directory.EnumerateFiles(subject.Paths.KubernetesDirectory, "*.conf")
-                    : []
-            )
+        var found = ManifestFolder
+            .Files(subject.Paths)
+            .Concat(Entries(subject.Paths.PkiDirectory, "*"))
+            .Concat(Entries(subject.Paths.KubernetesDirectory, "*.conf"))
             .Order(StringComparer.Ordinal)
             .ToList();
         if (found.Count == 0)
@@ -28,6 +27,9 @@ internal sealed class LeftoversCheck : IPreflightCheck
         ]);
     }
 
-    private static IEnumerable<string> Entries(string folder) =>
-        Directory.Exists(folder) ? Directory.EnumerateFileSystemEntries(folder) : [];
+    /// <summary>Packages keep their empty folders with hidden files.</summary>
+    private static IEnumerable<string> Entries(string folder, string pattern) =>
+        Directory.Exists(folder)
+            ? Directory.EnumerateFileSystemEntries(folder, pattern).Where(entry => !Path.GetFileName(entry).StartsWith('.'))
+            : [];
 }

@@ -16,9 +16,11 @@ public sealed class NodeCleaningTests : IDisposable
     public void Dispose() => _node.Dispose();
 
     [Fact]
-    public async Task Run_TheAgentWritesManifestsUntilItIsStopped_LeavesNone()
+    public async Task Run_TheAgentWritesManifestsUntilItIsStopped_LeavesOnlyThePackagesFile()
     {
         TemporaryNode.Write(_node.Paths.Manifest("cpctl-agent-r1"));
+        var ofPackage = TemporaryNode.Write(Path.Combine(_node.Paths.ManifestsDirectory, ".kubelet-keep"), "");
+        TemporaryNode.Write(Path.Combine(_node.Paths.ManifestsDirectory, ".etcd-r1.yaml.0a1b2c3d.tmp"));
         _cri.Pods.Add("cpctl-agent-r1-cp1");
         _cri.Ending = _ =>
         {
@@ -34,7 +36,7 @@ public sealed class NodeCleaningTests : IDisposable
             TestContext.Current.CancellationToken
         );
 
-        Assert.Empty(Directory.EnumerateFiles(_node.Paths.ManifestsDirectory));
+        Assert.Equal([ofPackage], Directory.EnumerateFiles(_node.Paths.ManifestsDirectory));
         Assert.Null(_slots.Slot);
         Assert.Equal(2, Directory.GetFiles(_node.Paths.ArchiveDirectory, "*.yaml", SearchOption.AllDirectories).Length);
     }

@@ -11,7 +11,7 @@ public sealed class CisFileTests(SharedCluster cluster)
     /// <summary>Items, which files they are about, and the permission bits that none of these may have.</summary>
     private static readonly (string Items, string Find, string Forbidden)[] Checks =
     [
-        ("1.1.1 to 1.1.8", "find /etc/kubernetes/manifests -type f", "0177"),
+        ("1.1.1 to 1.1.8", "find /etc/kubernetes/manifests -type f ! -name '.*'", "0177"),
         ("1.1.11", "find /var/lib/etcd -maxdepth 0", "0077"),
         ("1.1.13 to 1.1.18, 4.1.5, 4.1.6", "find /etc/kubernetes -maxdepth 1 -type f -name '*.conf'", "0177"),
         ("1.1.19", "find /etc/kubernetes/pki ! -type l", "0022"),
