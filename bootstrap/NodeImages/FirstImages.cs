@@ -2,6 +2,7 @@ using Cpctl.Api.Contract;
 using Cpctl.Api.Node;
 using Cpctl.Api.Node.Cri;
 using Cpctl.Api.Node.Registries;
+using Cpctl.Bootstrap.Host;
 using Cpctl.Bootstrap.Sequence;
 
 namespace Cpctl.Bootstrap.NodeImages;
@@ -10,7 +11,7 @@ namespace Cpctl.Bootstrap.NodeImages;
 /// The images that a node needs as soon as its kubelet starts. containerd pulls the one that sandboxes are made of by itself, without the
 /// kubelet's credentials: from a registry that wants some, only this gets it. For the others this tells early why one can't be had.
 /// </summary>
-internal sealed class FirstImages(ICri cri, NodePaths paths)
+internal sealed class FirstImages(IHost host, ICri cri, NodePaths paths)
 {
     /// <param name="pause">The sandbox image by the configuration, for runtimes that do not name theirs; null when it names none.</param>
     /// <param name="images">Images of the first pods.</param>
@@ -20,7 +21,7 @@ internal sealed class FirstImages(ICri cri, NodePaths paths)
     public async Task PullAsync(string? pause, IEnumerable<string> images, IPhaseProgress progress, CancellationToken cancellationToken)
     {
         var puller = new ImagePuller(cri, paths.RegistryCredentialsFile);
-        var sandbox = (await cri.SettingsAsync(cancellationToken)).SandboxImage ?? pause;
+        var sandbox = await ContainerdDump.SandboxImageAsync(host, cri, paths, cancellationToken) ?? pause;
         string[] first = sandbox is null ? [] : [sandbox];
         foreach (var image in first.Concat(images).Distinct(StringComparer.Ordinal))
         {

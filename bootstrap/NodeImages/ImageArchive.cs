@@ -55,13 +55,25 @@ public sealed class ImageArchive(IHost host, ICri cri, NodePaths paths)
     /// <exception cref="CpctlException">Bad input (2): the file is no such archive. Failed (1): ctr is absent, or has said why.</exception>
     public async Task<IReadOnlyList<string>> LoadAsync(string file, CancellationToken cancellationToken)
     {
-        var names = NamesIn(file);
+        var images = ImagesIn(file);
         await CtrAsync(["images", "import", file], $"{file} can't be loaded", cancellationToken);
-        return names;
+
+        // A pull records an image under its tag and its digest, an import only under its tag. The kubelet asks for the digest where a
+        // pod names one. A name that the archive has for several digests is left alone: containerd keeps only one of them.
+        foreach (var named in images.GroupBy(image => image.Name, StringComparer.Ordinal))
+        {
+            if (named.Distinct().ToList() is not [(var name, { } digest)])
+                continue;
+            var pinned = $"{ImageName.Repository(name)}@{digest}";
+            if (pinned != name)
+                await CtrAsync(["images", "tag", "--force", "--", name, pinned], $"{name} of {file} can't be loaded", cancellationToken);
+        }
+
+        return [.. images.Select(image => image.Name)];
     }
 
     /// <exception cref="CpctlException">Bad input (2): the file can't be read, or is no archive of images that have names.</exception>
-    internal static IReadOnlyList<string> NamesIn(string file)
+    internal static IReadOnlyList<(string Name, string? Digest)> ImagesIn(string file)
     {
         try
         {
@@ -73,7 +85,7 @@ public sealed class ImageArchive(IHost host, ICri cri, NodePaths paths)
                     continue;
                 using var text = new MemoryStream();
                 index.CopyTo(text);
-                return Names(StrictJson.Parse(text.ToArray()));
+                return Images(StrictJson.Parse(text.ToArray()));
             }
 
             throw new InvalidDataException("it has no index.json");
@@ -91,15 +103,17 @@ public sealed class ImageArchive(IHost host, ICri cri, NodePaths paths)
         }
     }
 
-    private static List<string> Names(JsonNode? index)
+    private static List<(string Name, string? Digest)> Images(JsonNode? index)
     {
-        var names =
-            from image in (index as JsonObject)?["manifests"] as JsonArray ?? []
-            let name = ((image as JsonObject)?["annotations"] as JsonObject)?["io.containerd.image.name"] as JsonValue
-            where name is not null && name.GetValueKind() == JsonValueKind.String
-            select name.GetValue<string>();
-        return names.ToList() is { Count: > 0 } found ? found : throw new InvalidDataException("its index.json names no image");
+        var images =
+            from image in ((index as JsonObject)?["manifests"] as JsonArray ?? []).OfType<JsonObject>()
+            let name = Text((image["annotations"] as JsonObject)?["io.containerd.image.name"])
+            where name is not null
+            select (name, Text(image["digest"]));
+        return images.ToList() is { Count: > 0 } found ? found : throw new InvalidDataException("its index.json names no image");
     }
+
+    private static string? Text(JsonNode? node) => node?.GetValueKind() == JsonValueKind.String ? node.GetValue<string>() : null;
 
     private async Task CtrAsync(IReadOnlyList<string> arguments, string failure, CancellationToken cancellationToken)
     {

@@ -1,5 +1,6 @@
 using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Node;
 using Cpctl.Api.Node.Cri;
 using Cpctl.Api.Node.Registries;
 using Cpctl.Bootstrap.Host;
@@ -10,7 +11,7 @@ using Cpctl.StaticPods.Rendering;
 namespace Cpctl.Bootstrap.NodeImages;
 
 /// <summary>Which images a control-plane node needs, and which of them this one has.</summary>
-public sealed class NeededImages(IHost host, ICri cri)
+public sealed class NeededImages(IHost host, ICri cri, NodePaths paths)
 {
     /// <param name="configuration">Of the cluster; the image of agent and operator is found as bootstrap finds it.</param>
     /// <param name="further">Images that no configuration names, of a network plugin, say.</param>
@@ -37,7 +38,7 @@ public sealed class NeededImages(IHost host, ICri cri)
             own = [.. own, pause];
         try
         {
-            string[] sandbox = (await cri.SettingsAsync(cancellationToken)).SandboxImage is { } image ? [image] : [];
+            string[] sandbox = await ContainerdDump.SandboxImageAsync(host, cri, paths, cancellationToken) is { } image ? [image] : [];
             var found = new List<NeededImage>();
             foreach (var name in own.Concat(sandbox).Concat(further).Distinct(StringComparer.Ordinal))
                 found.Add(Of(name, await cri.TryGetImageAsync(name, cancellationToken)));

@@ -61,7 +61,8 @@ public static class CpctlImage
         found switch
         {
             [var only] => only,
-            _ when released is not null => released,
+            _ when released is not null => found.FirstOrDefault(tag => released.StartsWith($"{tag}@", StringComparison.Ordinal))
+                ?? released,
             [] => throw new CpctlException(
                 ExitCode.BadInput,
                 "no image for cpctl's agent and operator",

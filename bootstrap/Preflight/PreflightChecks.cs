@@ -48,7 +48,7 @@ public sealed class PreflightChecks
             (PreflightCatalog.NetworkPlugins, new NetworkPluginsCheck(cri)),
             (PreflightCatalog.NetworkLeftovers, new NetworkLeftoversCheck()),
             (PreflightCatalog.KmsPlugin, new KmsPluginCheck(time)),
-            (PreflightCatalog.Images, new ImagesCheck(cri)),
+            (PreflightCatalog.Images, new ImagesCheck(cri, host)),
         ]);
 
     /// <summary>What depends on the cluster's address families, for a join: only an admitted node knows them.</summary>

@@ -78,7 +78,7 @@ internal sealed class ImagesHandler(CliServices services)
     }
 
     private async Task<IReadOnlyList<NeededImage>> NeededAsync(ImageSelection selection, ICri cri, CancellationToken cancellationToken) =>
-        await new NeededImages(services.Host, cri).ListAsync(
+        await new NeededImages(services.Host, cri, services.Paths).ListAsync(
             await ConfigurationAsync(selection, cancellationToken),
             selection.Further,
             cancellationToken

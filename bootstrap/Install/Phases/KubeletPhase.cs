@@ -42,7 +42,12 @@ public sealed class KubeletPhase(Installation installation) : IPhase
         if (new RegistryHosts(paths, installation.Time).Apply(spec.Registries).Problem is { } problem)
             progress.Warn(problem);
         var facts = new ClusterFacts(installation.Identity.ClusterId, installation.Endpoint, spec.Images.Cpctl!);
-        await new FirstImages(installation.Cri, paths).PullAsync(spec.Images.Pause, Images.All(spec, facts), progress, cancellationToken);
+        await new FirstImages(installation.Host, installation.Cri, paths).PullAsync(
+            spec.Images.Pause,
+            Images.All(spec, facts),
+            progress,
+            cancellationToken
+        );
 
         // Once: as soon as they are there the agent may have gone on with them, and what it took away must not come back.
         if (!installation.Journal.IsDone(Name, FirstNodeFiles.Step))

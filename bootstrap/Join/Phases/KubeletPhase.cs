@@ -43,7 +43,7 @@ internal sealed class KubeletPhase(Joining joining, Journal journal) : IPhase
             ReleasedImage.OfThisProgram,
             cancellationToken
         );
-        await new FirstImages(joining.Cri, joining.Paths).PullAsync(
+        await new FirstImages(joining.Host, joining.Cri, joining.Paths).PullAsync(
             joining.ControlPlane.Spec.Images.Pause,
             image is null ? [] : [image],
             progress,

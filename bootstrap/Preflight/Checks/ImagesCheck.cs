@@ -1,16 +1,17 @@
 using Cpctl.Api.Node.Cri;
+using Cpctl.Bootstrap.Host;
 
 namespace Cpctl.Bootstrap.Preflight.Checks;
 
 /// <summary>Images that are not on the node yet are pulled when their pods start; that takes time, and fails without a registry.</summary>
-internal sealed class ImagesCheck(ICri cri) : IPreflightCheck
+internal sealed class ImagesCheck(ICri cri, IHost host) : IPreflightCheck
 {
     public async Task<IReadOnlyList<Finding>> CheckAsync(PreflightSubject subject, CancellationToken cancellationToken)
     {
         // Without a socket RuntimeCheck has said what there is to say.
         if (!Path.Exists(subject.Paths.RuntimeSocket))
             return [];
-        var missing = await MissingAsync(subject.Images, cancellationToken);
+        var missing = await MissingAsync(subject, cancellationToken);
         return missing.Count == 0
             ? []
             :
@@ -23,13 +24,13 @@ internal sealed class ImagesCheck(ICri cri) : IPreflightCheck
     }
 
     /// <summary>With the runtime's own: no pod starts without its sandbox.</summary>
-    private async Task<IReadOnlyList<string>> MissingAsync(IReadOnlyList<string> images, CancellationToken cancellationToken)
+    private async Task<IReadOnlyList<string>> MissingAsync(PreflightSubject subject, CancellationToken cancellationToken)
     {
         try
         {
             var missing = new List<string>();
-            string[] sandbox = (await cri.SettingsAsync(cancellationToken)).SandboxImage is { } own ? [own] : [];
-            foreach (var image in images.Concat(sandbox).Distinct(StringComparer.Ordinal))
+            var sandbox = await ContainerdDump.SandboxImageAsync(host, cri, subject.Paths, cancellationToken) ?? subject.Spec?.Images.Pause;
+            foreach (var image in subject.Images.Append(sandbox).OfType<string>().Distinct(StringComparer.Ordinal))
             {
                 if (await cri.TryGetImageAsync(image, cancellationToken) is null)
                     missing.Add(image);

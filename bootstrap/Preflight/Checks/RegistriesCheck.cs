@@ -16,7 +16,7 @@ internal sealed class RegistriesCheck(ICri cri, IHost host) : IPreflightCheck
             return [];
         try
         {
-            return (await cri.SettingsAsync(cancellationToken)).ReadsRegistryHosts ?? await IsConfiguredAsync(cancellationToken)
+            return (await cri.SettingsAsync(cancellationToken)).ReadsRegistryHosts ?? await IsConfiguredAsync(subject, cancellationToken)
                 ? []
                 : [Finding.Problem(RegistryHosts.NotRead, RegistryHosts.HowToRead)];
         }
@@ -28,21 +28,6 @@ internal sealed class RegistriesCheck(ICri cri, IHost host) : IPreflightCheck
     }
 
     /// <summary>containerd 2 does not tell it beside its status.</summary>
-    private async Task<bool> IsConfiguredAsync(CancellationToken cancellationToken) =>
-        host.FindProgram("containerd") is not { } containerd
-        || await host.OutputAsync(containerd, ["config", "dump"], cancellationToken) is not { } configuration
-        || Reads(configuration);
-
-    /// <param name="configuration">Of containerd 2, complete.</param>
-    internal static bool Reads(string configuration) =>
-        configuration
-            .Split('\n')
-            .Select(line => line.Trim())
-            .SkipWhile(line => line != "[plugins.'io.containerd.cri.v1.images'.registry]")
-            .Skip(1)
-            .TakeWhile(line => !line.StartsWith('['))
-            .Any(line =>
-                line.StartsWith("config_path", StringComparison.Ordinal)
-                && line.EndsWith($"'{RegistryHosts.Folder}'", StringComparison.Ordinal)
-            );
+    private async Task<bool> IsConfiguredAsync(PreflightSubject subject, CancellationToken cancellationToken) =>
+        await ContainerdDump.ReadAsync(host, subject.Paths, cancellationToken) is null or { RegistryFolders: RegistryHosts.Folder };
 }

@@ -15,6 +15,7 @@ public sealed class FirstImagesTests : IDisposable
 
     private readonly TemporaryNode _node = new();
     private readonly FakeCri _cri = new();
+    private readonly FakeHost _host = new();
 
     public void Dispose() => _node.Dispose();
 
@@ -41,6 +42,17 @@ public sealed class FirstImagesTests : IDisposable
     }
 
     [Fact]
+    public async Task Pull_Containerd2LacksItsSandboxImage_FailsAtOnce()
+    {
+        const string own = "registry.k8s.io/pause:3.10";
+        _host.Programs.Add("containerd");
+        _host.Answers["config"] = ContainerdDumpTests.Dump("/run/containerd/containerd.sock", own);
+        _cri.Images.Add(Pause);
+        _cri.Refusals[own] = "dial tcp: i/o timeout";
+        Assert.Contains(own, (await Assert.ThrowsAsync<CpctlException>(PullAsync)).What, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task Pull_OtherImageIsRefused_LeavesItToTheKubelet()
     {
         _cri.Refusals[Etcd] = "401 Unauthorized";
@@ -49,5 +61,10 @@ public sealed class FirstImagesTests : IDisposable
     }
 
     private Task PullAsync() =>
-        new FirstImages(_cri, _node.Paths).PullAsync(Pause, [Etcd, Cpctl], new SilentProgress(), TestContext.Current.CancellationToken);
+        new FirstImages(_host, _cri, _node.Paths).PullAsync(
+            Pause,
+            [Etcd, Cpctl],
+            new SilentProgress(),
+            TestContext.Current.CancellationToken
+        );
 }

@@ -16,7 +16,7 @@ public sealed class ImageArchiveTests : IDisposable
     public void Dispose() => _node.Dispose();
 
     [Fact]
-    public void NamesIn_Layout_AreThoseThatContainerdTakes()
+    public async Task Load_Layout_NamesEachImageByItsDigestToo()
     {
         var file = Archive(
             ("oci-layout", "{}"),
@@ -27,11 +27,29 @@ public sealed class ImageArchiveTests : IDisposable
                 {"schemaVersion": 2, "manifests": [
                   {"digest": "sha256:5f1e", "annotations": {"io.containerd.image.name": "registry.example.org/etcd:3", "org.opencontainers.image.ref.name": "3"}},
                   {"digest": "sha256:5f1f", "annotations": {"io.containerd.image.name": "registry.example.org/cpctl:0.1.0"}},
+                  {"digest": "sha256:5f21", "annotations": {"io.containerd.image.name": "registry.example.org/dns@sha256:5f21"}},
                   {"digest": "sha256:5f20"}]}
                 """
             )
         );
-        Assert.Equal(["registry.example.org/etcd:3", "registry.example.org/cpctl:0.1.0"], ImageArchive.NamesIn(file));
+        var calls = Path.Combine(_node.Paths.Root, "calls");
+        var ctr = TemporaryNode.Write(Path.Combine(_node.Paths.Root, "ctr"), $"#!/bin/sh\nshift 4; echo \"$*\" >> {calls}\n");
+        File.SetUnixFileMode(ctr, UnixFileMode.UserRead | UnixFileMode.UserExecute);
+        _host.ProgramFolder = _node.Paths.Root;
+        _host.Programs.Add("ctr");
+
+        Assert.Equal(
+            ["registry.example.org/etcd:3", "registry.example.org/cpctl:0.1.0", "registry.example.org/dns@sha256:5f21"],
+            await LoadAsync(file)
+        );
+        Assert.Equal(
+            [
+                $"images import {file}",
+                "images tag --force -- registry.example.org/etcd:3 registry.example.org/etcd@sha256:5f1e",
+                "images tag --force -- registry.example.org/cpctl:0.1.0 registry.example.org/cpctl@sha256:5f1f",
+            ],
+            await File.ReadAllLinesAsync(calls, TestContext.Current.CancellationToken)
+        );
     }
 
     [Theory]

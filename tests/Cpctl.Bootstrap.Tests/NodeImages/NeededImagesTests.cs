@@ -1,5 +1,6 @@
 using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Node;
 using Cpctl.Api.Node.Cri;
 using Cpctl.Api.Node.Registries;
 using Cpctl.Bootstrap.NodeImages;
@@ -93,7 +94,7 @@ public sealed class NeededImagesTests
             Etcd = new EtcdSpec { Version = "3.5.30" },
             Images = new ImagesSpec { Cpctl = cpctl, Pause = Pause },
         };
-        return new NeededImages(new FakeHost(), _cri).ListAsync(
+        return new NeededImages(new FakeHost(), _cri, new NodePaths("/")).ListAsync(
             new ControlPlane { Spec = spec },
             further,
             TestContext.Current.CancellationToken

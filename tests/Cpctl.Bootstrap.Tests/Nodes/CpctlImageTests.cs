@@ -40,6 +40,7 @@ public sealed class CpctlImageTests
     [InlineData(Released)]
     [InlineData(Released, "local/cpctl:0.0.9")]
     [InlineData(Released, "local/cpctl:0.1.0-a", "local/cpctl:0.1.0-b")]
+    [InlineData("registry.example.org/cpctl:0.1.0", "local/cpctl:0.1.0-a", "registry.example.org/cpctl:0.1.0")]
     public async Task Find_Release_TakesWhatIsLoadedElseItsRegistry(string expected, params string[] images) =>
         Assert.Equal(expected, await FindAsync(images, Released));
 

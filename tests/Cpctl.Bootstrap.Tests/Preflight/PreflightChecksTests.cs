@@ -151,6 +151,29 @@ public sealed class PreflightChecksTests : IDisposable
             TemporaryNode.Write(_node.Paths.Manifest("kube-apiserver"))
         );
 
+    [Theory]
+    [InlineData("etc/kubernetes/manifests/.kubelet-keep")]
+    [InlineData("etc/kubernetes/manifests/.etcd.yaml.swp")]
+    [InlineData("etc/kubernetes/manifests/disabled/etcd.yaml")]
+    [InlineData("etc/kubernetes/pki/.keep")]
+    [InlineData("var/lib/kubelet/.kubelet-keep")]
+    [InlineData("etc/cni/net.d/.kubernetes-cni-keep")]
+    [InlineData("etc/default/kubelet")]
+    [InlineData("usr/lib/systemd/system/kubelet.service.d/10-kubeadm.conf")]
+    public async Task Run_FileOfAPackageOrOneThatTheKubeletIgnores_IsFine(string file)
+    {
+        TemporaryNode.Write(_node.Paths.At(file), "");
+        Assert.Empty((await RunAsync()).Findings);
+    }
+
+    [Fact]
+    public async Task Run_Containerd2LacksItsSandboxImage_NamesIt() =>
+        await ExpectAsync(FindingLevel.Warning, "registry.k8s.io/pause:3.10", "cpctl images load", act: () =>
+        {
+            _host.Programs.Add("containerd");
+            _host.Answers["config"] = ContainerdDumpTests.Dump("/run/containerd/containerd.sock", "registry.k8s.io/pause:3.10");
+        });
+
     [Fact]
     public async Task Run_KubeconfigOfAnotherInstallation_IsHarm() =>
         await ExpectAsync(FindingLevel.Harm, "admin.conf", "kubeadm reset", act: () => TemporaryNode.Write(_node.Paths.AdminKubeconfig));

@@ -1,0 +1,66 @@
+using Cpctl.Api.Node;
+using Cpctl.Api.Node.Cri;
+
+namespace Cpctl.Bootstrap.Host;
+
+/// <summary>
+/// The output of `containerd config dump`: every setting, with defaults and imports, in the newest format. The CRI status of containerd 2
+/// leaves out the settings for images, so only this names them.
+/// </summary>
+internal sealed class ContainerdDump(string text)
+{
+    private const string Images = "plugins.'io.containerd.cri.v1.images'";
+
+    /// <summary>The folders with mirrors and certificates of registries, as configured.</summary>
+    public string? RegistryFolders => Value($"{Images}.registry", "config_path");
+
+    private string? SandboxImage => Value($"{Images}.pinned_images", "sandbox");
+
+    private string? Socket => Value("plugins.'io.containerd.server.v1.grpc'", "address") ?? Value("grpc", "address");
+
+    /// <summary>The image from which the runtime makes every pod's sandbox; null when the runtime does not name it.</summary>
+    /// <exception cref="CriException">The runtime does not answer.</exception>
+    public static async Task<string?> SandboxImageAsync(IHost host, ICri cri, NodePaths paths, CancellationToken cancellationToken) =>
+        (await cri.SettingsAsync(cancellationToken)).SandboxImage ?? (await ReadAsync(host, paths, cancellationToken))?.SandboxImage;
+
+    /// <summary>The configuration of the containerd that serves the node's socket; null when none of the machine's does.</summary>
+    public static async Task<ContainerdDump?> ReadAsync(IHost host, NodePaths paths, CancellationToken cancellationToken)
+    {
+        if (host.FindProgram("containerd") is not { } containerd)
+            return null;
+
+        // A unit may name another file (Flatcar's does), and a machine may run several. Any user can start a process of this name.
+        var services = host.FindProcesses("containerd")
+            .Where(process => process.Unit?.StartsWith("user@", StringComparison.Ordinal) == false)
+            .Select(process => (File: Flag(process, "config"), Socket: Flag(process, "address")));
+        foreach (var (file, socket) in services.Append((null, null)).Distinct())
+        {
+            string[] options = file is null ? [] : [$"--config={file}"];
+            if (await host.OutputAsync(containerd, [.. options, "config", "dump"], cancellationToken) is not { } output)
+                continue;
+            var dump = new ContainerdDump(output);
+            if ((socket ?? dump.Socket) is not { } served || InRun(served) == InRun(paths.OnNode(paths.RuntimeSocket)))
+                return dump;
+        }
+
+        return null;
+    }
+
+    /// <summary>containerd also takes the first letter of these flags, as in -c FILE.</summary>
+    private static string? Flag(RunningProcess process, string name) =>
+        process.Flag(name) ?? process.Arguments.SkipWhile(argument => argument != $"-{name[0]}").Skip(1).FirstOrDefault();
+
+    /// <summary>/var/run is a link to /run.</summary>
+    private static string InRun(string socket) => socket.StartsWith("/var/run/", StringComparison.Ordinal) ? socket[4..] : socket;
+
+    /// <summary>containerd prints one table header or one setting on each line.</summary>
+    private string? Value(string table, string key) =>
+        text.Split('\n')
+            .Select(line => line.Trim())
+            .SkipWhile(line => line != $"[{table}]")
+            .Skip(1)
+            .TakeWhile(line => !line.StartsWith('['))
+            .Where(line => line.StartsWith($"{key} = ", StringComparison.Ordinal))
+            .Select(line => line[(key.Length + 3)..].Trim('\'', '"'))
+            .FirstOrDefault(value => value.Length > 0);
+}
