@@ -13,10 +13,6 @@ public static class DefaultTrustStore
     public static void Disable()
     {
         foreach (var name in (ReadOnlySpan<string>)["SSL_CERT_FILE", "SSL_CERT_DIR"])
-        {
-            // With this, .NET keeps a copy of the environment as it was. That is what cpctl reads, and gives to programs that it starts.
-            Environment.SetEnvironmentVariable(name, Environment.GetEnvironmentVariable(name));
-            LibC.SetVariable(name, "/dev/null");
-        }
+            LibC.SetVariableForLibraries(name, "/dev/null");
     }
 }

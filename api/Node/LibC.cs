@@ -107,8 +107,13 @@ internal static partial class LibC
     /// <summary>Returns free pages of glibc's heap to the system, such as what OpenSSL held for ended connections.</summary>
     internal static void TrimHeap() => _ = MallocTrim(0);
 
-    /// <summary>Sets an environment variable for native libraries, which do not see those that .NET sets.</summary>
-    internal static void SetVariable(string name, string value) => _ = SetEnvironment(name, value, overwrite: 1);
+    /// <summary>Sets an environment variable for this process's native libraries only.</summary>
+    internal static void SetVariableForLibraries(string name, string value)
+    {
+        // With this, .NET keeps a copy of the environment as it was. That is what cpctl reads, and gives to programs that it starts.
+        Environment.SetEnvironmentVariable(name, Environment.GetEnvironmentVariable(name));
+        _ = SetEnvironment(name, value, overwrite: 1);
+    }
 
     [LibraryImport("libc", EntryPoint = "setenv", StringMarshalling = StringMarshalling.Utf8)]
     private static partial int SetEnvironment(string name, string value, int overwrite);

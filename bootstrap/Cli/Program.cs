@@ -8,5 +8,9 @@ if (args is ["etcd-launch", ..])
 if (args is ["verify-pod", ..])
     return await Cpctl.StaticPods.Verification.TestPodProgram.RunAsync(args[1..], Console.Out, TimeProvider.System);
 
+// systemd starts these with the loader and the libraries of cpctl's image.
+if (args is ["machine", ..])
+    Cpctl.Api.Node.HostOpenSslConfiguration.Ignore();
+
 Cpctl.Api.Node.DefaultTrustStore.Disable();
 return await CommandLine.RunAsync(args, CliServices.OfProcess(), CancellationToken.None);

@@ -1,4 +1,7 @@
+using System.Security.Cryptography;
+using System.Text.RegularExpressions;
 using Cpctl.Api.Contract;
+using Cpctl.Api.Contract.Text;
 using Cpctl.Api.Node;
 using Cpctl.StaticPods.Rendering.Components;
 
@@ -6,35 +9,28 @@ namespace Cpctl.StaticPods.Agent.Execution;
 
 /// <summary>
 /// Puts this program, its loader and its libraries on the host: for the machine service, and for etcd-launch, which must run in etcd's
-/// container, whose image has no libc.
+/// container, whose image has no libc. The libraries are all that this process has loaded: the loader would take a missing one from the
+/// host, and that one may need another libc.
 /// </summary>
-internal sealed class LaunchPrograms(NodePaths paths)
+internal sealed partial class LaunchPrograms(NodePaths paths)
 {
     /// <summary>As ld-linux-x86-64.so.2 and ld-linux-aarch64.so.1.</summary>
     private const string LoaderPrefix = "ld-linux";
-
-    /// <summary>What etcd-launch needs. TLS and other libraries that the agent has loaded besides are left out.</summary>
-    private static readonly string[] Libraries =
-    [
-        "libc.so",
-        "libm.so",
-        "libdl.so",
-        "libpthread.so",
-        "librt.so",
-        "libgcc_s.so",
-        "libstdc++.so",
-        "libz.so",
-    ];
 
     private readonly Dictionary<(string Source, string Target), FileStamps> _published = [];
 
     /// <summary>
     /// Name below bin/ and source of each file; empty unless this process is a program of its own (in tests it is the runtime's).
     /// </summary>
-    public static IReadOnlyDictionary<string, string> OfThisProcess() =>
-        Environment.ProcessPath is { } program && Path.GetFileName(program) == "cpctl"
-            ? Of(program, File.ReadAllLines("/proc/self/maps"))
-            : new Dictionary<string, string>();
+    public static IReadOnlyDictionary<string, string> OfThisProcess()
+    {
+        if (Environment.ProcessPath is not { } program || Path.GetFileName(program) != "cpctl")
+            return new Dictionary<string, string>();
+
+        // .NET loads OpenSSL at its first use.
+        _ = SHA256.HashData([]);
+        return Of(program, File.ReadAllLines("/proc/self/maps"));
+    }
 
     /// <param name="program">This program's file.</param>
     /// <param name="maps">The process's memory map, which names every library it has loaded, and its loader.</param>
@@ -47,8 +43,8 @@ internal sealed class LaunchPrograms(NodePaths paths)
             var name = Path.GetFileName(path);
             if (name.StartsWith(LoaderPrefix, StringComparison.Ordinal))
                 files[EtcdLoader.Name] = files[EtcdLoader.EarlierName] = path;
-            else if (Array.Exists(Libraries, library => name.StartsWith(library, StringComparison.Ordinal)))
-                files[$"lib/{name}"] = path;
+            else if (LibraryName().Match(name) is { Success: true } library)
+                files[$"lib/{library.Value}"] = path;
         }
 
         files["cpctl"] = program;
@@ -71,6 +67,10 @@ internal sealed class LaunchPrograms(NodePaths paths)
             _published[(source, target)] = new FileStamps([source, target]);
         }
     }
+
+    /// <summary>The loader asks for libz.so.1, but the memory map names the file behind that link, libz.so.1.2.13.</summary>
+    [GeneratedRegex(@"^lib[\w+-]+\.so\.\d+", RegexOptions.None, RegexTimeout.Milliseconds)]
+    private static partial Regex LibraryName();
 
     private static string? PathOf(string line)
     {

@@ -11,7 +11,7 @@ public sealed class LaunchProgramsTests : IDisposable
     [Theory]
     [InlineData("ld-linux-x86-64.so.2")]
     [InlineData("ld-linux-aarch64.so.1")]
-    public void Of_AMemoryMap_TakesTheLoaderAndTheLibrariesOfC(string loader)
+    public void Of_AMemoryMap_TakesTheLoaderAndEveryLibraryByItsSoname(string loader)
     {
         string[] maps =
         [
@@ -20,6 +20,9 @@ public sealed class LaunchProgramsTests : IDisposable
             "7f02-7f03 r--p 00000000 08:01 2          /usr/lib/x86_64-linux-gnu/libc.so.6",
             "7f04-7f05 r-xp 00000000 08:01 3          /usr/lib/x86_64-linux-gnu/libm.so.6",
             "7f06-7f07 r-xp 00000000 08:01 4          /usr/lib/x86_64-linux-gnu/libssl.so.3",
+            "7f07-7f08 r-xp 00000000 08:01 6          /usr/lib/x86_64-linux-gnu/libcrypto.so.3",
+            "7f07-7f08 r-xp 00000000 08:01 7          /usr/lib/x86_64-linux-gnu/libstdc++.so.6.0.30",
+            "7f07-7f08 r--s 00000000 08:01 8          /var/lib/etcd/member/snap/db",
             "7f08-7f09 r-xp 00000000 08:01 5          /usr/lib/" + loader,
             "7ffe-7fff rw-p 00000000 00:00 0          [stack]",
         ];
@@ -27,7 +30,16 @@ public sealed class LaunchProgramsTests : IDisposable
         var files = LaunchPrograms.Of("/usr/bin/cpctl", maps);
 
         Assert.Equal(
-            ["cpctl", "ld-linux-x86-64.so.2", "ld.so", "lib/libc.so.6", "lib/libm.so.6"],
+            [
+                "cpctl",
+                "ld-linux-x86-64.so.2",
+                "ld.so",
+                "lib/libc.so.6",
+                "lib/libcrypto.so.3",
+                "lib/libm.so.6",
+                "lib/libssl.so.3",
+                "lib/libstdc++.so.6",
+            ],
             files.Keys.Order(StringComparer.Ordinal)
         );
         Assert.Equal("/usr/lib/" + loader, files["ld.so"]);
