@@ -68,10 +68,10 @@ internal sealed class EtcdFailover : IEtcdFailover, IDisposable
 
         // A renewal that is under way would put the rule back.
         await _renewal;
-        await _nft.ApplyAsync(
-            state == EtcdFailoverState.Temporary ? EtcdFailoverScript.CloseTemporary : EtcdFailoverScript.Close,
-            cancellationToken
-        );
+        if (state == EtcdFailoverState.Temporary)
+            await _nft.ApplyAsync(EtcdFailoverScript.CloseTemporary, cancellationToken);
+        else
+            await _nft.DeleteAsync(EtcdFailoverScript.Table, cancellationToken);
         _found = null;
         if (_open is { } relay)
         {

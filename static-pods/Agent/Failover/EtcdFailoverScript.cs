@@ -73,8 +73,6 @@ internal static class EtcdFailoverScript
 
             """;
 
-    internal static string Close => $"table inet {Table}\ndelete table inet {Table}\n";
-
     /// <summary>What an agent that has no failover open itself finds.</summary>
     /// <param name="listing">The table as nft prints it; null when there is none.</param>
     /// <param name="hasTemporary">The temporary etcd is still there, and connections to it are still to be ended.</param>

@@ -82,8 +82,12 @@ public sealed class ApiServerSlots : IApiServerSlots
             cancellationToken
         );
 
-    public Task RemoveAsync(CancellationToken cancellationToken) =>
-        ChangeAsync(NftScript.Remove + EtcdFailoverScript.Close, cancellationToken);
+    public async Task RemoveAsync(CancellationToken cancellationToken)
+    {
+        await _nft.DeleteAsync(NftScript.Table, cancellationToken);
+        _last = null;
+        await _nft.DeleteAsync(EtcdFailoverScript.Table, cancellationToken);
+    }
 
     private static async Task<bool> AloneAsync(Func<Task<bool>> changeAsync, CancellationToken cancellationToken)
     {
@@ -106,19 +110,14 @@ public sealed class ApiServerSlots : IApiServerSlots
         return slot;
     }
 
-    private Task ApplyAsync(int slot, bool leadsService, CancellationToken cancellationToken)
+    /// <summary>What the kernel made of it is looked at again: an API server may be taken away because of it.</summary>
+    private async Task ApplyAsync(int slot, bool leadsService, CancellationToken cancellationToken)
     {
         var service = _service();
-        return ChangeAsync(
+        await _nft.ApplyAsync(
             NftScript.Redirect(ComponentPorts.ApiServer, slot, leadsService || service is null ? service : service with { Service = null }),
             cancellationToken
         );
-    }
-
-    /// <summary>What the kernel made of it is looked at again: an API server may be taken away because of it.</summary>
-    private async Task ChangeAsync(string script, CancellationToken cancellationToken)
-    {
-        await _nft.ApplyAsync(script, cancellationToken);
         _last = null;
     }
 

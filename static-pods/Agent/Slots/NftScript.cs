@@ -4,7 +4,10 @@ using Cpctl.Api.Contract.Text;
 
 namespace Cpctl.StaticPods.Agent.Slots;
 
-/// <summary>The text nft is given, and the reading of what it lists.</summary>
+/// <summary>
+/// The text nft is given, and the reading of what it lists. The table has no sets, not even anonymous ones: both the host's nft and the
+/// image's write it, and the older of the two may crash on the other's sets.
+/// </summary>
 internal static partial class NftScript
 {
     internal const string Table = "cpctl";
@@ -44,13 +47,11 @@ internal static partial class NftScript
             table inet {{Table}} {
                 chain refusals {
                     type filter hook output priority 0; policy accept;
-                    oifname != "lo" tcp sport { {{ApiServerSlots.First}}, {{ApiServerSlots.Second}} } tcp flags & rst == rst tcp sequence 0 drop
+                    oifname != "lo" tcp sport {{ApiServerSlots.First}}-{{ApiServerSlots.Second}} tcp flags & rst == rst tcp sequence 0 drop
                 }
             }
 
             """;
-
-    internal static string Remove => $"table inet {Table}\ndelete table inet {Table}\n";
 
     /// <summary>
     /// The slot that both chains of a listing lead <paramref name="port"/> to; null when either is missing or they differ.

@@ -58,8 +58,9 @@ internal sealed record ServiceRoute(IPAddress Node, IPAddress? Service)
     /// </summary>
     public IEnumerable<string> Rules(int slot) =>
         [
-            Rule(Node, Service, slot),
-            .. Second is null ? [] : new[] { Rule(Second, null, slot) },
+            .. Service is null ? [] : new[] { Rule(Service, ServicePort, Node, slot) },
+            Rule(Node, ComponentPorts.ApiServer, Node, slot),
+            .. Second is null ? [] : new[] { Rule(Second, ComponentPorts.ApiServer, Second, slot) },
             .. from address in Virtual
             from node in new[] { Node, Second }
             where node?.AddressFamily == address.AddressFamily
@@ -73,11 +74,6 @@ internal sealed record ServiceRoute(IPAddress Node, IPAddress? Service)
 
     private static string Family(IPAddress address) => address.AddressFamily == AddressFamily.InterNetworkV6 ? "ip6" : "ip";
 
-    private static string Rule(IPAddress node, IPAddress? service, int slot)
-    {
-        var family = Family(node);
-        var before = service is null ? "" : $"{service} . {ServicePort}, ";
-        return $"{family} daddr . tcp dport {{ {before}{node} . "
-            + $"{ComponentPorts.ApiServer} }} dnat {family} to {new IPEndPoint(node, slot)}";
-    }
+    private static string Rule(IPAddress address, int port, IPAddress node, int slot) =>
+        $"{Family(node)} daddr {address} tcp dport {port} dnat {Family(node)} to {new IPEndPoint(node, slot)}";
 }

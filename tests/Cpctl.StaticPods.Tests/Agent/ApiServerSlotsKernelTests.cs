@@ -39,7 +39,7 @@ public sealed class ApiServerSlotsKernelTests : IDisposable
     {
         const string slowFirstListing = """
             nft "$@"; code=$?
-            if [ "$1" = list ] && mkdir "$0/listed" 2>/dev/null; then
+            if [ "$2" = list ] && mkdir "$0/listed" 2>/dev/null; then
                 for _ in $(seq 20); do [ -e "$0/written" ] && break; sleep 0.05; done
             elif [ "$1" = -f ]; then
                 touch "$0/written"

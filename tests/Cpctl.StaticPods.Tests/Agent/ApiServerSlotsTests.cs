@@ -43,9 +43,9 @@ public sealed class ApiServerSlotsTests
         );
 
     [Theory]
-    [InlineData("10.0.0.1", "10.96.0.1", "ip daddr . tcp dport { 10.96.0.1 . 443, 10.0.0.1 . 6443 } dnat ip to 10.0.0.1:6445")]
-    [InlineData("fd00::1", "fd01::1", "ip6 daddr . tcp dport { fd01::1 . 443, fd00::1 . 6443 } dnat ip6 to [fd00::1]:6445")]
-    [InlineData("10.0.0.1", null, "ip daddr . tcp dport { 10.0.0.1 . 6443 } dnat ip to 10.0.0.1:6445")]
+    [InlineData("10.0.0.1", "10.96.0.1", "ip daddr 10.96.0.1 tcp dport 443 dnat ip to 10.0.0.1:6445")]
+    [InlineData("fd00::1", "fd01::1", "ip6 daddr fd01::1 tcp dport 443 dnat ip6 to [fd00::1]:6445")]
+    [InlineData("10.0.0.1", null, "ip daddr 10.0.0.1 tcp dport 6443 dnat ip to 10.0.0.1:6445")]
     public void Redirect_WithService_LeadsItToTheSlot(string node, string? service, string rule)
     {
         var script = NftScript.Redirect(
@@ -65,11 +65,8 @@ public sealed class ApiServerSlotsTests
 
         var script = NftScript.Redirect(6443, 6445, route);
 
-        Assert.Equal(
-            3,
-            script.Split("        ip daddr . tcp dport { 10.96.0.1 . 443, 10.0.0.1 . 6443 } dnat ip to 10.0.0.1:6445\n").Length
-        );
-        Assert.Equal(3, script.Split("        ip6 daddr . tcp dport { fd00::1 . 6443 } dnat ip6 to [fd00::1]:6445\n").Length);
+        Assert.Equal(3, script.Split("        ip daddr 10.0.0.1 tcp dport 6443 dnat ip to 10.0.0.1:6445\n").Length);
+        Assert.Equal(3, script.Split("        ip6 daddr fd00::1 tcp dport 6443 dnat ip6 to [fd00::1]:6445\n").Length);
         Assert.Equal(6445, NftScript.ReadSlot(script, 6443));
     }
 

@@ -77,7 +77,7 @@ public sealed class EtcdFailoverTests
             Path.Combine(files.FullName, "log")
         );
         var nft =
-            $"grep -q redirect && kind=open || kind=close; if [ $kind = open ] && [ -e {hold} ]; then touch {held}; while [ -e {hold} ]; do sleep 0.01; done; fi; echo $kind >> {log}";
+            $"[ $0 = -f ] || exit 0; grep -q redirect && kind=open || kind=close; if [ $kind = open ] && [ -e {hold} ]; then touch {held}; while [ -e {hold} ]; do sleep 0.01; done; fi; echo $kind >> {log}";
         using var failover = new EtcdFailover(node.Paths, ["bash", "-c", nft], time, NullLogger.Instance);
         try
         {
