@@ -6,6 +6,7 @@ using Cpctl.Api.Node;
 using Cpctl.Etcd.Client;
 using Cpctl.Etcd.Membership;
 using Cpctl.Pki.Signers;
+using Cpctl.StaticPods.ClusterDns;
 using Cpctl.StaticPods.ClusterEndpoint;
 using Cpctl.StaticPods.ClusterService;
 using Cpctl.StaticPods.Drains;
@@ -65,12 +66,13 @@ public sealed class ClusterControllers : IDisposable
         var probe = Owned(new ApiServerProbe(Path.Combine(paths.PkiDirectory, "ca.crt")));
 
         var kubeProxy = new KubeProxySource(client, caches.Nodes, caches.KubeNodes, caches.Revisions, facts, signers.Current);
+        var dns = new DnsSource(caches, signers.Current);
         var manifests = Owned(
             new ManifestsController(
                 client,
                 caches,
                 work => administrate("manifests", work),
-                kubeProxy.ReadSetsAsync,
+                async (wanted, token) => [.. await kubeProxy.ReadSetsAsync(wanted, token), .. dns.ReadSets(wanted.Spec)],
                 time,
                 loggers.CreateLogger<ManifestsController>()
             )

@@ -1,5 +1,3 @@
-using System.Security.Cryptography;
-using System.Text;
 using System.Text.Json.Nodes;
 using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
@@ -42,7 +40,7 @@ internal static class KubeProxyManifests
     private static JsonObject[] Objects(ControlPlaneSpec spec, KubeProxyFacts facts, string version)
     {
         var files = KubeProxyConfiguration.Files(spec, facts, ReleaseVersion.Parse(version));
-        var hash = Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(files.ToJsonString())))[..16];
+        var hash = OwnSets.Hash(files.ToJsonString());
         return
         [
             new()

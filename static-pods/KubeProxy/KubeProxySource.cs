@@ -14,8 +14,6 @@ namespace Cpctl.StaticPods.KubeProxy;
 /// <summary>Finds out what kube-proxy depends on, for the operator that leads.</summary>
 internal sealed class KubeProxySource
 {
-    private const string Waits = "kube-proxy stays as it is until the spec is valid and a revision shows which version the API servers run";
-
     private static readonly string LocalEndpoint = $"127.0.0.1:{ComponentPorts.LocalEndpoint}";
 
     private readonly IKubernetesClient _client;
@@ -49,12 +47,7 @@ internal sealed class KubeProxySource
 
     /// <summary>For the operator's manifests.</summary>
     public async Task<IReadOnlyList<LoadedManifestSet>> ReadSetsAsync(ControlPlane controlPlane, CancellationToken cancellationToken) =>
-        await ReadAsync(controlPlane, cancellationToken) switch
-        {
-            null => [new LoadedManifestSet(KubeProxyManifests.Name, null, Waits)],
-            { Objects.Count: 0 } => [],
-            var set => [new LoadedManifestSet(set.Name, set, null)],
-        };
+        OwnSets.Loaded(KubeProxyManifests.Name, await ReadAsync(controlPlane, cancellationToken));
 
     /// <returns>
     /// As <see cref="KubeProxyManifests.Render"/>; null, too, while the spec has problems and there is or should be a kube-proxy.
@@ -68,9 +61,7 @@ internal sealed class KubeProxySource
         var facts = new KubeProxyFacts(
             UsesLocalEndpoint(running) ? LocalEndpoint : SharedEndpoint(),
             keys?.Cluster.Bundle ?? "",
-            keys is null || ControlPlaneRules.Check(spec).Count > 0
-                ? []
-                : [.. _revisions.Running(_nodes.List()).Select(revision => NodeSettings.Of(revision).Version)],
+            OwnSets.ApiServerVersions(spec, keys, _revisions, _nodes.List()),
             [.. NodeKubelet.Of(_kubeNodes.List(), []).Select(kubelet => kubelet.Version)]
         )
         {

@@ -21,13 +21,17 @@ internal static partial class ApplyRefusal
             { Cause: not null } => RefusalClassifier.Explain(refusal),
             { IsConflict: true } => $"{refusal.ServerMessage}; remove these fields from the manifest; "
                 + $"to overwrite them, remove {AppliedObject.HashAnnotation} from the object's annotations",
-            { Status: HttpStatusCode.UnprocessableEntity } when refusal.ServerMessage.Contains("immutable", StringComparison.Ordinal) =>
+            { Status: HttpStatusCode.UnprocessableEntity } when Says(refusal, "immutable") || Says(refusal, "may not change once set") =>
                 $"{refusal.ServerMessage}; delete the object, and it is created again",
+            { Status: HttpStatusCode.UnprocessableEntity } when Says(refusal, "provided IP is already allocated") =>
+                $"{refusal.ServerMessage}; `kubectl get services -A` shows which Service has the address: only one of them can keep it",
             { Status: HttpStatusCode.NotFound } => $"{refusal.ServerMessage}; add the missing object to a set",
             { Status: >= HttpStatusCode.BadRequest and < HttpStatusCode.InternalServerError } =>
                 $"{refusal.ServerMessage}; correct the manifest",
             _ => refusal.Message,
         };
+
+    private static bool Says(KubernetesApiException refusal, string text) => refusal.ServerMessage.Contains(text, StringComparison.Ordinal);
 
     [GeneratedRegex(@"got &?value\.\w+\{.*", RegexOptions.Singleline, RegexTimeout.Milliseconds)]
     private static partial Regex Value();

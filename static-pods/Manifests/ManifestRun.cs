@@ -1,5 +1,4 @@
 using System.Text.Json.Nodes;
-using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Kubernetes;
 using Cpctl.Pki.Joining;
 
@@ -79,7 +78,7 @@ internal sealed class ManifestRun(IKubernetesClient client, IObjectClient admin)
                 var stored = await SendAsync(
                     place.Path,
                     AppliedObject.Of(set, manifest, place.IsNamespaced),
-                    isOwn: set == ManifestsReference.KubeProxy,
+                    isOwn: OwnSets.Contains(set),
                     cancellationToken
                 );
                 _applied.Add(stored["metadata"]!["uid"]!.ToString());

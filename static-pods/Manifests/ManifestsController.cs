@@ -49,7 +49,9 @@ internal sealed partial class ManifestsController : ControlPlaneController
         Follow(caches.ControlPlanes, change => IsNews(change.Previous?.Metadata.Generation != change.Object.Metadata.Generation));
         Follow(caches.Nodes, change => change.Previous?.Status?.LastGoodRevision != change.Object.Status?.LastGoodRevision);
         Follow(caches.KubeNodes, change =>
-            change.Previous?.Status?.NodeInfo?.KubeletVersion != change.Object.Status?.NodeInfo?.KubeletVersion
+            change.Type == WatchEventType.Deleted
+            || change.Previous?.Spec?.Taints?.Count != change.Object.Spec?.Taints?.Count
+            || change.Previous?.Status?.NodeInfo?.KubeletVersion != change.Object.Status?.NodeInfo?.KubeletVersion
         );
         Follow(caches.ConfigMaps, change =>
             IsNews(caches.ControlPlanes.List().Any(one => one.Spec.Manifests.Any(entry => entry.ConfigMap == change.Object.Metadata.Name)))

@@ -21,6 +21,20 @@ public static class Images
     public static string KubeProxy(ControlPlaneSpec spec, string version) =>
         version == spec.Version && spec.Images.KubeProxy is { } image ? image : $"{spec.ImageRepository}/kube-proxy:{version}";
 
+    /// <param name="spec">May name the image in full.</param>
+    /// <param name="kubernetes">The release that CoreDNS belongs to. It follows the spec's, and may lag behind it.</param>
+    public static string CoreDns(ControlPlaneSpec spec, string kubernetes) =>
+        spec.Images.CoreDNS ?? CoreDnsReleases.Image(spec.ImageRepository, kubernetes);
+
+    /// <summary>The images of kube-proxy and CoreDNS, as far as cpctl runs them.</summary>
+    public static IEnumerable<string> OfAddons(ControlPlaneSpec spec)
+    {
+        if (spec.KubeProxy.Enabled == true)
+            yield return KubeProxy(spec, spec.Version);
+        if (spec.Dns is not null)
+            yield return CoreDns(spec, spec.Version);
+    }
+
     /// <summary>The image that holds the kubelet.</summary>
     /// <param name="spec">Names repository and version.</param>
     /// <param name="source">May name it in full.</param>
@@ -40,7 +54,7 @@ public static class Images
     public static IReadOnlyList<string> All(ControlPlaneSpec spec, ClusterFacts facts) =>
         [
             .. new[] { Etcd(spec), ApiServer(spec), ControllerManager(spec), Scheduler(spec) }
-                .Concat(spec.KubeProxy.Enabled == true ? [KubeProxy(spec, spec.Version)] : Array.Empty<string>())
+                .Concat(OfAddons(spec))
                 .Concat(spec.Kubelet?.Source is { IsImage: true } source ? [Kubelet(spec, source)] : Array.Empty<string>())
                 .Append(Cpctl(spec, facts))
                 .Distinct(StringComparer.Ordinal),

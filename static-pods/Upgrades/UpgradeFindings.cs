@@ -52,7 +52,7 @@ internal static class UpgradeFindings
                 images
                     .Where(image => image.Present == false)
                     .GroupBy(image => image.Image, StringComparer.Ordinal)
-                    .Select(image => Missing(image, Images.KubeProxy(facts.Wanted, facts.Wanted.Version)))
+                    .Select(image => Missing(image, facts.Wanted))
             );
         }
 
@@ -160,15 +160,17 @@ internal static class UpgradeFindings
                 : "There is no replacement: remove the objects and whatever creates them."
         );
 
-    private static UpgradeFinding Missing(IGrouping<string, ImagePresence> image, string kubeProxy) =>
+    private static UpgradeFinding Missing(IGrouping<string, ImagePresence> image, ControlPlaneSpec wanted) =>
         new(
             UpgradeFindingLevel.Note,
             image.Key,
             $"is not on {string.Join(", ", image.Select(presence => presence.Node))} yet: "
                 + (
-                    image.Key == kubeProxy
+                    image.Key == Images.KubeProxy(wanted, wanted.Version)
                         ? "kubelets pull it after the upgrade of the API servers; until then, Services keep their last endpoints"
-                        : "each node pulls it before it stops anything, and stays unchanged if the pull fails"
+                    : image.Key == Images.CoreDns(wanted, wanted.Version)
+                        ? "kubelets pull it for new DNS pods; the old ones answer until these are ready"
+                    : "each node pulls it before it stops anything, and stays unchanged if the pull fails"
                 )
         );
 }

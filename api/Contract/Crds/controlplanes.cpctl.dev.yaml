@@ -227,6 +227,13 @@ spec:
                       registry/kube-proxy:v1.36.2@sha256:… If absent, {imageRepository}/kube-proxy:{version}.
                     pattern: ^[a-zA-Z0-9][a-zA-Z0-9._:/@-]*$
                     maxLength: 512
+                  coreDNS:
+                    type: string
+                    description: >-
+                      Image of CoreDNS 1.7 or later, whose entrypoint is the program. If absent, the release that belongs to
+                      the version of Kubernetes: {imageRepository}/coredns, or registry.k8s.io/coredns/coredns.
+                    pattern: ^[a-zA-Z0-9][a-zA-Z0-9._:/@-]*$
+                    maxLength: 512
                   cpctl:
                     type: string
                     description: Image of the agent and the operator. If absent, it stays the one that runs; bootstrap sets it.
@@ -912,6 +919,55 @@ spec:
                       Fields of KubeProxyConfiguration (kubeproxy.config.k8s.io/v1alpha1) that are merged over
                       cpctl's own.
                     x-kubernetes-preserve-unknown-fields: true
+              dns:
+                type: object
+                description: >-
+                  Runs CoreDNS as the cluster's DNS, behind the Service `kube-system/kube-dns`; `dns: {}` suffices. If
+                  absent, cpctl runs no DNS, and deletes the one that it ran.
+                properties:
+                  replicas:
+                    type: integer
+                    format: int32
+                    description: Number of pods, each on another node. Fewer run while the cluster has fewer nodes for them.
+                    default: 2
+                    minimum: 1
+                    maximum: 100
+                  upstreams:
+                    type: array
+                    description: Servers for names outside the cluster and the stub domains. If empty, the resolvers of the pod's node.
+                    default: []
+                    maxItems: 15
+                    items:
+                      type: string
+                      description: An IP address with an optional port, such as `192.0.2.1` or `[2001:db8::1]:5353`.
+                      pattern: ^[0-9a-fA-F:.\[\]]+$
+                      maxLength: 64
+                  stubDomains:
+                    type: array
+                    description: Domains that have DNS servers of their own.
+                    default: []
+                    maxItems: 100
+                    x-kubernetes-list-type: map
+                    x-kubernetes-list-map-keys: [domain]
+                    items:
+                      type: object
+                      description: One domain.
+                      required: [domain, servers]
+                      properties:
+                        domain:
+                          type: string
+                          description: The domain, such as `corp.example.org`. Names below it belong to it.
+                          pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
+                          maxLength: 253
+                        servers:
+                          type: array
+                          description: Its servers, at least one.
+                          maxItems: 15
+                          items:
+                            type: string
+                            description: An IP address with an optional port.
+                            pattern: ^[0-9a-fA-F:.\[\]]+$
+                            maxLength: 64
               registries:
                 type: array
                 description: >-
@@ -1118,7 +1174,7 @@ spec:
               manifests:
                 type: array
                 description: >-
-                  Your own manifests, such as a network plugin and DNS, in the order in which the operator applies
+                  Your own manifests, such as a network plugin, in the order in which the operator applies
                   them. A change of this list or of a ConfigMap restarts nothing. Objects that are no longer in any
                   manifest are deleted.
                 default: []

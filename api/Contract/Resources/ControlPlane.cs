@@ -63,6 +63,9 @@ public sealed record ControlPlaneSpec
 
     public KubeProxySpec KubeProxy { get; set; } = new();
 
+    /// <summary>Null runs no DNS.</summary>
+    public DnsSpec? Dns { get; set; }
+
     /// <summary>How nodes reach registries. An entry of a node's pool replaces the one with the same host.</summary>
     public IReadOnlyList<RegistrySpec> Registries { get; set; } = [];
 
@@ -118,6 +121,9 @@ public sealed record ImagesSpec
     public string? Scheduler { get; set; }
 
     public string? KubeProxy { get; set; }
+
+    /// <summary>Null means the CoreDNS that belongs to the Kubernetes release, from imageRepository.</summary>
+    public string? CoreDNS { get; set; }
 
     /// <summary>Null until bootstrap writes the image it runs from.</summary>
     public string? Cpctl { get; set; }
@@ -184,6 +190,9 @@ public sealed record ManifestsReference
 {
     /// <summary>The set that cpctl makes of spec.kubeProxy. No other may have its name.</summary>
     public const string KubeProxy = "kube-proxy";
+
+    /// <summary>The set that cpctl makes of spec.dns. Names of other sets have no dot, so "dns" and "coredns" stay free.</summary>
+    public const string Dns = "spec.dns";
 
     /// <summary>Of the set, unique.</summary>
     public string Name { get; set; } = "";

@@ -37,6 +37,7 @@ internal sealed class ClusterObjects
         "deployments ",
         "replicasets ",
         "daemonsets ",
+        "poddisruptionbudgets ",
     ];
 
     private readonly Dictionary<string, string> _versions;

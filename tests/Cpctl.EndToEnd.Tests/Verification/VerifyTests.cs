@@ -22,8 +22,9 @@ public sealed class VerifyTests(SharedCluster cluster)
         Assert.True(run.ExitCode == 0, run.Output + run.Error);
         var outcomes = Checks(run)
             .ToDictionary(check => (string)check["name"]!, check => (string)check["outcome"]!, StringComparer.Ordinal);
-        Assert.All(["api", "secrets", "watch", "controllers", "scheduler", "nodes", "logs", "exec", "pod-network", "clean-up"], name =>
-            Assert.Equal("passed", outcomes[name])
+        Assert.All(
+            ["api", "secrets", "watch", "controllers", "scheduler", "nodes", "logs", "exec", "pod-network", "services", "dns", "clean-up"],
+            name => Assert.Equal("passed", outcomes[name])
         );
         await IsDeletedAsync();
     }

@@ -67,6 +67,7 @@ internal static class SpecFieldCases
             ),
             ["images.scheduler"] = new(s => s.Images.Scheduler = "mirror/s:v1.20.2", [ComponentNames.Scheduler], "image: mirror/s:v1.20.2"),
             ["images.kubeProxy"] = new(s => s.Images.KubeProxy = "mirror/p:v1.20.2", [], null),
+            ["images.coreDNS"] = new(s => s.Images.CoreDNS = "mirror/d:1.8.4", [], null),
             ["images.cpctl"] = new(
                 s => s.Images.Cpctl = "mirror/cpctl:2",
                 [ComponentNames.Agent, ComponentNames.Operator],
@@ -217,6 +218,13 @@ internal static class SpecFieldCases
             ["kubeProxy.enabled"] = new(s => s.KubeProxy.Enabled = true, [], null),
             ["kubeProxy.mode"] = new(s => s.KubeProxy.Mode = KubeProxyMode.Ipvs, [], null),
             ["kubeProxy.config"] = new(s => s.KubeProxy.Config = new JsonObject { ["metricsBindAddress"] = "0.0.0.0" }, [], null),
+            ["dns.replicas"] = new(s => s.Dns = new DnsSpec { Replicas = 3 }, [], null),
+            ["dns.upstreams"] = new(s => s.Dns = new DnsSpec { Upstreams = ["192.0.2.1"] }, [], null),
+            ["dns.stubDomains"] = new(
+                s => s.Dns = new DnsSpec { StubDomains = [new() { Domain = "a", Servers = ["192.0.2.1"] }] },
+                [],
+                null
+            ),
             ["registries"] = new(s => s.Registries = [new RegistrySpec { Host = "registry.example.org" }], [], null),
             ["certificates.keyAlgorithm"] = new(
                 s => s.Certificates.KeyAlgorithm = KeyAlgorithm.Rsa2048,

@@ -30,6 +30,7 @@ public static class ControlPlaneRules
         KubeletFlagRules.Check,
         KubeletSourceRules.Check,
         KubeProxyRules.Check,
+        DnsRules.Check,
         RegistryRules.Check,
         BackupRules.Check,
         UpdateRules.Check,

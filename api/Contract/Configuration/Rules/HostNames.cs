@@ -4,8 +4,11 @@ using Cpctl.Api.Contract.Text;
 namespace Cpctl.Api.Contract.Configuration;
 
 /// <summary>Host names as certificates and DNS take them.</summary>
-internal static partial class HostNames
+public static partial class HostNames
 {
+    /// <summary>Whether a name is the domain itself or lies below it.</summary>
+    public static bool IsWithin(string name, string domain) => $".{name}".EndsWith($".{domain}", StringComparison.Ordinal);
+
     /// <summary>Why a text is neither a DNS name nor an address; null when it is one.</summary>
     public static string? Complaint(string text)
     {

@@ -66,12 +66,15 @@ public sealed class IpRange
         address.AddressFamily == Written.AddressFamily && Value(address) is var value && First <= value && value <= Last;
 
     /// <summary>The range without host bits.</summary>
-    public string Normalised()
+    public string Normalised() => $"{AddressAt(0)}/{Prefix}";
+
+    /// <summary>The address <paramref name="index"/> places after the first. In a range that is too small, the count wraps around.</summary>
+    public IPAddress AddressAt(int index)
     {
-        var bytes = First.ToByteArray(isUnsigned: true, isBigEndian: true);
+        var bytes = (First + (index % (Last - First + 1))).ToByteArray(isUnsigned: true, isBigEndian: true);
         var full = new byte[Bits / 8];
         bytes.CopyTo(full, full.Length - bytes.Length);
-        return $"{new IPAddress(full)}/{Prefix}";
+        return new IPAddress(full);
     }
 
     private static BigInteger Value(IPAddress address) => new(address.GetAddressBytes(), isUnsigned: true, isBigEndian: true);

@@ -83,6 +83,8 @@ internal static class ConfigurationReference
         - Values in `kubelet.extraArgs` must not contain spaces, quotes, `$`, backquotes or backslashes. Labels in `node-labels` must not be of
           `kubernetes.io` or `k8s.io`, except those that a kubelet may give its own node.
         - `kubeProxy.config` must not set `mode` (use `kubeProxy.mode`), `clusterCIDR`, `hostnameOverride` or `clientConnection.kubeconfig`.
+        - Servers in `dns` must not be loopback addresses or the DNS Service itself. A stub domain must not hide the names of Services or
+          pods. With `dns`, `kubelet.clusterDomain` must not differ from `networking.dnsDomain`.
 
         A change that breaks a rule gets no revision; the condition `SpecValid` shows the reason. From Kubernetes 1.30 on, the API
         server [refuses some of these changes at once](rollouts.md#check-a-change-first).

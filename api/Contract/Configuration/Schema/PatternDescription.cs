@@ -32,6 +32,7 @@ internal static partial class PatternDescription
         [@"^-----BEGIN CERTIFICATE-----[A-Za-z0-9+/=\s-]+-----END CERTIFICATE-----\s*$"] = "PEM certificates",
         ["^[0-9a-fA-F:.]*$"] = "an IP address",
         ["^[0-9a-fA-F:.]+(,[0-9a-fA-F:.]+)?$"] = "an IP address such as 10.0.0.10, or one of each family: 10.0.0.10,fd00::a",
+        [@"^[0-9a-fA-F:.\[\]]+$"] = "an IP address with an optional port, such as 192.0.2.1 or [2001:db8::1]:5353",
         ["^[^ /:]+$"] = "a network interface such as eth0",
         [@"^[^ ]+( [^ ]+){4}$"] = "five cron fields such as 0 */6 * * *",
         ["^[A-Za-z]+([A-Za-z0-9_+/-]*[A-Za-z0-9])?$"] = "a time zone such as Europe/Berlin",
