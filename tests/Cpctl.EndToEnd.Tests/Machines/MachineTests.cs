@@ -45,6 +45,11 @@ public sealed class MachineTests(SharedCluster cluster)
             (await first.CpctlAsync("node", "describe", node.Name)).Output
         );
 
+        // The machine service has loaded OpenSSL by now, and no library of the host.
+        var maps = await node.BashAsync("grep -o '/.*\\.so.*' /proc/$(systemctl show --value --property=MainPID cpctl-machine)/maps");
+        Assert.Contains("libcrypto", maps, StringComparison.Ordinal);
+        Assert.All(maps.Trim().Split('\n'), file => Assert.StartsWith("/var/lib/cpctl/bin/", file, StringComparison.Ordinal));
+
         await node.BashAsync("touch /run/before-the-reboot");
         (await first.CpctlAsync("node", "reboot", node.Name)).EnsureSuccess();
 
