@@ -118,6 +118,9 @@ public sealed class NodePaths
     public string KubeletDirectory => At("var/lib/kubelet");
     public string KubeletConfigFile => At("var/lib/kubelet/config.yaml");
 
+    /// <summary>The kubelet records here when its last graceful node shutdown began and ended; from Kubernetes 1.24 on.</summary>
+    public string KubeletShutdownFile => At("var/lib/kubelet/graceful_node_shutdown_state");
+
     /// <summary>
     /// Credentials for registries, in the format of Docker's config.json: the kubelet's for static pods, and cpctl's own.
     /// </summary>

@@ -130,7 +130,8 @@ internal sealed class ActiveAgent : IDisposable
         OperatorWatch.Age.Observe(meter, () => _operators?.Silence.TotalSeconds);
         var exporter = Own(new MetricExporter(meter, RuntimeMetrics.Meter, Own(ProcessMetrics.Of(options.Version, time))));
         var undo = new RevisionUndo(memory, new StagedRevisions(paths, node));
-        _local = new LocalApiServer(paths, view, exporter.Write, Leave, Undo, shutdown.RenewAsync, time, logger);
+        var hook = new PreStopHook(paths, pods, cri, shutdown, view, time);
+        _local = new LocalApiServer(paths, view, exporter.Write, Leave, Undo, shutdown.RenewAsync, hook.RunAsync, time, logger);
         _events = new EventQueue(new EventRecorder(client, "cpctl-agent", node.Name, time, apiLogger), time);
         var news = new NodeEvents(node, () => _api.Node, _events, new WorkMetrics(meter, time));
         var parts = new NodeParts

@@ -28,6 +28,8 @@ public static class KubeletConfigRenderer
         if (pool?.Program is { } program)
             spec = spec with { Version = $"v{program.Version}" };
         var configuration = JsonTree.Merge(Configuration(spec, role), pool?.Settings.Configuration);
+        if (role == NodeRole.ControlPlane)
+            GracefulShutdown.ReserveHandOver(configuration, spec);
         return
         [
             new(NodeFiles.Paths.KubeletConfigFile, ComponentNames.Kubelet, Yaml.Write(JsonTree.Canonical(ForRelease(configuration, spec)))),

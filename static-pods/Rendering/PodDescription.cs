@@ -39,6 +39,9 @@ internal sealed record PodDescription
 
     public required int GracePeriodSeconds { get; init; }
 
+    /// <summary>See <see cref="GracefulShutdown.HookSeconds"/>; null for a pod without the hook.</summary>
+    public int? HookSeconds { get; init; }
+
     /// <summary>It runs once, without priority, and no longer than this; null for one that the kubelet keeps running.</summary>
     public int? DeadlineSeconds { get; init; }
 

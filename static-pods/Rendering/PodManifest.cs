@@ -61,10 +61,11 @@ internal static class PodManifest
         }
         else
         {
+            spec["priority"] = PodResources.Priority;
             spec["priorityClassName"] = "system-node-critical";
         }
 
-        spec["terminationGracePeriodSeconds"] = pod.GracePeriodSeconds;
+        spec["terminationGracePeriodSeconds"] = Math.Max(pod.GracePeriodSeconds, pod.HookSeconds ?? 0);
         spec["securityContext"] = PodSecurity.Pod();
         spec["containers"] = new JsonArray { (JsonNode)Container(pod) };
         spec["volumes"] = new JsonArray([.. pod.Mounts.Select(Volume)]);
@@ -96,9 +97,22 @@ internal static class PodManifest
         AddProbe(container, "startupProbe", pod.Startup);
         AddProbe(container, "livenessProbe", pod.Liveness);
         AddProbe(container, "readinessProbe", pod.Readiness);
+        if (pod.HookSeconds is not null)
+            container["lifecycle"] = new JsonObject { ["preStop"] = Hook() };
         container["volumeMounts"] = new JsonArray([.. pod.Mounts.Select(Mount)]);
         return container;
     }
+
+    private static JsonObject Hook() =>
+        new()
+        {
+            ["httpGet"] = new JsonObject
+            {
+                ["host"] = "127.0.0.1",
+                ["path"] = GracefulShutdown.HookPath,
+                ["port"] = ComponentPorts.Agent,
+            },
+        };
 
     private static void AddProbe(JsonObject container, string kind, HttpProbe? probe)
     {

@@ -14,6 +14,12 @@ internal static class PodResources
     /// <inheritdoc cref="EtcdCpu"/>
     public const string EtcdMemory = "100Mi";
 
+    /// <summary>
+    /// The value of the class system-node-critical. The kubelet does not resolve a static pod's class, and without the number it stops the
+    /// pod first at a shutdown. The API server accepts the mirror pod only if number and class agree.
+    /// </summary>
+    public const int Priority = 2000001000;
+
     /// <param name="cpu">A quantity, as in 100m.</param>
     /// <param name="memory">A quantity, as in 100Mi.</param>
     public static JsonObject Requests(string cpu, string memory) =>

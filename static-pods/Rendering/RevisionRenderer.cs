@@ -32,7 +32,8 @@ public static class RevisionRenderer
                     spec,
                     ComponentKeys.ApiServer(facts.Keys, hasTokenSigner),
                     facts.HasCredentials(spec.ApiServer.ExtraArgs),
-                    facts.Keys?.KmsEndpoints ?? []
+                    facts.Keys?.KmsEndpoints ?? [],
+                    GracefulShutdown.HookSeconds(spec, facts)
                 )
             ),
             .. ApiServerConfigFiles.Of(spec).Select(file => Config(ComponentNames.ApiServer, file.Name, file.Text)),

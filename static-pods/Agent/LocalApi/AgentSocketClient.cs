@@ -3,7 +3,6 @@ using System.Text.Json;
 using Cpctl.Api.Contract;
 using Cpctl.Api.Kubernetes.Resilience;
 using Cpctl.Api.Node;
-using Cpctl.StaticPods.Agent.Reporting;
 
 namespace Cpctl.StaticPods.Agent.LocalApi;
 
@@ -19,9 +18,12 @@ public sealed class AgentSocketClient : IDisposable
     private readonly HttpClient _http;
 
     public AgentSocketClient(NodePaths paths)
+        : this(paths, Limit) { }
+
+    internal AgentSocketClient(NodePaths paths, TimeSpan limit)
     {
         _socket = paths.AgentSocket;
-        _http = new HttpClient(UnixSocketHandler.To(_socket)) { BaseAddress = new Uri("http://agent"), Timeout = Limit };
+        _http = new HttpClient(UnixSocketHandler.To(_socket)) { BaseAddress = new Uri("http://agent"), Timeout = limit };
     }
 
     /// <exception cref="CpctlException">No agent answers (exit code 4), or not as expected (1).</exception>
@@ -48,17 +50,42 @@ public sealed class AgentSocketClient : IDisposable
         new Polling(time).UntilAsync(
             "the agent to hand the node's work over",
             ShutdownLimit,
-            async token =>
-                Parse(await SendAsync(HttpMethod.Post, "/shutdown", token))
-                    is { Node.Status: { Phase: not AgentPhases.ShutDown, Components.Count: > 0 } } report
-                    ? report.Waiting ?? "components are stopping"
-                    : null,
+            RequestShutdownAsync,
             _ => { },
             "The machine shuts down all the same.",
             cancellationToken
         );
 
     public void Dispose() => _http.Dispose();
+
+    /// <summary>An agent that is slow or has just started is asked again. One that is gone ends the wait: no kubelet restarts it.</summary>
+    private async Task<string?> RequestShutdownAsync(CancellationToken cancellationToken)
+    {
+        try
+        {
+            return Parse(await SendAsync(HttpMethod.Post, "/shutdown", cancellationToken)).PendingHandOver();
+        }
+        catch (CpctlException e)
+        {
+            if (!await IsListeningAsync(cancellationToken))
+                throw;
+            return $"{e.Message}: {e.Why}";
+        }
+    }
+
+    private async Task<bool> IsListeningAsync(CancellationToken cancellationToken)
+    {
+        using var socket = new Socket(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified);
+        try
+        {
+            await socket.ConnectAsync(new UnixDomainSocketEndPoint(_socket), cancellationToken);
+            return true;
+        }
+        catch (SocketException)
+        {
+            return false;
+        }
+    }
 
     private async Task<byte[]> SendAsync(HttpMethod method, string path, CancellationToken cancellationToken)
     {

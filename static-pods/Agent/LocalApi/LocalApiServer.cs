@@ -5,12 +5,13 @@ using System.Text.Json;
 using Cpctl.Api.Kubernetes.Metrics;
 using Cpctl.Api.Kubernetes.Resilience;
 using Cpctl.Api.Node;
+using Cpctl.StaticPods.Rendering;
 using Microsoft.Extensions.Logging;
 
 namespace Cpctl.StaticPods.Agent.LocalApi;
 
 /// <summary>
-/// The root-only socket (status, leave, undo, shutdown) and, on the node's loopback, health and metrics for the kubelet and for Prometheus.
+/// The root-only socket (status, leave, undo, shutdown) and, on the node's loopback, health, metrics and the kubelet's preStop hook.
 /// Both belong to the agent that has the node.
 /// </summary>
 internal sealed class LocalApiServer(
@@ -20,16 +21,20 @@ internal sealed class LocalApiServer(
     Action leave,
     Func<string?> undo,
     Func<CancellationToken, Task> shutDown,
+    Func<CancellationToken, Task> preStop,
     TimeProvider time,
     ILogger logger
 )
 {
+    /// <summary>The preStop hook is answered after the hand-over, which includes a shutdown delay of up to five minutes.</summary>
+    private static readonly TimeSpan AnswerLimit = TimeSpan.FromMinutes(6);
+
     /// <summary>Serves until cancelled. A predecessor may need a moment to let go of the addresses.</summary>
     /// <param name="port">On 127.0.0.1.</param>
     public Task RunAsync(int port, CancellationToken cancellationToken) =>
         Task.WhenAll(
             ServeAsync(paths.AgentSocket, BindSocket, AnswerRoot, cancellationToken),
-            ServeAsync($"127.0.0.1:{port}", () => BindPort(port), AnswerAnybody, cancellationToken)
+            ServeAsync($"127.0.0.1:{port}", () => BindPort(port), AnswerAnybodyAsync, cancellationToken)
         );
 
     private Task<HttpReply> AnswerRoot(string method, string path, CancellationToken cancellationToken)
@@ -50,7 +55,7 @@ internal sealed class LocalApiServer(
             case ("POST", "/shutdown"):
                 return ShutDownAsync(cancellationToken);
             default:
-                return AnswerAnybody(method, path, cancellationToken);
+                return AnswerAnybodyAsync(method, path, cancellationToken);
         }
     }
 
@@ -60,20 +65,26 @@ internal sealed class LocalApiServer(
         return await AnswerRoot("GET", "/status", cancellationToken);
     }
 
-    private Task<HttpReply> AnswerAnybody(string method, string path, CancellationToken cancellationToken) =>
-        Task.FromResult(
-            (method, path) switch
-            {
-                ("GET", "/healthz" or "/livez") => view.IsAlive
-                    ? HttpReply.Text(200, "ok")
-                    : HttpReply.Text(503, "the agent's control loop is stuck"),
-                ("GET", "/readyz") => view is { IsAlive: true, Report: not null }
-                    ? HttpReply.Text(200, "ok")
-                    : HttpReply.Text(503, "the agent has not checked the node yet"),
-                ("GET", "/metrics") => new HttpReply(200, MetricExporter.ContentType, Encoding.UTF8.GetBytes(metrics())),
-                _ => HttpReply.NotFound,
-            }
-        );
+    private async Task<HttpReply> AnswerAnybodyAsync(string method, string path, CancellationToken cancellationToken)
+    {
+        if ((method, path) is ("GET", GracefulShutdown.HookPath))
+        {
+            await preStop(cancellationToken);
+            return HttpReply.Text(200, "ok");
+        }
+
+        return (method, path) switch
+        {
+            ("GET", "/healthz" or "/livez") => view.IsAlive
+                ? HttpReply.Text(200, "ok")
+                : HttpReply.Text(503, "the agent's control loop is stuck"),
+            ("GET", "/readyz") => view is { IsAlive: true, Report: not null }
+                ? HttpReply.Text(200, "ok")
+                : HttpReply.Text(503, "the agent has not checked the node yet"),
+            ("GET", "/metrics") => new HttpReply(200, MetricExporter.ContentType, Encoding.UTF8.GetBytes(metrics())),
+            _ => HttpReply.NotFound,
+        };
+    }
 
     private async Task ServeAsync(
         string address,
@@ -82,7 +93,7 @@ internal sealed class LocalApiServer(
         CancellationToken cancellationToken
     )
     {
-        var server = new MinimalHttpServer(answer, time, logger);
+        var server = new MinimalHttpServer(answer, time, logger) { AnswerLimit = AnswerLimit };
         var told = false;
         await RetryPipeline.LocalApiListens.RunAsync(
             async token =>

@@ -16,6 +16,9 @@ public sealed partial class MinimalHttpServer(
     /// <summary>A client that says nothing must not hold a connection.</summary>
     private static readonly TimeSpan RequestLimit = TimeSpan.FromSeconds(5);
 
+    /// <summary>How long the answer may take once the request is read.</summary>
+    public TimeSpan AnswerLimit { get; init; } = RequestLimit;
+
     /// <summary>Serves <paramref name="listener"/> (bound and listening).</summary>
     /// <exception cref="OperationCanceledException">
     /// The only way to end: a caller that serves again after a failure must not take an end for one.
@@ -38,8 +41,10 @@ public sealed partial class MinimalHttpServer(
             try
             {
                 await using var stream = new NetworkStream(connection);
-                var reply = await HttpRequest.ReadAsync(stream, either.Token) is { } request
-                    ? await answer(request.Method, request.Path, either.Token)
+                var request = await HttpRequest.ReadAsync(stream, either.Token);
+                limit.CancelAfter(AnswerLimit);
+                var reply = request is { } read
+                    ? await answer(read.Method, read.Path, either.Token)
                     : HttpReply.Text(400, "not an HTTP request this server understands");
                 await reply.WriteAsync(stream, either.Token);
                 connection.Shutdown(SocketShutdown.Both);

@@ -1,5 +1,6 @@
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Node;
+using Cpctl.StaticPods.Agent.Reporting;
 
 namespace Cpctl.StaticPods.Agent.LocalApi;
 
@@ -23,4 +24,8 @@ public sealed record NodeReport
 
     /// <summary>The end of the agent's journal, oldest first.</summary>
     public IReadOnlyList<JournalEntry> Journal { get; set; } = [];
+
+    /// <summary>What a shutdown still has to wait for; null when other nodes have taken this node's work over.</summary>
+    internal string? PendingHandOver() =>
+        Node.Status is { Phase: not AgentPhases.ShutDown, Components.Count: > 0 } ? Waiting ?? "components are stopping" : null;
 }

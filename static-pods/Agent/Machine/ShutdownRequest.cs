@@ -12,7 +12,8 @@ namespace Cpctl.StaticPods.Agent.Machine;
 /// <param name="time">Clock.</param>
 internal sealed class ShutdownRequest(Func<bool> holdsAddress, Wakeup wakeup, TimeProvider time)
 {
-    private static readonly TimeSpan Lapse = TimeSpan.FromSeconds(5);
+    /// <summary>Longer than the host waits for one answer before it asks again.</summary>
+    private static readonly TimeSpan Lapse = TimeSpan.FromSeconds(15);
 
     private long _asked;
     private volatile bool _wasAsked;

@@ -4,8 +4,8 @@ namespace Cpctl.StaticPods.Agent.Planning;
 
 /// <summary>
 /// Before the machine goes down, other nodes take its work over: the operator's lease, so that the next leader takes this API server out of
-/// the Service; then the API server's clients, while it can still store; then the virtual address and etcd's leadership. The host has
-/// stopped the kubelet, so containers stay stopped, and manifests stay for the next boot.
+/// the Service; then the API server's clients, while it can still store; then the virtual address and etcd's leadership. The kubelet
+/// has stopped or is ending these pods itself, so containers stay stopped, and manifests stay for the next boot.
 /// </summary>
 internal static class ShutdownSteps
 {

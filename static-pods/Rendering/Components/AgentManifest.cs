@@ -34,7 +34,11 @@ internal static class AgentManifest
                 Liveness = new("/healthz", HealthPort, Https: false, FailureThreshold: 6, PeriodSeconds: 10),
                 Readiness = new("/readyz", HealthPort, Https: false, FailureThreshold: 3, PeriodSeconds: 2),
                 GracePeriodSeconds = 10,
-                CpuRequest = "10m",
+                HookSeconds = role == NodeRole.ControlPlane ? GracefulShutdown.HookSeconds(spec, facts) : null,
+
+                // Below 29m, cgroup v2 gives the lowest weight there is. A worker's asks for little more: its successor starts beside it,
+                // and the kubelet evicts pods from a full node to make room.
+                CpuRequest = role == NodeRole.ControlPlane ? "100m" : "30m",
                 MemoryRequest = "48Mi",
 
                 Capabilities = Capabilities(spec, facts, role),

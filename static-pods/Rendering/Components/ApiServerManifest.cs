@@ -23,7 +23,14 @@ internal static class ApiServerManifest
     /// <param name="trust">Changes with the keys and authorities that are read only when it starts.</param>
     /// <param name="hasCredentials">The agent keeps a directory for it; without that it reads kubeadm's.</param>
     /// <param name="kmsEndpoints">Of the KMS plugins that its keys need.</param>
-    public static string Render(ControlPlaneSpec spec, string? trust, bool hasCredentials, IReadOnlyList<string> kmsEndpoints) =>
+    /// <param name="hookSeconds">See <see cref="GracefulShutdown.HookSeconds"/>.</param>
+    public static string Render(
+        ControlPlaneSpec spec,
+        string? trust,
+        bool hasCredentials,
+        IReadOnlyList<string> kmsEndpoints,
+        int? hookSeconds
+    ) =>
         PodManifest.Render(
             new PodDescription
             {
@@ -55,6 +62,7 @@ internal static class ApiServerManifest
                 Liveness = Probe("/livez?exclude=etcd", failures: 8, period: 10),
                 Readiness = Probe("/readyz", failures: 3, period: 1),
                 GracePeriodSeconds = (int)Math.Ceiling(GoDuration.Parse(spec.ApiServer.ShutdownDelayDuration).TotalSeconds) + DrainSeconds,
+                HookSeconds = hookSeconds,
                 CpuRequest = "100m",
                 MemoryRequest = "256Mi",
 

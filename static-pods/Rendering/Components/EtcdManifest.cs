@@ -55,6 +55,7 @@ internal static class EtcdManifest
                 Startup = new(health.Liveness, MetricsPort, Https: false, FailureThreshold: 600, PeriodSeconds: 1),
                 Liveness = new(health.Liveness, MetricsPort, Https: false, FailureThreshold: 8, PeriodSeconds: 10),
                 GracePeriodSeconds = GracePeriodSeconds,
+                HookSeconds = GracefulShutdown.HookSeconds(spec, facts),
                 CpuRequest = PodResources.EtcdCpu,
                 MemoryRequest = PodResources.EtcdMemory,
             }.With(spec.Etcd)

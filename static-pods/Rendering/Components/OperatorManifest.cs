@@ -38,7 +38,7 @@ internal static class OperatorManifest
                 ],
                 Liveness = new("/healthz", HealthPort, Https: false, FailureThreshold: 6, PeriodSeconds: 10),
                 GracePeriodSeconds = 10,
-                CpuRequest = "10m",
+                CpuRequest = "50m",
                 MemoryRequest = "48Mi",
             }
         );

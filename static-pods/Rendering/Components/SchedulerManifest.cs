@@ -43,7 +43,7 @@ internal static class SchedulerManifest
                 Startup = new("/healthz", Port, Https: true, FailureThreshold: 120, PeriodSeconds: 1),
                 Liveness = new("/healthz", Port, Https: true, FailureThreshold: 8, PeriodSeconds: 10),
                 GracePeriodSeconds = 10,
-                CpuRequest = "25m",
+                CpuRequest = "50m",
                 MemoryRequest = "32Mi",
             }.With(spec.Scheduler)
         );

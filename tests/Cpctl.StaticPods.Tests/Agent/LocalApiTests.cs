@@ -4,6 +4,7 @@ using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Node;
 using Cpctl.StaticPods.Agent.LocalApi;
+using Cpctl.StaticPods.Agent.Reporting;
 using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Cpctl.StaticPods.Tests.Agent;
@@ -19,6 +20,7 @@ public sealed class LocalApiTests : IAsyncDisposable
     private readonly Task _serving;
     private int _leaves;
     private string? _refusal;
+    private Func<CancellationToken, Task> _shutDown = _ => Task.CompletedTask;
 
     public LocalApiTests()
     {
@@ -29,6 +31,7 @@ public sealed class LocalApiTests : IAsyncDisposable
             () => "",
             () => Interlocked.Increment(ref _leaves),
             () => _refusal,
+            token => _shutDown(token),
             _ => Task.CompletedTask,
             TimeProvider.System,
             NullLogger.Instance
@@ -102,11 +105,50 @@ public sealed class LocalApiTests : IAsyncDisposable
     }
 
     [Fact]
+    public async Task ShutDownAsync_AnswersThatHangFailOrComeTooEarly_AsksAgainUntilTheWorkIsHandedOver()
+    {
+        var (requests, done) = (0, Report());
+        done = done with { Node = done.Node with { Status = done.Node.Status! with { Phase = AgentPhases.ShutDown } } };
+        _shutDown = async token =>
+        {
+            switch (Interlocked.Increment(ref requests))
+            {
+                case 1:
+                    await new TaskCompletionSource().Task.WaitAsync(token);
+                    break;
+                case 2:
+                    throw new IOException("the connection ends without an answer");
+                case 4:
+                    _view.Update(done);
+                    break;
+            }
+        };
+        using var client = new AgentSocketClient(_paths, TimeSpan.FromMilliseconds(200));
+
+        await client.ShutDownAsync(TimeProvider.System, TestContext.Current.CancellationToken);
+
+        Assert.Same(done, _view.Report);
+    }
+
+    [Fact]
+    public async Task ShutDownAsync_NoAgent_DoesNotWaitForOne()
+    {
+        using var client = new AgentSocketClient(new NodePaths(Path.Combine(_root.FullName, "elsewhere")));
+
+        var error = await Assert.ThrowsAsync<CpctlException>(() =>
+            client.ShutDownAsync(TimeProvider.System, TestContext.Current.CancellationToken)
+        );
+
+        Assert.Equal(ExitCode.Unreachable, error.Code);
+    }
+
+    [Fact]
     public void Socket_IsForRootOnly() => Assert.Equal(FileModes.Secret, File.GetUnixFileMode(_paths.AgentSocket));
 
     [Theory]
     [InlineData("GET /healthz HTTP/1.1\r\nHost: x\r\n\r\n", "HTTP/1.1 200")]
     [InlineData("GET /readyz HTTP/1.0\r\n\r\n", "HTTP/1.1 503")]
+    [InlineData("GET /pre-stop HTTP/1.1\r\n\r\n", "HTTP/1.1 200")]
     [InlineData("GET /nothing?a=b HTTP/1.1\r\n\r\n", "HTTP/1.1 404")]
     [InlineData("POST /status HTTP/1.1\r\n\r\n", "HTTP/1.1 404")]
     [InlineData("GET status HTTP/1.1\r\n\r\n", "HTTP/1.1 400")]

@@ -24,6 +24,7 @@ public class ManifestTests
         Assert.Equal(component, (string?)pod["metadata"]!["labels"]!["component"]);
         Assert.Equal("1", (string?)pod["metadata"]!["labels"]!["cpctl.dev/revision"]);
         Assert.Equal("system-node-critical", (string?)pod["spec"]!["priorityClassName"]);
+        Assert.Equal("2000001000", pod["spec"]!["priority"]?.ToJsonString());
     }
 
     [Theory]

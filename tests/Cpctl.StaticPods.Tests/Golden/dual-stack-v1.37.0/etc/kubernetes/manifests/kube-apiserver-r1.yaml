@@ -10,6 +10,7 @@ metadata:
     cpctl.dev/revision: '1'
 spec:
   hostNetwork: true
+  priority: 2000001000
   priorityClassName: system-node-critical
   terminationGracePeriodSeconds: 65
   securityContext:

@@ -10,6 +10,7 @@ metadata:
     cpctl.dev/revision: '1'
 spec:
   hostNetwork: true
+  priority: 2000001000
   priorityClassName: system-node-critical
   terminationGracePeriodSeconds: 10
   securityContext:
@@ -33,7 +34,7 @@ spec:
       value: "2"
     resources:
       requests:
-        cpu: 10m
+        cpu: 100m
         memory: 48Mi
     securityContext:
       allowPrivilegeEscalation: false

@@ -10,6 +10,7 @@ metadata:
     cpctl.dev/revision: '1'
 spec:
   hostNetwork: true
+  priority: 2000001000
   priorityClassName: system-node-critical
   terminationGracePeriodSeconds: 10
   securityContext:
@@ -29,7 +30,7 @@ spec:
     - --requestheader-client-ca-file=/etc/kubernetes/pki/front-proxy-ca.crt
     resources:
       requests:
-        cpu: 25m
+        cpu: 50m
         memory: 32Mi
     securityContext:
       allowPrivilegeEscalation: false

@@ -1,0 +1,70 @@
+using System.Globalization;
+using System.Text.Json.Nodes;
+using Cpctl.Api.Contract.Configuration;
+using Cpctl.Api.Contract.Resources;
+
+namespace Cpctl.StaticPods.Rendering;
+
+/// <summary>
+/// The kubelet's graceful node shutdown on control-plane nodes. It stops all critical pods at once, before systemd stops any unit. A
+/// preStop hook therefore keeps etcd, the API server and the agent running until the agent has handed the node's work to other nodes.
+/// </summary>
+internal static class GracefulShutdown
+{
+    /// <summary>What the hook requests from the agent.</summary>
+    public const string HookPath = "/pre-stop";
+
+    private const string Total = "shutdownGracePeriod";
+    private const string Critical = "shutdownGracePeriodCriticalPods";
+    private const string ByPriority = "shutdownGracePeriodByPodPriority";
+    private const string Seconds = "shutdownGracePeriodSeconds";
+
+    /// <summary>What the hand-over may take besides the API server's shutdown delay.</summary>
+    private const int OtherStepsSeconds = 15;
+
+    /// <summary>The hand-over does not shorten the time of ordinary pods below this.</summary>
+    private const int OrdinaryPodsSeconds = 10;
+
+    /// <summary>How long the hooks may wait; null when no kubelet of the control plane shuts down gracefully.</summary>
+    public static int? HookSeconds(ControlPlaneSpec spec, ClusterFacts facts) =>
+        IsEnabled(spec.Kubelet?.Configuration) || facts.PoolKubelets.Values.Any(pool => IsEnabled(pool.Settings.Configuration))
+            ? HandOverSeconds(spec)
+            : null;
+
+    /// <summary>
+    /// Raises the period of critical pods to what the hand-over needs; the kubelet's default is zero. The total stays where it can, because
+    /// logind or a cloud may not allow a longer one.
+    /// </summary>
+    /// <param name="configuration">A control-plane node's KubeletConfiguration, which is changed in place.</param>
+    /// <param name="spec">The settings.</param>
+    public static void ReserveHandOver(JsonObject configuration, ControlPlaneSpec spec)
+    {
+        var needed = HandOverSeconds(spec);
+        if (configuration[ByPriority] is JsonArray groups)
+        {
+            // A pod belongs to the highest group that is not above it, or else to the lowest.
+            var ascending = groups.OfType<JsonObject>().OrderBy(group => Number(group["priority"])).ToList();
+            var ours = ascending.FindLast(group => Number(group["priority"]) <= PodResources.Priority) ?? ascending.FirstOrDefault();
+            if (ours is not null && Number(ours[Seconds]) < needed)
+                ours[Seconds] = needed;
+        }
+
+        var (total, critical) = (Duration(configuration[Total]), Duration(configuration[Critical]));
+        if (total > 0 && critical < needed)
+        {
+            configuration[Critical] = $"{needed}s";
+            configuration[Total] = $"{Math.Max(total, needed + Math.Min(total - critical, OrdinaryPodsSeconds))}s";
+        }
+    }
+
+    private static int HandOverSeconds(ControlPlaneSpec spec) =>
+        (int)Math.Ceiling(GoDuration.Parse(spec.ApiServer.ShutdownDelayDuration).TotalSeconds) + OtherStepsSeconds;
+
+    private static bool IsEnabled(JsonObject? configuration) =>
+        Duration(configuration?[Total]) > 0 || configuration?[ByPriority] is JsonArray { Count: > 0 };
+
+    private static long Duration(JsonNode? field) => GoDuration.TryParse(field?.ToString(), out var value) ? (long)value.TotalSeconds : 0;
+
+    private static long Number(JsonNode? field) =>
+        long.TryParse(field?.ToString(), CultureInfo.InvariantCulture, out var value) ? value : 0;
+}
