@@ -4,6 +4,7 @@ using Cpctl.DevCluster.Clusters;
 using Cpctl.DevCluster.Images;
 using Cpctl.DevCluster.Installation;
 using Cpctl.DevCluster.Nodes;
+using Cpctl.DevCluster.Releases;
 
 namespace Cpctl.EndToEnd.Tests;
 
@@ -63,6 +64,21 @@ public sealed class FreshNodes : IAsyncLifetime, ICollectionFixture<FreshNodes>
                 await Evidence.KeepAsync(node);
                 await RemoveAsync(node);
             }
+        }
+    }
+
+    /// <summary>Runs a test whose new nodes have another release of Kubernetes.</summary>
+    public async Task WithKubernetesAsync(KubernetesRelease release, Func<Task> test)
+    {
+        var usual = Toolchain;
+        _toolchain = await usual.WithKubernetesAsync(release, Log.Progress, TestContext.Current.CancellationToken);
+        try
+        {
+            await test();
+        }
+        finally
+        {
+            _toolchain = usual;
         }
     }
 

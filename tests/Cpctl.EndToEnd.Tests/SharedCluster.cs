@@ -10,7 +10,8 @@ namespace Cpctl.EndToEnd.Tests;
 
 /// <summary>
 /// A three-node control plane behind a load balancer, installed once a run as a user would, for tests that leave it whole.
-/// <see cref="CleanStart"/> installs it. Tests of upgrades run first. <see cref="SingleNodeCluster"/> is another one.
+/// <see cref="CleanStart"/> installs it. Tests of upgrades run first. Each node has another of <see cref="NodeSystem.Mixed"/>.
+/// <see cref="SingleNodeCluster"/> is another one, with containerd 2.
 /// </summary>
 [CollectionDefinition(Collection)]
 [TestClassOrderer<OlderReleaseFirst>]
@@ -90,8 +91,14 @@ public sealed class SharedCluster : IAsyncLifetime, ICollectionFixture<SharedClu
     public async Task<Node> BareNodeAsync() => _bare ??= await AddAsync("bare1");
 
     /// <summary>Another bare node, for one test.</summary>
-    public Task<Node> AddAsync(string name) =>
-        _cluster.AddNodeAsync(name, Toolchain, cancellationToken: TestContext.Current.CancellationToken);
+    public Task<Node> AddAsync(string name) => AddAsync(name, _isSingle ? NodeSystem.Containerd2 : NodeSystem.Debian13);
+
+    public async Task<Node> AddAsync(string name, NodeSystem system)
+    {
+        var cancellationToken = TestContext.Current.CancellationToken;
+        var machine = await Toolchain.OnAsync(system, Log.Progress, cancellationToken);
+        return await _cluster.AddNodeAsync(name, machine, cancellationToken: cancellationToken);
+    }
 
     public Task RemoveAsync(Node node) => _cluster.RemoveNodeAsync(node.Name, TestContext.Current.CancellationToken);
 
@@ -122,13 +129,14 @@ public sealed class SharedCluster : IAsyncLifetime, ICollectionFixture<SharedClu
         _toolchain = _releases?.Old ?? _toolchain;
         await _cluster.AddLoadBalancerAsync(_toolchain);
         var added = new List<Node>();
-        foreach (var name in _isSingle ? ["cp1"] : new[] { "cp1", "cp2", "cp3" })
-            added.Add(await _cluster.AddNodeAsync(name, _toolchain));
+        foreach (var system in _isSingle ? [NodeSystem.Containerd2] : NodeSystem.Mixed)
+            added.Add(await AddAsync($"cp{added.Count + 1}", system));
         Nodes = added;
 
         // The tests roll many revisions out, and would wait five seconds for each on each node.
         await Installer.BootstrapAsync(Nodes[0], file => file["spec"]!["rollout"] = new JsonObject { ["minReadySeconds"] = 1 });
         await Installer.JoinAsync(Nodes[0], Nodes.Skip(1));
+        _toolchain = _releases?.New ?? _toolchain;
 
         // A new cluster's operator applies its definitions once, which would undo what the first test does to them.
         await Eventually.HoldsAsync("the operator has applied its definitions", TimeSpan.FromMinutes(4), async () =>

@@ -1,4 +1,5 @@
 using Cpctl.DevCluster;
+using Cpctl.DevCluster.Clusters;
 using Cpctl.DevCluster.Nodes;
 
 namespace Cpctl.Dev;
@@ -6,7 +7,10 @@ namespace Cpctl.Dev;
 /// <summary>The administrator's kubeconfig on this machine.</summary>
 internal static class Kubeconfig
 {
-    public static string FilePath => Path.Combine(DevPaths.Artifacts, "dev", "kubeconfig");
+    public static string FilePath => PathOf(ClusterSettings.Development);
+
+    /// <summary>Each development cluster has a file of its own.</summary>
+    public static string PathOf(ClusterSettings cluster) => Path.Combine(DevPaths.Artifacts, "dev", cluster.Prefix + "kubeconfig");
 
     public static async Task FetchAsync(Node node, CancellationToken cancellationToken)
     {

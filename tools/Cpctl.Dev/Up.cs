@@ -11,10 +11,14 @@ internal sealed class Up(Toolchain toolchain, int nodes, int workers, bool withR
 {
     private static readonly TimeSpan NodesReady = TimeSpan.FromMinutes(3);
 
+    /// <summary>The systems of new nodes, in turns: the first for cp1 and w1, the second for cp2 and w2.</summary>
+    public required IReadOnlyList<NodeSystem> Systems { get; init; }
+
     public async Task<int> RunAsync(CancellationToken cancellationToken)
     {
         using var cluster = new Cluster(ClusterSettings.Development, progress);
         progress.Say($"Kubernetes {toolchain.Kubernetes.Version}, etcd {toolchain.Etcd.Version}, {toolchain.CpctlImage!.Name}");
+        await cluster.EnsureNetworkAsync(cancellationToken);
         if (withRegistry)
         {
             var kubelet = await Toolchain.KubeletImageAsync(toolchain.Kubernetes, progress, cancellationToken);
@@ -65,15 +69,19 @@ internal sealed class Up(Toolchain toolchain, int nodes, int workers, bool withR
         var added = await progress.StepAsync($"starting {string.Join(", ", missing)}", async () =>
         {
             // The first one alone: it may have to prepare the disk that all start from.
-            var first = await cluster.AddNodeAsync(missing[0], toolchain, cancellationToken: cancellationToken);
-            var rest = await Task.WhenAll(
-                missing.Skip(1).Select(name => cluster.AddNodeAsync(name, toolchain, cancellationToken: cancellationToken))
-            );
+            var first = await AddAsync(missing[0]);
+            var rest = await Task.WhenAll(missing.Skip(1).Select(AddAsync));
             return rest.Prepend(first);
         });
         foreach (var node in added)
             existing.Add(node.Name, node);
         return [.. names.Select(name => existing[name])];
+
+        async Task<Node> AddAsync(string name)
+        {
+            var machine = await toolchain.OnAsync(Systems[Array.IndexOf(names, name) % Systems.Count], progress, cancellationToken);
+            return await cluster.AddNodeAsync(name, machine, cancellationToken: cancellationToken);
+        }
     }
 
     private static async Task<IReadOnlyList<Node>> MissingAsync(IEnumerable<Node> nodes, CancellationToken cancellationToken)

@@ -1,4 +1,6 @@
 using Cpctl.DevCluster.Images;
+using Cpctl.DevCluster.Nodes;
+using Cpctl.DevCluster.Packages;
 using Cpctl.DevCluster.Processes;
 using Cpctl.DevCluster.Releases;
 
@@ -8,12 +10,14 @@ namespace Cpctl.DevCluster;
 /// <param name="Cpctl">The published product; null for nodes that are to be without it.</param>
 /// <param name="Images">Images of the release, imported on every node.</param>
 /// <param name="CpctlImage">The product's image; null together with <paramref name="Cpctl"/>.</param>
+/// <param name="CpctlPackage">The product's .deb; null together with <paramref name="Cpctl"/>.</param>
 public sealed record Toolchain(
     KubernetesRelease Kubernetes,
     EtcdRelease Etcd,
     CpctlBinary? Cpctl,
     IReadOnlyList<ImageArchive> Images,
     ImageArchive? CpctlImage,
+    string? CpctlPackage,
     string NodeImage,
     string LoadBalancerImage
 )
@@ -27,6 +31,25 @@ public sealed record Toolchain(
         var etcd = await Etcd.OlderAsync(progress, cancellationToken);
         return this with { Etcd = etcd, Images = await new ImageFactory(progress, cancellationToken).ReleaseImagesAsync(Kubernetes, etcd) };
     }
+
+    /// <summary>The same machines with another release of Kubernetes.</summary>
+    public async Task<Toolchain> WithKubernetesAsync(
+        KubernetesRelease kubernetes,
+        Progress progress,
+        CancellationToken cancellationToken
+    ) =>
+        this with
+        {
+            Kubernetes = kubernetes,
+            Images = await new ImageFactory(progress, cancellationToken).ReleaseImagesAsync(kubernetes, Etcd),
+        };
+
+    /// <summary>The same releases on machines with another system.</summary>
+    public async Task<Toolchain> OnAsync(NodeSystem system, Progress progress, CancellationToken cancellationToken) =>
+        this with
+        {
+            NodeImage = await new EngineImages(progress, cancellationToken).NodeAsync(system),
+        };
 
     /// <summary>The image of the etcd that a Debian suite has, for nodes that run another.</summary>
     public static async Task<ImageArchive> EtcdImageAsync(string suite, Progress progress, CancellationToken cancellationToken) =>
@@ -77,22 +100,25 @@ public sealed record Toolchain(
     )
     {
         await Scripts.RunAsync("images/engine.sh", [], progress, cancellationToken);
+        // First, because a version that no source has must fail at once.
         var kubernetes = await KubernetesRelease.FindAsync(version, progress, cancellationToken);
+        // Publishing takes longest, and the rest waits for downloads much of the time.
+        var publishing = withCpctl ? CpctlBinary.FindAsync(progress, cancellationToken) : null;
         var etcd = await EtcdRelease.FindAsync(progress, cancellationToken);
         var engineImages = new EngineImages(progress, cancellationToken);
         var factory = new ImageFactory(progress, cancellationToken);
-        var nodeImage = await engineImages.NodeAsync();
+        var nodeImage = await engineImages.NodeAsync(NodeSystem.Default);
         var loadBalancerImage = await engineImages.LoadBalancerAsync();
         var images = await factory.ReleaseImagesAsync(kubernetes, etcd);
-        var cpctl = withCpctl ? await CpctlBinary.FindAsync(progress, cancellationToken) : null;
-        return new Toolchain(
-            kubernetes,
-            etcd,
-            cpctl,
-            images,
-            cpctl is null ? null : await factory.CpctlImageAsync(cpctl),
-            nodeImage,
-            loadBalancerImage
-        );
+        var bare = new Toolchain(kubernetes, etcd, Cpctl: null, images, CpctlImage: null, CpctlPackage: null, nodeImage, loadBalancerImage);
+        if (publishing is null)
+            return bare;
+        var cpctl = await publishing;
+        return bare with
+        {
+            Cpctl = cpctl,
+            CpctlImage = await factory.CpctlImageAsync(cpctl),
+            CpctlPackage = await DevelopmentPackage.OfAsync(cpctl, cancellationToken),
+        };
     }
 }

@@ -23,8 +23,7 @@ apt_private() {
   exec {APT_LOCK}> "$state/.lock"
   flock -w 600 "$APT_LOCK" || { echo "another script holds $state/.lock for ten minutes" >&2; return 1; }
   local keyring=/usr/share/keyrings/debian-archive-keyring.gpg
-  printf 'deb [signed-by=%s] %s %s main\ndeb-src [signed-by=%s] %s %s main\n' \
-    "$keyring" "$mirror" "$suite" "$keyring" "$mirror" "$suite" > "$state/etc/sources.list"
+  printf 'deb [signed-by=%s] %s %s main\n' "$keyring" "$mirror" "$suite" > "$state/etc/sources.list"
   security=${architecture:+$(debian_source /debian-security)}
   [ -z "$security" ] || printf 'deb [signed-by=%s] %s %s-security main\n' "$keyring" "$security" "$suite" >> "$state/etc/sources.list"
   # What this machine has installed says nothing: a security update would be the candidate, which the suite itself doesn't have.
@@ -47,15 +46,6 @@ fetch_debs() (
   mkdir -p "$dir"
   cd "$dir"
   apt-get "${APT_OPTS[@]}" -qq download "$@"
-)
-
-# fetch_source SUITE PACKAGE DIR: downloads and unpacks a source package.
-fetch_source() (
-  local suite=$1 package=$2 dir=$3
-  apt_private "$suite"
-  mkdir -p "$dir"
-  cd "$dir"
-  apt-get "${APT_OPTS[@]}" -qq source --only-source "$package"
 )
 
 # need_tools TOOL[:PACKAGE]…: installs what is not on PATH.

@@ -1,20 +1,21 @@
 #!/usr/bin/env bash
-# Makes the image debian:bookworm-slim without a registry: debootstrap from this machine's own mirror, then docker import.
+# Makes the image debian:SUITE-slim without a registry: debootstrap from this machine's own mirror, then docker import.
 # Nothing to do when the engine has an image of that name.
-#   base-image.sh
+#   base-image.sh SUITE
 set -euo pipefail
 here=$(dirname "$(readlink -f "$0")")
 # shellcheck source=../binaries/debian-packages.sh
 . "$here/../binaries/debian-packages.sh"
 export DOCKER_API_VERSION=${DOCKER_API_VERSION:-1.41}
 
-image=debian:bookworm-slim
+suite=$1
+image=debian:$suite-slim
 docker image inspect "$image" >/dev/null 2>&1 && exit 0
 need_tools debootstrap
 
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
-if ! debootstrap --variant=minbase bookworm "$work/root" "$(debian_mirror)" > "$work/log" 2>&1; then
+if ! debootstrap --variant=minbase "$suite" "$work/root" "$(debian_mirror)" > "$work/log" 2>&1; then
   tail -20 "$work/log" >&2
   exit 1
 fi

@@ -32,6 +32,40 @@ public sealed class NodeTests(FreshNodes nodes)
     }
 
     [Fact]
+    public async Task Node_Bare_HasWhatThePackagesInstall()
+    {
+        var node = await nodes.BareAsync();
+        Assert.Equal("cpctl: /usr/bin/cpctl\n", await node.BashAsync("dpkg --search $(command -v cpctl)"));
+        await node.BashAsync("ls /etc/kubernetes/manifests/.kubelet-keep /var/lib/kubelet/.kubelet-keep /etc/default/kubelet");
+        Assert.Equal("enabled\n", await node.BashAsync("systemctl is-enabled kubelet"));
+        await node.BashAsync("loginctl list-sessions");
+    }
+
+    /// <summary>The target is a load balancer that this test starts, on another test network of this machine.</summary>
+    [Fact]
+    public async Task Packet_ForAnotherNetwork_IsRejected()
+    {
+        var cancellationToken = TestContext.Current.CancellationToken;
+        var node = await nodes.BareAsync();
+        using var other = new Cluster(ClusterSettings.Test("outside", 19, "10.239"), Log.Progress);
+        try
+        {
+            await other.AddLoadBalancerAsync(nodes.Toolchain, cancellationToken);
+
+            // Without the rules the first would time out, and this machine would answer the second.
+            foreach (var address in new[] { other.LoadBalancer.Address, other.Settings.SubnetPrefix + ".1" })
+            {
+                var ping = await node.ExecAsync(["ping", "-c", "1", "-W", "5", address], cancellationToken: cancellationToken);
+                Assert.Contains("Destination Port Unreachable", ping.Output, StringComparison.Ordinal);
+            }
+        }
+        finally
+        {
+            await other.RemoveAsync(CancellationToken.None);
+        }
+    }
+
+    [Fact]
     public async Task Node_Restarted_KeepsAddressAndDisks()
     {
         var node = await nodes.AddAsync("restart1");

@@ -1,5 +1,4 @@
 using System.Text.Json.Nodes;
-using Cpctl.DevCluster;
 using Cpctl.DevCluster.Load;
 using Cpctl.DevCluster.Releases;
 
@@ -9,9 +8,6 @@ namespace Cpctl.EndToEnd.Tests.Upgrades;
 [Collection(FreshNodes.Collection)]
 public sealed class AutomaticUpdateTests(FreshNodes fresh)
 {
-    /// <summary>Folders with the binaries of the following minor versions, with colons between them.</summary>
-    private const string NextMinors = "KUBE_NEXT_BIN_DIRS";
-
     /// <summary>Kubernetes 1.22 no longer serves its API version.</summary>
     private const string OldIngress = """
         apiVersion: extensions/v1beta1
@@ -25,6 +21,24 @@ public sealed class AutomaticUpdateTests(FreshNodes fresh)
     private string Installed => fresh.Toolchain.Kubernetes.Version;
 
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
+
+    [Fact]
+    [Trait("Category", "Nodes")]
+    [Trait("Category", "Full")]
+    public async Task MinorRelease_OnOneNode_ReachesKubernetesAndKubelet()
+    {
+        var present = fresh.Toolchain.Kubernetes;
+        await fresh.WithKubernetesAsync(await present.OlderAsync(Log.Progress, Cancellation), () =>
+            UpdatedCluster.RunAsync(fresh, ["cp1"], "5m", async cluster =>
+            {
+                await cluster.SetAsync("automatic", "Minor");
+
+                await cluster.PublishAsync(present);
+
+                await cluster.InstallsAsync(present.Version);
+            })
+        );
+    }
 
     [Fact]
     [Trait("Category", "Nodes")]
@@ -135,51 +149,32 @@ public sealed class AutomaticUpdateTests(FreshNodes fresh)
             await cluster.InstallsAsync(await cluster.PublishPatchAsync());
         });
 
-    /// <summary>With other releases than renamed ones, this is the test of real minor versions.</summary>
     [Fact]
     [Trait("Category", "Soak")]
-    public Task Minors_AreInstalledOneByOne_AndARemovedApiInUseStopsThem() =>
-        UpdatedCluster.RunAsync(fresh, ["cp1", "w1", "w2"], "5m", async cluster =>
-        {
-            var minors = await MinorsAsync();
-            var isRemoved = minors.Exists(release => release.Version.StartsWith("v1.22.", StringComparison.Ordinal));
-            await cluster.First.KubectlAsync($"create deployment web --replicas=2 --image={SharedCluster.PauseImage}");
-            await cluster.First.KubectlAsync("create poddisruptionbudget web --selector=app=web --min-available=1");
-            if (isRemoved)
-                await cluster.First.ApplyAsync(OldIngress);
-            foreach (var release in minors)
-                await cluster.PublishAsync(release);
-
-            await cluster.SetAsync("automatic", "Minor");
-
-            if (isRemoved)
+    public async Task Minors_AreInstalledOneByOne_AndARemovedApiInUseStopsThem() =>
+        await fresh.WithKubernetesAsync(await ReleaseAsync("v1.20"), () =>
+            UpdatedCluster.RunAsync(fresh, ["cp1", "w1", "w2"], "5m", async cluster =>
             {
+                KubernetesRelease[] minors = [await ReleaseAsync("v1.21"), await ReleaseAsync("v1.22")];
+                await cluster.First.KubectlAsync($"create deployment web --replicas=2 --image={SharedCluster.PauseImage}");
+                await cluster.First.KubectlAsync("create poddisruptionbudget web --selector=app=web --min-available=1");
+                await cluster.First.ApplyAsync(OldIngress);
+                foreach (var release in minors)
+                    await cluster.PublishAsync(release);
+
+                await cluster.SetAsync("automatic", "Minor");
+
                 await cluster.UntilAsync("the Ingress stops it", updates => (string?)updates["blocked"]?["reason"] == "RemovedApiInUse");
                 await cluster.Edit.SaysAsync("UpdateBlocked", "True", "1 object was written in it by kubectl-client-side-apply");
                 await cluster.First.KubectlAsync("delete ingresses.v1.networking.k8s.io web");
                 await cluster.SetAsync("soakDuration", "0");
-            }
+                await cluster.InstallsAsync(minors[^1].Version);
+                Assert.All(await cluster.First.ListAsync("nodes"), node => Assert.Null(node["spec"]?["unschedulable"]));
+            })
+        );
 
-            await cluster.InstallsAsync(minors[^1].Version);
-            Assert.All(await cluster.First.ListAsync("nodes"), node => Assert.Null(node["spec"]?["unschedulable"]));
-        });
-
-    private async Task<List<KubernetesRelease>> MinorsAsync()
-    {
-        var releases = new List<KubernetesRelease>();
-        foreach (var folder in DevPaths.Variable(NextMinors)?.Split(':') ?? [])
-            releases.Add(await KubernetesRelease.ReadAsync(folder, Cancellation));
-        var parts = Installed.Split('.');
-        return releases.Count > 0
-            ? releases
-            :
-            [
-                await fresh.Toolchain.Kubernetes.RenamedAsync(
-                    $"{KubernetesRelease.NextPatch($"{parts[0]}.{parts[1]}")}.{parts[2]}",
-                    Cancellation
-                ),
-            ];
-    }
+    private static Task<KubernetesRelease> ReleaseAsync(string version) =>
+        KubernetesRelease.OfVersionAsync(version, Log.Progress, Cancellation);
 
     private static JsonArray Window(string schedule) => new(new JsonObject { ["schedule"] = schedule, ["duration"] = "1h" });
 

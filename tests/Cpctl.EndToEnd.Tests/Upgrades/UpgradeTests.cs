@@ -9,7 +9,7 @@ using Cpctl.EndToEnd.Tests.Rollouts;
 namespace Cpctl.EndToEnd.Tests.Upgrades;
 
 /// <summary>
-/// Kubernetes goes to the next patch release and etcd to the next minor version, on three nodes under writes. The second node's new etcd is
+/// Kubernetes and etcd go to the next minor version, on three nodes under writes. The second node's new etcd is
 /// broken: that node goes back, the upgrade goes on when it is mended. An etcd that can downgrade then goes back, too.
 /// </summary>
 [Collection(SharedCluster.Collection)]
@@ -92,6 +92,7 @@ public sealed class UpgradeTests(SharedCluster cluster)
                     + $"{report.Etcd.Failures.Count} not acknowledged and tried elsewhere, none of {report.Acknowledged} acknowledged ones lost, hashes equal; longest time without any write {report.Etcd.WriteGap?.Length.TotalMilliseconds:0} ms, of one client {report.WorstEtcdClientGap.TotalMilliseconds:0} ms"
             )
         );
+        await UpgradeKubeletsAsync();
         await (CanDowngrade ? DowngradeAsync() : NoWayBackAsync());
     }
 
@@ -113,6 +114,22 @@ public sealed class UpgradeTests(SharedCluster cluster)
             var proxies = (await first.ListAsync("pods", "kube-system", "k8s-app=kube-proxy")).Select(ImageOf).ToArray();
             return proxies.Length == 0 ? "there is none" : proxies.FirstOrDefault(image => !IsNew(image, "kube-proxy"));
         });
+    }
+
+    /// <summary>The last step of an upgrade, as a package would do it.</summary>
+    private async Task UpgradeKubeletsAsync()
+    {
+        foreach (var node in cluster.Nodes)
+        {
+            await node.CopyInAsync(cluster.Releases.New.Kubernetes.Binary("kubelet"), "/usr/bin/kubelet", Cancellation);
+            await node.Services.RestartAsync(NodeServices.Kubelet, Cancellation);
+        }
+        await Eventually.HoldsAsync("every kubelet is new", OfOneNode, async () =>
+            (await cluster.Nodes[0].ListAsync("nodes"))
+                .Select(node => (string?)node["status"]!["nodeInfo"]!["kubeletVersion"])
+                .FirstOrDefault(version => version != NewKubernetes)
+        );
+        await ControlPlaneHealth.IsWholeAsync(cluster.Nodes);
     }
 
     private bool IsNew(string image, string component) => image.EndsWith($"/{component}:{NewKubernetes}", StringComparison.Ordinal);

@@ -11,15 +11,13 @@ internal static class NodeCommand
     private static Command CreateAdd()
     {
         var name = new Argument<string>("NAME") { Description = "The node's name, for example cp4." };
-        var version = new Option<string?>("--version")
-        {
-            Description = "Kubernetes version; default: what the caches or KUBE_BIN_DIR hold.",
-        };
+        var machine = new MachineOptions();
         var bare = new Option<bool>("--without-cpctl") { Description = "Leave cpctl and its image out." };
         var command = new Command("add", "Start a bare node: containerd with every image and a kubelet that waits for its configuration.")
         {
             name,
-            version,
+            machine.Version,
+            machine.System,
             bare,
         };
         command.SetAction(
@@ -27,11 +25,12 @@ internal static class NodeCommand
             {
                 var progress = new Progress(Console.Out);
                 var toolchain = await Toolchain.PrepareAsync(
-                    parsed.GetValue(version),
+                    parsed.GetValue(machine.Version),
                     progress,
                     cancellationToken,
                     withCpctl: !parsed.GetValue(bare)
                 );
+                toolchain = await toolchain.OnAsync(machine.Systems(parsed)[0], progress, cancellationToken);
                 using var cluster = new Cluster(ClusterSettings.Development, progress);
                 var node = await progress.StepAsync($"starting node {parsed.GetValue(name)}", () =>
                     cluster.AddNodeAsync(parsed.GetValue(name)!, toolchain, cancellationToken: cancellationToken)

@@ -9,7 +9,7 @@ internal static class UpCommand
     {
         var nodes = new Option<int>("--nodes") { Description = "Control-plane nodes, cp1 to cpN.", DefaultValueFactory = _ => 3 };
         var workers = new Option<int>("--workers") { Description = "Worker nodes, w1 to wN." };
-        var version = new Option<string?>("--version") { Description = "Kubernetes version; default v1.20.2, or what KUBE_BIN_DIR holds." };
+        var machine = new MachineOptions();
         var registry = new Option<bool>("--registry")
         {
             Description = "Let the nodes pull their images from a registry with TLS and a password.",
@@ -22,7 +22,8 @@ internal static class UpCommand
         {
             nodes,
             workers,
-            version,
+            machine.Version,
+            machine.System,
             registry,
             virtualAddress,
         };
@@ -32,7 +33,7 @@ internal static class UpCommand
                 var progress = new Progress(Console.Out);
                 if (parsed.GetValue(nodes) is < 1 or > 9 || parsed.GetValue(workers) is < 0 or > 9)
                     throw new InvalidOperationException("--nodes takes 1 to 9, --workers 0 to 9.");
-                var toolchain = await Toolchain.PrepareAsync(parsed.GetValue(version), progress, cancellationToken);
+                var toolchain = await Toolchain.PrepareAsync(parsed.GetValue(machine.Version), progress, cancellationToken);
                 return await new Up(
                     toolchain,
                     parsed.GetValue(nodes),
@@ -40,7 +41,10 @@ internal static class UpCommand
                     parsed.GetValue(registry),
                     parsed.GetValue(virtualAddress),
                     progress
-                ).RunAsync(cancellationToken);
+                )
+                {
+                    Systems = machine.Systems(parsed),
+                }.RunAsync(cancellationToken);
             }
         );
         return command;

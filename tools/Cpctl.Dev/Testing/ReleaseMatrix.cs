@@ -33,6 +33,8 @@ internal sealed class ReleaseMatrix(string folder, Progress progress)
             };
             if (pair.OlderEtcd is not null)
                 environment[EtcdRelease.OlderVariable] = pair.OlderEtcd;
+            if (pair.OlderKubernetes is not null)
+                environment[KubernetesRelease.OlderVariable] = pair.OlderKubernetes;
             var evidence = Path.Combine(DevPaths.Artifacts, "matrix", pair.Name);
             EvidenceFolder.Renew(evidence);
             var program = new TestProgram(TestRun.EndToEnd, Filter, isLive: true, evidence, progress);

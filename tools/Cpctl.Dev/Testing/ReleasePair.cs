@@ -7,7 +7,11 @@ namespace Cpctl.Dev.Testing;
 /// <param name="OlderEtcd">The etcd that upgrade tests begin with; null for what Debian has of the minor version before.</param>
 internal sealed record ReleasePair(string Name, string Kubernetes, string Etcd, string? OlderEtcd)
 {
-    public const string Layout = "DIR/NAME/kubernetes, DIR/NAME/etcd and, unless Debian has it, DIR/NAME/older-etcd";
+    public const string Layout =
+        "DIR/NAME/kubernetes, DIR/NAME/etcd and, unless they are packaged, DIR/NAME/older-etcd and older-kubernetes";
+
+    /// <summary>The Kubernetes that upgrade tests begin with; null for the packaged minor version before.</summary>
+    public string? OlderKubernetes { get; init; }
 
     /// <summary>Every pair below a folder, by name.</summary>
     /// <exception cref="InvalidOperationException">There is none, or one lacks a program.</exception>
@@ -27,7 +31,10 @@ internal sealed record ReleasePair(string Name, string Kubernetes, string Etcd, 
             With("kubelet", "kubernetes"),
             With("etcd", "etcd"),
             Directory.Exists(older) ? With("etcd", "older-etcd") : null
-        );
+        )
+        {
+            OlderKubernetes = Directory.Exists(Path.Combine(folder, "older-kubernetes")) ? With("kubelet", "older-kubernetes") : null,
+        };
 
         string With(string program, string name) =>
             File.Exists(Path.Combine(folder, name, program))

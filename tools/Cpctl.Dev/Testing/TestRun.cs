@@ -10,7 +10,7 @@ namespace Cpctl.Dev.Testing;
 /// Runs every test program of the solution: first what computes, while cpctl is published; then what waits for real processes. Side by
 /// side, both would take longer: a cluster that lacks processor time spends it on probes and elections.
 /// </summary>
-internal sealed class TestRun(bool quick, bool soak, Progress progress)
+internal sealed class TestRun(bool quick, bool full, bool soak, Progress progress)
 {
     public const string EndToEnd = "Cpctl.EndToEnd.Tests";
 
@@ -32,8 +32,14 @@ internal sealed class TestRun(bool quick, bool soak, Progress progress)
         await TestProgram.BuildAllAsync(progress, cancellationToken);
         // Tests use real etcd processes even in a quick run: they need no engine and no root.
         var etcd = await EtcdRelease.FindAsync(progress, cancellationToken);
+        // kubectl is the oracle of the tests of kubeconfigs and manifests.
+        var kubernetes = await KubernetesRelease.FindAsync(null, progress, cancellationToken);
         await TestTools.PrepareAsync(progress, cancellationToken);
-        var environment = new Dictionary<string, string> { [EtcdRelease.Variable] = etcd.Folder };
+        var environment = new Dictionary<string, string>
+        {
+            [EtcdRelease.Variable] = etcd.Folder,
+            [KubernetesRelease.Variable] = kubernetes.Folder,
+        };
 
         // When one of two lanes can't go on, the other is of no use.
         using var ending = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
@@ -94,6 +100,8 @@ internal sealed class TestRun(bool quick, bool soak, Progress progress)
         var options = new List<string>();
         if (quick)
             options.AddRange(["--filter-not-trait", "Category=Nodes"]);
+        if (!full && !soak)
+            options.AddRange(["--filter-not-trait", "Category=Full"]);
         if (!soak)
             options.AddRange(["--filter-not-trait", "Category=Soak"]);
         else if (name == EndToEnd)

@@ -64,8 +64,8 @@ public sealed class Cluster(ClusterSettings settings, Progress progress) : IDisp
         await node.WaitForContainerdAsync(cancellationToken);
         if (hasRegistry)
             await ImageRegistry.IntroduceAsync(node, cancellationToken);
-        if (toolchain is { Cpctl: { } cpctl, CpctlImage: { } image })
-            await NodeProvisioning.InstallAsync(node, cpctl, hasRegistry ? null : image, cancellationToken);
+        if (toolchain is { CpctlPackage: { } package, CpctlImage: { } image })
+            await NodeProvisioning.InstallAsync(node, package, hasRegistry ? null : image, cancellationToken);
         return node;
     }
 
@@ -76,6 +76,13 @@ public sealed class Cluster(ClusterSettings settings, Progress progress) : IDisp
         await ContainerEngine.RemoveAsync(node.Container, cancellationToken);
         await node.Disks.RemoveAsync(cancellationToken);
         await FollowAsync(cancellationToken);
+    }
+
+    /// <summary>Makes the cluster's network if it is missing, and closes its way out.</summary>
+    public async Task EnsureNetworkAsync(CancellationToken cancellationToken = default)
+    {
+        var network = await FindNetworkAsync(cancellationToken) ?? await CreateNetworkAsync(cancellationToken);
+        await new NetworkFence(network.ID, Settings.Subnet).CloseAsync(cancellationToken);
     }
 
     public async Task AddLoadBalancerAsync(Toolchain toolchain, CancellationToken cancellationToken = default)
@@ -103,7 +110,10 @@ public sealed class Cluster(ClusterSettings settings, Progress progress) : IDisp
         foreach (var container in await ContainerEngine.ListAsync(ClusterLabels.Cluster, Settings.Name, cancellationToken))
             await ContainerEngine.RemoveAsync(container.ID, cancellationToken);
         if (await FindNetworkAsync(cancellationToken) is { } network)
+        {
             await ContainerEngine.Client.Networks.DeleteNetworkAsync(network.ID, cancellationToken);
+            await new NetworkFence(network.ID, Settings.Subnet).RemoveAsync(cancellationToken);
+        }
         await new Command("rm", "-rf", "--one-file-system", Settings.DisksFolder).RunAsync(cancellationToken);
     }
 
@@ -113,7 +123,7 @@ public sealed class Cluster(ClusterSettings settings, Progress progress) : IDisp
         foreach (var node in await NodesAsync(cancellationToken))
         {
             if (await node.IsRunningAsync(cancellationToken))
-                await NodeProvisioning.InstallAsync(node, toolchain.Cpctl!, toolchain.CpctlImage!, cancellationToken);
+                await NodeProvisioning.InstallAsync(node, toolchain.CpctlPackage!, toolchain.CpctlImage!, cancellationToken);
         }
     }
 
@@ -160,10 +170,8 @@ public sealed class Cluster(ClusterSettings settings, Progress progress) : IDisp
         }
     }
 
-    private async Task EnsureNetworkAsync(CancellationToken cancellationToken)
+    private async Task<NetworkResponse> CreateNetworkAsync(CancellationToken cancellationToken)
     {
-        if (await FindNetworkAsync(cancellationToken) is not null)
-            return;
         await ContainerEngine
             .NewNetwork(Settings.Network)
             .WithLabel(ClusterLabels.Cluster, Settings.Name)
@@ -172,6 +180,7 @@ public sealed class Cluster(ClusterSettings settings, Progress progress) : IDisp
             )
             .Build()
             .CreateAsync(cancellationToken);
+        return await ContainerEngine.Client.Networks.InspectNetworkAsync(Settings.Network, cancellationToken);
     }
 
     private Task<NetworkResponse?> FindNetworkAsync(CancellationToken cancellationToken) =>

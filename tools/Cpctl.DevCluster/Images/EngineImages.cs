@@ -1,4 +1,5 @@
 using Cpctl.DevCluster.Engine;
+using Cpctl.DevCluster.Nodes;
 using Cpctl.DevCluster.Processes;
 using DotNet.Testcontainers.Builders;
 using Microsoft.Extensions.Logging.Abstractions;
@@ -8,36 +9,72 @@ namespace Cpctl.DevCluster.Images;
 /// <summary>The images that containers of the engine itself run: nodes, the load balancer and the registry.</summary>
 internal sealed class EngineImages(Progress progress, CancellationToken cancellationToken)
 {
-    public Task<string> NodeAsync() => BuildAsync("node");
+    /// <summary>Clusters that start at the same time need the same base images.</summary>
+    private static readonly SemaphoreSlim Building = new(1, 1);
 
-    public Task<string> LoadBalancerAsync() => BuildAsync("lb");
+    public Task<string> NodeAsync(NodeSystem system) => FindAsync("node", system);
 
-    public Task<string> RegistryAsync() => BuildAsync("registry");
+    public Task<string> LoadBalancerAsync() => FindAsync("lb", system: null);
 
-    /// <summary>Builds tools/images/NAME unless the engine has an image of the same content.</summary>
+    public Task<string> RegistryAsync() => FindAsync("registry", system: null);
+
+    /// <summary>Builds tools/images/NAME unless the engine has an image of the same content and system.</summary>
+    /// <param name="system">Null for an image that is no node.</param>
     /// <returns>The image's name.</returns>
-    private async Task<string> BuildAsync(string name)
+    private async Task<string> FindAsync(string name, NodeSystem? system)
     {
         var folder = DevPaths.Tool($"images/{name}");
-        var hash = await Fingerprint.OfSourcesAsync(folder, Directory.EnumerateFiles(folder), cancellationToken);
-        var image = $"{ImageNames.Repository}/dev-{name}:{hash}";
-        if (await ContainerEngine.OrNullAsync(() => ContainerEngine.Client.Images.InspectImageAsync(image, cancellationToken)) is not null)
+        var sources = await Fingerprint.OfSourcesAsync(folder, Directory.EnumerateFiles(folder), cancellationToken);
+        var image = $"{ImageNames.Repository}/dev-{name}:{Fingerprint.OfText(sources + system?.Name)}";
+        var suite = (system ?? NodeSystem.Default).Suite;
+        await Building.WaitAsync(cancellationToken);
+        try
+        {
+            var known = await ContainerEngine.OrNullAsync(() => ContainerEngine.Client.Images.InspectImageAsync(image, cancellationToken));
+            if (known is not null)
+                return image;
+            await progress.StepAsync($"checking the base image of Debian {suite}", () =>
+                Scripts.RunAsync("images/base-image.sh", [suite], progress, cancellationToken)
+            );
+            await progress.StepAsync($"building the {name} image", () => BuildAsync(image, folder, system));
             return image;
-        await progress.StepAsync("checking the Debian base image", () =>
-            Scripts.RunAsync("images/base-image.sh", [], progress, cancellationToken)
-        );
-        await progress.StepAsync($"building the {name} image", () => BuildAsync(image, folder));
-        return image;
+        }
+        finally
+        {
+            Building.Release();
+        }
     }
 
-    private Task BuildAsync(string image, string folder) =>
-        new ImageFromDockerfileBuilder()
-            .WithName(image)
-            .WithDockerfileDirectory(folder)
-            .WithCleanUp(false)
-            .WithLogger(NullLogger.Instance)
-            // Debian's packages come by the way this machine reaches them.
-            .WithCreateParameterModifier(parameters => parameters.NetworkMode = "host")
-            .Build()
-            .CreateAsync(cancellationToken);
+    private async Task BuildAsync(string image, string folder, NodeSystem? system)
+    {
+        var context = Directory.CreateTempSubdirectory("cpctl-image-");
+        try
+        {
+            foreach (var file in Directory.EnumerateFiles(folder))
+                File.Copy(file, Path.Combine(context.FullName, Path.GetFileName(file)));
+            if (system?.ContainerdSuite is { } suite)
+            {
+                await Scripts.RunAsync(
+                    "binaries/fetch-packages.sh",
+                    [suite, context.FullName, "containerd", "runc"],
+                    progress,
+                    cancellationToken
+                );
+            }
+            var builder = new ImageFromDockerfileBuilder()
+                .WithName(image)
+                .WithDockerfileDirectory(context.FullName)
+                .WithCleanUp(false)
+                .WithLogger(NullLogger.Instance)
+                // Debian's packages come by the way this machine reaches them.
+                .WithCreateParameterModifier(parameters => parameters.NetworkMode = "host");
+            foreach (var (name, value) in system?.BuildArguments ?? new Dictionary<string, string>())
+                builder = builder.WithBuildArgument(name, value);
+            await builder.Build().CreateAsync(cancellationToken);
+        }
+        finally
+        {
+            context.Delete(recursive: true);
+        }
+    }
 }

@@ -59,10 +59,10 @@ internal sealed class ImageFactory(Progress progress, CancellationToken cancella
 
     private static string Folder => Path.Combine(DevPaths.Cache, "images");
 
-    /// <summary>The images of a release: Kubernetes' components, etcd and pause.</summary>
+    /// <summary>The images of a release: Kubernetes' components, etcd, CoreDNS and pause.</summary>
     public async Task<IReadOnlyList<ImageArchive>> ReleaseImagesAsync(KubernetesRelease kubernetes, EtcdRelease etcd)
     {
-        return [.. await KubernetesImagesAsync(kubernetes), await EtcdImageAsync(etcd), await PauseImageAsync()];
+        return [.. await KubernetesImagesAsync(kubernetes), await EtcdImageAsync(etcd), await CoreDnsImageAsync(), await PauseImageAsync()];
     }
 
     /// <summary>The images of the control plane's components, and of kube-proxy when the release has it.</summary>
@@ -147,6 +147,12 @@ internal sealed class ImageFactory(Progress progress, CancellationToken cancella
         files.AddRange(await SharedLibraries.OfAsync(programs[0], cancellationToken));
         var recipe = new ImageRecipe(name, [files], ["/usr/local/bin/" + entrypoint]);
         return await WriteAsync(recipe, $"{entrypoint}-{Fingerprint.OfFiles(programs)}");
+    }
+
+    private async Task<ImageArchive> CoreDnsImageAsync()
+    {
+        var folder = await FetchedRelease.FolderAsync("coredns", FetchedRelease.CoreDnsVersion, progress, cancellationToken);
+        return await ProgramImageAsync(ImageNames.CoreDns, [Path.Combine(folder, "coredns")], "coredns");
     }
 
     private async Task<ImageArchive> PauseImageAsync()

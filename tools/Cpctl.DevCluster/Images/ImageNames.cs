@@ -15,5 +15,7 @@ public static class ImageNames
 
     public static string Etcd(string version) => $"{Repository}/etcd:{version}";
 
+    public static string CoreDns { get; } = $"{Repository}/coredns:{Releases.FetchedRelease.CoreDnsVersion}";
+
     public static string Cpctl(string version, string hash) => $"{Repository}/cpctl:{version}-{hash}";
 }

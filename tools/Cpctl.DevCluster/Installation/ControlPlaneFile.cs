@@ -28,10 +28,16 @@ public static class ControlPlaneFile
                 ["imageRepository"] = ImageNames.Repository,
                 ["controlPlaneEndpoint"] = endpoint,
                 ["certSANs"] = new JsonArray("lb", "localhost"),
-                ["images"] = new JsonObject { ["cpctl"] = toolchain.CpctlImage!.Name, ["pause"] = ImageNames.Pause },
+                ["images"] = new JsonObject
+                {
+                    ["cpctl"] = toolchain.CpctlImage!.Name,
+                    ["pause"] = ImageNames.Pause,
+                    ["coreDNS"] = ImageNames.CoreDns,
+                },
                 ["etcd"] = new JsonObject { ["version"] = toolchain.Etcd.Version },
                 ["kubelet"] = KubeletSettings.For(toolchain.Kubernetes.Version),
                 ["kubeProxy"] = KubeProxySettings.For(toolchain.Kubernetes),
+                ["dns"] = new JsonObject(),
             },
         };
 

@@ -16,8 +16,8 @@ public static class KubeletSettings
             ["failSwapOn"] = false,
             // The mirror pod of a static pod that started before its node was registered waits for the next sync: a minute by default.
             ["syncFrequency"] = "10s",
-            // The container engine's DNS server is on loopback. Pods here need no names; said explicitly, preflight has nothing to warn of.
-            ["resolvConf"] = "/etc/resolv.conf",
+            // The container engine's DNS server is on loopback, where CoreDNS would find itself.
+            ["resolvConf"] = "/etc/resolv.pods.conf",
             // Ordinary pods run on the control plane's nodes too: there may be no others.
             ["registerWithTaints"] = new JsonArray(),
             ["imageGCHighThresholdPercent"] = 100,

@@ -6,15 +6,16 @@ namespace Cpctl.DevCluster.Nodes;
 internal static class NodeProvisioning
 {
     /// <summary>
-    /// The program on PATH and its image in containerd; both replace what was there, a running cluster goes on with the old image.
+    /// The package installed and its image in containerd; both replace what was there, a running cluster goes on with the old image.
     /// </summary>
     /// <param name="node">Where.</param>
-    /// <param name="cpctl">The program.</param>
+    /// <param name="package">The .deb.</param>
     /// <param name="image">Null for a node that pulls it.</param>
     /// <param name="cancellationToken">Ends it.</param>
-    public static async Task InstallAsync(Node node, CpctlBinary cpctl, ImageArchive? image, CancellationToken cancellationToken)
+    public static async Task InstallAsync(Node node, string package, ImageArchive? image, CancellationToken cancellationToken)
     {
-        await node.CopyInAsync(cpctl.Path, "/usr/local/bin/cpctl", cancellationToken);
+        await node.CopyInAsync(package, "/root/cpctl.deb", cancellationToken);
+        await node.ShellAsync("dpkg --force-unsafe-io --install /root/cpctl.deb && rm /root/cpctl.deb", cancellationToken);
         if (image is not null)
             await ImportAsync(node, image, cancellationToken);
     }

@@ -41,7 +41,15 @@ internal static class DebianPackage
 
             var target = Path.Combine(folder, FileName(content));
             // xz packs in blocks that depend on the number of threads.
-            var build = new Command("dpkg-deb", "--root-owner-group", "-Zxz", "--threads-max=1", "--build", root.FullName, target)
+            var build = new Command(
+                "dpkg-deb",
+                "--root-owner-group",
+                content.IsCompressed ? "-Zxz" : "-Znone",
+                "--threads-max=1",
+                "--build",
+                root.FullName,
+                target
+            )
             {
                 Environment = content.Source.Environment,
             };

@@ -21,4 +21,7 @@ internal sealed record PackageContent(
 
     /// <summary>Licences of what is compiled into the program.</summary>
     public string Notices { get; init; } = "";
+
+    /// <summary>False for a .deb that stays on this machine: xz takes half a minute here, and seconds on every node.</summary>
+    public bool IsCompressed { get; init; } = true;
 }

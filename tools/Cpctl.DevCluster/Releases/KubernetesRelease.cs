@@ -1,28 +1,31 @@
 using System.Globalization;
 using System.Text;
+using System.Text.RegularExpressions;
 using Cpctl.DevCluster.Images;
 using Cpctl.DevCluster.Processes;
 
 namespace Cpctl.DevCluster.Releases;
 
-/// <summary>A folder of Kubernetes binaries and the version they tell (for example v1.20.2).</summary>
-public sealed record KubernetesRelease(string Folder, string Version)
+/// <summary>A folder of Kubernetes binaries and the version they tell (for example v1.34.3).</summary>
+public sealed partial record KubernetesRelease(string Folder, string Version)
 {
-    /// <summary>The release that this project builds by itself.</summary>
-    public const string DefaultVersion = "v1.20.2";
+    /// <summary>The newest release that can be had as a package.</summary>
+    public const string DefaultVersion = "v1.34.3";
 
     /// <summary>Names a folder with the binaries of any other release.</summary>
     public const string Variable = "KUBE_BIN_DIR";
+
+    /// <summary>Names a folder with the release that upgrade tests begin with, where no source has the minor version before.</summary>
+    public const string OlderVariable = "KUBE_OLDER_BIN_DIR";
+
+    public int Minor => int.Parse(Version.Split('.')[1], CultureInfo.InvariantCulture);
 
     /// <summary>False for a folder of KUBE_BIN_DIR without it: such a cluster has no Services.</summary>
     public bool HasKubeProxy => File.Exists(Binary(ImageNames.KubeProxy));
 
     public string Binary(string name) => Path.Combine(Folder, name);
 
-    /// <summary>
-    /// Finds the release: KUBE_BIN_DIR when set, else the cache, where what is missing of the default release is built (all of it in about
-    /// six minutes).
-    /// </summary>
+    /// <summary>Finds the release: KUBE_BIN_DIR when set, else <see cref="OfVersionAsync"/>.</summary>
     public static async Task<KubernetesRelease> FindAsync(string? version, Progress progress, CancellationToken cancellationToken)
     {
         if (DevPaths.Variable(Variable) is { } given)
@@ -30,77 +33,43 @@ public sealed record KubernetesRelease(string Folder, string Version)
             var release = await ReadAsync(Path.GetFullPath(given), cancellationToken);
             if (!release.HasKubeProxy)
                 progress.Say($"{Variable} ({given}) has no kube-proxy: Services will not work");
-            return version is null || version == release.Version
+            return version is null || $"{release.Version}.".StartsWith($"{Normalize(version)}.", StringComparison.Ordinal)
                 ? release
                 : throw new InvalidOperationException(
                     $"--version {version} was asked for, but {Variable} ({given}) holds {release.Version}."
                 );
         }
-        version = Normalize(version ?? DefaultVersion);
-        var folder = Path.Combine(DevPaths.Cache, "kubernetes", version);
-        if (
-            !File.Exists(Path.Combine(folder, "kubelet"))
-            || (version == DefaultVersion && !File.Exists(Path.Combine(folder, ImageNames.KubeProxy)))
-        )
-        {
-            if (version != DefaultVersion)
-            {
-                throw new InvalidOperationException(
-                    $"Only {DefaultVersion} can be built from Debian. For {version}, put its binaries into a "
-                        + $"folder (kube-apiserver, kube-controller-manager, kube-scheduler, kubelet, kubectl) and name it in {Variable}."
-                );
-            }
-            await progress.StepAsync($"building Kubernetes {version} (up to six minutes, once)", () =>
-                Scripts.RunAsync("binaries/fetch-kubernetes.sh", [folder], progress, cancellationToken)
-            );
-        }
-        return await ReadAsync(folder, cancellationToken);
+        return await OfVersionAsync(version ?? DefaultVersion, progress, cancellationToken);
     }
 
-    /// <summary>The same programs under the next patch version.</summary>
-    public Task<KubernetesRelease> NextPatchAsync(CancellationToken cancellationToken) =>
-        RenamedAsync(NextPatch(Version), cancellationToken);
+    /// <summary>A release from the cache, fetched when it is missing, whatever KUBE_BIN_DIR says.</summary>
+    /// <param name="version">Like v1.33.4; v1.33 is the newest patch release that the source has.</param>
+    public static async Task<KubernetesRelease> OfVersionAsync(string version, Progress progress, CancellationToken cancellationToken) =>
+        await ReadAsync(await FetchedRelease.FolderAsync("kubernetes", Normalize(version), progress, cancellationToken), cancellationToken);
 
-    /// <summary>
-    /// The same programs under another version: what a build of the same source with another KUBE_GIT_VERSION gives, without the build.
-    /// </summary>
-    /// <param name="version">As long as <see cref="Version"/>, so that replacing it in a program moves nothing.</param>
-    public Task<KubernetesRelease> RenamedAsync(string version, CancellationToken cancellationToken) =>
-        CopyAsync(
-            $"{version}-of-{Version}",
-            [.. ImageNames.KubernetesComponents, "kubelet", .. HasKubeProxy ? [ImageNames.KubeProxy] : Array.Empty<string>()],
-            [(Version, version)],
-            cancellationToken
-        );
+    /// <summary>The release that this one is upgraded from: <see cref="OlderVariable"/> when set, else the minor version before.</summary>
+    public Task<KubernetesRelease> OlderAsync(Progress progress, CancellationToken cancellationToken) =>
+        DevPaths.Variable(OlderVariable) is { } given
+            ? ReadAsync(Path.GetFullPath(given), cancellationToken)
+            : OfVersionAsync($"v1.{Minor - 1}", progress, cancellationToken);
 
-    /// <summary>The kubelet alone under another version.</summary>
-    /// <param name="version">As for <see cref="RenamedAsync"/>.</param>
+    /// <summary>The kubelet under another version, for tests of releases that nobody has published: broken ones, and what follows them.</summary>
+    /// <param name="version">As long as <see cref="Version"/>, so that replacing it in the program moves nothing.</param>
     /// <param name="misspelt">A word that the program has in upper case then, so that what it names does not work; null for none.</param>
-    public Task<KubernetesRelease> KubeletAsync(string version, string? misspelt, CancellationToken cancellationToken) =>
-        CopyAsync(
-            $"{version}-of-{Version}{misspelt}",
-            ["kubelet"],
-            misspelt is null ? [(Version, version)] : [(Version, version), (misspelt, misspelt.ToUpperInvariant())],
-            cancellationToken
-        );
-
-    private async Task<KubernetesRelease> CopyAsync(
-        string name,
-        string[] programs,
-        (string Old, string New)[] changes,
-        CancellationToken cancellationToken
-    )
+    public async Task<KubernetesRelease> KubeletAsync(string version, string? misspelt, CancellationToken cancellationToken)
     {
-        var folder = Directory.CreateDirectory(Path.Combine(DevPaths.Cache, "kubernetes", name)).FullName;
-        foreach (var program in programs.Where(program => !File.Exists(Path.Combine(folder, program))))
+        var folder = Directory.CreateDirectory(Path.Combine(DevPaths.Cache, "kubernetes", $"{version}-of-{Version}{misspelt}")).FullName;
+        var kubelet = Path.Combine(folder, "kubelet");
+        if (!File.Exists(kubelet))
         {
-            var content = await File.ReadAllBytesAsync(Binary(program), cancellationToken);
-            foreach (var (old, next) in changes)
-                Replace(content, Encoding.ASCII.GetBytes(old), Encoding.ASCII.GetBytes(next));
-            var beside = Path.Combine(folder, $"{program}.{Guid.NewGuid():N}");
+            var content = await File.ReadAllBytesAsync(Binary("kubelet"), cancellationToken);
+            Replace(content, Encoding.ASCII.GetBytes(Version), Encoding.ASCII.GetBytes(version));
+            if (misspelt is not null)
+                Replace(content, Encoding.ASCII.GetBytes(misspelt), Encoding.ASCII.GetBytes(misspelt.ToUpperInvariant()));
+            var beside = $"{kubelet}.{Guid.NewGuid():N}";
             await File.WriteAllBytesAsync(beside, content, cancellationToken);
-            File.SetUnixFileMode(beside, File.GetUnixFileMode(Binary(program)));
-            File.Move(beside, Path.Combine(folder, program), overwrite: true);
+            File.SetUnixFileMode(beside, File.GetUnixFileMode(Binary("kubelet")));
+            File.Move(beside, kubelet, overwrite: true);
         }
         return await ReadAsync(folder, cancellationToken);
     }
@@ -131,5 +100,11 @@ public sealed record KubernetesRelease(string Folder, string Version)
         return new KubernetesRelease(folder, text.Trim().Split(' ')[^1]);
     }
 
-    private static string Normalize(string version) => version.StartsWith('v') ? version : "v" + version;
+    private static string Normalize(string version) =>
+        VersionPattern().IsMatch(version)
+            ? "v" + version.TrimStart('v')
+            : throw new InvalidOperationException($"'{version}' is no version of Kubernetes. Name one like {DefaultVersion} or v1.33.");
+
+    [GeneratedRegex(@"\Av?1\.[0-9]+(\.[0-9]+(-[a-z]+\.[0-9]+)?)?\z", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 1000)]
+    private static partial Regex VersionPattern();
 }

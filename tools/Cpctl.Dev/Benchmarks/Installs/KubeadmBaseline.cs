@@ -16,8 +16,11 @@ internal sealed class KubeadmBaseline(Cluster cluster, Toolchain toolchain, Prog
 {
     private const string ConfigurationPath = "/root/kubeadm.yaml";
 
-    /// <summary>From this minor on, kubeadm writes etcd's manifest for 3.6. It waits for minutes when its etcd does not start.</summary>
-    private const int FirstWithEtcd36 = 34;
+    /// <summary>
+    /// kubeadm 1.34.3 chooses etcd's flags by the image's tag; later minors are run with 3.6 only. kubeadm waits for minutes when its etcd
+    /// does not start.
+    /// </summary>
+    private const int FirstWithEtcd36 = 35;
 
     /// <summary>Looks at the binaries only, so that nobody waits for images or a published cpctl to learn that they won't do.</summary>
     /// <exception cref="InvalidOperationException">kubeadm is missing, or can't run this etcd.</exception>

@@ -1,0 +1,36 @@
+using Cpctl.DevCluster;
+using Cpctl.DevCluster.Processes;
+
+namespace Cpctl.Dev.Tests;
+
+[Trait("Category", "Unit")]
+public sealed class ScriptLintTests
+{
+    /// <summary>Scripts that are older than this check. The list never grows.</summary>
+    private static readonly string[] Unchecked =
+    [
+        "base-image.sh",
+        "debian-packages.sh",
+        "docker-registry.sh",
+        "engine.sh",
+        "fetch-etcd.sh",
+        "fetch-prometheus.sh",
+        "fetch-root.sh",
+        "publish-cpctl.sh",
+        "release-tools.sh",
+        "s3-server.sh",
+        "test-tools.sh",
+    ];
+
+    [Fact]
+    public async Task Scripts_PassShellCheck()
+    {
+        var scripts = Directory
+            .EnumerateFiles(DevPaths.Tool(""), "*.sh", SearchOption.AllDirectories)
+            .Where(script => !Unchecked.Contains(Path.GetFileName(script)));
+
+        var result = await new Command("shellcheck", [.. scripts]).RunAsync(TestContext.Current.CancellationToken);
+
+        Assert.True(result.ExitCode == 0, result.Output + result.Error);
+    }
+}

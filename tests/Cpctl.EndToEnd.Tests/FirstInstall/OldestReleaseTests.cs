@@ -1,0 +1,42 @@
+using Cpctl.DevCluster.Installation;
+using Cpctl.DevCluster.Nodes;
+using Cpctl.DevCluster.Releases;
+using Cpctl.EndToEnd.Tests.Recovery;
+using Cpctl.EndToEnd.Tests.Rollouts;
+
+namespace Cpctl.EndToEnd.Tests.FirstInstall;
+
+/// <summary>The oldest supported Kubernetes, on one node. All other tests run the newest packaged one.</summary>
+[Collection(FreshNodes.Collection)]
+[Trait("Category", "Nodes")]
+public sealed class OldestReleaseTests(FreshNodes nodes)
+{
+    private const string Oldest = "v1.20";
+
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
+
+    [Fact]
+    public async Task Cluster_InstalledChangedAndBackedUp_IsRestoredWithItsSetting() =>
+        await nodes.WithKubernetesAsync(await KubernetesRelease.OfVersionAsync(Oldest, Log.Progress, Cancellation), () =>
+            nodes.WithNodesAsync(["oldest1", "oldest2"], machines => InstallAndRestoreAsync(machines[0], machines[1]))
+        );
+
+    private async Task InstallAndRestoreAsync(Node first, Node second)
+    {
+        await nodes.Installer.BootstrapAsync(first, cancellationToken: Cancellation);
+        var edit = new ControlPlaneEdit(first);
+        var installed = await edit.SettledAsync();
+        await edit.SetAsync("apiServer", "eventTTL", "2h", Cancellation);
+        await edit.WaitForRolloutAsync(installed, RolloutSteps.WaitLimit, Cancellation);
+        await first.KubectlAsync("create secret generic kept --from-literal=value=hunter2");
+        await CarriedFiles.CarryBundleAsync(first, second);
+        await first.KillAsync(Cancellation);
+
+        (await second.CpctlAsync("restore", CarriedFiles.Bundle, "--identity", CarriedFiles.Key, "--yes")).EnsureSuccess();
+
+        await ControlPlaneHealth.IsWholeAsync([second]);
+        Assert.Contains($"\"gitVersion\": \"{Oldest}.", await second.KubectlAsync("get --raw /version"), StringComparison.Ordinal);
+        Assert.Equal("hunter2", await second.KubectlAsync("get secret kept -o jsonpath='{.data.value}' | base64 -d"));
+        Assert.Contains("--event-ttl=2h", await second.ApiServerManifestsAsync(), StringComparison.Ordinal);
+    }
+}

@@ -1,0 +1,33 @@
+using Cpctl.Api.Node.Images;
+using Cpctl.DevCluster.Images;
+
+namespace Cpctl.DevCluster.Packages;
+
+/// <summary>The .deb that nodes install: a release's package, around a program that is no release.</summary>
+internal static class DevelopmentPackage
+{
+    private static readonly SourceCommit Source = new("none", DateTimeOffset.UnixEpoch.AddYears(50), "cpctl <development@cpctl.invalid>");
+
+    /// <returns>The package in the cache.</returns>
+    public static async Task<string> OfAsync(CpctlBinary cpctl, CancellationToken cancellationToken)
+    {
+        var folder = Directory.CreateDirectory(Path.Combine(DevPaths.Cache, "packages"));
+        var path = Path.Combine(folder.FullName, $"cpctl-{cpctl.Version}-{cpctl.Hash}.deb");
+        if (File.Exists(path))
+            return path;
+        var work = folder.CreateSubdirectory(Guid.NewGuid().ToString("N"));
+        try
+        {
+            var content = new PackageContent(cpctl.Version, MachineArchitecture.Host, cpctl.Path, DevPaths.Repository, Source)
+            {
+                IsCompressed = false,
+            };
+            File.Move(await DebianPackage.WriteAsync(content, work.FullName, cancellationToken), path, overwrite: true);
+            return path;
+        }
+        finally
+        {
+            work.Delete(recursive: true);
+        }
+    }
+}
