@@ -1,6 +1,8 @@
+using Cpctl.Api.Contract.Text;
+
 namespace Cpctl.Api.Contract;
 
-/// <summary>An error for a person: what happened, why, and what to do about it.</summary>
+/// <summary>An error for a person: what happened, why, and what to do about it. Passwords in URLs are hidden.</summary>
 public sealed class CpctlException : Exception
 {
     /// <param name="code">Exit code of the command that lets it out.</param>
@@ -9,12 +11,12 @@ public sealed class CpctlException : Exception
     /// <param name="remedy">What the person can do now.</param>
     /// <param name="inner">The cause, for logs.</param>
     public CpctlException(ExitCode code, string what, string why, string remedy, Exception? inner = null)
-        : base($"{what}: {why}", inner)
+        : base(UrlPasswords.Hide($"{what}: {why}"), inner)
     {
         Code = code;
-        What = what;
-        Why = why;
-        Remedy = remedy;
+        What = UrlPasswords.Hide(what);
+        Why = UrlPasswords.Hide(why);
+        Remedy = UrlPasswords.Hide(remedy);
     }
 
     public ExitCode Code { get; }

@@ -1,5 +1,6 @@
 using System.CommandLine;
 using Cpctl.Api.Contract;
+using Cpctl.Api.Contract.Text;
 using Cpctl.Cli.Terminal;
 
 namespace Cpctl.Cli;
@@ -9,7 +10,7 @@ internal static class UsageErrors
 {
     public static int Write(ParseResult parsed, TerminalWriter error)
     {
-        foreach (var message in parsed.Errors.Select(problem => problem.Message).Distinct())
+        foreach (var message in parsed.Errors.Select(problem => UrlPasswords.Hide(problem.Message)).Distinct())
             error.WriteLine($"error: {message}");
         var path = new List<string>();
         for (var result = parsed.CommandResult; result is not null; result = result.Parent as System.CommandLine.Parsing.CommandResult)

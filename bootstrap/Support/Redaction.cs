@@ -11,7 +11,7 @@ namespace Cpctl.Bootstrap.Support;
 /// </summary>
 internal sealed partial class Redaction(IReadOnlyCollection<string> secrets)
 {
-    internal const string Mark = "[redacted]";
+    internal const string Mark = UrlPasswords.Mark;
 
     private const RegexOptions Options = RegexOptions.CultureInvariant | RegexOptions.ExplicitCapture;
 
@@ -42,7 +42,7 @@ internal sealed partial class Redaction(IReadOnlyCollection<string> secrets)
         text = RecoveryKey().Replace(text, Mark);
         text = WebToken().Replace(text, Mark);
         text = SecretShapes.Whole.Aggregate(text, (rest, pattern) => pattern.Replace(rest, Mark));
-        text = UserInfo().Replace(text, $"${{kept}}{Mark}@");
+        text = UrlPasswords.Hide(text);
         return Named.Aggregate(text, (rest, pattern) => pattern.Replace(rest, $"${{kept}}{Mark}"));
     }
 
@@ -101,7 +101,4 @@ internal sealed partial class Redaction(IReadOnlyCollection<string> secrets)
     /// <summary>A key in an EncryptionConfiguration.</summary>
     [GeneratedRegex(@"(?<kept>\bsecret\\?[""']?\s*:\s*\\?[""']?)[A-Za-z0-9+/]{16,}={0,2}", Options | RegexOptions.IgnoreCase, Limit)]
     private static partial Regex EncryptionSecret();
-
-    [GeneratedRegex(@"(?<kept>://[^/\s:@""']*:)[^/\s@""']+@", Options, Limit)]
-    private static partial Regex UserInfo();
 }

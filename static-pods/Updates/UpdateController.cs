@@ -96,11 +96,14 @@ internal sealed partial class UpdateController : ControlPlaneController
 
     /// <summary>Another source has numbers of its own. What nodes run, and what failed on them, stays true.</summary>
     private static UpdatesStatus Known(UpdatesStatus? status, UpdatesSpec updates, DateTimeOffset now) =>
-        status is not null && status.Source == updates.Source
-            ? status
+        status is not null && UrlPasswords.Hide(status.Source) == UrlPasswords.Hide(updates.Source)
+            ? status with
+            {
+                Source = UrlPasswords.Hide(updates.Source),
+            }
             : new UpdatesStatus
             {
-                Source = updates.Source,
+                Source = UrlPasswords.Hide(updates.Source),
                 LastLookAt = Rfc3339.WholeSecond(now),
                 Target = status?.Target,
                 Previous = status?.Previous,

@@ -1,3 +1,5 @@
+using Cpctl.Api.Contract.Text;
+
 namespace Cpctl.Api.Contract.Configuration;
 
 /// <summary>One thing that is wrong with a ControlPlane.</summary>
@@ -7,6 +9,9 @@ namespace Cpctl.Api.Contract.Configuration;
 /// <param name="Remedy">What to write instead.</param>
 public sealed record ConfigProblem(string Path, string What, string Why, string Remedy)
 {
+    /// <summary>What is wrong. It may quote a value, without the password if that is a URL.</summary>
+    public string What { get; init; } = UrlPasswords.Hide(What);
+
     /// <summary>Where it is written; null when the object came from no file.</summary>
     public Position? Position { get; init; }
 

@@ -24,12 +24,12 @@ internal sealed class LineLogger(string category, TextWriter output, TimeProvide
         if (!IsEnabled(logLevel))
             return;
         var now = Rfc3339.Milliseconds(time.GetUtcNow());
-        var line = $"{now} {Name(logLevel)} {category}[{eventId.Id}] {VisibleText.OfLine(formatter(state, exception))}";
+        var line = $"{now} {Name(logLevel)} {category}[{eventId.Id}] {VisibleText.OfLine(UrlPasswords.Hide(formatter(state, exception)))}";
         lock (output)
         {
             output.WriteLine(line);
             if (exception is not null)
-                output.WriteLine(new IndentedText(exception.ToString(), 2).Text);
+                output.WriteLine(new IndentedText(UrlPasswords.Hide(exception.ToString()), 2).Text);
         }
     }
 

@@ -78,7 +78,7 @@ internal sealed class ReleaseHandler(CliServices services, string? caFile = null
 
     private void Write(string summary, IReadOnlyList<ImageReport> images, ReleaseIndex? index = null)
     {
-        Out.WriteLine(summary);
+        Out.WriteLine(UrlPasswords.Hide(summary));
         if (index is not null)
         {
             var releases = new TextTable("RELEASE", "KUBERNETES", "ETCD", "CPCTL", "CHANNELS", "PUBLISHED", "WITHDRAWN");

@@ -16,14 +16,14 @@ internal static class ErrorText
     /// <summary>Something nobody foresaw: the whole exception, because only it says where to look.</summary>
     public static void WriteUnexpected(TerminalWriter error, Exception exception)
     {
-        error.WriteLine($"error: {exception.Message}");
+        error.WriteLine($"error: {UrlPasswords.Hide(exception.Message)}");
         WriteBlock(error, "why", "this is an unexpected error; the details below show where it occurred");
         WriteBlock(
             error,
             "do",
             "Run the same command again: it continues where it stopped. If it fails again, report the error with these lines."
         );
-        error.WriteLine($"{new IndentedText(exception.ToString(), 2)}");
+        error.WriteLine($"{new IndentedText(UrlPasswords.Hide(exception.ToString()), 2)}");
     }
 
     private static void WriteBlock(TerminalWriter error, string label, string text)

@@ -15,7 +15,7 @@ internal static partial class SensitiveValues
     /// <param name="name">Of the flag or field.</param>
     /// <param name="value">A path, a switch or a number is no secret; an address with a password is one whatever the name.</param>
     public static bool Is(string name, string value) =>
-        (SecretName().IsMatch(name) && !Harmless().IsMatch(value)) || AddressWithPassword().IsMatch(value);
+        (SecretName().IsMatch(name) && !Harmless().IsMatch(value)) || UrlPasswords.AreIn($"{name}={value}");
 
     /// <summary>The text without confidential values.</summary>
     /// <param name="text">Of a file.</param>
@@ -54,9 +54,6 @@ internal static partial class SensitiveValues
         RegexTimeout.Milliseconds
     )]
     private static partial Regex Harmless();
-
-    [GeneratedRegex("://[^/@ ]*:[^/@ ]+@", RegexOptions.None, RegexTimeout.Milliseconds)]
-    private static partial Regex AddressWithPassword();
 
     /// <summary>An environment variable of a pod: its name and its value are on two lines.</summary>
     [GeneratedRegex(

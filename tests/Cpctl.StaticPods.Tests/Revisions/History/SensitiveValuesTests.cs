@@ -14,6 +14,7 @@ public sealed class SensitiveValuesTests
     [InlineData("    - --webhook-token=abc", "    - --webhook-token=(hidden)")]
     [InlineData("    - name: DB_PASSWORD\n      value: abc", "    - name: DB_PASSWORD\n      value: (hidden)")]
     [InlineData("    - name: HTTPS_PROXY\n      value: http://me:abc@proxy:3128", "    - name: HTTPS_PROXY\n      value: (hidden)")]
+    [InlineData("    - name: HTTPS_PROXY\n      value: me:abc@proxy:3128", "    - name: HTTPS_PROXY\n      value: (hidden)")]
     [InlineData("    - name: HTTPS_PROXY\n      value: http://proxy:3128", "    - name: HTTPS_PROXY\n      value: http://proxy:3128")]
     [InlineData("    client-key-data: abc", "    client-key-data: (hidden)")]
     public void Hide_WhatAFileSays_ShowsNoSecret(string text, string shown) => Assert.Equal(shown, SensitiveValues.Hide(text));
