@@ -1,3 +1,5 @@
+using Cpctl.Api.Kubernetes.Proxies;
+
 namespace Cpctl.Api.Kubernetes;
 
 /// <summary>Time limits of a client.</summary>
@@ -19,6 +21,9 @@ public sealed record KubernetesClientOptions
     /// no pings, and saves a timer that wakes the process about once a second: for clients of this machine's servers that do not watch.
     /// </summary>
     public TimeSpan PingAfter { get; init; } = TimeSpan.FromSeconds(10);
+
+    /// <summary>Applies unless the kubeconfig has a proxy-url. The default ignores the environment: nodes must reach themselves.</summary>
+    public ProxyRules Proxies { get; init; } = ProxyRules.None;
 
     /// <summary>After failing over, the first endpoint is tried again after this time.</summary>
     public TimeSpan ReturnAfter { get; init; } = TimeSpan.FromMinutes(1);

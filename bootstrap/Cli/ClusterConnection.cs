@@ -2,6 +2,8 @@ using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Kubernetes;
 using Cpctl.Api.Kubernetes.Access;
+using Cpctl.Api.Kubernetes.Proxies;
+using Cpctl.Api.Node;
 using Cpctl.Bootstrap.Install;
 using Cpctl.Cli.Terminal;
 using Microsoft.Extensions.Logging.Abstractions;
@@ -19,10 +21,28 @@ internal static class ClusterConnection
     private static readonly TimeSpan PluginTimeout = TimeSpan.FromMinutes(5);
 
     /// <exception cref="CpctlException">Bad input (2): there is no kubeconfig, or it can't be used.</exception>
-    public static KubernetesClient Open(CliServices services, string? kubeconfig) => OpenWith(services, AccessOf(services, kubeconfig));
+    public static KubernetesClient Open(CliServices services, string? kubeconfig) =>
+        OpenWith(services, kubeconfig, AccessOf(services, kubeconfig));
 
-    public static KubernetesClient OpenWith(CliServices services, ClusterAccess access) =>
-        new(access, services.Time, NullLogger.Instance, Options(services.Console));
+    public static KubernetesClient OpenWith(CliServices services, string? kubeconfig, ClusterAccess access) =>
+        new(
+            access,
+            services.Time,
+            NullLogger.Instance,
+            Options(services.Console) with
+            {
+                Proxies = ProxiesFor(services, kubeconfig, access),
+            }
+        );
+
+    /// <summary>A node reaches its own cluster directly, whatever proxy the shell has. Others are reached as by kubectl.</summary>
+    internal static ProxyRules ProxiesFor(CliServices services, string? kubeconfig, ClusterAccess access)
+    {
+        var proxies = ProxyRules.FromEnvironment(services.Host.Variable);
+        return proxies == ProxyRules.None || IsOwn(services, kubeconfig) || LeadsToOwnCluster(services.Paths, access)
+            ? ProxyRules.None
+            : proxies;
+    }
 
     /// <exception cref="CpctlException">Bad input (2): there is no kubeconfig, or it can't be used.</exception>
     public static ClusterAccess AccessOf(CliServices services, string? kubeconfig)
@@ -70,6 +90,19 @@ internal static class ClusterConnection
             $"\"{text}\" is not a duration between 0 and 24h",
             "Use a value such as 90s or 5m."
         );
+
+    private static bool LeadsToOwnCluster(NodePaths paths, ClusterAccess access)
+    {
+        try
+        {
+            return NodeIdentity.TryLoad(paths) is { } node
+                && access.Endpoints.All(url => $"{url.Host}:{url.Port}" == node.Endpoint || url.IdnHost == node.Ip);
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException or InvalidDataException)
+        {
+            return false; // Only root may read the node's identity.
+        }
+    }
 
     // Like kubectl's, the variable may name several files.
     private static string[] FromEnvironment() =>

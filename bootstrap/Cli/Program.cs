@@ -13,4 +13,7 @@ if (args is ["machine", ..])
     Cpctl.Api.Node.HostOpenSslConfiguration.Ignore();
 
 Cpctl.Api.Node.DefaultTrustStore.Disable();
+
+// Libraries that make their own HTTP clients follow the same proxy rules as cpctl's.
+HttpClient.DefaultProxy = Cpctl.Api.Kubernetes.Proxies.ProxyRules.OfProcess;
 return await CommandLine.RunAsync(args, CliServices.OfProcess(), CancellationToken.None);

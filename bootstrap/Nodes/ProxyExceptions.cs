@@ -1,5 +1,6 @@
 using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Kubernetes.Proxies;
 
 namespace Cpctl.Bootstrap.Nodes;
 
@@ -15,11 +16,7 @@ internal static class ProxyExceptions
     public static string? FindProxy(Func<string, string?> variable) => Proxies.FirstOrDefault(name => variable(name) is { Length: > 0 });
 
     /// <summary>The entries of NO_PROXY that are there.</summary>
-    public static IReadOnlyList<string> Present(Func<string, string?> variable) =>
-        (variable("NO_PROXY") ?? variable("no_proxy") ?? "").Split(
-            ',',
-            StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries
-        );
+    public static IReadOnlyList<string> Present(Func<string, string?> variable) => NoProxyList.FromEnvironment(variable).Entries;
 
     /// <summary>
     /// The entries that <paramref name="present"/> lacks, as Go reads them: addresses, ranges, and names with everything below them.
@@ -32,34 +29,29 @@ internal static class ProxyExceptions
     public static IReadOnlyList<string> Missing(IReadOnlyList<string> present, ControlPlaneSpec spec, string nodeIp)
     {
         var missing = new List<string>();
-        foreach (var target in Cluster(spec, nodeIp).Where(target => !present.Concat(missing).Any(entry => Excepts(entry, target))))
-            missing.Add(target == nodeIp ? Private.FirstOrDefault(range => Excepts(range, target)) ?? target : target);
+        foreach (var (target, port) in Cluster(spec, nodeIp))
+        {
+            if (!Excepts([.. present, .. missing], target, port))
+                missing.Add(target == nodeIp ? Private.FirstOrDefault(range => Excepts([range], target, port)) ?? target : target);
+        }
+
         return missing;
     }
 
-    private static IEnumerable<string> Cluster(ControlPlaneSpec spec, string nodeIp)
+    /// <returns>A port of null stands for all ports.</returns>
+    private static IEnumerable<(string Target, int? Port)> Cluster(ControlPlaneSpec spec, string nodeIp)
     {
-        string[] endpoint = EndpointText.TryParse(spec.ControlPlaneEndpoint ?? "", out var host, out _) ? [host] : [];
-        return endpoint
-            .Prepend(nodeIp)
-            .Concat($"{spec.Networking.PodSubnet},{spec.Networking.ServiceSubnet}".Split(','))
-            .Append(".svc")
-            .Append($".{spec.Networking.DnsDomain}")
-            .Where(target => target.Length > 0)
-            .Distinct(StringComparer.Ordinal);
+        yield return (nodeIp, null);
+        if (EndpointText.TryParse(spec.ControlPlaneEndpoint ?? "", out var host, out var port))
+            yield return (host, port);
+        foreach (var range in $"{spec.Networking.PodSubnet},{spec.Networking.ServiceSubnet}".Split(',').Where(range => range.Length > 0))
+            yield return (range, null);
+        yield return (".svc", null);
+        yield return ($".{spec.Networking.DnsDomain}", null);
     }
 
-    private static bool Excepts(string entry, string target)
-    {
-        if (entry == "*" || entry == target)
-            return true;
-        if (IpRange.TryParse(entry, out var range))
-        {
-            return IpRange.TryParse(target, out var part)
-                ? range.Prefix <= part.Prefix && range.Contains(part.Written)
-                : IpRange.TryParseAddress(target, out var address) && range.Contains(address);
-        }
-
-        return $".{target.TrimStart('.')}".EndsWith($".{entry.TrimStart('*').TrimStart('.')}", StringComparison.OrdinalIgnoreCase);
-    }
+    private static bool Excepts(string[] entries, string target, int? port) =>
+        IpRange.TryParse(target, out var range)
+            ? new NoProxyList(entries).Excludes(range)
+            : new NoProxyList(entries).Excludes(target, port);
 }

@@ -75,7 +75,7 @@ internal sealed class NodeCollector(NodeServices services, NodeIdentity identity
 
     private static async Task<string> MetricsAsync(int port, CancellationToken cancellationToken)
     {
-        using var http = new HttpClient { Timeout = Limit };
+        using var http = new HttpClient(new SocketsHttpHandler { UseProxy = false }) { Timeout = Limit };
         return await http.GetStringAsync(new Uri($"http://127.0.0.1:{port}/metrics"), cancellationToken);
     }
 }

@@ -25,7 +25,7 @@ public sealed record ClusterAccess
     /// <summary>Host name to expect in the server's certificate instead of the endpoint's.</summary>
     public string? TlsServerName { get; init; }
 
-    /// <summary>An HTTP proxy; null connects directly, whatever the environment says: nodes must reach themselves.</summary>
+    /// <summary>The proxy for every request, with its login. Null leaves the choice to the client's options.</summary>
     public Uri? Proxy { get; init; }
 
     /// <summary>Set only by a kubeconfig that asks for it.</summary>

@@ -6,6 +6,7 @@ using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using Cpctl.Api.Contract;
 using Cpctl.Api.Kubernetes.Access;
+using Cpctl.Api.Kubernetes.Proxies;
 
 namespace Cpctl.Api.Kubernetes.Http;
 
@@ -124,15 +125,16 @@ internal sealed class ApiTransport : IDisposable
 
     public void Dispose() => _http.Dispose();
 
-    private static SocketsHttpHandler HandlerFor(ClusterAccess access, KubernetesClientOptions options) =>
+    private static HttpMessageHandler HandlerFor(ClusterAccess access, KubernetesClientOptions options) =>
+        (access.Proxy is { } proxy ? ProxyRules.Always(proxy) : options.Proxies).Apply(SocketsFor(access, options));
+
+    private static SocketsHttpHandler SocketsFor(ClusterAccess access, KubernetesClientOptions options) =>
         new()
         {
             SslOptions = TlsFor(access),
             ConnectCallback = (context, cancellationToken) => TcpConnector.ConnectAsync(context.DnsEndPoint, cancellationToken),
             ConnectTimeout = options.ConnectTimeout,
             UseCookies = false,
-            UseProxy = access.Proxy is not null,
-            Proxy = access.Proxy is { } proxy ? new WebProxy(proxy) : null,
             AllowAutoRedirect = false,
             AutomaticDecompression = DecompressionMethods.GZip,
             EnableMultipleHttp2Connections = true,

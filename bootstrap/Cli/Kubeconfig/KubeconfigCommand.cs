@@ -82,7 +82,7 @@ internal static class KubeconfigCommand
                     ClusterRole = parsed.GetValue(role),
                 };
                 var own = ClusterConnection.AccessOf(services, parsed.GetValue(kubeconfig));
-                using var api = ClusterConnection.OpenWith(services, own);
+                using var api = ClusterConnection.OpenWith(services, parsed.GetValue(kubeconfig), own);
                 return await ClusterErrors.ExplainAsync(() =>
                     new UserHandler(api, own, services.Console, services.Time).RunAsync(
                         user,

@@ -1,5 +1,6 @@
 using Amazon.Runtime;
 using Cpctl.Api.Kubernetes.Access;
+using Cpctl.Api.Kubernetes.Proxies;
 
 namespace Cpctl.Recovery.Destinations.S3;
 
@@ -12,7 +13,9 @@ internal sealed class S3HttpClients(HttpMessageHandler handler) : HttpClientFact
     private readonly HttpClient _http = new(handler) { Timeout = AnswerWithin };
 
     /// <param name="authorities">PEM; null for those of this system.</param>
-    public static SocketsHttpHandler Handler(string? authorities) =>
+    public static HttpMessageHandler Handler(string? authorities) => ProxyRules.OfProcess.Apply(Sockets(authorities));
+
+    private static SocketsHttpHandler Sockets(string? authorities) =>
         new()
         {
             ConnectTimeout = TimeSpan.FromSeconds(10),

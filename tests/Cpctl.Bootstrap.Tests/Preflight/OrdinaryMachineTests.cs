@@ -218,6 +218,7 @@ public sealed class OrdinaryMachineTests : IDisposable
     [InlineData(null, "10.0.0.0/8,.svc,.cluster.local")]
     [InlineData("10.0.0.1", "10.0.0.1,10.244.0.0/16,10.96.0.0/12,.svc,.cluster.local")]
     [InlineData("localhost,10.0.0.0/8", "localhost,10.0.0.0/8,.svc,.cluster.local")]
+    [InlineData("10.0.0.0/8,*svc,*.cluster.local", "10.0.0.0/8,*svc,*.cluster.local,.svc")]
     [InlineData("10.0.0.0/8,svc,.cluster.local", null)]
     [InlineData("*", null)]
     public async Task Run_Proxy_GivesTheWholeValueToSet(string? noProxy, string? expected)
