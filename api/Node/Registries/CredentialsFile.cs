@@ -9,14 +9,26 @@ namespace Cpctl.Api.Node.Registries;
 
 /// <summary>
 /// Credentials for registries in the format of Docker's config.json, which the kubelet reads from /var/lib/kubelet/config.json, too.
-/// Programs that keep credentials (credsStore, credHelpers) are not asked, as the kubelet does not ask them.
+/// Like the kubelet, nodes ignore credential helpers (credsStore, credHelpers); only <c>cpctl release</c> runs them.
 /// </summary>
 public sealed class CredentialsFile
 {
-    private readonly IReadOnlyList<(string Prefix, RegistryCredentials Credentials)> _entries;
+    private const string DockerHub = "docker.io";
 
-    private CredentialsFile(JsonObject auths, IReadOnlyList<(string Prefix, RegistryCredentials Credentials)> entries) =>
-        (Auths, _entries) = (auths, entries);
+    private readonly IReadOnlyList<(string Prefix, RegistryCredentials Credentials)> _entries;
+    private readonly JsonObject _file;
+
+    private CredentialsFile(JsonObject file)
+    {
+        _file = file;
+        Auths = file["auths"] as JsonObject ?? [];
+        _entries =
+        [
+            .. Auths
+                .Select(pair => (Prefix: Prefix(pair.Key), Credentials: Of(pair.Value)))
+                .Where(entry => entry.Credentials != new RegistryCredentials()),
+        ];
+    }
 
     /// <summary>Credentials by registry, as the file has them.</summary>
     internal JsonObject Auths { get; }
@@ -24,12 +36,14 @@ public sealed class CredentialsFile
     /// <summary>The credentials in the format that they were read from: a secret.</summary>
     public string Text => new JsonObject { ["auths"] = Auths.DeepClone() }.ToJsonString();
 
+    /// <param name="file">Its path.</param>
+    /// <param name="withHelpers">The caller runs credential helpers, so a file that only names one is accepted.</param>
     /// <exception cref="CpctlException">Bad input (2): it can't be read, or holds no credentials.</exception>
-    public static CredentialsFile Read(string file)
+    public static CredentialsFile Read(string file, bool withHelpers = false)
     {
         try
         {
-            return Parse(File.ReadAllText(file));
+            return Parse(File.ReadAllText(file), withHelpers);
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException or JsonException or InvalidDataException)
         {
@@ -49,7 +63,7 @@ public sealed class CredentialsFile
     /// <returns>Null when there are none.</returns>
     public RegistryCredentials? For(string image)
     {
-        var repository = ImageName.Repository(image) + "/";
+        var repository = Normalised(ImageName.Repository(image));
         return _entries
             .Where(entry => Fits(entry.Prefix, repository))
             .OrderByDescending(entry => entry.Prefix.Length)
@@ -57,20 +71,30 @@ public sealed class CredentialsFile
             .FirstOrDefault();
     }
 
+    /// <summary>The credential helper for the image's registry: the one in credHelpers, else credsStore.</summary>
+    /// <returns>What follows "docker-credential-" in its name, and the server as docker login stores it. Null when there is none.</returns>
+    public (string Helper, string Server)? HelperFor(string image)
+    {
+        var registry = Split(ImageName.Repository(image)).Host;
+        var own = (_file["credHelpers"] as JsonObject ?? []).FirstOrDefault(pair => Prefix(pair.Key) == Normalised(registry));
+        return TextOf(own.Key is null ? _file["credsStore"] : own.Value) is { } helper
+            ? (helper, Normalised(registry) == $"{DockerHub}/" ? "https://index.docker.io/v1/" : registry)
+            : null;
+    }
+
     /// <exception cref="JsonException">It is no JSON.</exception>
     /// <exception cref="InvalidDataException">It has another form, or no credentials.</exception>
-    public static CredentialsFile Parse(string text)
+    public static CredentialsFile Parse(string text, bool withHelpers = false)
     {
-        var auths =
-            (StrictJson.Parse(text) as JsonObject)?["auths"] as JsonObject ?? throw new InvalidDataException("it has no object \"auths\"");
-        var entries = auths
-            .Select(pair => (Prefix: Prefix(pair.Key), Credentials: Of(pair.Value)))
-            .Where(entry => entry.Credentials != new RegistryCredentials())
-            .ToList();
-        return entries.Count > 0
-            ? new CredentialsFile(auths, entries)
+        var json = StrictJson.Parse(text) as JsonObject ?? [];
+        var file = new CredentialsFile(json);
+        var namesHelper = TextOf(json["credsStore"]) is not null || json["credHelpers"] is JsonObject { Count: > 0 };
+        return file._entries.Count > 0 || (withHelpers && namesHelper)
+            ? file
             : throw new InvalidDataException(
-                "no registry in it has credentials; those that a program keeps (credsStore, credHelpers) are not supported"
+                namesHelper ? "it leaves the credentials to a program (credsStore, credHelpers), and nodes can't run that"
+                : json["auths"] is JsonObject ? "no registry in it has credentials"
+                : "it has no object \"auths\""
             );
     }
 
@@ -101,21 +125,35 @@ public sealed class CredentialsFile
         var name = (scheme < 0 ? registry : registry[(scheme + 3)..]).TrimEnd('/');
         if (name.EndsWith("/v1", StringComparison.Ordinal) || name.EndsWith("/v2", StringComparison.Ordinal))
             name = name[..^3];
-        return (name == "index.docker.io" ? "docker.io" : name) + "/";
+        return Normalised(name);
+    }
+
+    /// <summary>Gives every spelling of a registry one name, and ends the path with a slash.</summary>
+    private static string Normalised(string name)
+    {
+        var (host, path) = Split(name + "/");
+        host = (host.EndsWith(":443", StringComparison.Ordinal) ? host[..^4] : host).ToLowerInvariant();
+        return (host is "index.docker.io" or "registry-1.docker.io" ? DockerHub : host) + path;
     }
 
     private static RegistryCredentials Of(JsonNode? entry)
     {
+        // Docker and the kubelet prefer auth to username and password.
+        var auth = Field("auth");
         return new RegistryCredentials
         {
-            Username = Text("username"),
-            Password = Text("password"),
-            Auth = Text("auth"),
-            IdentityToken = Text("identitytoken"),
-            RegistryToken = Text("registrytoken"),
+            Username = auth is null ? Field("username") : null,
+            Password = auth is null ? Field("password") : null,
+            Auth = auth,
+            IdentityToken = Field("identitytoken"),
+            RegistryToken = Field("registrytoken"),
         };
 
-        string? Text(string field) =>
-            (entry as JsonObject)?[field] is JsonValue value && value.TryGetValue<string>(out var text) && text.Length > 0 ? text : null;
+        // Go matches the names of JSON fields in any case, and tools write "identityToken" or "Username".
+        string? Field(string name) =>
+            TextOf((entry as JsonObject)?.LastOrDefault(pair => pair.Key.Equals(name, StringComparison.OrdinalIgnoreCase)).Value);
     }
+
+    private static string? TextOf(JsonNode? node) =>
+        node is JsonValue value && value.TryGetValue<string>(out var text) && text.Length > 0 ? text : null;
 }

@@ -27,13 +27,16 @@ public static class ImageName
         return (InFull(path), tag, digest);
     }
 
-    // A first part without a dot or a port is no registry, but a user of the default one.
+    // A first part without a dot, a port or a capital is no registry, but a user of the default one.
     private static string InFull(string path)
     {
-        var slash = path.IndexOf('/', StringComparison.Ordinal);
-        if (slash < 0)
-            return $"{DefaultRegistry}/library/{path}";
-        var first = path[..slash];
-        return first.AsSpan().ContainsAny('.', ':') || first == "localhost" ? path : $"{DefaultRegistry}/{path}";
+        var (registry, rest) =
+            path.Split('/', 2) is [var first, var behind]
+            && (first == "localhost" || first.Any(c => c is '.' or ':' or (>= 'A' and <= 'Z')))
+                ? (first, behind)
+                : (DefaultRegistry, path);
+        return registry is not (DefaultRegistry or "index.docker.io") ? path
+            : rest.Contains('/', StringComparison.Ordinal) ? $"{DefaultRegistry}/{rest}"
+            : $"{DefaultRegistry}/library/{rest}";
     }
 }

@@ -2,8 +2,10 @@ using System.Security.Cryptography;
 using System.Text.Json;
 using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Contract.Text;
 using Cpctl.Api.Kubernetes;
 using Cpctl.Api.Kubernetes.Access;
+using Cpctl.Api.Kubernetes.Proxies;
 using Cpctl.Api.Node.Registries;
 using Cpctl.StaticPods.Agent.Registries;
 using Cpctl.StaticPods.Revisions;
@@ -25,7 +27,7 @@ internal sealed class IndexSource(IKubernetesClient client, TimeProvider time)
         try
         {
             var trust = updates.CaBundle is { Length: > 0 } authorities ? TrustAnchors.FromPem(authorities) : null;
-            using var remote = new RemoteAccess(trust, credentials, useProxy: false, time);
+            using var remote = new RemoteAccess(trust, credentials, ProxyRules.None, time);
             return await remote.IndexAt(updates.Source).ReadAsync(limit.Token)
                 ?? throw new InvalidDataException(Failure("the server has no such index"));
         }
@@ -42,7 +44,7 @@ internal sealed class IndexSource(IKubernetesClient client, TimeProvider time)
             throw new InvalidDataException(Failure($"there was no complete answer within {Limit.TotalSeconds:0} s"), e);
         }
 
-        string Failure(string why) => $"{updates.Source} can't be fetched: {why}";
+        string Failure(string why) => $"{UrlPasswords.Hide(updates.Source)} can't be fetched: {why}";
     }
 
     private async Task<CredentialsFile?> CredentialsAsync(CancellationToken cancellationToken)

@@ -13,7 +13,7 @@ internal sealed class TestServer : IDisposable
     private readonly X509Certificate2? _certificate;
     private readonly Func<string, string?> _answer;
 
-    /// <param name="answer">From the head of a request to all of the response; null is silence.</param>
+    /// <param name="answer">From a request to all of the response; null is silence.</param>
     /// <param name="certificate">Null for http.</param>
     public TestServer(Func<string, string?> answer, X509Certificate2? certificate = null)
     {
@@ -44,6 +44,13 @@ internal sealed class TestServer : IDisposable
         var head = new StringBuilder();
         while (await reader.ReadLineAsync() is { Length: > 0 } line)
             head.AppendLine(line);
+        if (head.ToString().Split("Content-Length: ") is [_, var rest] && int.Parse(rest.Split('\n')[0]) is > 0 and var length)
+        {
+            var body = new char[length];
+            await reader.ReadBlockAsync(body);
+            head.AppendLine().Append(body);
+        }
+
         if (_answer(head.ToString()) is { } response)
             await stream.WriteAsync(Encoding.UTF8.GetBytes(response));
         else

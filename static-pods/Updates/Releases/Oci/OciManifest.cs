@@ -9,7 +9,7 @@ namespace Cpctl.StaticPods.Updates.Releases.Oci;
 /// <param name="Content">As it was received.</param>
 /// <param name="Self">Its own descriptor.</param>
 /// <param name="Manifests">Of a list: one for each architecture.</param>
-/// <param name="Blobs">Of an image: configuration and layers.</param>
+/// <param name="Blobs">Of an image: configuration and layers, without those that registries do not hold.</param>
 internal sealed record OciManifest(byte[] Content, OciPart Self, IReadOnlyList<OciPart> Manifests, IReadOnlyList<OciPart> Blobs)
 {
     public const string ImageType = "application/vnd.oci.image.manifest.v1+json";
@@ -43,7 +43,15 @@ internal sealed record OciManifest(byte[] Content, OciPart Self, IReadOnlyList<O
             if (!Types.Contains(type, StringComparer.Ordinal))
                 throw new FormatException($"it has the type {type}");
             JsonNode?[] blobs = list is null ? [json?["config"], .. json?["layers"]?.AsArray() ?? []] : [];
-            return new(content, self with { MediaType = type }, [.. (list ?? []).Select(OciPart.Read)], [.. blobs.Select(OciPart.Read)]);
+            return new(
+                content,
+                self with
+                {
+                    MediaType = type,
+                },
+                [.. (list ?? []).Select(OciPart.Read)],
+                [.. blobs.Select(OciPart.Read).Where(blob => !blob.IsForeign)]
+            );
         }
         catch (Exception e) when (e is JsonException or InvalidOperationException or FormatException)
         {

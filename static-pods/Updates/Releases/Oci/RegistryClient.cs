@@ -1,26 +1,33 @@
 using System.Net;
-using System.Net.Http.Headers;
+using Cpctl.Api.Contract;
 using Cpctl.Api.Node.Registries;
 
 namespace Cpctl.StaticPods.Updates.Releases.Oci;
 
 /// <summary>Pull and push of the OCI distribution specification, over https. One request at a time.</summary>
 /// <param name="remote">Sends requests.</param>
-/// <param name="credentials">Null for none.</param>
+/// <param name="credentials">Finds the credentials of a repository.</param>
 /// <param name="prefix">A registry, with or without a path: what stands before every name.</param>
-internal sealed class RegistryClient(RemoteAccess remote, CredentialsFile? credentials, string prefix) : IImageSource, IImageTarget
+/// <param name="push">
+/// Asks for the right to push from the first request on. Some registries hide a repository that does not exist yet from a token that can
+/// only pull, and some never name push in a challenge.
+/// </param>
+internal sealed class RegistryClient(RemoteAccess remote, CredentialSource credentials, string prefix, bool push)
+    : IImageSource,
+        IImageTarget
 {
     /// <summary>Bytes in a second. An upload gets as much time as it takes at this rate.</summary>
     private const long SlowestUpload = 50_000;
 
     /// <summary>By name: a token is for one repository.</summary>
-    private readonly Dictionary<string, AuthenticationHeaderValue> _logins = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, RegistryLogin> _logins = new(StringComparer.Ordinal);
 
     public string Describe(string name) => ImageName.Repository($"{prefix.TrimEnd('/')}/{name}");
 
     public Task<OciManifest?> ManifestAsync(string name, string reference, CancellationToken cancellationToken) =>
-        remote.RunAsync(
-            $"{Describe(name)} can't be fetched",
+        RunAsync(
+            name,
+            "fetched",
             async limit =>
             {
                 using var response = await SendAsync(name, HttpMethod.Get, Url(name, $"manifests/{reference}"), body: null, limit.Token);
@@ -36,12 +43,13 @@ internal sealed class RegistryClient(RemoteAccess remote, CredentialsFile? crede
         );
 
     public Task ReadBlobAsync(string name, OciPart blob, Stream target, CancellationToken cancellationToken) =>
-        remote.RunAsync(
-            $"{Describe(name)} can't be fetched",
+        RunAsync(
+            name,
+            "fetched",
             async limit =>
             {
                 using var response = await SendAsync(name, HttpMethod.Get, Url(name, $"blobs/{blob.Digest}"), body: null, limit.Token);
-                RemoteAccess.EnsureSuccess(response);
+                await ServerRefusal.ThrowIfFailedAsync(response, limit.Token);
                 await using var body = await response.Content.ReadAsStreamAsync(limit.Token);
                 target.SetLength(0);
                 var buffer = new byte[64 << 10];
@@ -59,8 +67,9 @@ internal sealed class RegistryClient(RemoteAccess remote, CredentialsFile? crede
         );
 
     public Task<bool> HasBlobAsync(string name, OciPart blob, CancellationToken cancellationToken) =>
-        remote.RunAsync(
-            $"{Describe(name)} can't be written",
+        RunAsync(
+            name,
+            "written",
             async limit =>
             {
                 using var response = await SendAsync(name, HttpMethod.Head, Url(name, $"blobs/{blob.Digest}"), body: null, limit.Token);
@@ -70,37 +79,97 @@ internal sealed class RegistryClient(RemoteAccess remote, CredentialsFile? crede
         );
 
     public Task WriteBlobAsync(string name, OciPart blob, Stream content, CancellationToken cancellationToken) =>
-        remote.RunAsync(
-            $"{Describe(name)} can't be written",
+        RunAsync(
+            name,
+            "written",
             async limit =>
             {
-                var uploads = Url(name, "blobs/uploads/");
-                using var begun = await SendAsync(name, HttpMethod.Post, uploads, body: null, limit.Token);
-                RemoteAccess.EnsureSuccess(begun);
+                using var begun = await SendAsync(name, HttpMethod.Post, Url(name, "blobs/uploads/"), body: null, limit.Token);
+                await ServerRefusal.ThrowIfFailedAsync(begun, limit.Token);
                 var upload = new Uri(
-                    uploads,
+                    begun.RequestMessage!.RequestUri!,
                     begun.Headers.Location ?? throw new UriFormatException("the registry names no place for the upload")
                 );
-                var url = new Uri($"{upload.AbsoluteUri}{(upload.Query.Length > 0 ? '&' : '?')}digest={Uri.EscapeDataString(blob.Digest)}");
+                if (upload.Scheme is not ("https" or "http"))
+                    throw new UriFormatException("the registry names no web address for the upload");
+                var url = RemoteAccess.WithQuery(upload, [new("digest", blob.Digest)]);
                 limit.CancelAfter(RemoteAccess.RequestTimeout + TimeSpan.FromSeconds(content.Length / SlowestUpload));
                 return await PutAsync(name, url, content, "application/octet-stream", limit.Token);
             },
             cancellationToken
         );
 
+    /// <summary>Skips a manifest that is there already: where tags are immutable, even writing the same one again is refused.</summary>
     public Task WriteManifestAsync(string name, OciManifest manifest, string? tag, CancellationToken cancellationToken) =>
-        remote.RunAsync(
-            $"{Describe(name)} can't be written",
-            limit =>
-                PutAsync(
-                    name,
-                    Url(name, $"manifests/{tag ?? manifest.Self.Digest}"),
-                    new MemoryStream(manifest.Content),
-                    manifest.Self.MediaType,
-                    limit.Token
-                ),
+        RunAsync(
+            name,
+            "written",
+            async limit =>
+            {
+                var url = Url(name, $"manifests/{tag ?? manifest.Self.Digest}");
+                var present = await DigestAtAsync(name, url, limit.Token);
+                try
+                {
+                    return present == manifest.Self.Digest
+                        || await PutAsync(name, url, new MemoryStream(manifest.Content), manifest.Self.MediaType, limit.Token);
+                }
+                catch (HttpRequestException e) when (present is not null && (int?)e.StatusCode is 400 or 403 or 405 or 409 or 412)
+                {
+                    throw new CpctlException(
+                        ExitCode.Failed,
+                        $"{Describe(name)}:{tag} can't be replaced",
+                        $"the tag has another content, {present}, and {e.Message}",
+                        "If the registry's tags are immutable, exempt this tag or publish to another repository. "
+                            + "Otherwise check that the credentials may overwrite tags.",
+                        e
+                    );
+                }
+            },
             cancellationToken
         );
+
+    private static bool IsDenial(HttpStatusCode? status) => status is HttpStatusCode.Unauthorized or HttpStatusCode.Forbidden;
+
+    /// <summary>Finds the credentials before the request's time limit starts: a credential helper may wait for a person.</summary>
+    private async Task<T> RunAsync<T>(
+        string name,
+        string verb,
+        Func<CancellationTokenSource, Task<T>> call,
+        CancellationToken cancellationToken
+    )
+    {
+        var (found, helperFailure) = await credentials.FindAsync(Describe(name), cancellationToken);
+        _logins.TryAdd(name, new RegistryLogin(remote, Describe(name).Split('/', 2)[1], found));
+        try
+        {
+            return await remote.RunAsync($"{Describe(name)} can't be {verb}", call, cancellationToken);
+        }
+        catch (CpctlException e) when (helperFailure is not null && IsDenial((e.InnerException as HttpRequestException)?.StatusCode))
+        {
+            throw new CpctlException(
+                e.Code,
+                e.What,
+                $"{e.InnerException!.Message}, and {helperFailure}",
+                "Install the helper on PATH and log in with it, or remove it from the file that --credentials names.",
+                e.InnerException
+            );
+        }
+    }
+
+    /// <returns>Null when the registry has no such manifest, or does not show it.</returns>
+    private async Task<string?> DigestAtAsync(string name, Uri manifest, CancellationToken cancellationToken)
+    {
+        using var head = await SendAsync(name, HttpMethod.Head, manifest, body: null, cancellationToken);
+        if (head.StatusCode == HttpStatusCode.NotFound)
+            return null;
+        var named = head.IsSuccessStatusCode && head.Headers.TryGetValues("Docker-Content-Digest", out var values) ? values : [];
+        if (named.FirstOrDefault(OciPart.IsDigest) is { } digest)
+            return digest;
+        using var response = await SendAsync(name, HttpMethod.Get, manifest, body: null, cancellationToken);
+        return response.IsSuccessStatusCode
+            ? OciPart.Of("", await RemoteAccess.BodyAsync(response, OciManifest.LargestBytes, cancellationToken)).Digest
+            : null;
+    }
 
     private async Task<bool> PutAsync(string name, Uri url, Stream content, string type, CancellationToken cancellationToken)
     {
@@ -111,7 +180,7 @@ internal sealed class RegistryClient(RemoteAccess remote, CredentialsFile? crede
             () => new StreamBody(content) { Headers = { ContentType = new(type) } },
             cancellationToken
         );
-        RemoteAccess.EnsureSuccess(response);
+        await ServerRefusal.ThrowIfFailedAsync(response, cancellationToken);
         return true;
     }
 
@@ -121,7 +190,7 @@ internal sealed class RegistryClient(RemoteAccess remote, CredentialsFile? crede
         return new Uri($"https://{(parts[0] == "docker.io" ? "registry-1.docker.io" : parts[0])}/v2/{parts[1]}/{rest}");
     }
 
-    /// <summary>Logs in when the registry asks for it. Hosts that it redirects to, or names for uploads, never see the login.</summary>
+    /// <summary>Logs in when the registry asks for it. Other servers, named by redirects or for uploads, never see the login.</summary>
     private async Task<HttpResponseMessage> SendAsync(
         string name,
         HttpMethod method,
@@ -130,34 +199,53 @@ internal sealed class RegistryClient(RemoteAccess remote, CredentialsFile? crede
         CancellationToken cancellationToken
     )
     {
-        var registry = Url(name, "").GetLeftPart(UriPartial.Authority);
-        var response = await OnceAsync();
-        if (response.StatusCode != HttpStatusCode.Unauthorized || !IsRegistry(response.RequestMessage?.RequestUri))
+        var (registry, login) = (Url(name, ""), _logins[name]);
+        var isRead = method == HttpMethod.Get || method == HttpMethod.Head;
+
+        // A blob is verified by its digest, so its storage need not use TLS.
+        var mayLeaveTls = isRead && url.Segments[^2] == "blobs/";
+        var response = await remote.SendAsync(url, Request, mayLeaveTls, cancellationToken);
+        if (!IsDenial(response.StatusCode) || !RemoteAccess.IsSameServer(response.RequestMessage!.RequestUri!, registry))
             return response;
-        response.Dispose();
-        if (
-            await new RegistryLogin(remote, credentials?.For(Describe(name))).AnswerAsync(
-                response.Headers.WwwAuthenticate,
-                cancellationToken
-            )
-            is not { } login
-        )
+
+        // A 403 asks for a login only if it has a challenge, such as insufficient_scope.
+        var challenges = Challenge.Of(response);
+        if (response.StatusCode == HttpStatusCode.Forbidden && challenges.Count == 0)
+            return response;
+        try
         {
-            return response;
+            if (!await LogInAsync())
+                return response;
+        }
+        catch
+        {
+            response.Dispose();
+            throw;
         }
 
-        _logins[name] = login;
-        return await OnceAsync();
+        response.Dispose();
+        return await remote.SendAsync(url, Request, mayLeaveTls, cancellationToken);
 
-        bool IsRegistry(Uri? other) => other?.GetLeftPart(UriPartial.Authority) == registry;
-
-        async Task<HttpResponseMessage> OnceAsync()
+        async Task<bool> LogInAsync()
         {
-            using var request = new HttpRequestMessage(method, url) { Content = body?.Invoke() };
-            request.Headers.Authorization = IsRegistry(url) ? _logins.GetValueOrDefault(name) : null;
+            try
+            {
+                return await login.AnswerAsync(challenges, push, cancellationToken);
+            }
+            catch (HttpRequestException e) when (push && IsDenial(e.StatusCode) && isRead)
+            {
+                // Some token services refuse all if they can't grant all. A dry run needs no right to push.
+                return await login.AnswerAsync(challenges, push: false, cancellationToken);
+            }
+        }
+
+        HttpRequestMessage Request(Uri next)
+        {
+            var request = new HttpRequestMessage(method, next) { Content = body?.Invoke() };
+            request.Headers.Authorization = RemoteAccess.IsSameServer(next, registry) ? login.Authorization : null;
             foreach (var type in OciManifest.Types.Append("*/*"))
                 request.Headers.Accept.ParseAdd(type);
-            return await remote.SendAsync(request, cancellationToken);
+            return request;
         }
     }
 }

@@ -44,7 +44,8 @@ internal sealed class RegistryIndex(RegistryClient registry, ArtifactAddress add
         async Task<JsonNode> AddAsync(string type, byte[] content, string? title)
         {
             var blob = OciPart.Of(type, content, title);
-            await registry.WriteBlobAsync(address.Repository, blob, new MemoryStream(content), cancellationToken);
+            if (!await registry.HasBlobAsync(address.Repository, blob, cancellationToken))
+                await registry.WriteBlobAsync(address.Repository, blob, new MemoryStream(content), cancellationToken);
             return blob.ToJson();
         }
     }

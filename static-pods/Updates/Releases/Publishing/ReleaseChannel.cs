@@ -5,6 +5,7 @@ using System.Text.Json;
 using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Kubernetes.Access;
+using Cpctl.Api.Kubernetes.Proxies;
 using Cpctl.Api.Node;
 using Cpctl.Api.Node.Registries;
 using Cpctl.StaticPods.Updates.Releases.Oci;
@@ -24,8 +25,8 @@ public sealed class ReleaseChannel : IDisposable
     /// <param name="time">Clock.</param>
     public ReleaseChannel(string? caFile, string? credentialsFile, TimeProvider time)
     {
-        var credentials = credentialsFile is null ? null : CredentialsFile.Read(credentialsFile);
-        _remote = new RemoteAccess(caFile is null ? null : Trust(caFile), credentials, useProxy: true, time);
+        var credentials = credentialsFile is null ? null : CredentialsFile.Read(credentialsFile, withHelpers: true);
+        _remote = new RemoteAccess(caFile is null ? null : Trust(caFile), credentials, ProxyRules.OfProcess, time);
         _time = time;
     }
 
@@ -133,7 +134,7 @@ public sealed class ReleaseChannel : IDisposable
     {
         var copiesImages = PublishRules.CopiesImages(request);
         var source = PlaceOf(request.Source, isDirectory: Directory.Exists(request.Source));
-        var target = PlaceOf(request.Target, isDirectory: !request.Target.EndsWith(".json", StringComparison.Ordinal));
+        var target = PlaceOf(request.Target, isDirectory: !request.Target.EndsWith(".json", StringComparison.Ordinal), push: true);
         if (target is WebIndex)
         {
             throw new CpctlException(
@@ -144,6 +145,7 @@ public sealed class ReleaseChannel : IDisposable
             );
         }
 
+        var mirror = copiesImages && target is IIndexTarget ? _remote.Registry(request.ImagesTo!, push: true) : null;
         var (signed, index) = await OpenAsync(request.Source, source, request.PublicKeys, cancellationToken);
         var wasThere = await IsThereAsync();
 
@@ -162,8 +164,8 @@ public sealed class ReleaseChannel : IDisposable
 
         if (target is IIndexTarget place)
         {
-            if (copiesImages)
-                await CopyAsync(_remote.Registry(request.ImagesTo!));
+            if (mirror is not null)
+                await CopyAsync(mirror);
             // Somebody else may have published while the images were copied.
             if (!(copiesImages ? await IsThereAsync() : wasThere))
                 await place.WriteAsync(signed, cancellationToken);
@@ -196,8 +198,8 @@ public sealed class ReleaseChannel : IDisposable
         }
     }
 
-    private IIndexPlace PlaceOf(string address, bool isDirectory) =>
-        PublishRules.IsRemote(address) ? _remote.IndexAt(address)
+    private IIndexPlace PlaceOf(string address, bool isDirectory, bool push = false) =>
+        PublishRules.IsRemote(address) ? _remote.IndexAt(address, push)
         : PublishRules.IsArchive(address) ? new ArchiveReader(address)
         : new FileIndex(isDirectory ? Path.Combine(address, SignedIndex.FileName) : address);
 
