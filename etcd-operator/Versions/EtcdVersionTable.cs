@@ -4,7 +4,7 @@ namespace Cpctl.Etcd.Versions;
 
 /// <summary>
 /// What differs between etcd releases, in one place: health paths and known faults. Flags are in <see cref="EtcdFlags"/>.
-/// Sources: etcd's change logs 3.4 to 3.7 and its issues 13766, 14733, 19557, 20387, 20793, 20967.
+/// Sources: etcd's change logs 3.4 to 3.7, its upgrade guides, and its issues 13766, 14733, 19557, 20387, 20793, 20967.
 /// </summary>
 public static class EtcdVersionTable
 {
@@ -33,27 +33,27 @@ public static class EtcdVersionTable
         ),
         (
             VersionRange.Of("3.5.0", "3.5.3"),
-            new(true, "etcd 3.5.0 to 3.5.2 can lose acknowledged writes when it is killed; use 3.5.30 or later")
+            new(true, "etcd 3.5.0 to 3.5.2 can lose acknowledged writes when it is killed; use 3.5.33 or later")
         ),
         (
             VersionRange.Of("3.5.3", "3.5.6"),
-            new(false, "etcd 3.5.3 to 3.5.5 can differ between members when it is killed while defragmenting; use 3.5.30 or later")
+            new(false, "etcd 3.5.3 to 3.5.5 can differ between members when it is killed while defragmenting; use 3.5.33 or later")
         ),
         (
             VersionRange.Of("3.5.1", "3.5.20"),
-            new(false, "etcd 3.5.1 to 3.5.19 does not store learner promotions everywhere: run 3.5.26 or later before an upgrade to 3.6")
+            new(false, "etcd 3.5.1 to 3.5.19 does not store learner promotions everywhere: run 3.5.32 or later before an upgrade to 3.6")
         ),
         (
             VersionRange.Of("3.5.6", "3.5.23"),
-            new(false, "etcd before 3.5.23 can corrupt a member that defragments while it receives a snapshot; use 3.5.30 or later")
+            new(false, "etcd before 3.5.23 can corrupt a member that defragments while it receives a snapshot; use 3.5.33 or later")
         ),
         (
             VersionRange.Of("3.6.0", "3.6.4"),
-            new(true, "etcd 3.6.0 to 3.6.3 can fail to start after a learner was promoted; use 3.6.11 or later")
+            new(true, "etcd 3.6.0 to 3.6.3 can fail to start after a learner was promoted; use 3.6.14 or later")
         ),
         (
             VersionRange.Of("3.6.4", "3.6.5"),
-            new(false, "etcd before 3.6.5 can corrupt a member that defragments while it receives a snapshot; use 3.6.11 or later")
+            new(false, "etcd before 3.6.5 can corrupt a member that defragments while it receives a snapshot; use 3.6.14 or later")
         ),
         (
             VersionRange.Of($"3.{SupportedReleases.NewestEtcdMinor + 1}.0", Newest),
@@ -66,6 +66,11 @@ public static class EtcdVersionTable
     ];
 
     private static readonly ReleaseVersion FirstThatRepairsPromotions = ReleaseVersion.Parse("3.5.26");
+    private static readonly ReleaseVersion AdvisedBefore36 = ReleaseVersion.Parse("3.5.32");
+    private static readonly ReleaseVersion RequiredBefore37 = ReleaseVersion.Parse("3.6.11");
+
+    /// <summary>For each minor, the first release with the fix of GHSA-6vch-q96h-7gc3. 3.4 has none.</summary>
+    private static readonly ReleaseVersion[] SecurityReleases = [new(3, 5, 33), new(3, 6, 14), new(3, 7, 1)];
 
     /// <exception cref="NotSupportedException">Older than 3.4.</exception>
     public static EtcdHealthPaths HealthPaths(ReleaseVersion version) =>
@@ -76,11 +81,14 @@ public static class EtcdVersionTable
         [.. Problems.Where(p => p.Range.Contains(version)).Select(p => p.Problem).OrderByDescending(p => p.MustRefuse)];
 
     /// <summary>
-    /// Why the lost promotions of early 3.5 releases forbid a step between 3.5 and 3.6; null when they don't. Which minor versions may
-    /// follow each other is a rule of the spec (ChangeRules).
+    /// Why the patch releases forbid a step between two minor versions; null when they don't. Which minor versions may follow each other
+    /// is a rule of the spec (ChangeRules).
     /// </summary>
-    public static string? PromotionProblem(ReleaseVersion from, ReleaseVersion to)
+    public static string? StepProblem(ReleaseVersion from, ReleaseVersion to)
     {
+        if (from.Minor == 6 && to.Minor == 7 && from < RequiredBefore37)
+            return $"etcd {from} may not work beside members of 3.7: first upgrade to {RequiredBefore37} or a later 3.6 release";
+
         if (from.Minor == 6 && to.Minor == 5 && to < FirstThatRepairsPromotions)
             return $"etcd {to} can't be upgraded to 3.6 again: choose {FirstThatRepairsPromotions} or a later 3.5 release";
 
@@ -89,6 +97,17 @@ public static class EtcdVersionTable
                 + $"first upgrade to {FirstThatRepairsPromotions} or a later 3.5 release"
             : null;
     }
+
+    /// <summary>
+    /// The patch release that etcd's upgrade guide asks for before a step that cpctl allows; null when the cluster runs it. 3.5.26 has the
+    /// last fix that the upgrade to 3.6 needs; 3.5.32 adds checks for data of the v2 API.
+    /// </summary>
+    public static ReleaseVersion? AdvisedBefore(ReleaseVersion from, ReleaseVersion to) =>
+        from.Minor == 5 && to.Minor == 6 && from < AdvisedBefore36 ? AdvisedBefore36 : null;
+
+    /// <summary>A later patch release of the same minor version that has security fixes; null when none is known.</summary>
+    public static ReleaseVersion? SecurityReleaseAfter(ReleaseVersion version) =>
+        Array.Find(SecurityReleases, release => release.Minor == version.Minor && release > version);
 }
 
 /// <summary>A known fault of a range of etcd releases.</summary>

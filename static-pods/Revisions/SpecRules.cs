@@ -77,7 +77,7 @@ public static class SpecRules
         if (EtcdVersionTable.KnownProblems(version).FirstOrDefault(problem => problem.MustRefuse) is { } fault)
             yield return new(EtcdField, $"etcd {version} can lose data", fault.Text, "Choose another version.");
 
-        if (ReleaseVersion.TryParse(before?.EtcdVersion) is { } from && EtcdVersionTable.PromotionProblem(from, version) is { } problem)
+        if (ReleaseVersion.TryParse(before?.EtcdVersion) is { } from && EtcdVersionTable.StepProblem(from, version) is { } problem)
         {
             yield return new(
                 EtcdField,

@@ -21,11 +21,14 @@ internal static class UpdateObstacles
     public static UpdateObstacle Of(string reason, string message) => new() { Reason = reason, Message = message };
 
     /// <summary>
-    /// A person may decide to upgrade although an API that goes away is in use. Nobody is asked here, so that is an obstacle.
+    /// A person may decide to upgrade although an API that goes away is in use, or a kubelet would not start. Nobody is asked here, so
+    /// both are obstacles.
     /// </summary>
     public static IReadOnlyList<UpdateObstacle> Of(UpgradePlan plan) =>
         [
-            .. plan.Findings.Where(finding => finding.Level == UpgradeFindingLevel.Refused).Select(As(ConditionReasons.UpgradeRefused)),
+            .. plan
+                .Findings.Where(finding => finding.Level == UpgradeFindingLevel.Refused || finding.StopsKubelet)
+                .Select(As(ConditionReasons.UpgradeRefused)),
             .. plan.Apis.Where(use => use.IsUsedByClients).Select(UpgradeFindings.Api).Select(As(ConditionReasons.RemovedApiInUse)),
         ];
 

@@ -15,8 +15,29 @@ internal static class EtcdFindings
         foreach (var problem in EtcdVersionTable.KnownProblems(to))
             yield return new(UpgradeFindingLevel.Warning, ComponentNames.Etcd, problem.Text);
 
+        if (EtcdVersionTable.SecurityReleaseAfter(to) is { } safer)
+        {
+            yield return new(
+                UpgradeFindingLevel.Note,
+                ComponentNames.Etcd,
+                $"etcd {safer} has security fixes that {to} lacks",
+                $"Set spec.etcd.version to the tag of {safer} or a later {to.Major}.{to.Minor} release."
+            );
+        }
+
         if (from == to)
             yield break;
+
+        if (EtcdVersionTable.AdvisedBefore(from, to) is { } advised)
+        {
+            yield return new(
+                UpgradeFindingLevel.Warning,
+                ComponentNames.Etcd,
+                $"etcd's upgrade guide asks for {advised} or later before {to.Major}.{to.Minor}; "
+                    + $"{from} has the fixes that the upgrade needs, but not the newer checks for data of the v2 API",
+                $"If anything has used etcd's v2 API, upgrade to {advised} or later first."
+            );
+        }
 
         if (facts.Wanted.Images.Etcd is { } image)
         {

@@ -49,6 +49,9 @@ public sealed record UpgradeNode
     /// <summary>Its container runtime, as in containerd://1.6.20; null when its kubelet does not tell.</summary>
     public string? Runtime { get; init; }
 
+    /// <summary>1 or 2; null when its agent does not report it.</summary>
+    public int? CgroupVersion { get; init; }
+
     /// <summary>Its node pool; null for none.</summary>
     public string? Pool { get; init; }
 

@@ -7,7 +7,11 @@ namespace Cpctl.StaticPods.Upgrades;
 /// <param name="About">A component, a node or an API.</param>
 /// <param name="Text">What it is, and why.</param>
 /// <param name="Remedy">What to do; null when nothing is to be done.</param>
-public sealed record UpgradeFinding(UpgradeFindingLevel Level, string About, string Text, string? Remedy = null);
+public sealed record UpgradeFinding(UpgradeFindingLevel Level, string About, string Text, string? Remedy = null)
+{
+    /// <summary>A kubelet of the next minor version would not start. A person may go on despite the warning; an update may not.</summary>
+    internal bool StopsKubelet { get; init; }
+}
 
 /// <summary>What follows from a finding.</summary>
 [JsonConverter(typeof(JsonStringEnumConverter<UpgradeFindingLevel>))]

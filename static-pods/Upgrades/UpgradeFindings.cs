@@ -43,7 +43,7 @@ internal static class UpgradeFindings
                         Kubelets(nodes.Key.Kubelet, nodes.Key.Follows, string.Join(", ", nodes.Select(node => node.Name)), server)
                     )
             );
-            findings.AddRange(Runtimes(facts.Nodes, server));
+            findings.AddRange(KubeletRequirements.Unmet(facts, server));
         }
         findings.AddRange(facts.ApiUses.Where(use => use.IsUsed).Select(Api));
         if (findings.TrueForAll(finding => finding.Level != UpgradeFindingLevel.Refused))
@@ -135,20 +135,6 @@ internal static class UpgradeFindings
             );
         }
     }
-
-    /// <summary>The control plane does not need a newer one, the kubelet that is installed after it does.</summary>
-    private static IEnumerable<UpgradeFinding> Runtimes(IReadOnlyList<UpgradeNode> nodes, ReleaseVersion server) =>
-        server.Minor < SupportedReleases.NeedsContainerd2SinceKubernetesMinor
-            ? []
-            : nodes
-                .Where(node => node.Runtime?.StartsWith("containerd://1.", StringComparison.Ordinal) == true)
-                .GroupBy(node => node.Runtime!, StringComparer.Ordinal)
-                .Select(same => new UpgradeFinding(
-                    UpgradeFindingLevel.Warning,
-                    string.Join(", ", same.Select(node => node.Name)),
-                    $"containerd {same.Key["containerd://".Length..]} is too old for the kubelet of v1.{server.Minor}",
-                    "Upgrade it to 2.0 or newer before the kubelet."
-                ));
 
     public static UpgradeFinding Api(ApiUse use) =>
         new(

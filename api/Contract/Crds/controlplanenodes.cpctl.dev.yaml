@@ -591,6 +591,10 @@ spec:
               agentVersion:
                 type: string
                 description: Version of the agent.
+              cgroupVersion:
+                type: integer
+                format: int32
+                description: The machine's version of control groups, 1 or 2.
               capabilities:
                 type: object
                 description: >-

@@ -73,6 +73,9 @@ public sealed record ControlPlaneNodeStatus
 
     public string? AgentVersion { get; set; }
 
+    /// <summary>The machine's version of control groups, 1 or 2; null when the agent does not report it.</summary>
+    public int? CgroupVersion { get; set; }
+
     /// <summary>Null of workers, and of agents that do not tell.</summary>
     public CapabilitiesStatus? Capabilities { get; set; }
 

@@ -20,6 +20,8 @@ public static class SupportedReleases
     /// <summary>
     /// The etcd that runs with a Kubernetes minor and all after it, as the image's tag names it. Source: kubeadm's SupportedEtcdVersion,
     /// except before 1.34: its choices have known faults, or can't be upgraded to 3.6.
+    /// A released row never changes: a new value would restart etcd in running clusters, with an image that their nodes may be unable to
+    /// pull, and would contradict a pinned spec.images.etcd. Newer patch releases belong in EtcdVersionTable.
     /// </summary>
     private static readonly (int SinceKubernetesMinor, string Etcd)[] EtcdReleases =
     [
@@ -30,9 +32,12 @@ public static class SupportedReleases
 
     /// <summary>
     /// From this minor on, kubelets need containerd 2.0. Earlier ones go on with containerd 1, which does not tell them its cgroup driver,
-    /// and announce the end of that (metric kubelet_cri_losing_support).
+    /// and announce the end of that (metric kubelet_cri_losing_support). Source: CHANGELOG-1.37, pull request 139121.
     /// </summary>
-    public const int NeedsContainerd2SinceKubernetesMinor = 37;
+    public const int NeedsContainerd2SinceKubernetesMinor = 38;
+
+    /// <summary>From this minor on, a kubelet does not start on cgroup v1 unless its failCgroupV1 is false.</summary>
+    public const int NeedsCgroup2SinceKubernetesMinor = 35;
 
     /// <summary>In words.</summary>
     public static string KubernetesRange => $"v1.{OldestKubernetesMinor} to v1.{NewestKubernetesMinor}";

@@ -10,7 +10,7 @@ internal sealed class CgroupsCheck(IHost host) : IPreflightCheck
     private static readonly string[] Needed = ["cpu", "cpuset", "memory", "pids"];
 
     /// <summary>From here on the kubelet's failCgroupV1 is true unless it is set.</summary>
-    private static readonly ReleaseVersion FailsOnVersion1 = new(1, 35, 0);
+    private static readonly ReleaseVersion FailsOnVersion1 = new(1, SupportedReleases.NeedsCgroup2SinceKubernetesMinor, 0);
 
     public Task<IReadOnlyList<Finding>> CheckAsync(PreflightSubject subject, CancellationToken cancellationToken)
     {

@@ -51,7 +51,7 @@ internal sealed class RuntimeCheck(ICri cri, IHost host) : IPreflightCheck
         ReleaseVersion.TryParse(kubelet) is { Minor: >= SupportedReleases.NeedsContainerd2SinceKubernetesMinor }
             ?
             [
-                Finding.Warning(
+                Finding.Problem(
                     $"containerd {containerd} is too old for the kubelet ({kubelet})",
                     "Install containerd 2.0 or newer. Kubernetes no longer supports containerd 1 in this release."
                 ),

@@ -47,6 +47,7 @@ internal sealed class NodeStatusReporter(
             Operator = agent.Operator(),
             VirtualIP = agent.VirtualIP(),
             Machine = agent.Machine(),
+            CgroupVersion = agent.CgroupVersion,
             Endpoints = agent.Endpoints(),
             Capabilities = new CapabilitiesStatus { Names = agent.Capabilities(), AgentVersion = agent.Version },
         };
@@ -159,4 +160,11 @@ internal sealed record AgentStatusSources(
     Func<MachineStatus?> Machine,
     Func<IReadOnlyList<string>> Capabilities,
     string Version
-);
+)
+{
+    /// <summary>A container's cgroup file system has the version of its machine. Null where there is none.</summary>
+    public int? CgroupVersion { get; } =
+        File.Exists("/sys/fs/cgroup/cgroup.controllers") ? 2
+        : Directory.Exists("/sys/fs/cgroup/memory") ? 1
+        : null;
+}

@@ -114,6 +114,7 @@ public sealed class UpgradeFactsReader(IKubernetesClient api)
             Etcd = settings?.EtcdVersion,
             Kubelet = (string?)status?["nodeInfo"]?["kubeletVersion"],
             Runtime = (string?)status?["nodeInfo"]?["containerRuntimeVersion"],
+            CgroupVersion = node.Status?.CgroupVersion,
             Pool = node.Spec.Pool,
             PoolSettings = node.Spec.PoolKubelet,
             Images = images

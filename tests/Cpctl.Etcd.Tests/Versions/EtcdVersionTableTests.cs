@@ -40,6 +40,6 @@ public sealed class EtcdVersionTableTests
     [Fact]
     public void KnownProblems_LosesLearnerPromotions_SaysWhatToDo() =>
         Assert.Contains(EtcdVersionTable.KnownProblems(ReleaseVersion.Parse("3.5.16")), p =>
-            p.Text.Contains("3.5.26 or later", StringComparison.Ordinal)
+            p.Text.Contains("3.5.32 or later", StringComparison.Ordinal)
         );
 }

@@ -23,6 +23,14 @@ public sealed class EtcdStepTests
         Assert.All(releases.Zip(releases.Skip(1)), pair => Assert.True(IsAllowed(pair.First.ToString(), pair.Second.ToString())));
     }
 
+    /// <summary>Running clusters depend on these: another value would restart their etcd when only cpctl is upgraded.</summary>
+    [Theory]
+    [InlineData("v1.33.4", "3.5.31-0")]
+    [InlineData("v1.34.3", "3.6.11-0")]
+    [InlineData("v1.37.0", "3.7.0-0")]
+    public void EtcdVersion_NotInTheSpec_IsWhatReleasedBuildsChose(string kubernetes, string etcd) =>
+        Assert.Equal(etcd, new ControlPlaneSpec { Version = kubernetes }.EtcdVersion);
+
     [Theory]
     [InlineData("3.5.30", "3.6.11", true)]
     [InlineData("3.5.26", "3.6.11", true)]
@@ -32,6 +40,8 @@ public sealed class EtcdStepTests
     [InlineData("3.5.30", "3.4.44", false)]
     [InlineData("3.6.11", "3.5.30", true)]
     [InlineData("3.6.11", "3.5.25", false)]
+    [InlineData("3.6.11", "3.7.0", true)]
+    [InlineData("3.6.10", "3.7.1", false)]
     [InlineData("3.7.1", "3.6.11", true)]
     [InlineData("3.7.1", "3.5.30", false)]
     [InlineData("3.5.30", "3.5.16", true)]

@@ -1,6 +1,7 @@
 using System.Text.Json.Nodes;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.StaticPods.Rendering;
+using Cpctl.StaticPods.Updates;
 using Cpctl.StaticPods.Upgrades;
 
 namespace Cpctl.StaticPods.Tests.Upgrades;
@@ -247,9 +248,9 @@ public sealed class UpgradePlanTests
     }
 
     [Theory]
-    [InlineData("v1.36.2", "v1.37.0", "containerd://1.7.27", "containerd 1.7.27 is too old for the kubelet of v1.37")]
-    [InlineData("v1.36.2", "v1.37.0", "containerd://2.0.4", null)]
-    [InlineData("v1.35.0", "v1.36.2", "containerd://1.7.27", null)]
+    [InlineData("v1.37.0", "v1.38.0", "containerd://1.7.27", "containerd 1.7.27 is too old for the kubelet of v1.38")]
+    [InlineData("v1.37.0", "v1.38.0", "containerd://2.0.4", null)]
+    [InlineData("v1.36.2", "v1.37.0", "containerd://1.7.27", null)]
     public void Of_ContainerdThatTheNextKubeletDoesNotTake_IsAWarning(string from, string to, string runtime, string? expected)
     {
         var facts = Facts(Spec(to, "3.6.11"), Spec(from, "3.6.11"));
@@ -261,6 +262,66 @@ public sealed class UpgradePlanTests
             plan.Findings.Select(finding => $"{finding.About}: {finding.Text}")
                 .Where(text => text.Contains(": containerd", StringComparison.Ordinal))
         );
+    }
+
+    [Theory]
+    [InlineData("v1.37.0", "v1.38.0", 2, null, "containerd 1.7.27 is too old")]
+    [InlineData("v1.38.0", "v1.38.1", 2, null, null)]
+    [InlineData("v1.34.3", "v1.35.0", 1, null, "cgroup version 1")]
+    [InlineData("v1.34.3", "v1.35.0", 1, false, null)]
+    [InlineData("v1.34.3", "v1.35.0", null, null, null)]
+    [InlineData("v1.33.4", "v1.34.3", 1, null, null)]
+    public void Of_MachineOnWhichTheNextKubeletStops_BlocksOnlyAnAutomaticUpdate(
+        string from,
+        string to,
+        int? cgroups,
+        bool? failCgroupV1,
+        string? obstacle
+    )
+    {
+        var kubelet = failCgroupV1 is null ? null : new KubeletSpec { Configuration = new() { ["failCgroupV1"] = failCgroupV1 } };
+        var facts = Facts(Spec(to, "3.6.11") with { Kubelet = kubelet }, Spec(from, "3.6.11"));
+
+        var plan = UpgradePlan.Of(
+            facts with
+            {
+                Nodes =
+                [
+                    .. facts.Nodes.Select(node => node with { Kubelet = from, Runtime = "containerd://1.7.27", CgroupVersion = cgroups }),
+                ],
+            }
+        );
+
+        Assert.True(plan.IsPossible);
+        Assert.Equal(
+            obstacle is null ? [] : [true],
+            UpdateObstacles.Of(plan).Select(one => one.Message.Contains(obstacle ?? "", StringComparison.Ordinal))
+        );
+    }
+
+    [Theory]
+    [InlineData("v1.36.2", true)]
+    [InlineData("v1.37.0", false)]
+    public void Of_KubeletFlagOfCadvisor_IsRefusedFrom137On(string to, bool isPossible)
+    {
+        var kubelet = new KubeletSpec { ExtraArgs = new Dictionary<string, string> { ["containerd"] = "/run/c.sock" } };
+
+        var plan = UpgradePlan.Of(Facts(Spec(to, "3.6.11") with { Kubelet = kubelet }, Spec("v1.36.0", "3.6.11")));
+
+        Assert.Equal(isPossible, plan.Findings.All(finding => finding.About != "spec.kubelet.extraArgs.containerd"));
+    }
+
+    [Theory]
+    [InlineData("3.5.31", "3.6.14", "upgrade guide asks for 3.5.32", true)]
+    [InlineData("3.5.32", "3.6.14", "upgrade guide", false)]
+    [InlineData("3.6.11", "3.6.11", "etcd 3.6.14 has security fixes", true)]
+    [InlineData("3.6.14", "3.7.1", "security fixes", false)]
+    public void Of_EtcdBehindUpstreamsAdvice_SaysSoAndIsPossible(string from, string to, string text, bool isSaid)
+    {
+        var plan = UpgradePlan.Of(Facts(Spec("v1.34.3", to), Spec("v1.34.3", from)));
+
+        Assert.Equal(isSaid, plan.Findings.Any(finding => finding.Text.Contains(text, StringComparison.Ordinal)));
+        Assert.Empty(UpdateObstacles.Of(plan));
     }
 
     [Fact]
