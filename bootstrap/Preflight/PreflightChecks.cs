@@ -13,6 +13,9 @@ public sealed class PreflightChecks
 
     internal IEnumerable<CheckDescription> Descriptions => _checks.Select(check => check.Description);
 
+    /// <summary>Fits a finding's remedy to this machine.</summary>
+    private Func<Finding, Finding> Adapt { get; init; } = finding => finding;
+
     public static PreflightChecks Standard(IHost host, ICri cri, TimeProvider time) =>
         new([
             (PreflightCatalog.Root, new RootCheck(host)),
@@ -49,7 +52,10 @@ public sealed class PreflightChecks
             (PreflightCatalog.NetworkLeftovers, new NetworkLeftoversCheck()),
             (PreflightCatalog.KmsPlugin, new KmsPluginCheck(time)),
             (PreflightCatalog.Images, new ImagesCheck(cri, host)),
-        ]);
+        ])
+        {
+            Adapt = finding => ContainerdFile.Adapt(finding, host),
+        };
 
     /// <summary>What depends on the cluster's address families, for a join: only an admitted node knows them.</summary>
     public static PreflightChecks OfNetwork(IHost host) =>
@@ -65,7 +71,7 @@ public sealed class PreflightChecks
                 Task.Run(() => RunOneAsync(check.Description.Name, check.Check, subject, cancellationToken), cancellationToken)
             )
         );
-        return new PreflightReport([.. results.SelectMany(findings => findings)]).OfOneCause().Ignoring(subject.Ignored);
+        return new PreflightReport([.. results.SelectMany(findings => findings).Select(Adapt)]).OfOneCause().Ignoring(subject.Ignored);
     }
 
     private static async Task<IReadOnlyList<Finding>> RunOneAsync(

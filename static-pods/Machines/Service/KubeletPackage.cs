@@ -8,8 +8,7 @@ internal sealed class KubeletPackage(NodePaths paths, MachineLedger ledger, Host
     private const string DownloadLimit = "15m";
 
     private PackageCommands Commands =>
-        PackageCommands.All.FirstOrDefault(commands => File.Exists(paths.At(commands.Program)))
-        ?? throw new MachineException("a kubelet from a package needs apt or dnf, and the machine has neither");
+        PackageCommands.Of(paths) ?? throw new MachineException("a kubelet from a package needs apt or dnf, and the machine has neither");
 
     public async Task<IReadOnlyList<MachineChange>> CompareAsync(MachineConfiguration wanted, CancellationToken cancellationToken)
     {

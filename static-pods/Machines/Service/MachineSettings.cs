@@ -10,6 +10,7 @@ internal sealed class MachineSettings
     private readonly FileSettings _files;
     private readonly UnitSettings _units;
     private readonly KubeletPackage _package;
+    private readonly ContainerdEffect _containerd;
     private readonly Comparison[] _inOrder;
 
     public MachineSettings(NodePaths paths, MachineLedger ledger, HostPrograms programs, Action<string> log)
@@ -18,6 +19,7 @@ internal sealed class MachineSettings
         _files = new FileSettings(paths, ledger, programs);
         _units = new UnitSettings(ledger, new Systemd(programs));
         _package = new KubeletPackage(paths, ledger, programs);
+        _containerd = new ContainerdEffect(paths, programs);
         var kernel = new KernelParameters(paths, ledger, programs);
         // A unit stops while it has its file. Files name package sources and options of modules. Modules bring their parameters.
         _inOrder =
@@ -29,6 +31,7 @@ internal sealed class MachineSettings
             _package.CompareAsync,
             _units.RestartsAsync,
             _units.CompareAsync,
+            _containerd.CompareAsync,
         ];
     }
 
@@ -43,7 +46,7 @@ internal sealed class MachineSettings
 
     /// <summary>A unit may start and fail a moment later.</summary>
     public async Task<string?> UnitProblemAsync(MachineConfiguration wanted, CancellationToken cancellationToken) =>
-        await CompareAsync([_units.CompareAsync], wanted, cancellationToken) is [var first, ..] ? first : null;
+        await CompareAsync([_units.CompareAsync, _containerd.CompareAsync], wanted, cancellationToken) is [var first, ..] ? first : null;
 
     /// <summary>For a new configuration: stops at the first problem.</summary>
     public Task<string?> ApplyAsync(MachineConfiguration wanted, CancellationToken cancellationToken) =>

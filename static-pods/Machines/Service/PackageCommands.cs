@@ -1,9 +1,11 @@
+using Cpctl.Api.Node;
+
 namespace Cpctl.StaticPods.Machines.Service;
 
 /// <summary>How one package manager handles the package kubelet.</summary>
 internal sealed record PackageCommands
 {
-    public static IReadOnlyList<PackageCommands> All { get; } =
+    private static readonly PackageCommands[] All =
     [
         new()
         {
@@ -30,20 +32,8 @@ internal sealed record PackageCommands
             Hold = ["apt-mark", "hold", "kubelet"],
             Unhold = ["apt-mark", "unhold", "kubelet"],
         },
-        new()
-        {
-            Program = "/usr/bin/dnf",
-            Installed = ["rpm", "--query", "--queryformat=installed %{VERSION}-%{RELEASE}", "kubelet"],
-            Held = ["grep", "-hs", "kubelet", "/etc/dnf/plugins/versionlock.list"],
-            HeldMark = "kubelet",
-            Refresh = ["dnf", "--assumeyes", "--refresh", "makecache"],
-            // Kubernetes' own instructions exclude the package in its repository.
-            Offered = ["dnf", "--disableexcludes=all", "repoquery", "--queryformat=%{version}-%{release} ", "kubelet"],
-            Prepare = ["dnf", "versionlock", "delete", "kubelet"],
-            Install = version => ["dnf", "--assumeyes", "--disableexcludes=all", "install", $"kubelet-{version}"],
-            Hold = ["dnf", "versionlock", "add", "kubelet"],
-            Unhold = ["dnf", "versionlock", "delete", "kubelet"],
-        },
+        Dnf("dnf", "--disableexcludes=all", "/etc/dnf/plugins/versionlock.list"),
+        Dnf("dnf5", "--setopt=disable_excludes=*", "/etc/dnf/versionlock.toml"),
     ];
 
     /// <summary>A machine that has it uses these commands.</summary>
@@ -70,4 +60,30 @@ internal sealed record PackageCommands
     public required string[] Hold { get; init; }
 
     public required string[] Unhold { get; init; }
+
+    /// <summary>
+    /// The commands of a machine; null without apt and dnf. Where both generations of dnf are installed, the one that <c>dnf</c> runs
+    /// counts, because each ignores the other's locks.
+    /// </summary>
+    public static PackageCommands? Of(NodePaths paths) =>
+        All.Where(commands => File.Exists(paths.At(commands.Program)))
+            .FirstOrDefault(commands => Path.GetFileName(new FileInfo(paths.At(commands.Program)).LinkTarget) != "dnf5");
+
+    /// <param name="dnf">The program.</param>
+    /// <param name="withoutExcludes">Kubernetes' own instructions exclude the package in its repository.</param>
+    /// <param name="locks">The file in which versionlock keeps its entries.</param>
+    private static PackageCommands Dnf(string dnf, string withoutExcludes, string locks) =>
+        new()
+        {
+            Program = $"/usr/bin/{dnf}",
+            Installed = ["rpm", "--query", "--queryformat=installed %{VERSION}-%{RELEASE}", "kubelet"],
+            Held = ["grep", "-hs", "kubelet", locks],
+            HeldMark = "kubelet",
+            Refresh = [dnf, "--assumeyes", "--refresh", "makecache"],
+            Offered = [dnf, withoutExcludes, "repoquery", "--queryformat=%{version}-%{release} ", "kubelet"],
+            Prepare = [dnf, "versionlock", "delete", "kubelet"],
+            Install = version => [dnf, "--assumeyes", withoutExcludes, "install", $"kubelet-{version}"],
+            Hold = [dnf, "versionlock", "add", "kubelet"],
+            Unhold = [dnf, "versionlock", "delete", "kubelet"],
+        };
 }

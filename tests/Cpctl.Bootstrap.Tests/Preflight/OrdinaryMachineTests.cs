@@ -129,11 +129,11 @@ public sealed class OrdinaryMachineTests : IDisposable
     ) => Assert.Equal(found ? 1 : 0, CgroupDriverCheck.Decide(kubelet, runtimeUsesSystemd, isOld, ReleaseVersion.TryParse(version)).Count);
 
     [Theory]
-    [InlineData("v1.36.2", false)]
-    [InlineData("v1.37.0", true)]
-    public void Runtime_ContainerdBefore2_IsTooOldForTheKubeletsFrom137On(string kubelet, bool found) =>
+    [InlineData("v1.37.3", false)]
+    [InlineData("v1.38.0", true)]
+    public void Runtime_ContainerdBefore2_IsTooOldForTheKubeletsFrom138On(string kubelet, bool found) =>
         Assert.Equal(
-            found ? ["containerd 1.7.27 is too old for the kubelet (v1.37.0)"] : [],
+            found ? ["containerd 1.7.27 is too old for the kubelet (v1.38.0)"] : [],
             RuntimeCheck.TooOld("1.7.27", kubelet).Select(one => one.What)
         );
 
@@ -174,6 +174,15 @@ public sealed class OrdinaryMachineTests : IDisposable
         Assert.Empty(await RunAsync(subject));
         subject.Spec!.Registries = [new RegistrySpec { Host = "registry.example.org" }];
         Assert.Equal(found ? ["registries"] : [], (await RunAsync(subject)).Select(finding => finding.Check));
+    }
+
+    [Fact]
+    public async Task Run_ContainerdsUnitNamesAnotherFile_TheRemedySaysSo()
+    {
+        _cri.Settings = new CriSettings { RuntimeWithoutType = "runc" };
+        _host.Processes.Add(new(7, ["/usr/bin/containerd", "--config", "/usr/share/containerd/config.toml"], "containerd.service"));
+
+        Assert.Contains("First copy /usr/share/containerd/config.toml", Assert.Single(await RunAsync()).Remedy, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -31,6 +31,19 @@ public sealed class ContainerdConfigTests
     [InlineData(Own, $"{Cri}/containerd/runtimes/runc/options/SystemdCgroup", true)]
     [InlineData(Own, $"{Cri}/registry/config_path", "/etc/containerd/certs.d")]
     [InlineData($"{Own}\n[plugins.'io.containerd.grpc.v1.cri'.registry.mirrors.a]\nendpoint = []", $"{Cri}/registry/config_path", null)]
+    [InlineData($"{Own}\n[plugins.'io.containerd.grpc.v1.cri'.registry.configs.a.tls]\nca_file = 'a'", $"{Cri}/registry/config_path", null)]
+    [InlineData(
+        $"{Own}\n[plugins.'io.containerd.grpc.v1.cri'.registry.configs.a.auth]\nusername = 'a'",
+        $"{Cri}/registry/config_path",
+        "/etc/containerd/certs.d"
+    )]
+    [InlineData(
+        "version = 3\n[plugins.'io.containerd.cri.v1.images'.registry]\nconfig_path = '/etc/containerd/certs.d:/etc/docker/certs.d'",
+        "plugins/io.containerd.cri.v1.images/registry/config_path",
+        "/etc/containerd/certs.d"
+    )]
+    [InlineData("disabled_plugins = []", $"{Cri}/sandbox_image", "pool/pause:2")]
+    [InlineData("version = 4", "plugins/io.containerd.cri.v1.images/pinned_images/sandbox", "pool/pause:2")]
     [InlineData("version = 3", "plugins/io.containerd.cri.v1.images/pinned_images/sandbox", "pool/pause:2")]
     [InlineData("version = 3", "plugins/io.containerd.cri.v1.runtime/containerd/runtimes/runc/options/SystemdCgroup", true)]
     public void Merge_PutsSettingsWhereTheFilesVersionHasThem(string? own, string path, object? expected)
@@ -57,6 +70,15 @@ public sealed class ContainerdConfigTests
         var own = $"# Mine.\n{ContainerdConfig.Merge(Own, Spec)}";
 
         Assert.Equal(own, ContainerdConfig.Merge(own, Spec));
+    }
+
+    [Fact]
+    public void Merge_PoolRaisesTheVersion_MovesItsSettingsAndNeverDropsTheMachines()
+    {
+        var spec = Spec with { Config = "version = 3" };
+
+        Assert.Equal("pool/pause:2", At(ContainerdConfig.Merge(null, spec), "plugins/io.containerd.cri.v1.images/pinned_images/sandbox"));
+        Assert.Throws<TomlException>(() => ContainerdConfig.Merge(Own, spec));
     }
 
     [Fact]

@@ -16,6 +16,7 @@ internal sealed class TestMachine : IDisposable
     private readonly SortedSet<string> _enabled = new(StringComparer.Ordinal);
     private MachineService _service;
     private bool _goesDown;
+    private string? _containerd;
 
     public TestMachine()
     {
@@ -66,6 +67,13 @@ internal sealed class TestMachine : IDisposable
     public string? Read(string path) => File.Exists(Paths.At(path)) ? File.ReadAllText(Paths.At(path)) : null;
 
     public void Write(string path, string text) => AtomicFile.Write(Paths.At(path), text, FileModes.Public);
+
+    /// <summary>Gives containerd's unit a process.</summary>
+    public void RunContainerd(string release, string arguments)
+    {
+        _containerd = release;
+        Write("/proc/77/cmdline", $"/usr/bin/containerd {arguments}".Replace(' ', '\0'));
+    }
 
     public bool Runs(string unit) => _active.Contains(unit);
 
@@ -156,6 +164,10 @@ internal sealed class TestMachine : IDisposable
             case ["systemctl", "reboot"]:
                 _goesDown = true;
                 return "";
+            case ["systemctl", "show", "--property=MainPID", ..]:
+                return _containerd is null ? "0\n" : "77\n";
+            case ["/usr/bin/containerd", "--version"]:
+                return $"containerd github.com/containerd/containerd {_containerd} revision\n";
             case ["systemctl", var verb, .., var unit]:
                 return Systemctl(verb, unit);
             case ["dpkg-query", _, var format, _]:

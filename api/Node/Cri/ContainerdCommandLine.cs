@@ -1,0 +1,25 @@
+namespace Cpctl.Api.Node.Cri;
+
+/// <summary>Which configuration a running containerd reads. Some units, such as Flatcar's, name another file than the default.</summary>
+public static class ContainerdCommandLine
+{
+    public const string DefaultConfig = "/etc/containerd/config.toml";
+
+    /// <summary>The file that the arguments name; null when that is the default.</summary>
+    public static string? OtherConfig(IReadOnlyList<string> arguments)
+    {
+        string? file = null;
+        for (var i = 0; i < arguments.Count; i++)
+        {
+            if (arguments[i].Split('=', 2) is ["--config" or "-config" or "--c" or "-c", .. var value])
+                file = value.FirstOrDefault() ?? arguments.ElementAtOrDefault(i + 1);
+        }
+
+        return file == DefaultConfig ? null : file;
+    }
+
+    /// <summary>What to do so that containerd reads the default file in place of another one. A clause without a full stop.</summary>
+    public static string HowToLeave(string other) =>
+        $"copy {other} to {DefaultConfig}, and name that file in a drop-in of containerd.service "
+        + $"(on Flatcar: Environment=CONTAINERD_CONFIG={DefaultConfig})";
+}
