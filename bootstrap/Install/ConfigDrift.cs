@@ -3,7 +3,7 @@ using System.Text.Json.Nodes;
 namespace Cpctl.Bootstrap.Install;
 
 /// <summary>Where two configurations differ.</summary>
-internal static class ConfigDrift
+public static class ConfigDrift
 {
     /// <summary>One line a difference, as in "spec.version: v1.20.2, now v1.21.0"; empty when they are the same.</summary>
     public static IReadOnlyList<string> Find(JsonNode? begun, JsonNode? now)

@@ -43,6 +43,10 @@ public static class ConfigFile
         return result.Value is null ? throw Bad(file, result.Problems) : Yaml.Read(text)?["spec"] as JsonObject ?? [];
     }
 
+    /// <exception cref="CpctlException">Bad input (2): the file is missing, or no patch of a spec.</exception>
+    public static async Task<SpecPatch> ReadPatchAsync(string file, CancellationToken cancellationToken) =>
+        SpecPatch.Read(await ReadTextAsync(file, cancellationToken), file);
+
     /// <summary>A file of any objects, with those of cpctl's API in its current version.</summary>
     /// <exception cref="CpctlException">Bad input (2): the file is missing, or no YAML.</exception>
     public static async Task<(string Text, int Objects)> MigrateAsync(string file, CancellationToken cancellationToken)

@@ -18,6 +18,7 @@ public static class InstallPreflight
             NodeIp = request.Record.NodeIp,
             SecondIp = request.Record.SecondIp,
             IsResumed = request.IsResumed,
+            IsRestore = request.Record.Restored is not null,
             Spec = spec,
             KubernetesVersion = spec.Version.Length == 0 ? null : spec.Version,
             Images = [.. Images.All(spec, facts).Where(image => image.Length > 0)],

@@ -12,6 +12,9 @@ public sealed record RestoredFrom(string Backup, long LastRevision, long Epoch)
     /// <summary>The cluster that still runs and is to yield; null when none is.</summary>
     public TakenOver? TakenOver { get; init; }
 
+    /// <summary>What --patch changes in the backup's spec, as a JSON merge patch; null without one.</summary>
+    public string? Patch { get; init; }
+
     /// <summary>The revision of the only node. All of it counts as new: nothing of it runs anywhere yet.</summary>
     public Revision Next(RevisionContent content)
     {
@@ -33,6 +36,8 @@ public sealed record RestoredFrom(string Backup, long LastRevision, long Epoch)
         };
         if (TakenOver is not null)
             json["takenOver"] = TakenOver.ToJson();
+        if (Patch is not null)
+            json["patch"] = Patch;
         return json;
     }
 
@@ -40,5 +45,6 @@ public sealed record RestoredFrom(string Backup, long LastRevision, long Epoch)
         new(json["backup"]!.GetValue<string>(), json["lastRevision"]!.GetValue<long>(), json["epoch"]!.GetValue<long>())
         {
             TakenOver = json["takenOver"] is { } taken ? TakenOver.FromJson(taken) : null,
+            Patch = json["patch"]?.GetValue<string>(),
         };
 }

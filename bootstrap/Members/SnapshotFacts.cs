@@ -27,6 +27,9 @@ public sealed record SnapshotFacts(ControlPlane ControlPlane, IReadOnlyList<Cont
     /// <summary>The Secret with which nodes pull images, encrypted as etcd holds it; null when there is none.</summary>
     public ReadOnlyMemory<byte>? RegistryCredentials { get; init; }
 
+    /// <summary>The spec as its user wrote it: without the versions and images of an update, and with the requested endpoint.</summary>
+    public ControlPlaneSpec WrittenSpec { get; init; } = ControlPlane.Spec;
+
     /// <summary>Of the cluster that the snapshot is of; a restored one has the next.</summary>
     public long Epoch => ControlPlane.Status?.Etcd?.Epoch ?? 1;
 
@@ -100,6 +103,7 @@ public sealed record SnapshotFacts(ControlPlane ControlPlane, IReadOnlyList<Cont
                 )
                 {
                     RegistryCredentials = _credentials,
+                    WrittenSpec = _controlPlane.Spec,
                 };
     }
 

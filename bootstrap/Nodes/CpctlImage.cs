@@ -66,16 +66,16 @@ public static class CpctlImage
             [] => throw new CpctlException(
                 ExitCode.BadInput,
                 "no image for cpctl's agent and operator",
-                $"neither --image nor spec.images.cpctl is set, containerd has no image */cpctl:{version}*, "
+                $"spec.images.cpctl is not set, containerd has no image */cpctl:{version}*, "
                     + "and this build of cpctl is not a release with a registry",
                 "Load the image with `cpctl images load FILE`, "
-                    + "or specify one in a registry with `cpctl bootstrap --image` or spec.images.cpctl."
+                    + "or specify one in a registry with spec.images.cpctl (for a new cluster: `cpctl bootstrap --image`)."
             ),
             _ => throw new CpctlException(
                 ExitCode.BadInput,
                 "several images for cpctl's agent and operator",
-                $"neither --image nor spec.images.cpctl is set, and containerd has {string.Join(", ", found)}",
-                "Remove all but one, or choose one with `cpctl bootstrap --image` or spec.images.cpctl."
+                $"spec.images.cpctl is not set, and containerd has {string.Join(", ", found)}",
+                "Remove all but one, or choose one with spec.images.cpctl (for a new cluster: `cpctl bootstrap --image`)."
             ),
         };
 }

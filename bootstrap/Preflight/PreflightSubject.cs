@@ -24,6 +24,9 @@ public sealed record PreflightSubject
     /// <summary>True when an interrupted run continues: its own files and pods are expected then.</summary>
     public bool IsResumed { get; init; }
 
+    /// <summary>The cluster comes from a backup, which decides its minor version and address ranges.</summary>
+    public bool IsRestore { get; init; }
+
     /// <summary>The Kubernetes version to install, like v1.20.2; null when only the cluster knows (join).</summary>
     public string? KubernetesVersion { get; init; }
 

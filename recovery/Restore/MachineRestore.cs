@@ -19,6 +19,20 @@ public sealed class MachineRestore(BackupAccess access, IUserDialog dialog)
     /// <exception cref="CpctlException">Bad input (2), refused (3), the store does not answer (4), or a phase failed (1).</exception>
     public async Task<string> RunAsync(RestoreArguments arguments, CancellationToken cancellationToken)
     {
+        try
+        {
+            return await RestoreAsync(arguments, cancellationToken);
+        }
+        catch (CpctlException e) when (arguments.Plain is null && RestoreRemedy.NamesSpec(e))
+        {
+            throw RestoreRemedy.WithPatch(e, isBegun: BootstrapRecord.TryLoad(_services.Paths) is not null);
+        }
+    }
+
+    private async Task<string> RestoreAsync(RestoreArguments arguments, CancellationToken cancellationToken)
+    {
+        // First, because the bundle may take minutes to download.
+        var patch = arguments.Patch is { } file ? await ConfigFile.ReadPatchAsync(file, cancellationToken) : null;
         using var local = await LocalBundle.OpenAsync(access, arguments.File, cancellationToken);
         using var cri = new CriClient(_services.Paths.RuntimeSocket, _services.Time);
         using var only = _services.Host.IsRoot ? NodeWorkLock.Take(_services.Paths) : null;
@@ -33,7 +47,7 @@ public sealed class MachineRestore(BackupAccess access, IUserDialog dialog)
             arguments.TakeOver && BootstrapRecord.TryLoad(_services.Paths) is null
                 ? await OldCluster.ReadAsync(backup, _services.Time, cancellationToken)
                 : null;
-        var request = await new RestoreRequest(_services.Host, cri, _services.Paths).ResolveAsync(
+        var request = await new RestoreRequest(_services.Host, cri, _services.Paths, patch).ResolveAsync(
             arguments,
             backup,
             old,
@@ -57,7 +71,7 @@ public sealed class MachineRestore(BackupAccess access, IUserDialog dialog)
     {
         // On a node, what was given would be compared with a cluster that it is not for.
         if (BootstrapRecord.TryLoad(_services.Paths) is null)
-            RestoreRequest.RefuseMember(_services.Paths);
+            RestoreRequest.RefuseMember(_services.Paths, isBundle: false);
         var config = await ConfigFile.ReadForeignClusterAsync(given.Config, cancellationToken);
         using var snapshot = await ForeignSnapshot.OpenAsync(path, given, config.Spec, _services.Time, cancellationToken);
         var request = await new ForeignRequest(_services.Host, cri, _services.Paths).ResolveAsync(

@@ -17,10 +17,12 @@ internal static class OldMembers
 
     /// <param name="members">As the backup's data names them.</param>
     /// <param name="authorities">Of the cluster's etcd: whoever else answers at an old address is no concern.</param>
+    /// <param name="canYield">The old nodes run cpctl, so that --take-over works.</param>
     /// <exception cref="CpctlException">Refused (3): one of them answers.</exception>
     public static async Task RefuseLivingAsync(
         IEnumerable<MemberInfo> members,
         AuthorityKeyRing authorities,
+        bool canYield,
         CancellationToken cancellationToken
     )
     {
@@ -35,9 +37,12 @@ internal static class OldMembers
             ExitCode.Refused,
             "the cluster in this backup still runs",
             $"its etcd answers at {string.Join(" and ", living.Select(url => url.Authority))}",
-            "To make its nodes yield to the restored cluster and join it, add --take-over. "
-                + "To replace them, stop them first (run `cpctl reset` on each, or power them off). "
-                + "To keep the old cluster, restore on an isolated network."
+            (
+                canYield
+                    ? "To make its nodes yield to the restored cluster and join it, add --take-over. "
+                        + "To replace them, stop them first (run `cpctl reset` on each, or power them off). "
+                    : "To replace its control-plane nodes, stop them first (power them off, or run `kubeadm reset` on each). "
+            ) + "To keep the old cluster, restore on an isolated network."
         );
     }
 

@@ -20,6 +20,9 @@ public sealed record RestoreArguments(
     /// <summary>Of the authority that the backup has to be of; null leaves that to who reads the plan.</summary>
     public AuthorityPin? AuthorityPin { get; init; }
 
+    /// <summary>The file with changes of the backup's spec.</summary>
+    public string? Patch { get; init; }
+
     /// <summary>Preflight checks whose problems are to be warnings.</summary>
     public IReadOnlyList<string> Ignored { get; init; } = [];
 }

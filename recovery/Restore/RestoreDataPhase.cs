@@ -48,7 +48,10 @@ internal sealed class RestoreDataPhase(Installation installation, IRestoredClust
                 restored.LastRevision,
                 restored.Epoch,
                 installation.Spec.VirtualIP is not null
-            );
+            )
+            {
+                Patch = restored.Patch,
+            };
             await Task.Run(() => cluster.Build(spec, directory, member, cancellationToken), cancellationToken);
         }
 

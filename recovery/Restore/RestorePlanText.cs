@@ -33,7 +33,7 @@ internal static class RestorePlanText
               revision    {record.Restored.LastRevision + 1} of the control plane
               image       {spec.Images.Cpctl}
               {TakenOut(record.Restored.TakenOver, facts)}{Off(record.Restored.TakenOver)}
-              workers     {Names(facts.Workers)}{Backups(facts.ControlPlane.Spec.Backup)}
+              workers     {Names(facts.Workers)}{Backups(spec.Backup)}{Patched(record)}
             Not restored: addresses of API servers, leases and objects with a lease (Events), unfinished requests to nodes, alarms.{new IndentedText(
                 ForeignPlanText.LeftOut(backup.Bundle.Report.Snapshot?.Database.Modes ?? []),
                 0
@@ -64,6 +64,14 @@ internal static class RestorePlanText
                 : "",
             2
         );
+
+    private static IndentedText Patched(BootstrapRecord record)
+    {
+        if (record.Restored!.Patch is null)
+            return new("", 0);
+        var lines = RestorePatch.Differences(record.Given.Spec, record.ControlPlane.Spec).DefaultIfEmpty("nothing differs from the backup");
+        return new($"\npatched     {string.Join("\n            ", lines)}", 2);
+    }
 
     private static string Names(IReadOnlyList<ControlPlaneNode> nodes) =>
         nodes.Count == 0 ? "none" : string.Join(", ", nodes.Select(node => node.Metadata.Name));

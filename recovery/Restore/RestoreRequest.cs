@@ -1,3 +1,4 @@
+using System.Text.Json.Nodes;
 using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
@@ -14,7 +15,7 @@ using Cpctl.Recovery.TakeOver;
 namespace Cpctl.Recovery.Restore;
 
 /// <summary>Makes of the backup, what the machine says and what an earlier run recorded the one thing that is to be done.</summary>
-internal sealed class RestoreRequest(IHost host, ICri cri, NodePaths paths)
+internal sealed class RestoreRequest(IHost host, ICri cri, NodePaths paths, SpecPatch? patch = null)
 {
     /// <param name="old">The cluster that runs and is to yield; null when none is.</param>
     /// <exception cref="CpctlException">
@@ -43,29 +44,22 @@ internal sealed class RestoreRequest(IHost host, ICri cri, NodePaths paths)
         if (BootstrapRecord.TryLoad(paths) is { } begun && BootstrapJournal.Finished(paths) is null)
         {
             RefuseOther(begun, node, backup);
+            RefuseOtherPatch(begun.Restored!.Patch);
             return new BootstrapRequest.Resolved(begun, IsResumed: true, AlreadyDone: null);
         }
 
-        RefuseMember(paths);
+        RefuseMember(paths, isBundle: true);
         RefuseNameOfWorker(node, facts.Workers.Select(worker => worker.Metadata.Name!));
 
         if (old is not null && TakeOverRule.Objection(facts, generation, old.Facts, node.Name, node.Ip) is { } objection)
             throw objection;
-        var spec = facts.ControlPlane.Spec;
-        var lost = HasVirtualAddress(spec) ? [] : spec.VirtualAddresses;
+        var spec = OnThisMachine(patch is null ? facts.ControlPlane.Spec : RestorePatch.Apply(patch, facts), facts, node);
+        var image =
+            IsPatched("images.cpctl") && spec.Images.Cpctl is { } named ? named : await ImageAsync(spec.Images.Cpctl, cancellationToken);
         var controlPlane = new ControlPlane
         {
             Metadata = new ObjectMeta { Name = ControlPlane.OnlyName },
-            Spec = spec with
-            {
-                ControlPlaneEndpoint = RestoredEndpoint.Choose(
-                    spec.ControlPlaneEndpoint,
-                    [.. facts.ControlPlaneNodes.Select(old => old.Spec.Ip), .. lost],
-                    node.Endpoint(ComponentPorts.ApiServer)
-                ),
-                VirtualIP = lost.Count > 0 ? null : spec.VirtualIP,
-                Images = spec.Images with { Cpctl = await ImageAsync(spec.Images.Cpctl, cancellationToken) },
-            },
+            Spec = spec with { Images = spec.Images with { Cpctl = image } },
         };
         var restored = new RestoredFrom(
             backup,
@@ -74,12 +68,55 @@ internal sealed class RestoreRequest(IHost host, ICri cri, NodePaths paths)
         )
         {
             TakenOver = old?.TakenOver,
+            Patch = patch?.Fields.ToJsonString(),
         };
         var record = new BootstrapRecord(node.Name, node.Ip, facts.ControlPlane, controlPlane, restored)
         {
             SecondIp = node.In(spec, host).SecondIp,
         };
         return new BootstrapRequest.Resolved(record, IsResumed: false, AlreadyDone: null);
+    }
+
+    /// <summary>Adapts the endpoint and the virtual address to this machine, unless the patch decides them.</summary>
+    private ControlPlaneSpec OnThisMachine(ControlPlaneSpec spec, SnapshotFacts facts, NodeNaming node)
+    {
+        var isAddressPatched = IsPatched("virtualIP");
+        if (!isAddressPatched && !HasVirtualAddress(spec))
+            spec = spec with { VirtualIP = null };
+        if (IsPatched("controlPlaneEndpoint") && spec.ControlPlaneEndpoint is not null)
+            return spec;
+
+        var lost = facts.ControlPlane.Spec.VirtualAddresses.Except(spec.VirtualAddresses, StringComparer.Ordinal);
+        var holder =
+            (isAddressPatched || spec.ControlPlaneEndpoint is null) && spec.VirtualAddresses is [var address, ..]
+                ? node with
+                {
+                    Ip = address,
+                }
+                : node;
+        return spec with
+        {
+            ControlPlaneEndpoint = RestoredEndpoint.Choose(
+                spec.ControlPlaneEndpoint,
+                [.. facts.ControlPlaneNodes.Select(old => old.Spec.Ip), .. lost],
+                holder.Endpoint(ComponentPorts.ApiServer)
+            ),
+        };
+    }
+
+    private bool IsPatched(string field) => patch?.Names(field) == true;
+
+    /// <summary>A restore that continues keeps the patch that it began with, whether it is given again or not.</summary>
+    private void RefuseOtherPatch(string? begun)
+    {
+        if (patch is null || JsonNode.DeepEquals(patch.Fields, StrictJson.Parse(begun ?? "{}")))
+            return;
+        throw new CpctlException(
+            ExitCode.Refused,
+            "this node has an unfinished restore with other settings",
+            begun is null ? "it was started without --patch" : "it was started with another patch",
+            "To finish it as it was started, run the command without --patch. To use this patch, run `cpctl reset` first."
+        );
     }
 
     /// <summary>A cluster that is restored in another network can't keep its virtual address.</summary>
@@ -90,7 +127,7 @@ internal sealed class RestoreRequest(IHost host, ICri cri, NodePaths paths)
         );
 
     // Before anything else is looked at: on a node that runs, every port is taken, and that is not what is wrong.
-    public static void RefuseMember(NodePaths paths)
+    public static void RefuseMember(NodePaths paths, bool isBundle)
     {
         if (NodeIdentity.TryLoad(paths) is not { } identity)
             return;
@@ -98,8 +135,8 @@ internal sealed class RestoreRequest(IHost host, ICri cri, NodePaths paths)
             ExitCode.Refused,
             "this machine is already a node",
             $"it is {identity.Name} ({identity.Ip}) of cluster {identity.ClusterId} at {identity.Endpoint}",
-            "To return this cluster to the backup, add --in-place. "
-                + "Otherwise restore on a new machine, or run `cpctl reset` on this one first."
+            "Restore on a new machine, or run `cpctl reset` on this one first."
+                + (isBundle ? " To return this cluster to the backup, run `cpctl restore --in-place` on a control-plane node." : "")
         );
     }
 

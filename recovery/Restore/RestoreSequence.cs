@@ -92,7 +92,7 @@ internal sealed class RestoreSequence(NodeServices services, ICri cri)
         // Side by side: each waits seconds for machines that are gone. The first refusal in this order is the one that is told.
         Task[] refusals =
         [
-            OldMembers.RefuseLivingAsync(cluster.Members, cluster.EtcdAuthorities, cancellationToken),
+            OldMembers.RefuseLivingAsync(cluster.Members, cluster.EtcdAuthorities, canYield: cluster is OpenedBackup, cancellationToken),
             EndpointGuard.RefuseOccupiedAsync(request.Record, cancellationToken),
             FirstHolder.RefuseTakenAsync(request.Record, services.Time, cancellationToken),
         ];

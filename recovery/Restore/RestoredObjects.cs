@@ -1,6 +1,7 @@
 using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Bootstrap.Members;
 using Cpctl.Etcd.Database;
@@ -33,6 +34,9 @@ internal sealed class RestoredObjects(SnapshotFacts facts, RestoredSpec spec)
     private byte[] ControlPlane(ReadOnlySpan<byte> value)
     {
         var stored = Parse(value);
+        if (spec.Patch is { } patch)
+            stored["spec"] = SpecPatch.Merge(stored["spec"]!.AsObject(), StrictJson.Parse(patch)!.AsObject());
+
         var fields = stored["spec"]!.AsObject();
         fields["controlPlaneEndpoint"] = spec.Endpoint;
         if (!spec.KeepsVirtualIP)

@@ -6,4 +6,8 @@ namespace Cpctl.Recovery.Restore;
 /// <param name="LatestRevision">The highest number that any revision of the control plane has had.</param>
 /// <param name="Epoch">Of its etcd: higher than that of every etcd before.</param>
 /// <param name="KeepsVirtualIP">False in a network that spec.virtualIP does not belong to.</param>
-internal sealed record RestoredSpec(string Endpoint, string CpctlImage, long LatestRevision, long Epoch, bool KeepsVirtualIP = true);
+internal sealed record RestoredSpec(string Endpoint, string CpctlImage, long LatestRevision, long Epoch, bool KeepsVirtualIP = true)
+{
+    /// <summary>The user's changes of the spec, as a JSON merge patch; null for none.</summary>
+    public string? Patch { get; init; }
+}

@@ -41,6 +41,8 @@ public sealed class CommandLineTests : IDisposable
     [InlineData("certs inspect", "files", "cpctl certs inspect --help")]
     [InlineData("restore", "backup", "cpctl restore --help")]
     [InlineData("restore --in-place", "backup", "cpctl restore --help")]
+    [InlineData("restore b --in-place --patch p", "with kubectl", "cpctl restore --help")]
+    [InlineData("restore b --pki d --config c --patch p", "--patch works only with a bundle", "cpctl restore --help")]
     [InlineData("restore --abort", "--in-place", "cpctl restore --help")]
     [InlineData("restore b --in-place --node-name cp9", "--in-place", "cpctl restore --help")]
     [InlineData("preflight --ignore swop", "Did you mean swap?", "cpctl preflight --help")]

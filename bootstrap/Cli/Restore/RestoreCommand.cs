@@ -46,6 +46,11 @@ internal static class RestoreCommand
         {
             Description = "With --in-place: accept an unsigned bundle, such as those of earlier releases.",
         };
+        var patch = new Option<string?>("--patch")
+        {
+            Description = "Change the restored spec: a merge patch of the ControlPlane in YAML or JSON, in which null removes a field.",
+            HelpName = "FILE",
+        };
         var plain = new ForeignOptions();
         var ignore = CommonOptions.Ignore();
         var dryRun = CommonOptions.DryRun("Check this machine and the backup, and show what would be done. Changes nothing.");
@@ -57,6 +62,9 @@ internal static class RestoreCommand
             CAs, tokens, Secrets and objects. Other machines then join as usual. The command refuses (exit code 3) on a machine
             that is already a node and, without --take-over, while the etcd of the old cluster answers. If the command is
             interrupted, run it again: it continues where it stopped.
+
+            If this machine needs other settings than the bundle has, such as those of the kubelet, images, registries or the
+            endpoint, write them into a file under spec and pass it as --patch. --dry-run shows what differs from the backup.
 
             With --take-over, the old cluster may still run if its etcd has a quorum. It serves until the restored cluster does.
             Its control-plane nodes then archive their etcd data and join by themselves. Writes since the backup exist only in
@@ -84,6 +92,7 @@ internal static class RestoreCommand
             Examples:
               cpctl restore today.tar.age --identity recovery.key --dry-run
               cpctl restore today.tar.age --identity recovery.key --yes
+              cpctl restore today.tar.age --identity recovery.key --patch changes.yaml --dry-run
               cpctl restore today.tar.age --identity recovery.key --take-over --yes
               cpctl restore yesterday.tar.age --identity recovery.key --in-place --dry-run
               cpctl restore yesterday.tar.age --identity recovery.key --in-place --yes
@@ -99,6 +108,7 @@ internal static class RestoreCommand
             name,
             ip,
             socket,
+            patch,
             takeOver,
             inPlace,
             abort,
@@ -150,6 +160,10 @@ internal static class RestoreCommand
             {
                 parsed.AddError("--ignore does not work with --in-place, which checks the cluster and not the machine.");
             }
+            else if (parsed.GetValue(patch) is { } changes && PatchProblem(changes, isInPlace, plain.AreGiven(parsed)) is { } problem)
+            {
+                parsed.AddError(problem);
+            }
             else if (isInPlace && plain.AreGiven(parsed))
             {
                 parsed.AddError("--pki does not work with --in-place, which restores a bundle of this cluster.");
@@ -183,6 +197,7 @@ internal static class RestoreCommand
                             plain.Read(parsed)
                         )
                         {
+                            Patch = parsed.GetValue(patch),
                             TakeOver = parsed.GetValue(takeOver),
                             AuthorityPin = Pin(parsed.GetValue(pin)),
                             Ignored = parsed.GetValue(ignore) ?? [],
@@ -192,6 +207,12 @@ internal static class RestoreCommand
         );
         return command;
     }
+
+    private static string? PatchProblem(string file, bool isInPlace, bool isPlain) =>
+        isInPlace ? "--patch does not work with --in-place: the cluster runs, so change its spec with kubectl afterwards."
+        : isPlain ? "--patch works only with a bundle: with --pki, change the file that you pass as --config."
+        : file is "" or "-" ? "--patch needs the name of a file."
+        : null;
 
     private static AuthorityPin? Pin(string? text) => text is not null && AuthorityPin.TryParse(text, out var pin) ? pin : null;
 }

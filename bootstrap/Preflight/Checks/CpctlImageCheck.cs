@@ -16,7 +16,7 @@ internal sealed class CpctlImageCheck(IHost host) : IPreflightCheck
                         "no image for cpctl's agent and operator: none is set, none was found in containerd, "
                             + "and only a release of cpctl knows a registry",
                         "Load the image (cpctl images load FILE) and run the same command again once containerd answers. "
-                            + "Or specify one that can be pulled, with --image or in spec.images.cpctl."
+                            + "Or specify one that can be pulled in spec.images.cpctl (for a new cluster: --image)."
                     ),
                 ]
         );

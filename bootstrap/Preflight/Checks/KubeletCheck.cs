@@ -30,7 +30,7 @@ internal sealed class KubeletCheck(IHost host) : IPreflightCheck
             [
                 Finding.Problem(
                     $"the kubelet ({installed}) is newer than the Kubernetes version to install ({subject.KubernetesVersion})",
-                    $"Install kubelet {subject.KubernetesVersion}, or set spec.version to {installed}."
+                    $"Install kubelet {subject.KubernetesVersion}{(subject.IsRestore ? "" : $", or set spec.version to {installed}")}."
                 ),
             ]
             : [];

@@ -41,7 +41,7 @@ internal sealed class ForeignRequest(IHost host, ICri cri, NodePaths paths)
             return new BootstrapRequest.Resolved(begun, IsResumed: true, AlreadyDone: null);
         }
 
-        RestoreRequest.RefuseMember(paths);
+        RestoreRequest.RefuseMember(paths, isBundle: false);
         RestoreRequest.RefuseNameOfWorker(node, workers);
 
         var existing = config with { Spec = KubeProxyDefault.OfExistingCluster(config.Spec, isOwn: false) };

@@ -50,16 +50,17 @@ public sealed class RestoreTests(FreshNodes nodes)
                 all.Remove(node);
             }
 
-            var plan = (await fresh.CpctlAsync("restore", CarriedFiles.Bundle, "--identity", CarriedFiles.Key, "--dry-run"))
-                .EnsureSuccess()
-                .Output;
+            await fresh.BashAsync("echo 'spec: {kubelet: {maxPods: 77}, certSANs: [restored.example.org]}' > /root/patch.yaml");
+            string[] restore = ["restore", CarriedFiles.Bundle, "--identity", CarriedFiles.Key, "--patch", "/root/patch.yaml"];
+            var plan = (await fresh.CpctlAsync([.. restore, "--dry-run"])).EnsureSuccess().Output;
             Assert.Contains("lost1", plan, StringComparison.Ordinal);
+            Assert.Contains("restored.example.org", plan, StringComparison.Ordinal);
             var started = TimeProvider.System.GetTimestamp();
-            Log.Progress.Say(
-                (await fresh.CpctlAsync("restore", CarriedFiles.Bundle, "--identity", CarriedFiles.Key, "--yes")).EnsureSuccess().Error
-            );
+            Log.Progress.Say((await fresh.CpctlAsync([.. restore, "--yes"])).EnsureSuccess().Error);
             var restored = TimeProvider.System.GetElapsedTime(started);
 
+            Assert.Equal("77", await fresh.KubectlAsync("get controlplane cluster -o jsonpath='{.spec.kubelet.maxPods}'"));
+            Assert.Equal("77", await fresh.KubectlAsync($"get node {fresh.Name} -o jsonpath='{{.status.capacity.pods}}'"));
             Assert.Equal(before, await ObjectsAsync(fresh));
             var differences = whole.DifferencesTo(await ClusterObjects.ReadAsync(fresh));
             Assert.True(differences.Count == 0, string.Join(Environment.NewLine, differences));

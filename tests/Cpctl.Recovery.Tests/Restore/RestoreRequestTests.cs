@@ -1,4 +1,7 @@
+using System.Text;
+using System.Text.Json;
 using Cpctl.Api.Contract;
+using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Node;
 using Cpctl.Bootstrap.Install;
@@ -119,7 +122,127 @@ public sealed class RestoreRequestTests : IDisposable
         Assert.Equal(endpoint.StartsWith(address, StringComparison.Ordinal), spec.VirtualIP is not null);
     }
 
-    private Task<BootstrapRequest.Resolved> ResolveAsync(string backup = Backup, string? name = null, OldCluster? old = null)
+    [Theory]
+    [InlineData(null, "controlPlaneEndpoint: 'api.example.org:443'", "api.example.org:443", null)]
+    [InlineData(null, "virtualIP: {address: 10.0.0.20}", "10.0.0.20:6443", "10.0.0.20")]
+    [InlineData("10.9.9.10", "virtualIP: {address: 10.0.0.20}", "10.0.0.20:6443", "10.0.0.20")]
+    [InlineData("10.9.9.10", "controlPlaneEndpoint: 'lb:6443'", "lb:6443", null)]
+    [InlineData("10.0.0.10", "virtualIP: null", "10.0.0.1:6443", null)]
+    [InlineData("10.0.0.10", "controlPlaneEndpoint: null", "10.0.0.10:6443", "10.0.0.10")]
+    public async Task Resolve_PatchOfAddresses_DecidesTheEndpoint(string? before, string patch, string endpoint, string? address)
+    {
+        _virtualAddress = before;
+
+        var spec = (await ResolveAsync(patch: patch)).Record.ControlPlane.Spec;
+
+        Assert.Equal((endpoint, address), (spec.ControlPlaneEndpoint, spec.VirtualIP?.Address));
+    }
+
+    [Theory]
+    [InlineData("kubelet: {maxPod: 5}", "changes.yaml:1:18: spec.kubelet.maxPod")]
+    [InlineData("imageRepositry: a", "Did you mean imageRepository")]
+    [InlineData("registries: [{host: 'a b'}]", "spec.registries[0].host")]
+    [InlineData("kubelet: {extraArgs: {nonsense: '1'}}", "has no flag --nonsense")]
+    [InlineData("version: v1.21.0", "spec.version: can't change from v1.20.2 to v1.21.0 in a restore")]
+    [InlineData("version: null", "spec.version")]
+    [InlineData("etcd: {version: 3.6.11}", "spec.etcd.version: can't change")]
+    [InlineData("networking: {podSubnet: 10.50.0.0/16}", "nodes and pods have addresses in it")]
+    [InlineData("clusterName: other", "spec.clusterName: can't change")]
+    [InlineData("encryption: {provider: aesgcm}", "spec.encryption: can't change in a restore")]
+    [InlineData("scheduler: {extraFilesFrom: [{secret: a}]}", "spec.scheduler.extraFilesFrom: can't change in a restore")]
+    public async Task Resolve_PatchThatIsInvalidOrImpossible_BadInputWithTheReason(string patch, string reason)
+    {
+        var error = await Assert.ThrowsAsync<CpctlException>(() => ResolveAsync(patch: patch));
+
+        Assert.Equal(ExitCode.BadInput, error.Code);
+        Assert.Contains(reason, error.Why, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("")]
+    [InlineData("kubelet: {maxPods: 5}")]
+    [InlineData("spec: {}\nstatus: {}")]
+    [InlineData("spec: {}\n---\nspec: {}")]
+    [InlineData("spec: {")]
+    [InlineData("[{op: remove, path: /spec/kubelet}]")]
+    public void Patch_NotAMergePatchOfTheSpec_BadInput(string text) =>
+        Assert.Equal(ExitCode.BadInput, Assert.Throws<CpctlException>(() => SpecPatch.Read(text, "changes.yaml")).Code);
+
+    [Fact]
+    public async Task Resolve_PatchedRestoreWasBegun_GoesOnOnlyWithTheSamePatch()
+    {
+        (await ResolveAsync(patch: "imageRepository: r.example, images: {cpctl: 'r.example/cpctl:1'}")).Record.Save(_node.Paths);
+
+        foreach (var patch in new[] { null, "images: {cpctl: 'r.example/cpctl:1'}, imageRepository: r.example" })
+        {
+            var record = (await ResolveAsync(patch: patch)).Record;
+            Assert.Equal(
+                ("r.example", "r.example/cpctl:1"),
+                (record.ControlPlane.Spec.ImageRepository, record.ControlPlane.Spec.Images.Cpctl)
+            );
+            Assert.NotNull(record.Restored!.Patch);
+        }
+
+        Assert.Equal(ExitCode.Refused, (await Assert.ThrowsAsync<CpctlException>(() => ResolveAsync(patch: "imageRepository: b"))).Code);
+    }
+
+    /// <summary>If they differed, the operator would begin a rollout back to the backup's settings.</summary>
+    [Fact]
+    public void Patch_ClusterThatAnUpdateHasPinned_NodeAndStoredObjectAgree()
+    {
+        const string key = "/registry/cpctl.dev/controlplanes/cluster";
+        var stored = Encoding.UTF8.GetBytes(
+            $$"""
+            {"metadata":{"name":"cluster"},
+             "spec":{"version":"v1.34.1","controlPlaneEndpoint":"lb:6443","images":{"cpctl":"c:1"},
+              "kubelet":{"cgroupDriver":"cgroupfs","maxPods":9},
+              "updates":{"source":"https://r.example/index.json",
+               "publicKeys":["RWRkx4NL8dLaOwrNkIECofwm8ND0umsgvPiL853UOLOn/7TWkAHyApvm"]} },
+             "status":{"updates":{"target":{"name":"new","kubernetes":"v1.34.3","etcd":"3.6.11-0","completedAt":"2026-01-01T00:00:00Z",
+              "images":["kube-scheduler@sha256:{{new string('a', 64)}}"]} } } }
+            """
+        );
+        var facts = SnapshotFacts.Of([new(key, stored)]);
+        var patch = SpecPatch.Read(
+            "spec: {imageRepository: r.example, kubelet: {cgroupDriver: null}, scheduler: {extraEnv: {TOKEN: hunter2}}}",
+            "changes.yaml"
+        );
+
+        var spec = RestorePatch.Apply(patch, facts);
+        var edit = new RestoredObjects(facts, new RestoredSpec("lb:6443", "c:1", 7, 5) { Patch = patch.Fields.ToJsonString() }).Edit(
+            Encoding.UTF8.GetBytes(key),
+            stored
+        );
+
+        Assert.Empty(
+            RestorePatch.Differences(spec, EffectiveSpec.Of(JsonSerializer.Deserialize(edit.Value, ApiJson.Default.ControlPlane)!).Spec)
+        );
+        Assert.StartsWith("r.example/kube-scheduler:v1.34.3@", spec.Images.Scheduler, StringComparison.Ordinal);
+        var differences = RestorePatch.Differences(facts.ControlPlane.Spec, spec).ToArray();
+        Assert.Contains("spec.kubelet.cgroupDriver: \"cgroupfs\", now not set", differences, StringComparer.Ordinal);
+        Assert.Contains("spec.scheduler.extraEnv.TOKEN: changed", differences, StringComparer.Ordinal);
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void Remedy_ThatNamesTheSpec_SaysHowARestoreChangesIt(bool isBegun)
+    {
+        var error = new CpctlException(ExitCode.Failed, "not ready", "do: Remove cgroupDriver from spec.kubelet.", "Correct it.");
+
+        var remedy = RestoreRemedy.WithPatch(error, isBegun).Remedy;
+
+        Assert.True(RestoreRemedy.NamesSpec(error));
+        Assert.Contains("--patch FILE", remedy, StringComparison.Ordinal);
+        Assert.Equal(isBegun, remedy.Contains("cpctl reset", StringComparison.Ordinal));
+    }
+
+    private Task<BootstrapRequest.Resolved> ResolveAsync(
+        string backup = Backup,
+        string? name = null,
+        OldCluster? old = null,
+        string? patch = null
+    )
     {
         var facts = Facts(epoch: 3, revision: 7, Node("cp1", NodeRoles.ControlPlane, "10.9.9.1"), Node("w1", "worker", "10.9.9.2"));
         if (_virtualAddress is { } address)
@@ -128,7 +251,8 @@ public sealed class RestoreRequestTests : IDisposable
             facts.ControlPlane.Spec.ControlPlaneEndpoint = $"{address}:6443";
         }
 
-        return new RestoreRequest(_host, _cri, _node.Paths).ResolveAsync(
+        var changes = patch is null ? null : SpecPatch.Read($"spec: {{{patch}}}", "changes.yaml");
+        return new RestoreRequest(_host, _cri, _node.Paths, changes).ResolveAsync(
             new RestoreArguments("file", [], name, null, Yes: true, DryRun: false),
             backup,
             facts,

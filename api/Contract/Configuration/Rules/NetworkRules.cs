@@ -58,7 +58,8 @@ internal static class NetworkRules
                     field,
                     $"{range} contains this node's address {address}",
                     "traffic to the node would be treated as traffic inside the cluster",
-                    "Choose a range that is not used elsewhere in your network."
+                    "Give the node an address outside the range (--node-ip). "
+                        + "For a new cluster, you can choose a range that is not used elsewhere in your network instead."
                 );
             }
         }

@@ -1,0 +1,77 @@
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using Cpctl.Api.Contract.Resources;
+
+namespace Cpctl.Api.Contract.Configuration;
+
+/// <summary>A JSON merge patch (RFC 7386) of a ControlPlane's spec, from a file as <c>kubectl patch --type merge</c> takes it.</summary>
+public sealed class SpecPatch
+{
+    private readonly YamlDocumentNode _document;
+    private readonly string _file;
+
+    private SpecPatch(YamlDocumentNode document, string file) => (_document, _file) = (document, file);
+
+    /// <summary>What the file has under spec.</summary>
+    public JsonObject Fields => _document.Root!["spec"]!.AsObject();
+
+    /// <param name="text">YAML or JSON.</param>
+    /// <param name="file">Named in problems.</param>
+    /// <exception cref="CpctlException">Bad input (2): the text is no patch of a spec.</exception>
+    public static SpecPatch Read(string text, string file)
+    {
+        try
+        {
+            if (YamlReader.ReadAll(text) is not [{ Root: JsonObject root } document] || root["spec"] is not JsonObject)
+                throw NoPatch("it must be one document, with the fields to change under spec");
+            return root.Select(field => field.Key).FirstOrDefault(name => name is not ("spec" or "apiVersion" or "kind")) is { } other
+                ? throw NoPatch($"it has {other} beside spec, and only the spec can be changed")
+                : new SpecPatch(document, file);
+        }
+        catch (YamlFormatException e)
+        {
+            throw NoPatch($"line {e.Position.Line}: {e.Message}");
+        }
+
+        CpctlException NoPatch(string why) =>
+            new(
+                ExitCode.BadInput,
+                $"{file} is not a patch of the spec",
+                why,
+                "Write the fields as in this example, where null removes one: spec: {kubelet: {cgroupDriver: null}}. Nothing was changed."
+            );
+    }
+
+    /// <summary>Mappings merge field by field, null removes a field, and all else replaces. Neither argument is changed.</summary>
+    public static JsonObject Merge(JsonObject? target, JsonObject patch)
+    {
+        var merged = target?.DeepClone().AsObject() ?? [];
+        foreach (var (name, value) in patch)
+        {
+            if (value is null)
+                merged.Remove(name);
+            else
+                merged[name] = value is JsonObject inner ? Merge(merged[name] as JsonObject, inner) : value.DeepClone();
+        }
+
+        return merged;
+    }
+
+    /// <summary>Whether the patch sets or removes a field, as in images.cpctl.</summary>
+    public bool Names(string field) => ConfigurationTree.TryFind(Fields, field, out _);
+
+    /// <summary>The patched spec, checked as a configuration file is. Problems point into the patch.</summary>
+    public ConfigResult ApplyTo(ControlPlaneSpec spec)
+    {
+        var patched = new JsonObject
+        {
+            ["apiVersion"] = OwnApi.Current,
+            ["kind"] = ResourceTypes.ControlPlanes.Kind,
+            ["spec"] = Merge(JsonSerializer.SerializeToNode(spec, ApiJson.Default.ControlPlaneSpec)!.AsObject(), Fields),
+        };
+        var result = ClusterConfigReader.Read(patched.ToJsonString(), _file);
+        return new ConfigResult(result.Value, [.. result.Problems.Select(Locate)]) { Locate = Locate };
+    }
+
+    private ConfigProblem Locate(ConfigProblem problem) => problem with { File = _file, Position = _document.KeyOf(problem.Path) };
+}

@@ -1,0 +1,25 @@
+using Cpctl.Api.Contract;
+
+namespace Cpctl.Recovery.Restore;
+
+/// <summary>Steps that a restore shares with bootstrap tell users to change the spec, which in a restore is inside the bundle.</summary>
+internal static class RestoreRemedy
+{
+    /// <summary>Whether following the error's advice may mean changing the spec. Preflight lists its remedies in Why.</summary>
+    public static bool NamesSpec(CpctlException error) =>
+        Mentions(error.Remedy) || (error.Code != ExitCode.BadInput && Mentions(error.Why));
+
+    /// <param name="error">Of a step that knows nothing of restores.</param>
+    /// <param name="isBegun">The machine has recorded the restore, which can then only continue as it was.</param>
+    public static CpctlException WithPatch(CpctlException error, bool isBegun) =>
+        new(
+            error.Code,
+            error.What,
+            error.Why,
+            $"{error.Remedy} The spec is inside the backup. To change it, {(isBegun ? "run `cpctl reset`, then " : "")}"
+                + "write the fields into a file under spec (null removes one), and restore with --patch FILE.",
+            error
+        );
+
+    private static bool Mentions(string text) => text.Contains("spec.", StringComparison.Ordinal);
+}
