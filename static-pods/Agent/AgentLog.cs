@@ -89,7 +89,7 @@ internal static partial class AgentLog
     [LoggerMessage(4027, LogLevel.Error, "the published signers are rejected: {Reason}")]
     public static partial void SignersRefused(ILogger logger, string reason);
 
-    [LoggerMessage(4030, LogLevel.Warning, "the API server rejects this node's status: {Reason}")]
+    [LoggerMessage(4030, LogLevel.Warning, "this node's status can't be reported: {Reason}")]
     public static partial void ReportFailed(ILogger logger, string reason);
 
     [LoggerMessage(4031, LogLevel.Warning, "revision {Revision} can't be fetched: {Reason}")]

@@ -24,6 +24,7 @@ public static class RolloutAssessment
             : spec?.Status == ConditionStatus.False ? (RolloutPhase.Failed, $"the spec gets no revision: {spec.Message}")
             : (PhaseOf(progressing), progressing?.Message ?? "no operator has reported yet");
         var latest = status?.LatestRevision;
+        var isSpecInvalid = phase == RolloutPhase.Failed && spec?.Status == ConditionStatus.False;
 
         // `cpctl rollout resume` changes no generation: for a moment the condition is older than the object.
         if (phase == RolloutPhase.Paused && !IsHeld(controlPlane, now))
@@ -45,8 +46,11 @@ public static class RolloutAssessment
             phase,
             reason,
             PauseAnnotation.IsRolloutPaused(controlPlane),
-            [.. nodes.Select(node => Of(node, latest, phase, now))]
-        );
+            [.. nodes.Select(node => Of(node, latest, isSpecInvalid ? PhaseOf(progressing) : phase, now))]
+        )
+        {
+            IsSpecInvalid = isSpecInvalid,
+        };
     }
 
     /// <summary>

@@ -8,7 +8,12 @@ namespace Cpctl.StaticPods.Rollouts;
 /// <param name="Reason">The operator's words for it.</param>
 /// <param name="Paused">By the command or by the spec.</param>
 /// <param name="Nodes">The control-plane nodes, by name.</param>
-public sealed record RolloutReport(long? LatestRevision, RolloutPhase Phase, string Reason, bool Paused, IReadOnlyList<NodeRollout> Nodes);
+public sealed record RolloutReport(long? LatestRevision, RolloutPhase Phase, string Reason, bool Paused, IReadOnlyList<NodeRollout> Nodes)
+{
+    /// <summary>True when the spec is invalid: then a failure is the spec's, and not the latest revision's.</summary>
+    [JsonIgnore]
+    public bool IsSpecInvalid { get; init; }
+}
 
 /// <summary>One node in a rollout.</summary>
 /// <param name="Name">The node.</param>

@@ -30,11 +30,21 @@ public static class ContainerLog
         return Join(reader).TakeLast(count).ToList();
     }
 
+    /// <summary>After a power cut, a log has zeros in place of what had not reached the disk, line ends included.</summary>
+    private static IEnumerable<string> Lines(StreamReader reader)
+    {
+        while (reader.ReadLine() is { } line)
+        {
+            foreach (var intact in line.Split('\0', StringSplitOptions.RemoveEmptyEntries))
+                yield return intact;
+        }
+    }
+
     private static IEnumerable<string> Join(StreamReader reader)
     {
         // stdout and stderr are interleaved in one file, and each may be amid a partial line.
         var partial = new Dictionary<string, StringBuilder>(StringComparer.Ordinal);
-        while (reader.ReadLine() is { } line)
+        foreach (var line in Lines(reader))
         {
             var parts = line.Split(' ', 4);
             if (parts.Length < 4)

@@ -66,7 +66,9 @@ internal sealed class RolloutStatusHandler(IKubernetesClient api, CliConsole con
     }
 
     private static string Headline(RolloutReport report) =>
-        $"revision {report.LatestRevision?.ToString(CultureInfo.InvariantCulture) ?? "-"}: {Text(report.Phase)}: {report.Reason}";
+        report is { Phase: RolloutPhase.Failed, IsSpecInvalid: true }
+            ? $"failed: {report.Reason}"
+            : $"revision {report.LatestRevision?.ToString(CultureInfo.InvariantCulture) ?? "-"}: {Text(report.Phase)}: {report.Reason}";
 
     private static string Text(RolloutPhase phase) =>
         phase switch

@@ -50,6 +50,22 @@ public sealed class RolloutStatusTests : IDisposable
         Assert.Contains("unknown flag", (string?)_simulation.Json["nodes"]![0]!["why"], StringComparison.Ordinal);
     }
 
+    [Fact]
+    public async Task Show_SpecIsInvalid_BlamesNoRevision()
+    {
+        _simulation.Put("RollingOut", "True", "0 of 1 nodes run revision 5", latest: 5);
+        _simulation.PutNode("cp1", target: 4, runs: 4);
+        var cluster = _simulation.ControlPlane;
+        var progressing = cluster.Status!.Conditions[0];
+        cluster.Status.Conditions = [progressing, progressing with { Type = "SpecValid", Status = "False", Message = "no such version" }];
+        _simulation.Api.Put(ResourceTypes.ControlPlanes, cluster);
+
+        Assert.Equal(1, await ShowAsync());
+
+        Assert.StartsWith("failed: the spec gets no revision: no such version\n", _simulation.Output.ToString(), StringComparison.Ordinal);
+        Assert.DoesNotContain("failed elsewhere", _simulation.Output.ToString(), StringComparison.Ordinal);
+    }
+
     /// <summary>As right after `cpctl rollout resume`, which tells the user to watch. An update that is held stays paused.</summary>
     [Theory]
     [InlineData(false, "rollingOut")]

@@ -11,6 +11,14 @@ public sealed class ContainerLogTests : IDisposable
     public void Dispose() => _temp.Dispose();
 
     [Fact]
+    public void ReadLastLines_AfterAPowerCut_LeavesTheZerosOut()
+    {
+        const string prefix = "2030-01-02T03:04:05.000000001Z stdout F";
+        File.WriteAllText(_temp.At("0.log"), $"{prefix} first\n{prefix} cut\0\0\0{prefix} next\n\0\0");
+        Assert.Equal(["first", "cut", "next"], ContainerLog.ReadLastLines(_temp.At("0.log"), 10));
+    }
+
+    [Fact]
     public void ReadLastLines_JoinsPartialLinesOfEachStreamAndTakesThePrefixOff()
     {
         File.WriteAllText(
