@@ -1,6 +1,7 @@
 using System.CommandLine;
 using System.CommandLine.Invocation;
 using Cpctl.Api.Contract;
+using Cpctl.Bootstrap.Sequence;
 using Cpctl.Cli.Terminal;
 
 namespace Cpctl.Cli;
@@ -30,10 +31,10 @@ internal static class CommandLine
         {
             return await parsed.InvokeAsync(configuration, cancellationToken);
         }
-        catch (CpctlException e)
+        catch (Exception e) when ((e as CpctlException ?? MachineErrors.Explain(e)) is { } error)
         {
-            ErrorText.Write(services.Console.Error, e);
-            return (int)e.Code;
+            ErrorText.Write(services.Console.Error, error);
+            return (int)error.Code;
         }
         catch (OperationCanceledException)
         {

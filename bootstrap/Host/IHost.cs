@@ -68,6 +68,9 @@ public interface IHost
 
     /// <summary>All that a program writes to stdout when run with these arguments; null when it could not be run or failed.</summary>
     Task<string?> OutputAsync(string program, IReadOnlyList<string> arguments, CancellationToken cancellationToken);
+
+    /// <summary>Why a program fails when run with these arguments; null when it succeeds.</summary>
+    Task<string?> ErrorAsync(string program, IReadOnlyList<string> arguments, CancellationToken cancellationToken);
 }
 
 /// <summary>A process seen in /proc, with its argument vector.</summary>

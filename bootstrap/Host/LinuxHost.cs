@@ -129,6 +129,14 @@ public sealed class LinuxHost : IHost
         return result.ExitCode == 0 ? result.Output : null;
     }
 
+    public async Task<string?> ErrorAsync(string program, IReadOnlyList<string> arguments, CancellationToken cancellationToken)
+    {
+        var result = await ProgramRun.RunAsync(program, arguments, cancellationToken);
+        return result.ExitCode == 0 ? null
+            : result.Error.Trim() is { Length: > 0 } error ? error
+            : $"exit code {result.ExitCode}";
+    }
+
     private static string NearestExisting(string path)
     {
         var directory = Path.GetFullPath(path);

@@ -79,7 +79,8 @@ public static class PreflightCatalog
             "a kubelet that runs already serves no other cluster, has no pods, and is started by `kubelet.service`"
         );
 
-    public static CheckDescription Nft { get; } = new("nft", FindingLevel.Problem, "`nft` is installed");
+    public static CheckDescription Nft { get; } =
+        new("nft", FindingLevel.Problem, "`nft` is installed, and the kernel accepts cpctl's rules (`nft --check`)");
 
     public static CheckDescription Swap { get; } =
         new("swap", FindingLevel.Problem, "swap is off, also after the next boot, or `spec.kubelet.failSwapOn` is false")
@@ -103,6 +104,13 @@ public static class PreflightCatalog
         {
             Fix = "loads it, now and at every boot (`/etc/modules-load.d/cpctl.conf`)",
         };
+
+    public static CheckDescription KubeProxy { get; } =
+        new(
+            "kube-proxy",
+            FindingLevel.Problem,
+            "the kernel modules for `spec.kubeProxy.mode` are installed. Cloud images of RHEL 10 need the package `kernel-modules-extra`"
+        );
 
     public static CheckDescription Sysctls { get; } =
         new(
@@ -213,6 +221,7 @@ public static class PreflightCatalog
         Swap,
         Cgroups,
         KernelModules,
+        KubeProxy,
         Sysctls,
         MountOptions,
         Clock,

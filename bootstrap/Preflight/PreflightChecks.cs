@@ -37,6 +37,7 @@ public sealed class PreflightChecks
             (PreflightCatalog.Swap, new SwapCheck(host)),
             (PreflightCatalog.Cgroups, new CgroupsCheck(host)),
             (PreflightCatalog.KernelModules, new KernelModulesCheck()),
+            (PreflightCatalog.KubeProxy, new KubeProxyCheck()),
             (PreflightCatalog.Sysctls, new SysctlsCheck()),
             (PreflightCatalog.MountOptions, new MountOptionsCheck()),
             (PreflightCatalog.Clock, new ClockCheck(time)),

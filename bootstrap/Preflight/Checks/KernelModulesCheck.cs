@@ -1,3 +1,4 @@
+using Cpctl.Bootstrap.Host;
 using Cpctl.Bootstrap.Preflight.Fixes;
 
 namespace Cpctl.Bootstrap.Preflight.Checks;
@@ -16,9 +17,13 @@ internal sealed class KernelModulesCheck : IPreflightCheck
                     Finding.Warning(
                         $"the kernel module {KernelSettings.BridgeFilter} is not loaded: "
                             + "with a plugin that uses a bridge, such as Flannel, some Services do not answer",
-                        $"Run: modprobe {KernelSettings.BridgeFilter}. For every boot, write its name into {KernelSettings.ModulesFile}."
+                        Remedy(new InstalledModules(subject.Paths))
                     ),
                 ]
                 : []
         );
+
+    private static string Remedy(InstalledModules modules) =>
+        (modules.Missing(KernelSettings.BridgeFilter).Count == 0 ? "Run" : $"It is not installed. {modules.Remedy} Then run")
+        + $": modprobe {KernelSettings.BridgeFilter}. For every boot, write its name into {KernelSettings.ModulesFile}.";
 }

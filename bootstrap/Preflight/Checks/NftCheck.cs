@@ -1,20 +1,36 @@
 using Cpctl.Bootstrap.Host;
+using Cpctl.StaticPods.Agent.Slots;
 
 namespace Cpctl.Bootstrap.Preflight.Checks;
 
 /// <summary>Port 6443 is redirected to whichever API server is ready; that is done with nftables.</summary>
 internal sealed class NftCheck(IHost host) : IPreflightCheck
 {
-    public Task<IReadOnlyList<Finding>> CheckAsync(PreflightSubject subject, CancellationToken cancellationToken) =>
-        Task.FromResult<IReadOnlyList<Finding>>(
-            subject.IsWorker || host.FindProgram("nft") is not null
-                ? []
-                :
-                [
-                    Finding.Problem(
-                        "nft is not installed: port 6443 can't be redirected to the API server",
-                        "Install the package nftables."
+    private const string Install = "Install the package nftables.";
+
+    public async Task<IReadOnlyList<Finding>> CheckAsync(PreflightSubject subject, CancellationToken cancellationToken)
+    {
+        if (subject.IsWorker)
+            return [];
+        if (host.FindProgram("nft") is not { } nft)
+            return [Finding.Problem("nft is not installed: port 6443 can't be redirected to the API server", Install)];
+
+        // With --check, nft sends the rules to the kernel and aborts the transaction. Only root may do that.
+        if (!host.IsRoot || await host.ErrorAsync(nft, ["--check", NftProbe.Script], cancellationToken) is not { } error)
+            return [];
+        var modules = new InstalledModules(subject.Paths);
+        var missing = modules.Missing(NftProbe.Modules);
+        return
+        [
+            Finding.Problem(
+                $"the nftables rules for port 6443 can't be loaded ({error.Split('\n')[0]}): "
+                    + (
+                        missing.Count > 0
+                            ? $"these kernel modules are not installed: {string.Join(", ", missing)}"
+                            : $"they need the kernel modules {string.Join(", ", NftProbe.Modules)}"
                     ),
-                ]
-        );
+                $"{modules.Remedy} If the kernel was upgraded since the machine booted, reboot first."
+            ),
+        ];
+    }
 }

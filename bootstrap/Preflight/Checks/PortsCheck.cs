@@ -11,9 +11,9 @@ internal sealed class PortsCheck(IHost host) : IPreflightCheck
         // An interrupted run's own pods hold these ports, which is as it should be.
         if (subject.IsResumed)
             return Task.FromResult<IReadOnlyList<Finding>>([]);
-        // Whether a kubelet that runs already is in the way, RunningKubeletCheck says.
-        var kubelets = host.FindProcesses("kubelet");
-        var taken = host.ListeningPorts().Where(port => !kubelets.Any(port.IsOwnedBy)).ToDictionary(port => port.Port);
+
+        // A package's kubelet starts and exits every few seconds, and its port may be seen without its process: look twice.
+        var taken = Taken().IntersectBy(Taken().Select(port => port.Port), port => port.Port).ToDictionary(port => port.Port);
         var findings =
             from need in ComponentPorts.All
             where need.IsOnWorkers || !subject.IsWorker
@@ -24,5 +24,12 @@ internal sealed class PortsCheck(IHost host) : IPreflightCheck
                 $"Stop {owner}, or configure another port for it."
             );
         return Task.FromResult<IReadOnlyList<Finding>>([.. findings]);
+    }
+
+    /// <summary>RunningKubeletCheck decides whether a kubelet that runs already is in the way.</summary>
+    private List<ListeningPort> Taken()
+    {
+        var kubelets = host.FindProcesses("kubelet");
+        return [.. host.ListeningPorts().Where(port => !kubelets.Any(port.IsOwnedBy))];
     }
 }

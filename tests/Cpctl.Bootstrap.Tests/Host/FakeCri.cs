@@ -45,11 +45,14 @@ internal sealed class FakeCri : ICri
     ) =>
         Answer<IReadOnlyList<CriContainer>>([
             .. Pods.Where(pod => labels is null || labels.All(Labels(pod).Contains))
-                .Select(pod => new CriContainer(pod, pod, "", 0, "", "", CriContainerState.Running, default, Labels(pod), Nothing)),
+                .Select(pod => new CriContainer(pod, pod, "", 0, "", "", StateOf(pod), default, Labels(pod), Nothing)),
         ]);
 
+    /// <summary>The containers of <see cref="Pods"/> in full; one that is not here runs.</summary>
+    public Dictionary<string, CriContainerStatus> Statuses { get; } = [];
+
     public Task<CriContainerStatus?> TryGetContainerAsync(string id, CancellationToken cancellationToken) =>
-        Answer<CriContainerStatus?>(null);
+        Answer(Statuses.GetValueOrDefault(id));
 
     public Task StopContainerAsync(string id, TimeSpan grace, CancellationToken cancellationToken) => End(id);
 
@@ -81,6 +84,8 @@ internal sealed class FakeCri : ICri
     private static Dictionary<string, string> Nothing { get; } = [];
 
     private static Dictionary<string, string> Labels(string pod) => new() { ["io.kubernetes.pod.name"] = pod };
+
+    private CriContainerState StateOf(string pod) => Statuses.GetValueOrDefault(pod)?.State ?? CriContainerState.Running;
 
     private Task<int> End(string pod)
     {

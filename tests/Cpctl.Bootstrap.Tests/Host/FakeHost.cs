@@ -72,4 +72,10 @@ internal sealed class FakeHost : IHost
 
     public Task<string?> OutputAsync(string program, IReadOnlyList<string> arguments, CancellationToken cancellationToken) =>
         FirstLineAsync(program, arguments, cancellationToken);
+
+    /// <summary>Why a program fails, by its name; all others succeed.</summary>
+    public Dictionary<string, string> Errors { get; } = [];
+
+    public Task<string?> ErrorAsync(string program, IReadOnlyList<string> arguments, CancellationToken cancellationToken) =>
+        Task.FromResult(Errors.GetValueOrDefault(Path.GetFileName(program)));
 }

@@ -1,0 +1,35 @@
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Bootstrap.Host;
+
+namespace Cpctl.Bootstrap.Preflight.Checks;
+
+/// <summary>Without the kernel modules of its mode, kube-proxy can't write its rules, and no Service answers on this node.</summary>
+internal sealed class KubeProxyCheck : IPreflightCheck
+{
+    private static readonly string[] OfIptables = ["nf_conntrack", "xt_conntrack", "xt_comment"];
+
+    public Task<IReadOnlyList<Finding>> CheckAsync(PreflightSubject subject, CancellationToken cancellationToken)
+    {
+        var proxy = subject.Spec?.KubeProxy ?? new KubeProxySpec();
+        string[] needed = proxy switch
+        {
+            { Enabled: false } => [],
+            { Mode: KubeProxyMode.Nftables } => ["nf_tables", "nft_ct", "nft_nat", "nft_masq", "nft_numgen"],
+            { Mode: KubeProxyMode.Ipvs } => [.. OfIptables, "ip_vs", "ip_set"],
+            _ => [.. OfIptables, "xt_statistic"],
+        };
+        var modules = new InstalledModules(subject.Paths);
+        var missing = modules.Missing(needed);
+        if (missing.Count == 0)
+            return Task.FromResult<IReadOnlyList<Finding>>([]);
+
+        // A machine that is about to join does not know yet whether the cluster runs kube-proxy, or in which mode.
+        var finding = new Finding(
+            proxy.Enabled == true ? FindingLevel.Problem : FindingLevel.Warning,
+            $"kube-proxy in mode {proxy.Mode.ToString().ToLowerInvariant()} needs kernel modules that are not installed: "
+                + string.Join(", ", missing),
+            modules.Remedy
+        );
+        return Task.FromResult<IReadOnlyList<Finding>>([finding]);
+    }
+}

@@ -1,0 +1,31 @@
+using Cpctl.Api.Contract;
+using Cpctl.Api.Node.Cri;
+using Cpctl.StaticPods.Agent.Slots;
+
+namespace Cpctl.Bootstrap.Sequence;
+
+/// <summary>Failures of the machine's nft and container runtime, which any step on a node can meet.</summary>
+public static class MachineErrors
+{
+    /// <returns>The error for a person; null for any other exception.</returns>
+    public static CpctlException? Explain(Exception exception) =>
+        exception switch
+        {
+            SlotException => new CpctlException(
+                ExitCode.Failed,
+                "this node's nftables rules can't be read or changed",
+                exception.Message,
+                $"A node needs nft and the kernel modules {string.Join(", ", NftProbe.Modules)}. "
+                    + "Correct the problem, then run the same command again: it continues where it stopped.",
+                exception
+            ),
+            CriException => new CpctlException(
+                ExitCode.Failed,
+                "a request to this machine's container runtime failed",
+                exception.Message,
+                "Check `systemctl status containerd` and `journalctl -u containerd`, then run the same command again.",
+                exception
+            ),
+            _ => null,
+        };
+}

@@ -1,0 +1,105 @@
+using Cpctl.Api.Contract;
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Node.Cri;
+using Cpctl.Bootstrap.Preflight;
+using Cpctl.Bootstrap.Preflight.Checks;
+using Cpctl.Bootstrap.Sequence;
+using Cpctl.Bootstrap.Tests.Host;
+using Cpctl.StaticPods.Agent.Slots;
+
+namespace Cpctl.Bootstrap.Tests.Preflight;
+
+/// <summary>A kernel with the modules of a cloud image of RHEL 10, and without nft_fib_inet.</summary>
+[Trait("Category", "Unit")]
+public sealed class KernelChecksTests : IDisposable
+{
+    private const string Release = "6.12.0-55.el10_0.x86_64";
+    private const string Install = $"dnf install kernel-modules-extra-{Release}";
+
+    private readonly TemporaryNode _node = new();
+    private readonly FakeHost _host = new();
+
+    public KernelChecksTests()
+    {
+        string[] installed = ["nft_ct", "nft_nat", "nft_masq", "nft_numgen", "nft_chain_nat", "nft_redir", "nft_reject_inet"];
+        TemporaryNode.Write(_node.Paths.At("proc/sys/kernel/osrelease"), $"{Release}\n");
+        TemporaryNode.Write(_node.Paths.At("etc/os-release"), "ID=\"rocky\"\nID_LIKE=\"rhel centos fedora\"\n");
+        TemporaryNode.Write(_node.Paths.At($"lib/modules/{Release}/modules.builtin"), "kernel/net/netfilter/nf_tables.ko\n");
+        TemporaryNode.Write(
+            _node.Paths.At($"lib/modules/{Release}/modules.dep"),
+            string.Concat(installed.Select(module => $"kernel/net/netfilter/{module}.ko.xz: kernel/lib/libcrc32c.ko.xz\n"))
+        );
+        Directory.CreateDirectory(_node.Paths.At("sys/module/nf_conntrack"));
+        Directory.CreateDirectory(_node.Paths.At("proc/sys/net"));
+    }
+
+    public void Dispose() => _node.Dispose();
+
+    [Fact]
+    public async Task Nft_KernelRefusesTheRules_NamesTheModuleAndItsPackage()
+    {
+        Assert.Empty(await RunAsync(new NftCheck(_host)));
+        _host.Errors["nft"] = "Error: Could not process rule: No such file or directory\n^^^^";
+
+        var finding = Assert.Single(await RunAsync(new NftCheck(_host)));
+
+        Assert.Equal(FindingLevel.Problem, finding.Level);
+        Assert.EndsWith("or directory): these kernel modules are not installed: nft_fib_inet", finding.What, StringComparison.Ordinal);
+        Assert.Contains(Install, finding.Remedy, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void Probe_HasTheNodesRules_AndNamesNoneOfItsTables()
+    {
+        Assert.Contains("fib daddr type local redirect", NftProbe.Script, StringComparison.Ordinal);
+        Assert.All(NftProbe.Script.Split("table ").Skip(1), rest => Assert.StartsWith("inet cpctl-probe", rest, StringComparison.Ordinal));
+    }
+
+    [Theory]
+    [InlineData(true, KubeProxyMode.Iptables, FindingLevel.Problem, "xt_conntrack, xt_comment, xt_statistic")]
+    [InlineData(null, KubeProxyMode.Iptables, FindingLevel.Warning, "xt_conntrack, xt_comment, xt_statistic")]
+    [InlineData(true, KubeProxyMode.Ipvs, FindingLevel.Problem, "xt_conntrack, xt_comment, ip_vs, ip_set")]
+    public async Task KubeProxy_ModulesOfItsModeAreMissing_NamesThemAndTheirPackage(
+        bool? enabled,
+        KubeProxyMode mode,
+        FindingLevel level,
+        string missing
+    )
+    {
+        var finding = Assert.Single(await RunAsync(new KubeProxyCheck(), new KubeProxySpec { Enabled = enabled, Mode = mode }));
+        Assert.Equal(level, finding.Level);
+        Assert.EndsWith($"not installed: {missing}", finding.What, StringComparison.Ordinal);
+        Assert.Contains(Install, finding.Remedy, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData(false, KubeProxyMode.Iptables)]
+    [InlineData(true, KubeProxyMode.Nftables)]
+    public async Task KubeProxy_NeedsNoneOfTheMissingModules_IsFine(bool enabled, KubeProxyMode mode) =>
+        Assert.Empty(await RunAsync(new KubeProxyCheck(), new KubeProxySpec { Enabled = enabled, Mode = mode }));
+
+    [Fact]
+    public async Task BridgeFilter_IsNotInstalled_NamesItsPackage() =>
+        Assert.Contains(Install, Assert.Single(await RunAsync(new KernelModulesCheck())).Remedy, StringComparison.Ordinal);
+
+    [Fact]
+    public void Explain_NftOrTheRuntimeFailsInAnyStep_IsAnErrorWithARemedy()
+    {
+        Assert.All(new Exception[] { new SlotException("cause"), new CriException("cause", isUnreachable: true) }, failure =>
+            Assert.True(MachineErrors.Explain(failure) is { Code: ExitCode.Failed, Why: "cause", Remedy.Length: > 0 })
+        );
+        Assert.Null(MachineErrors.Explain(new InvalidOperationException()));
+    }
+
+    private Task<IReadOnlyList<Finding>> RunAsync(IPreflightCheck check, KubeProxySpec? proxy = null) =>
+        check.CheckAsync(
+            new PreflightSubject
+            {
+                Paths = _node.Paths,
+                NodeName = "cp1",
+                NodeIp = "10.0.0.1",
+                Spec = proxy is null ? null : new ControlPlaneSpec { KubeProxy = proxy },
+            },
+            TestContext.Current.CancellationToken
+        );
+}
