@@ -6,6 +6,7 @@ using Cpctl.Api.Node;
 using Cpctl.Api.Node.Cri;
 using Cpctl.Api.Node.Registries;
 using Cpctl.Bootstrap.Host;
+using Cpctl.Bootstrap.Kubelets;
 using Cpctl.Bootstrap.Nodes;
 using Cpctl.Pki;
 using Cpctl.Pki.Import;
@@ -58,6 +59,11 @@ public sealed class Installation(BootstrapRecord record, Journal journal, NodePa
 
     public Polling Polling => new(Time);
 
+    /// <summary>Why images could not be pulled, by their names. Set by the kubelet phase.</summary>
+    internal IReadOnlyDictionary<string, string> PullFailures { get; set; } = new Dictionary<string, string>();
+
+    public StaticPodState Pods => new(Cri, Paths, Record.NodeName) { PullFailures = PullFailures };
+
     public Archive Archive => new(Paths, Time);
 
     /// <summary>Made by the certificates phase.</summary>
@@ -90,6 +96,9 @@ public sealed class Installation(BootstrapRecord record, Journal journal, NodePa
 
     /// <summary>True once the temporary etcd has been taken out: this node's own etcd is the cluster's.</summary>
     public bool IsHandedOver => HandOver.IsBehind(Paths, Journal);
+
+    /// <param name="pods">The beginnings of the names of the pods whose logs a failed wait quotes.</param>
+    public NodeWait Wait(params string[] pods) => new(new NodeServices(Time, Host, Paths), Cri, Polling, pods);
 
     public void Dispose() => (_api as IDisposable)?.Dispose();
 

@@ -5,6 +5,7 @@ using Cpctl.Api.Kubernetes.Resilience;
 using Cpctl.Api.Node;
 using Cpctl.Api.Node.Cri;
 using Cpctl.Bootstrap.Host;
+using Cpctl.Bootstrap.Kubelets;
 using Cpctl.Pki.Signers;
 
 namespace Cpctl.Bootstrap.Join;
@@ -30,6 +31,11 @@ public sealed class Joining(JoinInput input, NodePaths paths, IHost host, ICri c
     public JoinStaging Staging => new(Paths);
 
     public Polling Polling => new(Time);
+
+    /// <summary>Why images could not be pulled, by their names. Set by the kubelet phase.</summary>
+    internal IReadOnlyDictionary<string, string> PullFailures { get; set; } = new Dictionary<string, string>();
+
+    public StaticPodState Pods => new(Cri, Paths, Input.Node.Name) { PullFailures = PullFailures };
 
     public bool IsWorker => Input.Role == NodeRole.Worker;
 
@@ -67,6 +73,9 @@ public sealed class Joining(JoinInput input, NodePaths paths, IHost host, ICri c
         get => _identity ?? throw NotYet("signers");
         set => _identity = value;
     }
+
+    /// <param name="pods">The beginnings of the names of the pods whose logs a failed wait quotes.</param>
+    public NodeWait Wait(params string[] pods) => new(new NodeServices(Time, Host, Paths), Cri, Polling, pods);
 
     public void Dispose()
     {

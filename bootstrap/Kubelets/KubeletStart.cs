@@ -1,31 +1,42 @@
-using Cpctl.Api.Kubernetes.Resilience;
 using Cpctl.Api.Node;
+using Cpctl.Api.Node.Cri;
 using Cpctl.Bootstrap.Sequence;
 
 namespace Cpctl.Bootstrap.Kubelets;
 
-/// <summary>Has the kubelet started and waits until it runs with our configuration.</summary>
-internal static class KubeletStart
+/// <summary>
+/// Has the kubelet started, and waits until it has started a pod with our configuration. A process proves nothing: a kubelet in a crash
+/// loop has one most of the time.
+/// </summary>
+internal sealed class KubeletStart(KubeletSupervision kubelet, ICri cri, NodePaths paths, NodeWait wait)
 {
-    public static async Task EnsureAsync(
-        KubeletSupervision kubelet,
-        NodePaths paths,
-        Polling polling,
-        TimeSpan limit,
-        IPhaseProgress progress,
-        CancellationToken cancellationToken
-    )
+    private static readonly TimeSpan Limit = TimeSpan.FromMinutes(5);
+
+    public async Task EnsureAsync(IPhaseProgress progress, CancellationToken cancellationToken)
     {
         await kubelet.EnsureRunningAsync(cancellationToken);
-        await polling.UntilAsync(
-            "the kubelet to run",
-            limit,
-            _ => Task.FromResult(kubelet.Find() is null ? "waiting for the kubelet to be started by its supervisor" : null),
+        await wait.UntilAsync(
+            "the kubelet to start a pod",
+            Limit,
+            MissingAsync,
             progress.Say,
-            "Check the kubelet's log. "
+            "Correct the problem that the kubelet's log shows, then run the same command again. "
                 + $"Without systemd, your own supervisor must start the kubelet as soon as {paths.KubeletEnvironmentFile} exists: "
                 + $". {paths.KubeletEnvironmentFile}; exec kubelet $CPCTL_KUBELET_ARGS",
             cancellationToken
         );
+    }
+
+    private async Task<string?> MissingAsync(CancellationToken cancellationToken)
+    {
+        try
+        {
+            var hasPod = (await cri.ListSandboxesAsync(null, cancellationToken)).Any(pod => pod.IsReady);
+            return hasPod && kubelet.Find() is not null ? null : "waiting for the kubelet to start its first pod";
+        }
+        catch (CriException e)
+        {
+            return e.Message;
+        }
     }
 }

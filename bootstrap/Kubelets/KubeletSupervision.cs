@@ -20,6 +20,23 @@ internal sealed class KubeletSupervision(IHost host, NodePaths paths)
         MachineUnits.Shutdown,
     ];
 
+    /// <summary>A kubelet refuses to start when these files name another policy than its configuration.</summary>
+    private static readonly string[] Checkpoints = ["cpu_manager_state", "memory_manager_state"];
+
+    /// <summary>
+    /// Stops the kubelet of a package before our files are written. With kubeadm's drop-in it restarts until our configuration file
+    /// appears, and would then start our pods without our arguments. Without the drop-in it has run with default policies.
+    /// </summary>
+    /// <exception cref="CpctlException">systemd refused.</exception>
+    public async Task StopPackagedAsync(CancellationToken cancellationToken)
+    {
+        if (!host.HasSystemd || !KubeletUnits.HasKubelet(paths))
+            return;
+        await SystemctlAsync(["stop", KubeletUnits.Kubelet], cancellationToken);
+        foreach (var checkpoint in Checkpoints.Select(name => Path.Combine(paths.KubeletDirectory, name)).Where(File.Exists))
+            File.Delete(checkpoint);
+    }
+
     /// <exception cref="CpctlException">systemd refused.</exception>
     public async Task EnsureRunningAsync(CancellationToken cancellationToken)
     {

@@ -1,5 +1,6 @@
 using Cpctl.Api.Node;
 using Cpctl.Api.Node.Cri;
+using Cpctl.StaticPods.Rendering;
 
 namespace Cpctl.Bootstrap.Kubelets;
 
@@ -9,6 +10,9 @@ namespace Cpctl.Bootstrap.Kubelets;
 public sealed class StaticPodState(ICri cri, NodePaths paths, string nodeName)
 {
     private const int LogLines = 10;
+
+    /// <summary>Why images could not be pulled before the kubelet started, by their names.</summary>
+    public IReadOnlyDictionary<string, string> PullFailures { get; init; } = new Dictionary<string, string>();
 
     /// <summary>
     /// One clause about the pod, as in "bootstrap-etcd: its container runs"; quotes the last log lines of a container that ended.
@@ -20,7 +24,7 @@ public sealed class StaticPodState(ICri cri, NodePaths paths, string nodeName)
             var containers = await ContainersAsync(podName, cancellationToken);
             return containers.MaxBy(container => container.CreatedAt) is { } newest
                 ? $"{podName}: {await DescribeAsync(newest, cancellationToken)}"
-                : $"{podName}: the kubelet has not started it yet";
+                : $"{podName}: {await MissingImageAsync(podName, cancellationToken) ?? "the kubelet has not started it yet"}";
         }
         catch (CriException e)
         {
@@ -37,6 +41,34 @@ public sealed class StaticPodState(ICri cri, NodePaths paths, string nodeName)
     private Task<IReadOnlyList<CriContainer>> ContainersAsync(string podName, CancellationToken cancellationToken) =>
         cri.ListContainersAsync(null, new Dictionary<string, string> { [CriLabels.PodName] = $"{podName}-{nodeName}" }, cancellationToken);
 
+    /// <summary>The runtime is asked for the name in the manifest, as the kubelet does: an image with the same tag is not enough.</summary>
+    private async Task<string?> MissingImageAsync(string podName, CancellationToken cancellationToken)
+    {
+        foreach (var image in ImagesOf(podName))
+        {
+            if (await cri.TryGetImageAsync(image, cancellationToken) is not null)
+                continue;
+            return PullFailures.TryGetValue(image, out var failure)
+                ? $"its image {image} is not on this node, and can't be pulled: {failure}"
+                : $"its image {image} is not on this node; the kubelet has to pull it";
+        }
+
+        return null;
+    }
+
+    private IReadOnlyList<string> ImagesOf(string podName)
+    {
+        try
+        {
+            return Images.InManifest(File.ReadAllText(paths.Manifest(podName)));
+        }
+        catch (Exception e) when (e is IOException or InvalidDataException)
+        {
+            // The agent may have replaced the manifest.
+            return [];
+        }
+    }
+
     private async Task<string> DescribeAsync(CriContainer container, CancellationToken cancellationToken)
     {
         if (container.State != CriContainerState.Exited)
@@ -48,6 +80,10 @@ public sealed class StaticPodState(ICri cri, NodePaths paths, string nodeName)
         // It was stopped: what it said then would hide what is worth reading.
         if (status.ExitCode == 0)
             return "exited; the kubelet has not restarted it yet";
+
+        // containerd reports this for a container that it no longer finds. Its log is that of the run before.
+        if (status is { ExitCode: 255, Reason: "Unknown" })
+            return "ended when the machine or its container runtime stopped; the kubelet has not restarted it yet";
         var lines = ContainerLog.ReadLastLines(paths.At(status.LogPath), LogLines);
         var log = lines.Count == 0 ? "" : "; its last log lines:\n" + string.Join('\n', lines);
         return $"exited with code {status.ExitCode} after {container.Attempt} restarts{log}";

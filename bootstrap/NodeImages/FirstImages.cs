@@ -17,11 +17,18 @@ internal sealed class FirstImages(IHost host, ICri cri, NodePaths paths)
     /// <param name="images">Images of the first pods.</param>
     /// <param name="progress">Told what is pulled, and what can't be.</param>
     /// <param name="cancellationToken">Ends the pull.</param>
+    /// <returns>Why images could not be pulled, by their names.</returns>
     /// <exception cref="CpctlException">Failed (1): there can be no pods, as the sandbox image can't be pulled.</exception>
-    public async Task PullAsync(string? pause, IEnumerable<string> images, IPhaseProgress progress, CancellationToken cancellationToken)
+    public async Task<IReadOnlyDictionary<string, string>> PullAsync(
+        string? pause,
+        IEnumerable<string> images,
+        IPhaseProgress progress,
+        CancellationToken cancellationToken
+    )
     {
         var puller = new ImagePuller(cri, paths.RegistryCredentialsFile);
         var sandbox = await ContainerdDump.SandboxImageAsync(host, cri, paths, cancellationToken) ?? pause;
+        var failures = new Dictionary<string, string>(StringComparer.Ordinal);
         string[] first = sandbox is null ? [] : [sandbox];
         foreach (var image in first.Concat(images).Distinct(StringComparer.Ordinal))
         {
@@ -38,7 +45,8 @@ internal sealed class FirstImages(IHost host, ICri cri, NodePaths paths)
                     ExitCode.Failed,
                     $"{image} can't be pulled, and containerd makes every pod's sandbox of it",
                     e.Message,
-                    $"Then run the same command again. Credentials for registries belong in {paths.RegistryCredentialsFile}.",
+                    "Provide it, or name an image that the machine has as the sandbox image in containerd's configuration. "
+                        + $"Then run the same command again. Credentials for registries belong in {paths.RegistryCredentialsFile}.",
                     e
                 );
             }
@@ -46,7 +54,10 @@ internal sealed class FirstImages(IHost host, ICri cri, NodePaths paths)
             {
                 // The kubelet may know a credential provider, and tries again.
                 progress.Warn($"{image} can't be pulled yet: {e.Message}");
+                failures[image] = e.Message;
             }
         }
+
+        return failures;
     }
 }

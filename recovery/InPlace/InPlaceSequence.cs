@@ -29,7 +29,7 @@ internal sealed class InPlaceSequence(NodeServices services, ICri cri, NodeEtcdA
         progress.Begin(InPlacePhaseNames.Preflight);
         journal.Append(InPlacePhaseNames.Preflight, null, JournalState.Done, $"in place, from {order.Record.Backup}");
         progress.End(InPlacePhaseNames.Preflight);
-        var recovery = new RecoveryWork(order.Record.Token, node, journal, services.Paths, cri, services.Time);
+        var recovery = new RecoveryWork(order.Record.Token, node, journal, services.Paths, services.Host, cri, services.Time);
         var rejoin = new RejoinPhase(etcd.Pool, node.Ip, order.Record.Others, services.Time);
         await new PhaseRunner(journal, progress).RunAsync(
             [

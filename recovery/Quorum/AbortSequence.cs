@@ -22,7 +22,7 @@ internal sealed class AbortSequence(NodeServices services, NodeIdentity node, IU
     {
         using var cri = new CriClient(services.Paths.RuntimeSocket, services.Time);
         using var journal = new Journal(services.Paths.RecoveryJournal, services.Time);
-        var recovery = new RecoveryWork(token, node, journal, services.Paths, cri, services.Time);
+        var recovery = new RecoveryWork(token, node, journal, services.Paths, services.Host, cri, services.Time);
         return await dialog.ShowAsync(
             [AbortPhase.Name],
             async progress =>

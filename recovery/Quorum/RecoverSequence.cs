@@ -24,7 +24,7 @@ internal sealed class RecoverSequence(NodeServices services, ICri cri, Situation
     )
     {
         using var journal = new Journal(services.Paths.RecoveryJournal, services.Time);
-        var recovery = new RecoveryWork(record.Token, node, journal, services.Paths, cri, services.Time);
+        var recovery = new RecoveryWork(record.Token, node, journal, services.Paths, services.Host, cri, services.Time);
         await new PhaseRunner(journal, progress).RunAsync(
             [
                 new PreflightPhase(recovery, record, CheckAsync),

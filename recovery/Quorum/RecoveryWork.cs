@@ -2,6 +2,7 @@ using Cpctl.Api.Contract;
 using Cpctl.Api.Kubernetes.Resilience;
 using Cpctl.Api.Node;
 using Cpctl.Api.Node.Cri;
+using Cpctl.Bootstrap.Host;
 using Cpctl.Bootstrap.Kubelets;
 using Cpctl.Bootstrap.Members;
 using Cpctl.Etcd.Client;
@@ -12,7 +13,15 @@ namespace Cpctl.Recovery.Quorum;
 
 /// <summary>What the phases share of whatever puts another etcd in the place of a node's own.</summary>
 /// <param name="token">The new cluster's, random.</param>
-internal sealed class RecoveryWork(string token, NodeIdentity node, Journal journal, NodePaths paths, ICri cri, TimeProvider time)
+internal sealed class RecoveryWork(
+    string token,
+    NodeIdentity node,
+    Journal journal,
+    NodePaths paths,
+    IHost host,
+    ICri cri,
+    TimeProvider time
+)
 {
     public NodeIdentity Node { get; } = node;
 
@@ -36,6 +45,9 @@ internal sealed class RecoveryWork(string token, NodeIdentity node, Journal jour
     public StaticPodState Pods => new(Cri, Paths, Node.Name);
 
     public PodStop Stop => new(Cri, Node.Name, Polling);
+
+    /// <param name="pods">The beginnings of the names of the pods whose logs a failed wait quotes.</param>
+    public NodeWait Wait(params string[] pods) => new(new NodeServices(Time, host, Paths), Cri, Polling, pods);
 
     /// <summary>Before the node's data is moved.</summary>
     /// <exception cref="CpctlException">Failed (1): an etcd uses it.</exception>

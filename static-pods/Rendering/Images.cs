@@ -50,6 +50,10 @@ public static class Images
             ? ManifestFacts.Read(manifest.Text).Images.FirstOrDefault(image => image.Length > 0)
             : null;
 
+    /// <summary>The images that a pod's manifest names.</summary>
+    /// <exception cref="InvalidDataException">The text is no pod's manifest.</exception>
+    public static IReadOnlyList<string> InManifest(string manifest) => ManifestFacts.Read(manifest).Images;
+
     /// <summary>Every image a control-plane node needs, each once: what is pulled before anything is changed.</summary>
     public static IReadOnlyList<string> All(ControlPlaneSpec spec, ClusterFacts facts) =>
         [

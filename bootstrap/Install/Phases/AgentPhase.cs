@@ -1,5 +1,3 @@
-using Cpctl.Api.Kubernetes.Resilience;
-using Cpctl.Bootstrap.Kubelets;
 using Cpctl.Bootstrap.Sequence;
 using Cpctl.StaticPods.Rendering;
 
@@ -14,18 +12,19 @@ public sealed class AgentPhase(Installation installation) : IPhase
 
     public async Task RunAsync(IPhaseProgress progress, CancellationToken cancellationToken)
     {
-        var pods = new StaticPodState(installation.Cri, installation.Paths, installation.Record.NodeName);
         var podName = StaticPod.Agent.PodName(installation.Revision.ComponentRevisions[ComponentNames.Agent]);
-        await installation.Polling.UntilAsync(
-            "the agent to report",
-            Limit,
-            async token =>
-                await installation.NodeObjectAsync(token) is { Status.AgentVersion: not null }
-                    ? null
-                    : await pods.DescribeAsync(podName, token),
-            progress.Say,
-            "Correct the problem that its log shows, then run the same command again.",
-            cancellationToken
-        );
+        await installation
+            .Wait(ComponentNames.Agent)
+            .UntilAsync(
+                "the agent to report",
+                Limit,
+                async token =>
+                    await installation.NodeObjectAsync(token) is { Status.AgentVersion: not null }
+                        ? null
+                        : await installation.Pods.DescribeAsync(podName, token),
+                progress.Say,
+                "Correct the problem that its log shows, then run the same command again.",
+                cancellationToken
+            );
     }
 }

@@ -1,5 +1,3 @@
-using Cpctl.Api.Kubernetes.Resilience;
-using Cpctl.Bootstrap.Kubelets;
 using Cpctl.Bootstrap.Sequence;
 using Cpctl.StaticPods.Agent.Slots;
 using Cpctl.StaticPods.Rendering;
@@ -28,17 +26,18 @@ public sealed class ApiServerPhase(Installation installation, IApiServerSlots sl
         }
 
         installation.Api = LocalApi.Connect(installation.Paths, installation.Time);
-        var pod = new StaticPodState(installation.Cri, installation.Paths, installation.Record.NodeName);
-        await installation.Polling.UntilAsync(
-            "the API server to be ready",
-            Limit,
-            async token =>
-                await LocalApi.FaultForAdministratorAsync(installation.Api, token) is not { } fault ? null
-                : installation.IsHandedOver ? fault
-                : await pod.DescribeAsync(podName, token),
-            progress.Say,
-            "Correct the problem that its log shows, then run the same command again.",
-            cancellationToken
-        );
+        await installation
+            .Wait(ComponentNames.ApiServer)
+            .UntilAsync(
+                "the API server to be ready",
+                Limit,
+                async token =>
+                    await LocalApi.FaultForAdministratorAsync(installation.Api, token) is not { } fault ? null
+                    : installation.IsHandedOver ? fault
+                    : await installation.Pods.DescribeAsync(podName, token),
+                progress.Say,
+                "Correct the problem that its log shows, then run the same command again.",
+                cancellationToken
+            );
     }
 }

@@ -1,6 +1,6 @@
-using Cpctl.Api.Kubernetes.Resilience;
 using Cpctl.Bootstrap.Install.Endpoint;
 using Cpctl.Bootstrap.Sequence;
+using Cpctl.StaticPods.Rendering;
 
 namespace Cpctl.Bootstrap.Install.Phases;
 
@@ -13,14 +13,16 @@ public sealed class DonePhase(Installation installation, EndpointGuard guard) : 
 
     public async Task RunAsync(IPhaseProgress progress, CancellationToken cancellationToken)
     {
-        await installation.Polling.UntilAsync(
-            "the API server to be ready",
-            Limit,
-            token => LocalApi.FaultAsync(installation.Api, token),
-            progress.Say,
-            "Check `cpctl status`.",
-            cancellationToken
-        );
+        await installation
+            .Wait(ComponentNames.ApiServer)
+            .UntilAsync(
+                "the API server to be ready",
+                Limit,
+                token => LocalApi.FaultAsync(installation.Api, token),
+                progress.Say,
+                "Check `cpctl status`.",
+                cancellationToken
+            );
         await guard.RefuseRivalAsync(progress.Say, cancellationToken);
     }
 }

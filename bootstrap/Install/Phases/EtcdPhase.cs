@@ -1,8 +1,7 @@
-using Cpctl.Api.Kubernetes.Resilience;
 using Cpctl.Api.Node;
-using Cpctl.Bootstrap.Kubelets;
 using Cpctl.Bootstrap.Sequence;
 using Cpctl.Etcd.Client;
+using Cpctl.StaticPods.Rendering;
 
 namespace Cpctl.Bootstrap.Install.Phases;
 
@@ -19,24 +18,25 @@ public sealed class EtcdPhase(Installation installation) : IPhase
         // watches, and the record of the hand-over is written only after that.
         using var temporary = EtcdConnection.Connect(new Uri(TemporaryEtcd.ClientUrl(installation.Node)), installation.Paths);
         using var own = EtcdConnection.Connect(EtcdConnection.LocalUrl, installation.Paths);
-        var pod = new StaticPodState(installation.Cri, installation.Paths, installation.Record.NodeName);
-        await installation.Polling.UntilAsync(
-            "etcd to serve",
-            Limit,
-            async token =>
-            {
-                if (!installation.IsHandedOver && await EtcdConnection.FaultAsync(temporary.Member, token) is null)
-                    return null;
-                if (await EtcdConnection.FaultAsync(own.Member, token) is null)
-                    return null;
-                return installation.IsHandedOver
-                    ? $"etcd at {EtcdConnection.LocalUrl} does not serve yet"
-                    : await pod.DescribeAsync(TemporaryEtcd.PodName, token);
-            },
-            progress.Say,
-            "Correct the problem that its log shows, then run the same command again.",
-            cancellationToken
-        );
+        await installation
+            .Wait(TemporaryEtcd.PodName, ComponentNames.Etcd)
+            .UntilAsync(
+                "etcd to serve",
+                Limit,
+                async token =>
+                {
+                    if (!installation.IsHandedOver && await EtcdConnection.FaultAsync(temporary.Member, token) is null)
+                        return null;
+                    if (await EtcdConnection.FaultAsync(own.Member, token) is null)
+                        return null;
+                    return installation.IsHandedOver
+                        ? $"etcd at {EtcdConnection.LocalUrl} does not serve yet"
+                        : await installation.Pods.DescribeAsync(TemporaryEtcd.PodName, token);
+                },
+                progress.Say,
+                "Correct the problem that its log shows, then run the same command again.",
+                cancellationToken
+            );
         if (installation is { IsHandedOver: false, Record.Restored: null } && !File.Exists(installation.Paths.MembershipFile))
             await AddOwnMemberAsync(temporary.Member, cancellationToken);
     }

@@ -1,7 +1,7 @@
-using Cpctl.Api.Kubernetes.Resilience;
 using Cpctl.Api.Node.Cri;
 using Cpctl.Bootstrap.Sequence;
 using Cpctl.StaticPods.Agent.Etcd;
+using Cpctl.StaticPods.Rendering;
 
 namespace Cpctl.Bootstrap.Install.Phases;
 
@@ -18,15 +18,17 @@ public sealed class HandOverPhase(Installation installation) : IPhase
     public Task RunAsync(IPhaseProgress progress, CancellationToken cancellationToken)
     {
         var remains = new BootstrapLeftovers(installation.Paths, installation.Identity, installation.Cri, installation.Time);
-        return installation.Polling.UntilAsync(
-            "the temporary etcd member to leave",
-            Limit,
-            token => MissingAsync(remains, token),
-            progress.Say,
-            "The operator removes it as soon as the node's own member serves. "
-                + "Check the operator's log and `cpctl status`, then run the same command again to continue.",
-            cancellationToken
-        );
+        return installation
+            .Wait(ComponentNames.Operator)
+            .UntilAsync(
+                "the temporary etcd member to leave",
+                Limit,
+                token => MissingAsync(remains, token),
+                progress.Say,
+                "The operator removes it as soon as the node's own member serves. "
+                    + "Check the operator's log and `cpctl status`, then run the same command again to continue.",
+                cancellationToken
+            );
     }
 
     private static async Task<string?> MissingAsync(BootstrapLeftovers remains, CancellationToken cancellationToken)

@@ -1,5 +1,4 @@
 using Cpctl.Api.Contract.Resources;
-using Cpctl.Api.Kubernetes.Resilience;
 using Cpctl.Api.Node;
 using Cpctl.Api.Node.Registries;
 using Cpctl.Bootstrap.Kubelets;
@@ -20,8 +19,6 @@ namespace Cpctl.Bootstrap.Install.Phases;
 /// </summary>
 public sealed class KubeletPhase(Installation installation) : IPhase
 {
-    private static readonly TimeSpan Limit = TimeSpan.FromMinutes(2);
-
     public string Name => PhaseNames.Kubelet;
 
     public async Task RunAsync(IPhaseProgress progress, CancellationToken cancellationToken)
@@ -42,17 +39,20 @@ public sealed class KubeletPhase(Installation installation) : IPhase
         if (new RegistryHosts(paths, installation.Time).Apply(spec.Registries).Problem is { } problem)
             progress.Warn(problem);
         var facts = new ClusterFacts(installation.Identity.ClusterId, installation.Endpoint, spec.Images.Cpctl!);
-        await new FirstImages(installation.Host, installation.Cri, paths).PullAsync(
+        installation.PullFailures = await new FirstImages(installation.Host, installation.Cri, paths).PullAsync(
             spec.Images.Pause,
             Images.All(spec, facts),
             progress,
             cancellationToken
         );
 
+        var kubelet = new KubeletSupervision(installation.Host, installation.Paths);
+
         // Once: as soon as they are there the agent may have gone on with them, and what it took away must not come back.
         if (!installation.Journal.IsDone(Name, FirstNodeFiles.Step))
         {
             progress.Say("manifests and configuration");
+            await kubelet.StopPackagedAsync(cancellationToken);
             // The agent would start the operator, too, which a restored cluster must not have yet.
             if (installation.Record.Restored is null)
                 FirstRevision.Assign(files.Revision, FirstNodeFiles.SlotPort, installation.Identity, paths);
@@ -68,14 +68,7 @@ public sealed class KubeletPhase(Installation installation) : IPhase
             );
         }
 
-        await KubeletStart.EnsureAsync(
-            new KubeletSupervision(installation.Host, installation.Paths),
-            installation.Paths,
-            installation.Polling,
-            Limit,
-            progress,
-            cancellationToken
-        );
+        await new KubeletStart(kubelet, installation.Cri, installation.Paths, installation.Wait()).EnsureAsync(progress, cancellationToken);
     }
 
     /// <summary>

@@ -1,7 +1,7 @@
 using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Resources;
-using Cpctl.Api.Kubernetes.Resilience;
 using Cpctl.Bootstrap.Sequence;
+using Cpctl.StaticPods.Rendering;
 
 namespace Cpctl.Bootstrap.Install.Phases;
 
@@ -16,14 +16,16 @@ public sealed class RevisionPhase(Installation installation) : IPhase
     public string Name => PhaseNames.Revision;
 
     public Task RunAsync(IPhaseProgress progress, CancellationToken cancellationToken) =>
-        installation.Polling.UntilAsync(
-            $"the agent to apply revision {installation.Revision.Number}",
-            Limit,
-            async token => Missing(await installation.NodeObjectAsync(token)),
-            progress.Say,
-            "Check `cpctl status`, then run the same command again to continue.",
-            cancellationToken
-        );
+        installation
+            .Wait(ComponentNames.Agent, ComponentNames.Operator)
+            .UntilAsync(
+                $"the agent to apply revision {installation.Revision.Number}",
+                Limit,
+                async token => Missing(await installation.NodeObjectAsync(token)),
+                progress.Say,
+                "Check `cpctl status`, then run the same command again to continue.",
+                cancellationToken
+            );
 
     /// <summary>Null when a revision is in force on the node, else how far it is.</summary>
     /// <exception cref="CpctlException">The agent gave revision 1 up.</exception>
@@ -44,8 +46,14 @@ public sealed class RevisionPhase(Installation installation) : IPhase
             );
         }
 
-        var waiting = status.Components.Where(component => !component.Ready).Select(component => component.Name).ToList();
-        return (status.Phase ?? "the agent has not started yet")
-            + (waiting.Count == 0 ? "" : $"; not ready yet: {string.Join(", ", waiting)}");
+        if (status.Phase is null)
+            return "the agent has not started yet";
+        var waiting = status
+            .Components.Where(component => !component.Ready || component.Message is { Length: > 0 })
+            .Select(component => $"{component.Name}: {(component.Message is { Length: > 0 } message ? message : "not ready")}")
+            .ToList();
+        return waiting.Count == 0
+            ? $"the agent has not committed the revision yet, and reports no unready component (phase {status.Phase})"
+            : $"the agent waits for {string.Join("; ", waiting)}";
     }
 }

@@ -1,8 +1,9 @@
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Kubernetes;
-using Cpctl.Api.Kubernetes.Resilience;
+using Cpctl.Api.Node;
 using Cpctl.Bootstrap.Sequence;
 using Cpctl.StaticPods.Agent.LocalApi;
+using Cpctl.StaticPods.Rendering;
 
 namespace Cpctl.Bootstrap.Join.Phases;
 
@@ -16,12 +17,23 @@ internal sealed class AgentPhase(Joining joining) : IPhase
     public string Name => JoinPhaseNames.Agent;
 
     public Task RunAsync(IPhaseProgress progress, CancellationToken cancellationToken) =>
-        joining.Polling.UntilAsync(
-            "the agent to report",
-            Limit,
-            async token => joining.IsWorker ? await LocalAsync(token) : await ReportedAsync(token),
-            progress.Say,
-            "Check the log of the cpctl-agent pod (crictl logs), then run the same command again.",
+        joining
+            .Wait(ComponentNames.Agent)
+            .UntilAsync(
+                "the agent to report",
+                Limit,
+                async token => joining.IsWorker ? await LocalAsync(token) : await ReportedAsync(token),
+                progress.Say,
+                "Correct the problem that is shown, then run the same command again.",
+                cancellationToken
+            );
+
+    private Task<string> PodAsync(CancellationToken cancellationToken) =>
+        joining.Pods.DescribeAsync(
+            ManifestFolder
+                .Files(joining.Paths)
+                .Select(file => Path.GetFileNameWithoutExtension(file))
+                .LastOrDefault(pod => pod.StartsWith(ComponentNames.Agent, StringComparison.Ordinal), ComponentNames.Agent),
             cancellationToken
         );
 
@@ -35,7 +47,7 @@ internal sealed class AgentPhase(Joining joining) : IPhase
         }
         catch (Cpctl.Api.Contract.CpctlException)
         {
-            return "waiting for the kubelet to start the agent";
+            return await PodAsync(cancellationToken);
         }
     }
 
@@ -44,7 +56,7 @@ internal sealed class AgentPhase(Joining joining) : IPhase
         try
         {
             var node = await joining.Api.TryGetAsync(ResourceTypes.ControlPlaneNodes, null, joining.Input.Node.Name, cancellationToken);
-            return node?.Status?.AgentVersion is null ? "waiting for the kubelet to start the agent" : null;
+            return node?.Status?.AgentVersion is null ? await PodAsync(cancellationToken) : null;
         }
         catch (Exception e) when (e is KubernetesTransportException or KubernetesApiException)
         {

@@ -1,7 +1,7 @@
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Kubernetes;
-using Cpctl.Api.Kubernetes.Resilience;
 using Cpctl.Bootstrap.Sequence;
+using Cpctl.StaticPods.Rendering;
 
 namespace Cpctl.Bootstrap.Join.Phases;
 
@@ -13,14 +13,16 @@ internal sealed class DonePhase(Joining joining) : IPhase
     public string Name => JoinPhaseNames.Done;
 
     public Task RunAsync(IPhaseProgress progress, CancellationToken cancellationToken) =>
-        joining.Polling.UntilAsync(
-            "the cluster to include this node",
-            Limit,
-            MissingAsync,
-            progress.Say,
-            "Check `cpctl status`, then run the same command again to continue.",
-            cancellationToken
-        );
+        joining
+            .Wait(ComponentNames.Agent)
+            .UntilAsync(
+                "the cluster to include this node",
+                Limit,
+                MissingAsync,
+                progress.Say,
+                "Check `cpctl status`, then run the same command again to continue.",
+                cancellationToken
+            );
 
     private async Task<string?> MissingAsync(CancellationToken cancellationToken)
     {

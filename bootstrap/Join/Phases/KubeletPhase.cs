@@ -43,17 +43,20 @@ internal sealed class KubeletPhase(Joining joining, Journal journal) : IPhase
             ReleasedImage.OfThisProgram,
             cancellationToken
         );
-        await new FirstImages(joining.Host, joining.Cri, joining.Paths).PullAsync(
+        joining.PullFailures = await new FirstImages(joining.Host, joining.Cri, joining.Paths).PullAsync(
             joining.ControlPlane.Spec.Images.Pause,
             image is null ? [] : [image],
             progress,
             cancellationToken
         );
 
+        var kubelet = new KubeletSupervision(joining.Host, joining.Paths);
+
         // Once: as soon as the agent runs, these files are its own.
         if (!journal.IsDone(Name, FilesStep))
         {
             progress.Say("manifests and configuration");
+            await kubelet.StopPackagedAsync(cancellationToken);
             var revision = joining.IsWorker ? WorkerRevision(image!) : await RevisionAsync(progress, cancellationToken);
             var files = NodePlaceholders
                 .Fill(revision, joining.Identity, AnySlot)
@@ -63,14 +66,7 @@ internal sealed class KubeletPhase(Joining joining, Journal journal) : IPhase
             journal.Append(Name, FilesStep, JournalState.Done);
         }
 
-        await KubeletStart.EnsureAsync(
-            new KubeletSupervision(joining.Host, joining.Paths),
-            joining.Paths,
-            joining.Polling,
-            Limit,
-            progress,
-            cancellationToken
-        );
+        await new KubeletStart(kubelet, joining.Cri, joining.Paths, joining.Wait()).EnsureAsync(progress, cancellationToken);
     }
 
     /// <summary>What can't be read is no obstacle: images may be here already, or need no credentials.</summary>

@@ -1,7 +1,7 @@
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Kubernetes;
-using Cpctl.Api.Kubernetes.Resilience;
 using Cpctl.Bootstrap.Sequence;
+using Cpctl.StaticPods.Rendering;
 
 namespace Cpctl.Bootstrap.Join.Phases;
 
@@ -17,14 +17,16 @@ internal sealed class RevisionPhase(Joining joining) : IPhase
         // A worker's revision is its kubelet and agent, which run already.
         if (joining.IsWorker)
             return;
-        await joining.Polling.UntilAsync(
-            "the agent to apply the node's revision",
-            Limit,
-            token => MissingAsync(token),
-            progress.Say,
-            "Check `cpctl status`, then run the same command again to continue.",
-            cancellationToken
-        );
+        await joining
+            .Wait(ComponentNames.Agent)
+            .UntilAsync(
+                "the agent to apply the node's revision",
+                Limit,
+                token => MissingAsync(token),
+                progress.Say,
+                "Check `cpctl status`, then run the same command again to continue.",
+                cancellationToken
+            );
     }
 
     private async Task<string?> MissingAsync(CancellationToken cancellationToken)

@@ -1,6 +1,5 @@
 using System.Globalization;
 using Cpctl.Api.Contract;
-using Cpctl.Api.Kubernetes.Resilience;
 using Cpctl.Api.Node;
 using Cpctl.Bootstrap.Install;
 using Cpctl.Bootstrap.Sequence;
@@ -30,20 +29,22 @@ internal sealed class FillPhase(RecoveryWork recovery, InPlaceOrder order) : IPh
         var manifests = new StoppedManifests(recovery.Paths, recovery.Files);
         manifests.PutBack(ComponentNames.Etcd);
         using var etcd = EtcdConnection.Connect(EtcdConnection.LocalUrl, recovery.Paths);
-        await recovery.Polling.UntilAsync(
-            "the new etcd to serve",
-            Limit,
-            async token =>
-                await EtcdConnection.FaultAsync(etcd.Member, token) is null
-                    ? null
-                    : await recovery.Pods.DescribeAsync(
-                        manifests.PodsOf(ComponentNames.Etcd) is [.., var pod] ? pod : ComponentNames.Etcd,
-                        token
-                    ),
-            progress.Say,
-            "Correct the problem that its log shows, then run the same command again.",
-            cancellationToken
-        );
+        await recovery
+            .Wait(ComponentNames.Etcd)
+            .UntilAsync(
+                "the new etcd to serve",
+                Limit,
+                async token =>
+                    await EtcdConnection.FaultAsync(etcd.Member, token) is null
+                        ? null
+                        : await recovery.Pods.DescribeAsync(
+                            manifests.PodsOf(ComponentNames.Etcd) is [.., var pod] ? pod : ComponentNames.Etcd,
+                            token
+                        ),
+                progress.Say,
+                "Correct the problem that its log shows, then run the same command again.",
+                cancellationToken
+            );
         try
         {
             await FillAsync(etcd.Member, PresentState.Load(recovery.Files.Present), cancellationToken);

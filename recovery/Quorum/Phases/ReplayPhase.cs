@@ -1,5 +1,4 @@
 using System.Globalization;
-using Cpctl.Api.Kubernetes.Resilience;
 using Cpctl.Api.Node;
 using Cpctl.Bootstrap.Install;
 using Cpctl.Bootstrap.Sequence;
@@ -49,28 +48,30 @@ internal sealed class ReplayPhase(RecoveryWork recovery) : IPhase
     {
         using var etcd = EtcdConnection.Connect(ReplayEtcd.ClientUrl, recovery.Paths);
         var revision = 0L;
-        await recovery.Polling.UntilAsync(
-            "etcd to read its log",
-            Limit,
-            async token =>
-            {
-                // A read through the log has everything before it applied.
-                if (await EtcdConnection.FaultAsync(etcd.Member, token) is not null)
-                    return await recovery.Pods.DescribeAsync(ReplayEtcd.PodName, token);
-                try
+        await recovery
+            .Wait(ReplayEtcd.PodName)
+            .UntilAsync(
+                "etcd to read its log",
+                Limit,
+                async token =>
                 {
-                    revision = (await etcd.Member.StatusAsync(token)).Revision;
-                    return null;
-                }
-                catch (EtcdException e)
-                {
-                    return e.Message;
-                }
-            },
-            progress.Say,
-            "Correct the problem that its log shows, then run the same command again. The node's own data is unchanged.",
-            cancellationToken
-        );
+                    // A read through the log has everything before it applied.
+                    if (await EtcdConnection.FaultAsync(etcd.Member, token) is not null)
+                        return await recovery.Pods.DescribeAsync(ReplayEtcd.PodName, token);
+                    try
+                    {
+                        revision = (await etcd.Member.StatusAsync(token)).Revision;
+                        return null;
+                    }
+                    catch (EtcdException e)
+                    {
+                        return e.Message;
+                    }
+                },
+                progress.Say,
+                "Correct the problem that its log shows, then run the same command again. The node's own data is unchanged.",
+                cancellationToken
+            );
         return revision;
     }
 }

@@ -1,4 +1,3 @@
-using Cpctl.Api.Kubernetes.Resilience;
 using Cpctl.Bootstrap.Install;
 using Cpctl.Bootstrap.Sequence;
 using Cpctl.StaticPods.Rendering;
@@ -18,18 +17,21 @@ internal sealed class StartPhase(RecoveryWork recovery) : IPhase
         manifests.PutBack();
         using var etcd = EtcdConnection.Connect(EtcdConnection.LocalUrl, recovery.Paths);
         using var api = LocalApi.Connect(recovery.Paths, recovery.Time);
-        await recovery.Polling.UntilAsync(
-            "the API server to serve",
-            Limit,
-            async token =>
-                await EtcdConnection.FaultAsync(etcd.Member, token) is not null ? await AboutAsync(manifests, ComponentNames.Etcd, token)
-                : await LocalApi.FaultAsync(api, token) is not null ? await AboutAsync(manifests, ComponentNames.ApiServer, token)
-                : null,
-            progress.Say,
-            "Correct the problem that its log shows, then run the same command again to continue. "
-                + "The agent does the remaining work even without this command.",
-            cancellationToken
-        );
+        await recovery
+            .Wait(ComponentNames.Etcd, ComponentNames.ApiServer)
+            .UntilAsync(
+                "the API server to serve",
+                Limit,
+                async token =>
+                    await EtcdConnection.FaultAsync(etcd.Member, token) is not null
+                        ? await AboutAsync(manifests, ComponentNames.Etcd, token)
+                    : await LocalApi.FaultAsync(api, token) is not null ? await AboutAsync(manifests, ComponentNames.ApiServer, token)
+                    : null,
+                progress.Say,
+                "Correct the problem that its log shows, then run the same command again to continue. "
+                    + "The agent does the remaining work even without this command.",
+                cancellationToken
+            );
     }
 
     private Task<string> AboutAsync(StoppedManifests manifests, string component, CancellationToken cancellationToken) =>

@@ -56,11 +56,11 @@ public sealed class FirstImagesTests : IDisposable
     public async Task Pull_OtherImageIsRefused_LeavesItToTheKubelet()
     {
         _cri.Refusals[Etcd] = "401 Unauthorized";
-        await PullAsync();
+        Assert.Contains("401 Unauthorized", (await PullAsync())[Etcd], StringComparison.Ordinal);
         Assert.Contains(Cpctl, _cri.Images);
     }
 
-    private Task PullAsync() =>
+    private Task<IReadOnlyDictionary<string, string>> PullAsync() =>
         new FirstImages(_host, _cri, _node.Paths).PullAsync(
             Pause,
             [Etcd, Cpctl],

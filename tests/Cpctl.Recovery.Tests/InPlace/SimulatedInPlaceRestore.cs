@@ -26,7 +26,7 @@ internal sealed class SimulatedInPlaceRestore : IDisposable
     public SimulatedInPlaceRestore()
     {
         _journal = new Journal(_node.Paths.RecoveryJournal, TimeProvider.System);
-        _recovery = new RecoveryWork("new", Identity, _journal, _node.Paths, new FakeCri(), TimeProvider.System);
+        _recovery = new RecoveryWork("new", Identity, _journal, _node.Paths, new FakeHost(), new FakeCri(), TimeProvider.System);
         Data(Path.Combine(_node.Paths.Root, "old"), Old);
         Directory.CreateDirectory(_node.Paths.EtcdDataDirectory);
         Directory.Move(Path.Combine(_node.Paths.Root, "old", "member"), Member);

@@ -21,7 +21,7 @@ internal sealed class RecoveryNode : IDisposable
         Identity = new NodeIdentity("cp1", ip, NodeRole.ControlPlane, Guid.NewGuid(), $"{ip}:1");
         Old = new FirstMember("cp1", $"https://{ip}:2380", "old");
         _journal = new Journal(_node.Paths.RecoveryJournal, TimeProvider.System);
-        Recovery = new RecoveryWork("new", Identity, _journal, _node.Paths, new FakeCri(), TimeProvider.System);
+        Recovery = new RecoveryWork("new", Identity, _journal, _node.Paths, new FakeHost(), new FakeCri(), TimeProvider.System);
         Identity.Save(_node.Paths);
         Data(_node.Paths.EtcdDataDirectory);
         MemberIdentity.First("cp1", Old.PeerUrl, 4, Old.Token).Save(_node.Paths.MembershipFile);

@@ -1,0 +1,76 @@
+using Cpctl.Api.Contract;
+using Cpctl.Api.Kubernetes.Resilience;
+using Cpctl.Api.Node.Cri;
+using Cpctl.Bootstrap.Host;
+
+namespace Cpctl.Bootstrap.Kubelets;
+
+/// <summary>
+/// Waits for something that needs this node's kubelet. A kubelet in a crash loop ends the wait early, and a wait that fails quotes the logs
+/// that can show why.
+/// </summary>
+/// <param name="pods">The beginnings of the names of the pods whose logs are quoted.</param>
+public sealed class NodeWait(NodeServices services, ICri cri, Polling polling, IReadOnlyList<string> pods)
+{
+    private const int LogLines = 10;
+
+    /// <inheritdoc cref="Polling.UntilAsync"/>
+    public async Task UntilAsync(
+        string what,
+        TimeSpan limit,
+        Func<CancellationToken, Task<string?>> look,
+        Action<string> say,
+        string remedy,
+        CancellationToken cancellationToken
+    )
+    {
+        var started = services.Time.GetUtcNow();
+        var kubelet = new KubeletWatch(services);
+        try
+        {
+            await polling.UntilAsync(
+                what,
+                limit,
+                async token =>
+                    await look(token) is not { } missing ? null
+                    : await kubelet.ProblemAsync(token) is { } problem ? $"{problem}; {missing}"
+                    : missing,
+                say,
+                remedy,
+                cancellationToken
+            );
+        }
+        catch (CpctlException e)
+        {
+            var ofRuntime = await RuntimeLogsAsync(started, cancellationToken);
+            var ofKubelet = await new UnitJournal(services.Host, KubeletUnits.Kubelet).QuoteAsync(started, cancellationToken);
+            throw new CpctlException(e.Code, e.What, string.Join('\n', ofRuntime.Concat(ofKubelet).Prepend(e.Why)), e.Remedy, e);
+        }
+    }
+
+    /// <summary>The logs of the pods, or the journal of a runtime that does not answer.</summary>
+    private async Task<IReadOnlyList<string>> RuntimeLogsAsync(DateTimeOffset since, CancellationToken cancellationToken)
+    {
+        try
+        {
+            var containers = await cri.ListContainersAsync(null, null, cancellationToken);
+            var quoted = new List<string>();
+            foreach (var pod in pods)
+            {
+                var newest = containers
+                    .Where(one => one.Labels.GetValueOrDefault(CriLabels.PodName, "").StartsWith(pod, StringComparison.Ordinal))
+                    .MaxBy(one => one.CreatedAt);
+                if (newest is null || await cri.TryGetContainerAsync(newest.Id, cancellationToken) is not { } status)
+                    continue;
+                if (ContainerLog.ReadLastLines(services.Paths.At(status.LogPath), LogLines) is { Count: > 0 } lines)
+                    quoted.AddRange(lines.Select(line => $"  {line}").Prepend($"the last lines of {pod}:"));
+            }
+
+            return quoted;
+        }
+        catch (CriException e)
+        {
+            return [e.Message, .. await new UnitJournal(services.Host, "containerd.service").QuoteAsync(since, cancellationToken)];
+        }
+    }
+}

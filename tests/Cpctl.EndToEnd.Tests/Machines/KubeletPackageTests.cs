@@ -1,0 +1,51 @@
+using Cpctl.DevCluster.Installation;
+
+namespace Cpctl.EndToEnd.Tests.Machines;
+
+/// <summary>Machines on which the unit of the kubelet's package is enabled, and fails until somebody configures it.</summary>
+[Collection(FreshNodes.Collection)]
+[Trait("Category", "Nodes")]
+public sealed class KubeletPackageTests(FreshNodes nodes)
+{
+    private const string Keep = "/etc/kubernetes/manifests/.kubelet-keep";
+    private const string Enable =
+        $"mkdir -p /etc/kubernetes/manifests; touch {Keep}; systemctl daemon-reload; systemctl enable --now kubelet";
+
+    [Fact]
+    public Task Bootstrap_KubeletInACrashLoop_FailsWithItsJournal() => nodes.WithNodesAsync(["loop1"], async added =>
+        {
+            var node = added[0];
+            await nodes.WriteConfigurationAsync(node);
+            await node.WriteFileAsync(
+                "/etc/systemd/system/kubelet.service.d/99-typo.conf",
+                "[Service]\nRestartSec=0.2\nExecStart=\nExecStart=/usr/bin/kubelet --config=/var/lib/kubelet/config.yaml --no-such-flag\n",
+                TestContext.Current.CancellationToken
+            );
+            await node.BashAsync(Enable);
+
+            var result = await node.CpctlAsync("bootstrap", "--config", ControlPlaneFile.Path);
+
+            Assert.Equal(1, result.ExitCode);
+            Assert.Contains("error: the kubelet exits again and again", result.Error, StringComparison.Ordinal);
+            Assert.Contains("unknown flag: --no-such-flag", result.Error, StringComparison.Ordinal);
+        });
+
+    [Theory]
+    [Trait("Category", "Full")]
+    [InlineData(true)]
+    [InlineData(false)]
+    public Task Bootstrap_PackagedKubeletIsEnabled_TakesItOver_AndResetLeavesThePackagesFile(bool hasKubeadm) =>
+        nodes.WithNodesAsync(["package1"], async added =>
+        {
+            var node = added[0];
+            await nodes.WriteConfigurationAsync(node);
+            if (!hasKubeadm)
+                await node.BashAsync("rm -f {/etc,/lib,/usr/lib}/systemd/system/kubelet.service.d/10-kubeadm.conf");
+            await node.BashAsync(Enable);
+
+            await node.BashAsync($"cpctl bootstrap --config {ControlPlaneFile.Path}");
+            await node.BashAsync("cpctl reset --yes");
+
+            Assert.Equal(Keep, (await node.BashAsync("find /etc/kubernetes/manifests -type f")).Trim());
+        });
+}
