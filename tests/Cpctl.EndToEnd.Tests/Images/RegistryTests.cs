@@ -46,6 +46,10 @@ public sealed class RegistryTests(FreshNodes nodes)
             );
             await second.BashAsync($"cpctl images load {Archive} | tee /var/log/tests/images-load; rm {Archive}");
             Assert.Equal(images.Select(Name), (await ListAsync(second)).Select(Name));
+
+            // The archive names the images by their tags, and the kubelet asks for a digest where a pod names one.
+            var pinned = string.Join(' ', images.Select(image => $"--also {Name(image)}@{(string?)image!["digest"]}"));
+            Assert.Equal(2 * images.Count, (await ListAsync(second, pinned)).Count);
             await FollowsAsync(first);
         });
     }
@@ -73,10 +77,10 @@ public sealed class RegistryTests(FreshNodes nodes)
     }
 
     /// <summary>All of them are there.</summary>
-    private static async Task<JsonArray> ListAsync(Node node)
+    private static async Task<JsonArray> ListAsync(Node node, string options = "")
     {
         var images = JsonNode.Parse(
-            await node.BashAsync($"cpctl images list --config {ControlPlaneFile.Path} -o json | tee /var/log/tests/images-list")
+            await node.BashAsync($"cpctl images list --config {ControlPlaneFile.Path} {options} -o json | tee /var/log/tests/images-list")
         )!["items"]!.AsArray();
         Assert.All(images, image => Assert.True((bool?)image!["present"], (string?)image["image"]));
         return images;
