@@ -1,8 +1,9 @@
+using System.Net;
 using System.Text.Json.Nodes;
 using Cpctl.Api.Contract.Resources;
-using Cpctl.Api.Contract.Text;
 using Cpctl.Api.Kubernetes;
 using Cpctl.Cli.Terminal;
+using Cpctl.Pki.Joining;
 using Cpctl.StaticPods.Status;
 
 namespace Cpctl.Cli;
@@ -15,34 +16,55 @@ internal sealed class RenewalCheck(IKubernetesClient api, CliConsole console, Ti
 {
     private static readonly TimeSpan LookAgain = TimeSpan.FromSeconds(1);
 
-    /// <summary>By this machine's clock this new needs no second look. With <see cref="Limit"/> it makes half a minute.</summary>
-    private static readonly TimeSpan Fresh = TimeSpan.FromSeconds(17);
-
+    /// <summary>Together with the age of a renewal that is no longer fresh, this makes half a minute.</summary>
     private static readonly TimeSpan Limit = TimeSpan.FromSeconds(12);
 
     /// <summary>Why the status of <paramref name="seen"/> counts for nothing, as a sentence's beginning; null when it is renewed.</summary>
     public async Task<string?> ProblemAsync(ControlPlane seen, CancellationToken cancellationToken)
     {
-        if (IsFresh(seen, time.GetUtcNow()))
+        var renewal = await RenewalAsync(seen, cancellationToken);
+        if (renewal.IsFresh(time.GetUtcNow()))
             return null;
-        await console.Error.WriteLineAsync($"{LastRenewed(seen)}; checking whether an operator renews it");
+        await console.Error.WriteLineAsync($"{renewal.Text}; checking whether an operator renews it");
         var started = time.GetTimestamp();
         while (time.GetElapsedTime(started) < Limit)
         {
             await Task.Delay(LookAgain, time, cancellationToken);
             var now = await api.TryGetAsync(ResourceTypes.ControlPlanes, null, ControlPlane.OnlyName, cancellationToken);
-            if (now is not null && Renewal(now) != Renewal(seen))
+            if (now is not null && await RenewalAsync(now, cancellationToken) is { At: not null } next && next != renewal)
                 return null;
         }
 
-        return await ExplainAsync(seen, cancellationToken);
+        return await ExplainAsync(renewal, cancellationToken);
+    }
+
+    /// <summary>The renewal of the status, or of the lease where an <see cref="EarlierOperator"/> renews nothing else.</summary>
+    public async Task<Renewal> RenewalAsync(ControlPlane seen, CancellationToken cancellationToken)
+    {
+        if (!EarlierOperator.Manages(seen))
+            return Renewal.OfStatus(seen);
+        try
+        {
+            var lease = await api.TryGetAsync(
+                ResourceTypes.Leases,
+                ClusterNames.SystemNamespace,
+                ClusterNames.OperatorLease,
+                cancellationToken
+            );
+            return Renewal.OfLease(lease?.Spec);
+        }
+        catch (KubernetesApiException e) when (e.Status == HttpStatusCode.Forbidden)
+        {
+            // The commands of that release believed the status and needed no right to read leases. Roles written for them keep working.
+            return Renewal.OfStatus(seen) with { At = time.GetUtcNow() };
+        }
     }
 
     /// <summary>Without looking for a renewal: it was found missing already.</summary>
-    public async Task<string> ExplainAsync(ControlPlane seen, CancellationToken cancellationToken)
+    public async Task<string> ExplainAsync(Renewal last, CancellationToken cancellationToken)
     {
         var told = SilentOperator.Why(await api.ListAllAsync(ResourceTypes.ControlPlaneNodes, null, null, cancellationToken));
-        return $"no operator works: {LastRenewed(seen)}; "
+        return $"no operator works: {last.Text}; "
             + $"{told}{(await RefusalAsync(cancellationToken) is { } refusal ? $"; writes are refused: {refusal}" : "")}";
     }
 
@@ -69,16 +91,4 @@ internal sealed class RenewalCheck(IKubernetesClient api, CliConsole console, Ti
             return e.Cause is null ? null : RefusalClassifier.Explain(e);
         }
     }
-
-    /// <summary>What changes when the status is renewed.</summary>
-    internal static (DateTimeOffset? At, string? By) Renewal(ControlPlane controlPlane) =>
-        (controlPlane.Status?.RenewedAt, controlPlane.Status?.RenewedBy);
-
-    internal static bool IsFresh(ControlPlane controlPlane, DateTimeOffset now) =>
-        controlPlane.Status?.RenewedAt is { } at && (now - at).Duration() < Fresh;
-
-    private static string LastRenewed(ControlPlane controlPlane) =>
-        controlPlane.Status is { RenewedAt: { } at, RenewedBy: var by }
-            ? $"the status was last renewed at {ReadableTime.Seconds(at)} by the operator on {by}"
-            : "the status has no renewal time";
 }

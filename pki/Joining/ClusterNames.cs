@@ -5,6 +5,9 @@ public static class ClusterNames
 {
     public const string SystemNamespace = "cpctl-system";
 
+    /// <summary>The Lease in <see cref="SystemNamespace"/> that the leading operator holds.</summary>
+    public const string OperatorLease = "operator";
+
     /// <summary>Where bootstrap tokens live; the API server looks nowhere else.</summary>
     public const string TokenNamespace = "kube-system";
 

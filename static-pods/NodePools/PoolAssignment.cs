@@ -38,12 +38,22 @@ public sealed class PoolAssignment(IKubernetesClient api)
     /// </summary>
     /// <param name="pool">Null for none.</param>
     /// <param name="cancellationToken">Ends the request.</param>
-    /// <exception cref="CpctlException">Bad input (2): there is no such pool.</exception>
+    /// <exception cref="CpctlException">Bad input (2): there is no such pool. Refused (3): the cluster's release has no pools.</exception>
     public async Task RequirePoolAsync(string? pool, CancellationToken cancellationToken)
     {
         if (pool is null)
             return;
-        var pools = await ClusterErrors.ExplainAsync(() => api.ListAllAsync(ResourceTypes.NodePools, null, null, cancellationToken));
+        var pools = await ClusterErrors.ExplainAsync(async () =>
+        {
+            try
+            {
+                return await api.ListAllAsync(ResourceTypes.NodePools, null, null, cancellationToken);
+            }
+            catch (KubernetesApiException e) when (e.IsNotFound)
+            {
+                throw EarlierOperator.Refusal("the cluster has no kind NodePool");
+            }
+        });
         if (pools.Any(other => other.Metadata.Name == pool))
             return;
         var existing = string.Join(", ", pools.Select(other => other.Metadata.Name));

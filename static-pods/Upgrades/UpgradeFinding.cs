@@ -11,6 +11,9 @@ public sealed record UpgradeFinding(UpgradeFindingLevel Level, string About, str
 {
     /// <summary>A kubelet of the next minor version would not start. A person may go on despite the warning; an update may not.</summary>
     internal bool StopsKubelet { get; init; }
+
+    /// <summary>The first release's name of <see cref="Remedy"/>, which programs may still read in the JSON output.</summary>
+    public string? Mend => Remedy;
 }
 
 /// <summary>What follows from a finding.</summary>

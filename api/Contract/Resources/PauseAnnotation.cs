@@ -21,9 +21,11 @@ public static class PauseAnnotation
     public static bool IsBackupPaused(ControlPlane controlPlane) =>
         controlPlane.Spec.Backup is { Paused: true } || IsSet(controlPlane, Backup);
 
-    /// <summary>What <c>cpctl rollout pause</c> and <c>resume</c> write.</summary>
+    /// <summary>What <c>cpctl rollout pause</c> and <c>resume</c> write. An <see cref="EarlierOperator"/> reads only the spec.</summary>
     public static JsonObject OfRollout(ControlPlane controlPlane, bool paused) =>
-        Patch(Rollout, "rollout", controlPlane.Spec.Rollout.Paused, paused);
+        paused && EarlierOperator.Manages(controlPlane)
+            ? new JsonObject { ["spec"] = new JsonObject { ["rollout"] = new JsonObject { ["paused"] = true } } }
+            : Patch(Rollout, "rollout", controlPlane.Spec.Rollout.Paused, paused);
 
     /// <summary>What <c>cpctl backup pause</c> and <c>resume</c> write.</summary>
     public static JsonObject OfBackup(ControlPlane controlPlane, bool paused) =>

@@ -68,7 +68,7 @@ internal static partial class OperatorProcess
         new()
         {
             Namespace = ClusterNames.SystemNamespace,
-            Name = "operator",
+            Name = ClusterNames.OperatorLease,
             Identity = $"{identity.Name}_{Guid.NewGuid():N}",
             Release = BuildInfo.Version,
             LeaseDuration = TimeSpan.FromSeconds(15),

@@ -9,8 +9,8 @@ namespace Cpctl.Cli.Rollout;
 /// </summary>
 internal sealed class RenewalsSeen(RenewalCheck check, TimeProvider time)
 {
-    private (DateTimeOffset? At, string? By)? _first;
-    private (DateTimeOffset? At, string? By) _last;
+    private Renewal? _first;
+    private Renewal? _last;
     private long _since = time.GetTimestamp();
 
     /// <returns>
@@ -18,7 +18,7 @@ internal sealed class RenewalsSeen(RenewalCheck check, TimeProvider time)
     /// </returns>
     public async Task<RolloutReport> JudgeAsync(ControlPlane seen, RolloutReport report, CancellationToken cancellationToken)
     {
-        var renewal = RenewalCheck.Renewal(seen);
+        var renewal = await check.RenewalAsync(seen, cancellationToken);
         _first ??= renewal;
         if (_last != renewal)
         {
@@ -27,9 +27,9 @@ internal sealed class RenewalsSeen(RenewalCheck check, TimeProvider time)
         }
 
         if (time.GetElapsedTime(_since) >= StatusRenewal.Limit)
-            return report with { Phase = RolloutPhase.Stalled, Reason = await check.ExplainAsync(seen, cancellationToken) };
+            return report with { Phase = RolloutPhase.Stalled, Reason = await check.ExplainAsync(renewal, cancellationToken) };
 
-        return renewal != _first || RenewalCheck.IsFresh(seen, time.GetUtcNow())
+        return (renewal.At is not null && renewal != _first) || renewal.IsFresh(time.GetUtcNow())
             ? report
             : report with
             {

@@ -32,7 +32,7 @@ internal sealed class StatusHandler(CliServices services, string? kubeconfig)
     {
         var nodes = Task.Run(() => api.ListAllAsync(ResourceTypes.ControlPlaneNodes, null, null, cancellationToken), cancellationToken);
         var controlPlane = await new RolloutObjects(api).ControlPlaneAsync(cancellationToken);
-        var isFresh = RenewalCheck.IsFresh(controlPlane, services.Time.GetUtcNow());
+        var isFresh = Renewal.OfStatus(controlPlane).IsFresh(services.Time.GetUtcNow());
         var silence = await new RenewalCheck(api, services.Console, services.Time).ProblemAsync(controlPlane, cancellationToken);
 
         // Waiting for a renewal takes seconds: the agent's first answer is old then.

@@ -135,6 +135,9 @@ internal sealed class SignersPhase(Joining joining) : IPhase
             using var key = SealingKey.LoadOrCreate(joining.Staging.Paths);
             joining.Signers = SignerSet.TryLoad(joining.Paths)
                 ?? await new SealedSigners(joining.Api).TryOpenAsync(joining.Input.Node.Name, key, joining.Authority, cancellationToken);
+            // That operator does not sign the signers, so a new node can't tell who wrote them.
+            if (joining.Signers is null && EarlierOperator.Manages(controlPlane))
+                throw EarlierOperator.Refusal("this cpctl can't join a control-plane node");
             return joining.Signers is null ? "the operator has not sealed the signers to this node yet" : null;
         }
         catch (Exception e) when (e is KubernetesTransportException or KubernetesApiException)

@@ -1,8 +1,8 @@
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Kubernetes;
+using Cpctl.Pki.Joining;
 using Cpctl.StaticPods.Agent.Execution;
 using Cpctl.StaticPods.Agent.State;
-using Cpctl.StaticPods.Revisions;
 using Microsoft.Extensions.Logging;
 
 namespace Cpctl.StaticPods.Agent.Undoing;
@@ -26,7 +26,6 @@ internal sealed class LeaderWatch(
     ILogger logger
 )
 {
-    private const string LeaseName = "operator";
     private static readonly TimeSpan Pause = TimeSpan.FromSeconds(15);
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(5);
 
@@ -93,7 +92,12 @@ internal sealed class LeaderWatch(
     {
         try
         {
-            var lease = await client.TryGetAsync(ResourceTypes.Leases, RevisionSecret.Namespace, LeaseName, cancellationToken);
+            var lease = await client.TryGetAsync(
+                ResourceTypes.Leases,
+                ClusterNames.SystemNamespace,
+                ClusterNames.OperatorLease,
+                cancellationToken
+            );
             var before = _renewed;
             _renewed = lease?.Spec?.RenewTime;
             return _renewed is not null && _renewed != before ? LeaderObservation.Renewed

@@ -28,7 +28,9 @@ public sealed class NodeRemoval(IKubernetesClient api, TimeProvider time, TextWr
     /// <exception cref="CpctlException">Bad input (2), refused (3), or it takes too long (1).</exception>
     public async Task<ExitCode> RemoveAsync(string name, bool evict, bool dryRun, bool wait, CancellationToken cancellationToken)
     {
-        var (nodes, members) = await ReadAsync(cancellationToken);
+        var (nodes, members, controlPlane) = await ReadAsync(cancellationToken);
+        if (evict && EarlierOperator.Manages(controlPlane))
+            throw EarlierOperator.Refusal($"{name} can't be evicted");
         var eviction = new EvictionWatch(api, time, output, news);
         if (evict && nodes.All(other => other.Metadata.Name != name) && await eviction.IsUnfinishedAsync(name, cancellationToken))
         {
@@ -66,7 +68,7 @@ public sealed class NodeRemoval(IKubernetesClient api, TimeProvider time, TextWr
     /// <exception cref="CpctlException">Bad input (2), refused (3), or it takes too long (1).</exception>
     public async Task<ExitCode> ReplaceAsync(string old, string next, bool dryRun, bool wait, CancellationToken cancellationToken)
     {
-        var (nodes, members) = await ReadAsync(cancellationToken);
+        var (nodes, members, _) = await ReadAsync(cancellationToken);
         NodeRequest.ToReplace(old, next, nodes, members);
         var isAlive = members.Any(member => member.Name == old && member.Healthy);
         if (dryRun)
@@ -106,7 +108,7 @@ public sealed class NodeRemoval(IKubernetesClient api, TimeProvider time, TextWr
         );
     }
 
-    private Task<(IReadOnlyList<ControlPlaneNode> Nodes, IReadOnlyList<EtcdMemberStatus> Members)> ReadAsync(
+    private Task<(IReadOnlyList<ControlPlaneNode> Nodes, IReadOnlyList<EtcdMemberStatus> Members, ControlPlane? ControlPlane)> ReadAsync(
         CancellationToken cancellationToken
     ) =>
         ClusterErrors.ExplainAsync(async () =>
@@ -114,7 +116,8 @@ public sealed class NodeRemoval(IKubernetesClient api, TimeProvider time, TextWr
             var controlPlane = await api.TryGetAsync(ResourceTypes.ControlPlanes, null, ControlPlane.OnlyName, cancellationToken);
             return (
                 await api.ListAllAsync(ResourceTypes.ControlPlaneNodes, null, null, cancellationToken),
-                controlPlane?.Status?.Etcd?.Members ?? []
+                controlPlane?.Status?.Etcd?.Members ?? [],
+                controlPlane
             );
         });
 
