@@ -15,12 +15,29 @@ namespace Cpctl.Cli.Tests.Documentation;
 [Trait("Category", "Unit")]
 public sealed partial class ConditionReferenceTests
 {
+    internal static HashSet<string> Types => [.. Constants(typeof(ConditionTypes)), .. Constants(typeof(BackupConditionTypes))];
+
+    internal static HashSet<string> ConditionReasonNames =>
+        [.. Constants(typeof(ConditionReasons)), .. Constants(typeof(BackupConditionReasons))];
+
+    internal static HashSet<string> EventReasonNames =>
+        [
+            .. Constants(typeof(EventReasons)),
+            .. Steps(typeof(MembershipStep)),
+            .. Steps(typeof(MaintenanceStep)),
+            MaintenanceReporter.ContentDiffers,
+            .. Constants(typeof(BackupEventReasons)),
+            SealedSigners.RefusedReason,
+            BreakGlassKubeconfig.EventReason,
+            .. RotationSteps.All.Append(RotationSteps.Refused).Select(step => $"Rotation{step}"),
+        ];
+
     [Fact]
     public void Conditions_Reasons_AreThoseOfTheCode()
     {
         var documented = Reasons(Repository.Read("docs/conditions.md").Split("\n## Events\n")[0]);
 
-        Assert.Equal([.. Constants(typeof(ConditionReasons)), .. Constants(typeof(BackupConditionReasons))], documented);
+        Assert.Equal(ConditionReasonNames, documented);
     }
 
     [Fact]
@@ -28,9 +45,7 @@ public sealed partial class ConditionReferenceTests
     {
         var text = Repository.Read("docs/conditions.md");
 
-        Assert.All(Constants(typeof(ConditionTypes)).Union(Constants(typeof(BackupConditionTypes))), type =>
-            Assert.Contains($"\n## {type}\n", text, StringComparison.Ordinal)
-        );
+        Assert.All(Types, type => Assert.Contains($"\n## {type}\n", text, StringComparison.Ordinal));
     }
 
     [Fact]
@@ -38,19 +53,7 @@ public sealed partial class ConditionReferenceTests
     {
         var documented = Reasons(Repository.Read("docs/conditions.md").Split("\n## Events\n")[1]);
 
-        Assert.Equal(
-            [
-                .. Constants(typeof(EventReasons)),
-                .. Steps(typeof(MembershipStep)),
-                .. Steps(typeof(MaintenanceStep)),
-                MaintenanceReporter.ContentDiffers,
-                .. Constants(typeof(BackupEventReasons)),
-                SealedSigners.RefusedReason,
-                BreakGlassKubeconfig.EventReason,
-                .. RotationSteps.All.Append(RotationSteps.Refused).Select(step => $"Rotation{step}"),
-            ],
-            documented
-        );
+        Assert.Equal(EventReasonNames, documented);
     }
 
     [Fact]

@@ -1,0 +1,129 @@
+using System.Text.Json.Nodes;
+using Cpctl.Api.Contract.Resources;
+using Cpctl.DevCluster;
+using Cpctl.DevCluster.Images;
+using Cpctl.DevCluster.Installation;
+using Cpctl.DevCluster.Nodes;
+using Cpctl.DevCluster.Processes;
+using Cpctl.EndToEnd.Tests.Recovery;
+
+namespace Cpctl.EndToEnd.Tests.Upgrades;
+
+/// <summary>A cluster that a released commit installed, and today's cpctl. The commit is built from this repository's history.</summary>
+[Collection(FreshNodes.Collection)]
+[Trait("Category", "Nodes")]
+[Trait("Category", "Full")]
+public sealed class ReleasedCommitTests(FreshNodes nodes)
+{
+    private const string Released = "/root/cpctl-released";
+    private static readonly TimeSpan Limit = TimeSpan.FromMinutes(10);
+    private static readonly string Fixtures = Path.Combine(DevPaths.Repository, "tests/Releases");
+
+    public static TheoryData<string> Commits => [.. Directory.GetDirectories(Fixtures).Select(folder => Path.GetFileName(folder))];
+
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
+
+    [Theory]
+    [MemberData(nameof(Commits))]
+    public async Task Cluster_OfAReleasedCommit_IsHealthyUpgradesAndItsBundleRestores(string commit)
+    {
+        var program = await PublishAsync(commit);
+        var image = await new ImageFactory(Log.Progress, Cancellation).CpctlImageAsync(new CpctlBinary(program, "released", commit));
+        await nodes.WithNodesAsync(["restored1"], async spare =>
+        {
+            var fresh = spare[0];
+            await nodes.WithNodesAsync(["released1"], async machines =>
+            {
+                var old = machines[0];
+                await nodes.ImportAsync(image);
+                await InstallAsync(old, commit, program, image.Name);
+                await IsHealthyAsync(old);
+                await old.KubectlAsync("create secret generic password --from-literal=value=hunter2");
+                await old.BashAsync(
+                    $"{Released} backup create -r \"$({Released} backup keygen -o {CarriedFiles.Key})\" -o {CarriedFiles.Bundle}"
+                );
+                await CarriedFiles.CarryAsync(old, fresh, CarriedFiles.Key, CarriedFiles.Bundle);
+
+                await UpgradeAsync(old);
+                await IsHealthyAsync(old);
+                Assert.Equal("hunter2", await PasswordAsync(old));
+            });
+
+            // A restore keeps the bundle's image where the machine has it. Without it, today's agent and operator take over.
+            await fresh.BashAsync($"ctr -n k8s.io images rm {image.Name}");
+            (await fresh.CpctlAsync("restore", CarriedFiles.Bundle, "--identity", CarriedFiles.Key, "--yes")).EnsureSuccess();
+            await IsHealthyAsync(fresh);
+            Assert.Equal("hunter2", await PasswordAsync(fresh));
+        });
+    }
+
+    /// <summary>Publishes the commit with its own script, once: the program stays in the cache.</summary>
+    private static async Task<string> PublishAsync(string commit)
+    {
+        var folder = Path.Combine(DevPaths.Cache, "released", commit);
+        const string script = """
+            [ ! -x "$2/cpctl" ] || exit 0
+            source=$(mktemp -d)
+            trap 'rm -rf "$source"' EXIT
+            git archive "$1" | tar -x -C "$source"
+            MSBUILDDISABLENODEREUSE=1 RunAnalyzers=false "$source/tools/binaries/publish-cpctl.sh" "$2"
+            """;
+        var publish = new Command("bash", "-eo", "pipefail", "-c", script, "publish", commit, folder)
+        {
+            WorkingDirectory = DevPaths.Repository,
+        };
+        (await publish.RunAsync(Cancellation)).EnsureSuccess();
+        return Path.Combine(folder, "cpctl");
+    }
+
+    private static async Task IsHealthyAsync(Node node)
+    {
+        await Eventually.HoldsAsync($"cpctl status calls {node.Name} healthy", Limit, async () =>
+            await node.CpctlAsync("status") is { ExitCode: not 0 } status ? status.Output + status.Error : null
+        );
+        (await node.CpctlAsync("rollout", "status", "--watch", "--timeout", "10m")).EnsureSuccess();
+    }
+
+    private static Task<string> PasswordAsync(Node node) =>
+        node.KubectlAsync("get secret password -o jsonpath='{.data.value}' | base64 -d");
+
+    private async Task InstallAsync(Node node, string commit, string program, string image)
+    {
+        var offered = await File.ReadAllTextAsync(Path.Combine(Fixtures, commit, "interface.txt"), Cancellation);
+        await nodes.WriteConfigurationAsync(node, change: file =>
+        {
+            var spec = file["spec"]!.AsObject();
+            file["apiVersion"] = OwnApi.Earlier;
+            spec["images"]!["cpctl"] = image;
+            foreach (var (name, _) in spec.ToList())
+            {
+                if (!offered.Contains($"field ControlPlane.spec.{name} ", StringComparison.Ordinal))
+                    spec.Remove(name);
+            }
+        });
+        await node.CopyInAsync(program, Released, Cancellation);
+
+        // The released commits take this file of the kubelet's package for another installation.
+        await node.BashAsync(
+            $"rm -f /etc/kubernetes/manifests/.kubelet-keep && chmod +x {Released} && {Released} bootstrap --config {ControlPlaneFile.Path}"
+        );
+    }
+
+    /// <summary>Changes one field through the API, and nothing on the node.</summary>
+    private async Task UpgradeAsync(Node node)
+    {
+        var image = nodes.Toolchain.CpctlImage!.Name;
+        await new ControlPlaneEdit(node).PatchAsync(new JsonObject { ["images"] = new JsonObject { ["cpctl"] = image } }, Cancellation);
+        await Eventually.HoldsAsync("today's operator has proved today's image", Limit, async () =>
+        {
+            var controlPlane = await node.ControlPlaneAsync();
+            var status = controlPlane["status"];
+            return
+                (string?)status?["cpctlImage"] == image
+                && (long?)status["provenGeneration"] == (long?)controlPlane["metadata"]!["generation"]
+                ? null
+                : $"{status?["conditions"]}";
+        });
+        await ControlPlaneHealth.IsWholeAsync([node]);
+    }
+}
