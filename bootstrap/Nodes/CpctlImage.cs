@@ -15,9 +15,19 @@ public static class CpctlImage
     /// <param name="released">This version's image in its registry; null in a build that is no release.</param>
     /// <param name="cancellationToken">Ends the question.</param>
     /// <exception cref="CpctlException">Bad input (2): there is none, or several that can't be told apart.</exception>
-    public static async Task<string> FindAsync(ICri cri, string version, string? released, CancellationToken cancellationToken)
+    public static Task<string> FindAsync(ICri cri, string version, string? released, CancellationToken cancellationToken) =>
+        FindOtherAsync(cri, version, released, unwanted: null, cancellationToken);
+
+    /// <summary>As <see cref="FindAsync"/>, but never <paramref name="unwanted"/>: earlier builds have the same version.</summary>
+    public static async Task<string> FindOtherAsync(
+        ICri cri,
+        string version,
+        string? released,
+        string? unwanted,
+        CancellationToken cancellationToken
+    )
     {
-        var images = await cri.ListImagesAsync(cancellationToken);
+        var images = (await cri.ListImagesAsync(cancellationToken)).Where(image => !image.Tags.Contains(unwanted, StringComparer.Ordinal));
         return Choose([.. images.SelectMany(image => image.Tags.Where(tag => IsOfVersion(tag, version)).Take(1))], version, released);
     }
 

@@ -55,7 +55,7 @@ internal sealed class RestoreRequest(IHost host, ICri cri, NodePaths paths, Spec
             throw objection;
         var spec = OnThisMachine(patch is null ? facts.ControlPlane.Spec : RestorePatch.Apply(patch, facts), facts, node);
         var image =
-            IsPatched("images.cpctl") && spec.Images.Cpctl is { } named ? named : await ImageAsync(spec.Images.Cpctl, cancellationToken);
+            IsPatched("images.cpctl") && spec.Images.Cpctl is { } named ? named : await ImageAsync(spec.Images.Cpctl, facts.ControlPlane, cancellationToken);
         var controlPlane = new ControlPlane
         {
             Metadata = new ObjectMeta { Name = ControlPlane.OnlyName },
@@ -142,14 +142,28 @@ internal sealed class RestoreRequest(IHost host, ICri cri, NodePaths paths, Spec
 
     // The image that the old cluster ran when this machine has it, else the one of the cpctl that restores; when that is not known, the old
     // one is pulled. Without a runtime preflight says so.
-    private async Task<string?> ImageAsync(string? old, CancellationToken cancellationToken)
+    private async Task<string?> ImageAsync(string? old, ControlPlane restored, CancellationToken cancellationToken)
     {
         try
         {
+            // That release's agent does not know the temporary etcd as this program starts it, and would never take over from it.
+            if (EarlierOperator.Manages(restored))
+                return await CpctlImage.FindOtherAsync(cri, BuildInfo.Version, ReleasedImage.OfThisProgram, old, cancellationToken);
             var images = await cri.ListImagesAsync(cancellationToken);
             return old is not null && images.Any(image => image.Tags.Contains(old, StringComparer.Ordinal))
                 ? old
                 : await CpctlImage.FindAsync(cri, BuildInfo.Version, ReleasedImage.OfThisProgram, cancellationToken);
+        }
+        catch (CpctlException e) when (EarlierOperator.Manages(restored))
+        {
+            throw new CpctlException(
+                ExitCode.BadInput,
+                e.What,
+                $"the backup's image, {old}, is of an earlier release whose agent can't finish this restore, "
+                    + "and this machine has no image of this cpctl, or several",
+                "Load the image of this cpctl with `cpctl images load FILE`, or set spec.images.cpctl to it with --patch.",
+                e
+            );
         }
         catch (Exception e) when (e is CriException || (e is CpctlException && old is not null))
         {

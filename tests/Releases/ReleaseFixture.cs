@@ -37,7 +37,7 @@ internal sealed class ReleaseFixture : IDisposable
 
     public static string PathOf(string commit, string file) => Path.Combine(Folder(), commit, file);
 
-    /// <summary>Fails when <paramref name="kept"/> lacks a value of <paramref name="stored"/>, or has another one. It may have more.</summary>
+    /// <summary>Fails when <paramref name="kept"/> lacks a value of <paramref name="stored"/>, or has another one.</summary>
     public static void AssertWhole(JsonNode stored, JsonNode? kept)
     {
         var lost = Values(stored, "").Except(Values(kept, ""), StringComparer.Ordinal).ToList();

@@ -11,7 +11,7 @@ using Cpctl.StaticPods.Monitoring;
 
 namespace Cpctl.Cli.Tests.EarlierReleases;
 
-/// <summary>Every name that a released commit offered to programs still exists. record.sh writes the lines that this test compares.</summary>
+/// <summary>Every name that a released commit offered to programs still exists. record.sh writes the lines.</summary>
 [Trait("Category", "Unit")]
 public sealed class ReleasedInterfaceTests
 {

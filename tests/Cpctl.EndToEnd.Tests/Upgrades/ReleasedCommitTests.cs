@@ -49,8 +49,7 @@ public sealed class ReleasedCommitTests(FreshNodes nodes)
                 Assert.Equal("hunter2", await PasswordAsync(old));
             });
 
-            // A restore keeps the bundle's image where the machine has it. Without it, today's agent and operator take over.
-            await fresh.BashAsync($"ctr -n k8s.io images rm {image.Name}");
+            // The machine has the images of both builds, and the restore must choose one that works.
             (await fresh.CpctlAsync("restore", CarriedFiles.Bundle, "--identity", CarriedFiles.Key, "--yes")).EnsureSuccess();
             await IsHealthyAsync(fresh);
             Assert.Equal("hunter2", await PasswordAsync(fresh));

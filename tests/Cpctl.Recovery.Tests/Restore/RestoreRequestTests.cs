@@ -4,6 +4,7 @@ using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Node;
+using Cpctl.Bootstrap;
 using Cpctl.Bootstrap.Install;
 using Cpctl.Bootstrap.Members;
 using Cpctl.Bootstrap.Tests;
@@ -20,6 +21,7 @@ public sealed class RestoreRequestTests : IDisposable
     private readonly TemporaryNode _node = new();
     private readonly FakeHost _host = new() { HostName = "Fresh1" };
     private string? _virtualAddress;
+    private bool _isOfFirstRelease;
     private readonly FakeCri _cri = new() { Images = { "local/cpctl:old" } };
 
     public void Dispose() => _node.Dispose();
@@ -120,6 +122,18 @@ public sealed class RestoreRequestTests : IDisposable
 
         Assert.Equal(endpoint, spec.ControlPlaneEndpoint);
         Assert.Equal(endpoint.StartsWith(address, StringComparison.Ordinal), spec.VirtualIP is not null);
+    }
+
+    [Fact]
+    public async Task Resolve_BundleOfTheFirstRelease_GetsThisProgramsImageAndNeverItsOwn()
+    {
+        _isOfFirstRelease = true;
+        _cri.Images.Add($"local/cpctl:{BuildInfo.Version}-first");
+        var refused = await Assert.ThrowsAsync<CpctlException>(() => ResolveAsync());
+        _cri.Images.Add($"local/cpctl:{BuildInfo.Version}-today");
+
+        Assert.Contains("is of an earlier release", refused.Why, StringComparison.Ordinal);
+        Assert.Equal($"local/cpctl:{BuildInfo.Version}-today", (await ResolveAsync()).Record.ControlPlane.Spec.Images.Cpctl);
     }
 
     [Theory]
@@ -245,6 +259,12 @@ public sealed class RestoreRequestTests : IDisposable
     )
     {
         var facts = Facts(epoch: 3, revision: 7, Node("cp1", NodeRoles.ControlPlane, "10.9.9.1"), Node("w1", "worker", "10.9.9.2"));
+        if (_isOfFirstRelease)
+        {
+            facts.ControlPlane.Spec.Images.Cpctl = $"local/cpctl:{BuildInfo.Version}-first";
+            facts.ControlPlane.Status!.ObservedGeneration = 1;
+        }
+
         if (_virtualAddress is { } address)
         {
             facts.ControlPlane.Spec.VirtualIP = new VirtualIPSpec { Address = address };
