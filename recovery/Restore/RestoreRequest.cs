@@ -55,7 +55,9 @@ internal sealed class RestoreRequest(IHost host, ICri cri, NodePaths paths, Spec
             throw objection;
         var spec = OnThisMachine(patch is null ? facts.ControlPlane.Spec : RestorePatch.Apply(patch, facts), facts, node);
         var image =
-            IsPatched("images.cpctl") && spec.Images.Cpctl is { } named ? named : await ImageAsync(spec.Images.Cpctl, facts.ControlPlane, cancellationToken);
+            IsPatched("images.cpctl") && spec.Images.Cpctl is { } named
+                ? named
+                : await ImageAsync(spec.Images.Cpctl, facts.ControlPlane, cancellationToken);
         var controlPlane = new ControlPlane
         {
             Metadata = new ObjectMeta { Name = ControlPlane.OnlyName },

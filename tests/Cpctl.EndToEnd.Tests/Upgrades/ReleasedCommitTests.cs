@@ -86,6 +86,12 @@ public sealed class ReleasedCommitTests(FreshNodes nodes)
     private static Task<string> PasswordAsync(Node node) =>
         node.KubectlAsync("get secret password -o jsonpath='{.data.value}' | base64 -d");
 
+    private static void RemoveLaterFields(JsonObject fields, string path, string offered)
+    {
+        foreach (var (name, _) in fields.Where(field => !offered.Contains($"field {path}.{field.Key} ", StringComparison.Ordinal)).ToList())
+            fields.Remove(name);
+    }
+
     private async Task InstallAsync(Node node, string commit, string program, string image)
     {
         var offered = await File.ReadAllTextAsync(Path.Combine(Fixtures, commit, "interface.txt"), Cancellation);
@@ -94,11 +100,8 @@ public sealed class ReleasedCommitTests(FreshNodes nodes)
             var spec = file["spec"]!.AsObject();
             file["apiVersion"] = OwnApi.Earlier;
             spec["images"]!["cpctl"] = image;
-            foreach (var (name, _) in spec.ToList())
-            {
-                if (!offered.Contains($"field ControlPlane.spec.{name} ", StringComparison.Ordinal))
-                    spec.Remove(name);
-            }
+            RemoveLaterFields(spec, "ControlPlane.spec", offered);
+            RemoveLaterFields(spec["images"]!.AsObject(), "ControlPlane.spec.images", offered);
         });
         await node.CopyInAsync(program, Released, Cancellation);
 
