@@ -2,6 +2,7 @@ using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Contract.Text;
 using Cpctl.StaticPods.Rollouts;
+using Cpctl.StaticPods.Updates.Releases;
 
 namespace Cpctl.StaticPods.Updates;
 
@@ -18,7 +19,7 @@ internal static class ReleaseTargets
             Name = release.Name,
             Kubernetes = release.Kubernetes,
             Etcd = release.Etcd,
-            Images = release.Images,
+            Images = ReleaseImage.Pins(release),
             CpctlImage = CpctlImage(release, controlPlane) ?? running.CpctlImage,
             SetAt = Rfc3339.WholeSecond(now),
         };

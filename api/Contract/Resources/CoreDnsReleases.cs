@@ -31,13 +31,18 @@ public static class CoreDnsReleases
     }
 
     /// <summary>
-    /// The image's name below a repository, as kubeadm has it: Kubernetes' own registry keeps releases after 1.7.0 in a folder, and mirrors
-    /// keep them beside the other images.
+    /// Where a repository keeps an image, as kubeadm has it. Kubernetes' own registry has CoreDNS in a folder, except the oldest release.
+    /// Every other image, and CoreDNS in a mirror, is directly below the repository.
     /// </summary>
-    public static string NameIn(string repository, string tag) =>
-        repository is "registry.k8s.io" or "k8s.gcr.io" && tag != Tags[0].Tag ? $"{Component}/{Component}" : Component;
+    /// <param name="repository">As spec.imageRepository.</param>
+    /// <param name="component">As in kube-apiserver or coredns.</param>
+    /// <param name="tag">Null if it is not known.</param>
+    public static string PathOf(string repository, string component, string? tag = null) =>
+        component == Component && repository is "registry.k8s.io" or "k8s.gcr.io" && tag != Tags[0].Tag
+            ? $"{repository}/{Component}/{Component}"
+            : $"{repository}/{component}";
 
     /// <summary>The full name of the image that belongs to a Kubernetes release.</summary>
     public static string Image(string repository, string kubernetes) =>
-        $"{repository}/{NameIn(repository, TagFor(kubernetes))}:{TagFor(kubernetes)}";
+        $"{PathOf(repository, Component, TagFor(kubernetes))}:{TagFor(kubernetes)}";
 }

@@ -48,11 +48,17 @@ public static class EffectiveSpec
                 ControllerManager = raised.Images.ControllerManager ?? Pinned("kube-controller-manager", isKubernetes, raised.Version),
                 Scheduler = raised.Images.Scheduler ?? Pinned("kube-scheduler", isKubernetes, raised.Version),
                 KubeProxy = raised.Images.KubeProxy ?? Pinned("kube-proxy", isKubernetes, raised.Version),
+                CoreDNS = raised.Images.CoreDNS ?? PinnedCoreDns(),
             },
         };
 
         string? Tag(string component, bool isTarget, string version) =>
             isTarget && DigestOf(component, target.Images) is { } digest ? version + digest : null;
+
+        string? PinnedCoreDns() =>
+            isKubernetes && DigestOf(CoreDnsReleases.Component, target.Images) is { } digest
+                ? CoreDnsReleases.Image(spec.ImageRepository, raised.Version) + digest
+                : null;
 
         string? Pinned(string component, bool isTarget, string version) =>
             Tag(component, isTarget, version) is { } tag ? $"{spec.ImageRepository}/{component}:{tag}" : null;

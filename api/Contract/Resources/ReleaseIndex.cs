@@ -37,6 +37,9 @@ public sealed record Release
     /// <summary>COMPONENT@sha256:… for each image that is pinned; the others are found by their tags.</summary>
     public IReadOnlyList<string> Images { get; set; } = [];
 
+    /// <summary>As <see cref="Images"/>, for CoreDNS: earlier operators refuse an index that names it there.</summary>
+    public IReadOnlyList<string>? AddonImages { get; set; }
+
     public IReadOnlyList<string> Channels { get; set; } = [];
 
     public DateTimeOffset? Published { get; set; }

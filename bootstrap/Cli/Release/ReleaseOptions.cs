@@ -36,7 +36,7 @@ internal sealed class ReleaseOptions
     private readonly Option<string[]> _images = Repeatable(
         "--image",
         "COMPONENT@sha256:…",
-        "Digest of the image of etcd, kube-apiserver, kube-controller-manager, kube-scheduler, kube-proxy, kubelet or cpctl. Repeatable."
+        "Digest of etcd, kube-apiserver, kube-controller-manager, kube-scheduler, kube-proxy, kubelet, coredns or cpctl. Repeatable."
     );
 
     private readonly Option<string[]> _fixes = Repeatable("--security-fix", "ID", "Vulnerability that earlier releases have. Repeatable.");

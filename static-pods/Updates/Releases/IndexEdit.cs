@@ -23,8 +23,9 @@ public sealed record IndexEdit
     public ReleaseIndex Apply(ReleaseIndex? before, DateTimeOffset now)
     {
         var releases = (before?.Releases ?? []).ToList();
-        if (Release is { } release)
+        if (Release is { } given)
         {
+            var release = ReleaseImage.WithPins(given, ReleaseImage.Pins(given));
             var at = releases.FindIndex(other => other.Name == release.Name);
             if (at < 0)
                 releases.Add(release with { Published = now });
@@ -59,11 +60,11 @@ public sealed record IndexEdit
     {
         if ((before.Kubernetes, before.Etcd, before.Cpctl) != (release.Kubernetes, release.Etcd, release.Cpctl ?? before.Cpctl))
             return release with { Published = now };
-        return release with
+        var (pins, pinsBefore) = (ReleaseImage.Pins(release), ReleaseImage.Pins(before));
+        return ReleaseImage.WithPins(release, Given(pins, pinsBefore)) with
         {
             Cpctl = before.Cpctl,
-            Published = release.Images.All(image => before.Images.Contains(image, StringComparer.Ordinal)) ? before.Published : now,
-            Images = Given(release.Images, before.Images),
+            Published = pins.All(image => pinsBefore.Contains(image, StringComparer.Ordinal)) ? before.Published : now,
             From = Given(release.From, before.From),
             SecurityFixes = Given(release.SecurityFixes, before.SecurityFixes),
             KnownFaults = Given(release.KnownFaults, before.KnownFaults),

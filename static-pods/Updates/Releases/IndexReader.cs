@@ -56,8 +56,10 @@ internal static partial class IndexReader
             : Texts(release).Any(text => text is null) ? Of("one of its lists contains null")
             : release.From.FirstOrDefault(version => !VersionRules.IsKubernetesVersion(version)) is { } from
                 ? Of($"from contains \"{from}\", which is not a version of Kubernetes")
-            : release.Images.FirstOrDefault(image => !IsImage(image)) is { } image
+            : release.Images.FirstOrDefault(image => !IsImage(image, ReleaseImage.Components)) is { } image
                 ? Of($"\"{image}\" is not an image: write COMPONENT@sha256:…, with one of {string.Join(", ", ReleaseImage.Components)}")
+            : release.AddonImages?.FirstOrDefault(image => !IsImage(image, components: null)) is { } addon
+                ? Of($"\"{addon}\" is not an image: write {CoreDnsReleases.Component}@sha256:…")
             : Pinned(release).GroupBy(name => name, StringComparer.Ordinal).FirstOrDefault(same => same.Count() > 1) is { } twice
                 ? Of($"it pins {twice.Key} twice")
             : release.Cpctl is null && Pinned(release).Contains(ReleaseImage.OfCpctl, StringComparer.Ordinal)
@@ -66,13 +68,14 @@ internal static partial class IndexReader
     }
 
     private static IEnumerable<string?> Texts(Release release) =>
-        [.. release.Images, .. release.Channels, .. release.From, .. release.SecurityFixes, .. release.KnownFaults];
+        [.. ReleaseImage.Pins(release), .. release.Channels, .. release.From, .. release.SecurityFixes, .. release.KnownFaults];
 
-    private static IEnumerable<string> Pinned(Release release) => release.Images.Select(image => image.Split('@')[0]);
+    private static IEnumerable<string> Pinned(Release release) => ReleaseImage.Pins(release).Select(image => image.Split('@')[0]);
 
-    private static bool IsImage(string image) =>
+    /// <summary>Null takes any component: a later cpctl may pin further add-ons.</summary>
+    private static bool IsImage(string image, IReadOnlyList<string>? components) =>
         image.Split('@') is [var component, var digest]
-        && ReleaseImage.Components.Contains(component, StringComparer.Ordinal)
+        && components?.Contains(component, StringComparer.Ordinal) != false
         && OciPart.IsDigest(digest);
 
     [GeneratedRegex(@"^[A-Za-z0-9][A-Za-z0-9.+-]{0,62}\z", RegexOptions.CultureInvariant, RegexTimeout.Milliseconds)]

@@ -3,7 +3,7 @@ using Cpctl.Api.Contract.Resources;
 namespace Cpctl.StaticPods.Updates.Releases;
 
 /// <summary>An image of a release. Clusters find it at spec.imageRepository/COMPONENT:TAG.</summary>
-/// <param name="Component">One of <see cref="Components"/>.</param>
+/// <param name="Component">One of <see cref="Components"/> or <see cref="Addons"/>.</param>
 /// <param name="Tag">Its version.</param>
 /// <param name="Pin">The digest that the release demands; null for whatever has the tag.</param>
 internal sealed record ReleaseImage(string Component, string Tag, string? Pin)
@@ -14,18 +14,32 @@ internal sealed record ReleaseImage(string Component, string Tag, string? Pin)
     public static IReadOnlyList<string> Components { get; } =
     ["etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler", "kube-proxy", "kubelet", OfCpctl];
 
+    /// <summary>Those that a release pins in <see cref="Release.AddonImages"/>.</summary>
+    public static IReadOnlyList<string> Addons { get; } = [CoreDnsReleases.Component];
+
     /// <summary>Many clusters run without it, so a registry need not have it.</summary>
-    public bool IsOptional => Pin is null && Component is "kube-proxy" or "kubelet";
+    public bool IsOptional => Pin is null && Component is "kube-proxy" or "kubelet" or CoreDnsReleases.Component;
+
+    /// <summary>COMPONENT@sha256:… of every image that the release pins.</summary>
+    public static IReadOnlyList<string> Pins(Release release) => [.. release.Images, .. release.AddonImages ?? []];
+
+    /// <summary>The release with each of these pins in the field where an index has it.</summary>
+    public static Release WithPins(Release release, IEnumerable<string> pins)
+    {
+        var isAddon = pins.ToLookup(pin => Addons.Contains(pin.Split('@')[0], StringComparer.Ordinal));
+        return release with { Images = [.. isAddon[false]], AddonImages = isAddon.Contains(true) ? [.. isAddon[true]] : null };
+    }
 
     public static IEnumerable<ReleaseImage> Of(Release release) =>
-        from component in Components
+        from component in Components.Concat(Addons)
         let tag = component switch
         {
             "etcd" => release.Etcd,
             OfCpctl => release.Cpctl,
+            CoreDnsReleases.Component => CoreDnsReleases.TagFor(release.Kubernetes),
             _ => release.Kubernetes,
         }
         where tag is not null
-        let pin = release.Images.FirstOrDefault(image => image.StartsWith(component + "@", StringComparison.Ordinal))
+        let pin = Pins(release).FirstOrDefault(image => image.StartsWith(component + "@", StringComparison.Ordinal))
         select new ReleaseImage(component, tag, pin?[(component.Length + 1)..]);
 }

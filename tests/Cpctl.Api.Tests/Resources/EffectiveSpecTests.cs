@@ -32,6 +32,15 @@ public sealed class EffectiveSpecTests
     }
 
     [Fact]
+    public void Of_ReleaseThatPinsCoreDns_NamesItsImageWithTheDigest() =>
+        Assert.Equal(
+            $"registry.k8s.io/coredns/coredns:v1.11.1@{Digest}",
+            EffectiveSpec
+                .Of(Spec("v1.30.2", null) with { ImageRepository = "registry.k8s.io" }, Target with { Images = [$"coredns@{Digest}"] })
+                .Images.CoreDNS
+        );
+
+    [Fact]
     public void Of_EtcdThatFollowsKubernetes_IsTheReleasesAndNotTheNextDefault() =>
         Assert.Equal("3.5.33", EffectiveSpec.Of(Spec("v1.33.1", null), new() { Kubernetes = "v1.34.0", Etcd = "3.5.33" }).EtcdVersion);
 

@@ -35,6 +35,7 @@ public sealed class ReleaseMirrorTests : IDisposable
     public async Task Publish_ThroughAnArchiveToAnotherRegistry_KeepsSignatureAndDigests()
     {
         var (cpctl, kubelet) = (_registry.AddImage("up/cpctl", "0.2.0", "cpctl"), _registry.AddImage("up/kubelet", "v1.30.2", "kubelet"));
+        var dns = _registry.AddImage("up/coredns", "v1.11.1", "coredns");
         await _folder.BuildAsync("--kubernetes v1.30.1 --etcd 3.5.31-0");
         await _folder.BuildAsync($"{Release} --cpctl 0.2.0");
         await _folder.BuildAsync($"{Release} --image-repository {Up} {Access}");
@@ -53,6 +54,8 @@ public sealed class ReleaseMirrorTests : IDisposable
             $@"kube-proxy:v1.30.2 .* left out.*\nkubelet:v1.30.2 +1 MB +yes +{kubelet}\ncpctl:0.2.0 +1 MB +yes +{cpctl}",
             verified
         );
+        Assert.Matches($"coredns:v1.11.1 +1 MB +yes +{dns}", verified);
+        Assert.Equal(dns, site.Tagged("k8s/coredns", "v1.11.1"));
         Assert.Equal(
             (cpctl, _registry.Tagged("up/etcd", "3.5.31-0")),
             (site.Tagged("k8s/cpctl", "0.2.0"), site.Tagged("k8s/etcd", "3.5.31-0"))

@@ -61,6 +61,19 @@ public sealed class IndexEditTests
         Assert.Contains(why, Assert.Throws<InvalidDataException>(() => Apply(null, release, Now)).Message, StringComparison.Ordinal);
     }
 
+    // Operators of earlier builds refuse an index whose field "images" names CoreDNS.
+    [Fact]
+    public void Apply_PinOfCoreDns_HasAFieldOfItsOwnAndIsKept()
+    {
+        var (release, pin) = (TestPublisher.Release("v1.34.3", Now), "coredns" + Digest[4..]);
+
+        var again = Assert.Single(Apply(Apply(null, release with { Images = [pin, Digest] }, Now), release, Now).Releases);
+
+        Assert.Equal([Digest], again.Images);
+        Assert.Equal([pin], again.AddonImages);
+        Assert.Contains(new ReleaseImage("coredns", "v1.12.1", Digest[5..]), ReleaseImage.Of(again));
+    }
+
     private static ReleaseIndex Apply(ReleaseIndex? before, Release release, DateTimeOffset now) =>
         new IndexEdit { Release = release, ValidFor = TimeSpan.FromDays(30) }.Apply(before, now);
 }

@@ -68,7 +68,7 @@ public sealed class IpRange
     /// <summary>The range without host bits.</summary>
     public string Normalised() => $"{AddressAt(0)}/{Prefix}";
 
-    /// <summary>The address <paramref name="index"/> places after the first. In a range that is too small, the count wraps around.</summary>
+    /// <summary>The address <paramref name="index"/> places after the first. The count wraps around in a small range.</summary>
     public IPAddress AddressAt(int index)
     {
         var bytes = (First + (index % (Last - First + 1))).ToByteArray(isUnsigned: true, isBigEndian: true);

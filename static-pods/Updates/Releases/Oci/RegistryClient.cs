@@ -1,5 +1,6 @@
 using System.Net;
 using Cpctl.Api.Contract;
+using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Node.Registries;
 
 namespace Cpctl.StaticPods.Updates.Releases.Oci;
@@ -22,7 +23,7 @@ internal sealed class RegistryClient(RemoteAccess remote, CredentialSource crede
     /// <summary>By name: a token is for one repository.</summary>
     private readonly Dictionary<string, RegistryLogin> _logins = new(StringComparer.Ordinal);
 
-    public string Describe(string name) => ImageName.Repository($"{prefix.TrimEnd('/')}/{name}");
+    public string Describe(string name) => ImageName.Repository(CoreDnsReleases.PathOf(prefix.TrimEnd('/'), name));
 
     public Task<OciManifest?> ManifestAsync(string name, string reference, CancellationToken cancellationToken) =>
         RunAsync(

@@ -40,8 +40,12 @@ internal sealed class ArchiveReader(string path) : IIndexPlace, IImageSource
             {
                 if ((string?)image?["annotations"]?[ArchiveWriter.ImageAnnotation] is not { } name)
                     continue;
-                Repository = name[..name.LastIndexOf('/')];
-                _tags[name[(Repository.Length + 1)..]] = OciPart.Read(image).Digest;
+                var (repository, tagged) = (name[..name.LastIndexOf('/')], name[(name.LastIndexOf('/') + 1)..]);
+                _tags[tagged] = OciPart.Read(image).Digest;
+
+                // CoreDNS may be in a folder below the repository.
+                if (!tagged.StartsWith(CoreDnsReleases.Component, StringComparison.Ordinal))
+                    Repository = repository;
             }
 
             Releases = ((string?)layout?["annotations"]?[ArchiveWriter.ReleasesAnnotation] ?? "").Split(

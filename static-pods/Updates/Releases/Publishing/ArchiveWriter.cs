@@ -1,6 +1,7 @@
 using System.Formats.Tar;
 using System.Text;
 using System.Text.Json.Nodes;
+using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Node;
 using Cpctl.Api.Node.Registries;
 using Cpctl.StaticPods.Updates.Releases.Oci;
@@ -68,7 +69,7 @@ internal sealed class ArchiveWriter : IImageTarget
         if (tag is not null)
         {
             // containerd finds a pinned image only by a name with the digest.
-            var repository = ImageName.Repository($"{_repository.TrimEnd('/')}/{name}");
+            var repository = ImageName.Repository(CoreDnsReleases.PathOf(_repository.TrimEnd('/'), name, tag));
             _images[$"{repository}:{tag}"] = _images[$"{repository}@{manifest.Self.Digest}"] = manifest.Self;
         }
 
