@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Net;
 using System.Net.Sockets;
+using System.Runtime.InteropServices;
 using System.Text;
 using System.Text.Json;
 
@@ -34,7 +35,7 @@ public static class TestPodProgram
         switch (arguments)
         {
             case ["serve", var run]:
-                await ServeAsync(run, output, TcpListener.Create(Port), CancellationToken.None);
+                await ServeUntilSignalAsync(run, output);
                 return 0;
             case ["probe", var run, var seconds, ..]
                 when int.TryParse(seconds, NumberStyles.None, CultureInfo.InvariantCulture, out var limit):
@@ -47,6 +48,28 @@ public static class TestPodProgram
             default:
                 await output.WriteLineAsync("usage: verify-pod serve RUN | verify-pod probe RUN SECONDS TARGET...");
                 return Usage;
+        }
+    }
+
+    /// <summary>The kernel drops a signal for the first process of a container unless that process handles it.</summary>
+    private static async Task ServeUntilSignalAsync(string run, TextWriter log)
+    {
+        using var stop = new CancellationTokenSource();
+        using var terminate = PosixSignalRegistration.Create(PosixSignal.SIGTERM, Stop);
+        using var interrupt = PosixSignalRegistration.Create(PosixSignal.SIGINT, Stop);
+        try
+        {
+            await ServeAsync(run, log, TcpListener.Create(Port), stop.Token);
+        }
+        catch (OperationCanceledException) when (stop.IsCancellationRequested)
+        {
+            // A signal is the regular end.
+        }
+
+        void Stop(PosixSignalContext signal)
+        {
+            signal.Cancel = true;
+            stop.Cancel();
         }
     }
 

@@ -52,6 +52,26 @@ public sealed class VerifyTests(SharedCluster cluster)
         }
     }
 
+    // As in a pod, the program is the first process of its namespace.
+    [Fact]
+    public async Task VerifyPod_Sigterm_EndsWithZero() =>
+        Assert.Contains(
+            "exit 0",
+            await cluster
+                .Nodes[0]
+                .BashAsync(
+                    """
+                    first='read -r pid _ < /proc/self/stat; echo $pid; exec cpctl verify-pod serve run'
+                    coproc timeout -s KILL 20 unshare --pid --net --kill-child bash -c "$first"
+                    runner=$COPROC_PID
+                    { read -r pid; read -r ready; } <&"${COPROC[0]}"
+                    kill -TERM "$pid"
+                    wait "$runner" && echo "exit 0"
+                    """
+                ),
+            StringComparison.Ordinal
+        );
+
     private static IEnumerable<JsonNode> Checks(CommandResult run) =>
         JsonNode.Parse(run.Output)!["items"]!.AsArray().Select(check => check!);
 
