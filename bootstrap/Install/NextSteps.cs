@@ -1,15 +1,22 @@
+using System.Text.Json.Nodes;
+using Cpctl.Api.Contract.Configuration;
+using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Contract.Text;
+using Cpctl.Api.Node;
 using Cpctl.Bootstrap.Join;
 using Cpctl.Pki;
+using Cpctl.StaticPods.Manifests;
 
 namespace Cpctl.Bootstrap.Install;
 
 /// <summary>What a user wants to know when the first node is up.</summary>
 public static class NextSteps
 {
-    public static string Text(Installation installation, string token)
+    public static string Text(Installation installation, string token, bool isRestored = false)
     {
         var admin = installation.Paths.OnNode(installation.Paths.AdminKubeconfig);
+        var record = installation.Record;
+        var missing = Missing(record.ControlPlane.Spec, record.Manifests, installation.Paths, isRestored);
         return TerminalLine.Of(
             $"""
 
@@ -29,20 +36,50 @@ public static class NextSteps
             Create more tokens:  cpctl token create [--worker]
             Change settings:     kubectl --kubeconfig {admin} edit controlplane cluster
             Show the state:      cpctl status
-            Test the cluster:    cpctl verify{Network(installation)}
+            Test the cluster:    cpctl verify{Paragraphs(missing)}
 
             """
         );
     }
 
-    /// <summary>
-    /// Manifests that were given are most likely the plugin's; one that is configured already may have come with the machine.
-    /// </summary>
-    private static string Network(Installation installation)
+    /// <summary>As a plain string, the line breaks would be printed as escapes.</summary>
+    internal static IndentedText Paragraphs(IEnumerable<string> texts) => new(string.Concat(texts.Select(text => $"\n\n{text}")), 0);
+
+    /// <summary>One paragraph for each thing that the cluster lacks. A restored cluster has the add-ons of its backup.</summary>
+    internal static IEnumerable<string> Missing(ControlPlaneSpec spec, IReadOnlyList<ConfigMap> manifests, NodePaths paths, bool isRestored)
     {
-        var plugins = new DirectoryInfo(installation.Paths.At("etc/cni/net.d"));
-        return installation.Record.Manifests.Count > 0 || (plugins.Exists && plugins.EnumerateFiles().Any())
-            ? ""
-            : "\n\nInstall a network plugin next: without one, nodes do not become Ready.";
+        var objects = manifests
+            .SelectMany(map => map.Data ?? new Dictionary<string, string>())
+            .SelectMany(file => ManifestText.Read(file.Key, file.Value))
+            .ToList();
+
+        // Sets whose ConfigMaps come later may hold anything.
+        var isKnown = !isRestored && spec.Manifests.Count <= manifests.Count;
+        var plugins = new DirectoryInfo(paths.At("etc/cni/net.d"));
+        if (isKnown && !objects.Exists(MayBeNetworkPlugin) && !(plugins.Exists && plugins.EnumerateFiles().Any(IsNetworkConfiguration)))
+            yield return "No network plugin: nodes do not become Ready until you install one, for example as a set of spec.manifests.";
+
+        if (isKnown && spec.Dns is null && !objects.Exists(obj => IsDnsService(obj, spec)))
+        {
+            yield return "No DNS: pods can't resolve names. To run CoreDNS:\n"
+                + $"  kubectl --kubeconfig {paths.OnNode(paths.AdminKubeconfig)} patch controlplane cluster "
+                + """--type merge -p '{"spec":{"dns":{}}}'""";
+        }
+
+        if (spec.Backup?.Schedule is null)
+            yield return "No scheduled backups: create a key with `cpctl backup keygen -o FILE`, then set spec.backup with a schedule.";
     }
+
+    /// <summary>A plugin, or the operator that installs it, has to start on a node that has no pod network yet.</summary>
+    private static bool MayBeNetworkPlugin(JsonObject obj) => Field(obj, "spec", "template", "spec", "hostNetwork") == "true";
+
+    /// <summary>containerd reads these; packages leave other files there.</summary>
+    private static bool IsNetworkConfiguration(FileInfo file) => file.Extension is ".conf" or ".conflist" or ".json";
+
+    private static bool IsDnsService(JsonObject obj, ControlPlaneSpec spec) =>
+        Field(obj, "kind") == "Service" && DnsAddresses.OfService(spec).Any(dns => dns.ToString() == Field(obj, "spec", "clusterIP"));
+
+    /// <summary>Null also where the user's manifest has another shape.</summary>
+    private static string? Field(JsonObject obj, params string[] path) =>
+        path.Aggregate((JsonNode?)obj, (node, name) => (node as JsonObject)?[name])?.ToString();
 }

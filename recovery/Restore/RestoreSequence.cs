@@ -56,7 +56,7 @@ internal sealed class RestoreSequence(NodeServices services, ICri cri)
 
         // Only now: without a record an installation that is not recorded as done could not be continued.
         BootstrapRecord.Retire(services.Paths, services.Time);
-        return NextSteps.Text(installation, objects.Token);
+        return NextSteps.Text(installation, objects.Token, isRestored: true);
     }
 
     private static IEnumerable<IPhase> TakingOver(Installation installation, EtcdMemberPool pool) =>
