@@ -3,7 +3,7 @@ using Cpctl.Api.Contract.Resources;
 namespace Cpctl.Bootstrap.Host;
 
 /// <summary>The version of the installed kubelet.</summary>
-internal static class KubeletVersion
+public static class KubeletVersion
 {
     /// <summary>
     /// Asks <c>kubelet --version</c>. Null when there is no kubelet, or it prints no version.

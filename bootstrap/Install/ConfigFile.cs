@@ -29,6 +29,14 @@ public static class ConfigFile
         CancellationToken cancellationToken
     ) => ReadAsync(file, spec => [.. RunProblems(spec), .. NewClusterProblems(spec)], cancellationToken);
 
+    /// <summary>What <see cref="ValidateAsync"/> would find in a file with this text.</summary>
+    internal static IReadOnlyList<ConfigProblem> NewClusterProblems(string text) =>
+        ClusterConfigReader.Read(text, StandardInput) switch
+        {
+            { Value.Spec: { } spec } => [.. RunProblems(spec), .. NewClusterProblems(spec)],
+            var result => result.Problems,
+        };
+
     /// <summary>The configuration of a cluster that another tool made, and that cpctl takes over.</summary>
     /// <exception cref="CpctlException">Bad input (2), as from the others.</exception>
     public static async Task<ControlPlane> ReadForeignClusterAsync(string file, CancellationToken cancellationToken) =>

@@ -1,5 +1,6 @@
 using Cpctl.Api.Contract;
 using Cpctl.Api.Node;
+using Cpctl.Cli.Terminal;
 using Cpctl.Recovery.Age;
 
 namespace Cpctl.Cli.Backup;
@@ -7,6 +8,8 @@ namespace Cpctl.Cli.Backup;
 /// <summary><c>cpctl backup keygen</c>.</summary>
 internal sealed class KeygenHandler(CliServices services)
 {
+    public const string MayBeTheOnlyKey = "the file exists and may be the only key to existing backups";
+
     /// <param name="file">Where the key goes, 0600; must not be there.</param>
     /// <returns>0. The recipient is on stdout, alone.</returns>
     /// <exception cref="CpctlException">
@@ -14,32 +17,9 @@ internal sealed class KeygenHandler(CliServices services)
     /// </exception>
     public async Task<int> RunAsync(string file)
     {
-        if (Path.Exists(file))
-        {
-            throw new CpctlException(
-                ExitCode.Refused,
-                $"{file} is not overwritten",
-                "the file exists and may be the only key to existing backups",
-                "Choose another name, or move the file first."
-            );
-        }
-
+        NewFile.RequireAbsent(file, MayBeTheOnlyKey, "Choose another name, or move the file first.");
         var identity = AgeIdentity.Create();
-        try
-        {
-            AtomicFile.Write(file, identity.ToKeyFile(services.Time.GetUtcNow()), FileModes.Secret);
-        }
-        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
-        {
-            throw new CpctlException(
-                ExitCode.BadInput,
-                $"{file} can't be written",
-                e.Message,
-                "Choose a location that you can write to.",
-                e
-            );
-        }
-
+        NewFile.Write(file, identity.ToKeyFile(services.Time.GetUtcNow()), FileModes.Secret);
         await services.Console.Error.WriteLineAsync(
             $"The key is in {file}. Store it outside the cluster: without it, nobody can open backups for this recipient."
         );

@@ -5,8 +5,9 @@ namespace Cpctl.Cli.Config;
 internal static class ConfigCommand
 {
     public static Command Create(CliServices services) =>
-        new("config", "Validate a configuration, print it with all defaults, or migrate it.")
+        new("config", "Start a configuration, validate it, print it with all defaults, or migrate it.")
         {
+            ConfigInitCommand.Create(services),
             CreateValidate(services),
             CreatePrint(services),
             CreateMigrate(services),

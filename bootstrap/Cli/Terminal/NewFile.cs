@@ -1,0 +1,34 @@
+using Cpctl.Api.Contract;
+using Cpctl.Api.Node;
+
+namespace Cpctl.Cli.Terminal;
+
+/// <summary>A file that a command creates for the user, and that must not replace another.</summary>
+internal static class NewFile
+{
+    /// <exception cref="CpctlException">Refused (3): something has this name.</exception>
+    public static void RequireAbsent(string file, string why, string remedy)
+    {
+        if (Path.Exists(file))
+            throw new CpctlException(ExitCode.Refused, $"{file} is not overwritten", why, remedy);
+    }
+
+    /// <exception cref="CpctlException">Bad input (2): the file can't be written there.</exception>
+    public static void Write(string file, string text, UnixFileMode mode)
+    {
+        try
+        {
+            AtomicFile.Write(file, text, mode);
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException or ArgumentException)
+        {
+            throw new CpctlException(
+                ExitCode.BadInput,
+                $"{file} can't be written",
+                e.Message,
+                "Choose a location that you can write to.",
+                e
+            );
+        }
+    }
+}

@@ -1,0 +1,102 @@
+using System.Text.Json.Nodes;
+using Cpctl.Api.Contract;
+using Cpctl.Api.Contract.Configuration;
+using Cpctl.Api.Contract.Resources;
+
+namespace Cpctl.Bootstrap.Install;
+
+/// <summary>The file that <c>cpctl config init</c> writes: it turns on what is off by default for existing clusters. Pure.</summary>
+/// <param name="Version">The version of Kubernetes; null until it is known.</param>
+/// <param name="Recipients">Those whose keys open the backups.</param>
+public sealed record StartingConfig(string? Version, IReadOnlyList<string> Recipients)
+{
+    private const string Head = $"""
+        # Check this file with `cpctl config validate`, and create the cluster with `cpctl bootstrap --config`.
+        # `cpctl config print` shows it with every default.
+        apiVersion: {OwnApi.Current}
+        kind: ControlPlane
+        metadata:
+          name: {ControlPlane.OnlyName}
+        spec:
+
+        """;
+
+    private const string NoEndpoint = """
+        # Clients use the first node's address. For several control-plane nodes, set one of these:
+        # virtualIP: {address: 10.0.0.10}             # a free address that the nodes share
+        # controlPlaneEndpoint: api.example.org:6443  # a load balancer
+        """;
+
+    private static readonly Dictionary<string, string> Comments = new(StringComparer.Ordinal)
+    {
+        ["version"] = "# The version of Kubernetes. Install a kubelet of this version on every machine.",
+        ["controlPlaneEndpoint"] = "# Where clients and new nodes reach the API. It must lead to port 6443 of the control-plane nodes.",
+        ["virtualIP"] = "# A free address in the nodes' network, which the control-plane nodes share.",
+        ["networking"] = "# These ranges can't change later. They must not overlap the machines' networks.",
+        ["kubeProxy"] = "# Set enabled to false if your network plugin replaces kube-proxy.",
+        ["dns"] = "# CoreDNS. It forwards other names to the nodes' resolvers, unless you add upstreams or stubDomains.",
+        ["backup"] = """
+            # Only a recipient's key opens a backup: keep the key away from the cluster. A backup stays on the node
+            # that made it: copy it elsewhere, or replace directory with s3. The schedule is cron's, in UTC.
+            """,
+    };
+
+    /// <summary>host:port of a load balancer; null for none.</summary>
+    public string? Endpoint { get; init; }
+
+    /// <summary>An address that the control-plane nodes share; null for none.</summary>
+    public string? VirtualAddress { get; init; }
+
+    /// <summary>Merged over all other settings; null for none.</summary>
+    public SpecPatch? Patch { get; init; }
+
+    /// <summary>The file, which passes <c>cpctl config validate</c>.</summary>
+    /// <exception cref="CpctlException">Bad input (2), with every problem.</exception>
+    public string Render()
+    {
+        var spec = SpecPatch.Merge(SpecPatch.Merge(target: null, Fields()), Patch?.Fields ?? []);
+        var hasEndpoint = spec.ContainsKey("controlPlaneEndpoint") || spec.ContainsKey("virtualIP");
+        var sections = spec.Select(field => Section(field.Key, field.Value)).ToList();
+        if (!hasEndpoint)
+            sections.Insert(Math.Min(1, sections.Count), Indent(NoEndpoint));
+
+        var text = Head + string.Join('\n', sections);
+        var problems = ConfigFile.NewClusterProblems(text);
+        return problems.Count == 0
+            ? text
+            : throw new CpctlException(
+                ExitCode.BadInput,
+                "these options give no valid configuration",
+                string.Join('\n', problems.Select(problem => problem with { File = null })),
+                "Correct the options or the patch, and run the command again. Nothing was written."
+            );
+    }
+
+    /// <summary>Null stands for a field that is left out.</summary>
+    private JsonObject Fields()
+    {
+        var networking = new NetworkingSpec();
+        return new JsonObject
+        {
+            ["version"] = Version,
+            ["controlPlaneEndpoint"] = Endpoint,
+            ["virtualIP"] = VirtualAddress is null ? null : new JsonObject { ["address"] = VirtualAddress },
+            ["networking"] = new JsonObject { ["podSubnet"] = networking.PodSubnet, ["serviceSubnet"] = networking.ServiceSubnet },
+            ["kubeProxy"] = new JsonObject { ["enabled"] = true },
+            ["dns"] = new JsonObject(),
+            ["backup"] = new JsonObject
+            {
+                ["schedule"] = "0 */6 * * *",
+                ["recipients"] = new JsonArray([.. Recipients.Select(recipient => (JsonNode)recipient)]),
+                ["destination"] = new JsonObject { ["directory"] = "/srv/backups" },
+            },
+        };
+    }
+
+    private static string Section(string name, JsonNode? value) =>
+        (Comments.TryGetValue(name, out var comment) ? Indent(comment) : "")
+        + Indent(Yaml.Write(new JsonObject { [name] = value?.DeepClone() }));
+
+    private static string Indent(string text) =>
+        string.Concat((text.EndsWith('\n') ? text[..^1] : text).Split('\n').Select(line => line.Length == 0 ? "\n" : $"  {line}\n"));
+}
