@@ -8,10 +8,13 @@ namespace Cpctl.Api.Contract.Resources;
 /// </summary>
 public sealed class CronSchedule
 {
-    private readonly CronExpression _expression;
+    private readonly CronExpression[] _alternatives;
     private readonly TimeZoneInfo _zone;
 
-    private CronSchedule(CronExpression expression, TimeZoneInfo zone) => (_expression, _zone) = (expression, zone);
+    private CronSchedule(CronExpression[] alternatives, TimeZoneInfo zone) => (_alternatives, _zone) = (alternatives, zone);
+
+    /// <summary>True if both day fields are restricted, so that a day counts when either of them matches.</summary>
+    public bool MatchesEitherDay => _alternatives.Length > 1;
 
     /// <param name="fields">Minute, hour, day of the month, month, day of the week.</param>
     /// <param name="timeZone">IANA name.</param>
@@ -20,7 +23,7 @@ public sealed class CronSchedule
     {
         try
         {
-            return new CronSchedule(CronExpression.Parse(fields), TimeZoneInfo.FindSystemTimeZoneById(timeZone));
+            return new CronSchedule(Alternatives(fields), TimeZoneInfo.FindSystemTimeZoneById(timeZone));
         }
         catch (CronFormatException e)
         {
@@ -37,5 +40,30 @@ public sealed class CronSchedule
     }
 
     /// <summary>The first moment after <paramref name="after"/>; null when there is none any more.</summary>
-    public DateTimeOffset? Next(DateTimeOffset after) => _expression.GetNextOccurrence(after, _zone)?.ToUniversalTime();
+    public DateTimeOffset? Next(DateTimeOffset after) =>
+        _alternatives.Min(expression => expression.GetNextOccurrence(after, _zone))?.ToUniversalTime();
+
+    /// <summary>All moments after <paramref name="after"/>, with the offset that the schedule's time zone has then.</summary>
+    public IEnumerable<DateTimeOffset> Upcoming(DateTimeOffset after)
+    {
+        for (var next = Next(after); next is { } moment; next = Next(moment))
+            yield return TimeZoneInfo.ConvertTime(moment, _zone);
+    }
+
+    /// <summary>
+    /// Cronos requires both day fields to match. Vixie cron and cronie require that only if one of them begins with a star, as */2 does;
+    /// otherwise either field is enough.
+    /// </summary>
+    private static CronExpression[] Alternatives(string fields)
+    {
+        var whole = CronExpression.Parse(fields);
+        return
+            fields.Split([' ', '\t'], StringSplitOptions.RemoveEmptyEntries) is [var minute, var hour, var day, var month, var weekday]
+            && IsRestricted(day)
+            && IsRestricted(weekday)
+            ? [CronExpression.Parse($"{minute} {hour} {day} {month} *"), CronExpression.Parse($"{minute} {hour} * {month} {weekday}")]
+            : [whole];
+    }
+
+    private static bool IsRestricted(string field) => field[0] is not ('*' or '?');
 }

@@ -21,6 +21,7 @@ internal static class ConfigCommand
             "Check a configuration for a new cluster.",
             """
             The command applies the same rules as `cpctl bootstrap --config` and reports all problems at once, each with its line.
+            For a valid file, it prints the next three times of each schedule: backups, drills and update windows.
             It needs no cluster and runs on any machine. To check a change of a running cluster, use `cpctl diff`.
             Exit codes: 0 valid, 2 the file has problems.
 

@@ -17,6 +17,8 @@ internal sealed class ConfigHandler(CliServices services)
         foreach (var note in notes)
             await services.Console.Error.WriteLineAsync($"note: {note}");
         await services.Console.Out.WriteLineAsync($"{file} is valid: Kubernetes {given.Spec.Version}, etcd {given.Spec.EtcdVersion}");
+        foreach (var line in ScheduleText.Lines(given.Spec, services.Time.GetUtcNow()))
+            await services.Console.Out.WriteLineAsync(line);
         return (int)ExitCode.Done;
     }
 

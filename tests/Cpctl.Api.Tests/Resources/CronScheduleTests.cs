@@ -17,7 +17,35 @@ public sealed class CronScheduleTests
     public void Next_OfASchedule_IsByItsOwnClock(string fields, string zone, string after, string next) =>
         Assert.Equal(At(next), CronSchedule.Parse(fields, zone).Next(At(after)));
 
+    /// <summary>The days of February 2027, which begins on a Monday.</summary>
     [Theory]
+    [InlineData("0 3 1 * 0", "1 7 14 21 28")]
+    [InlineData("30 4 1,15 * 5", "1 5 12 15 19 26")] // the example of crontab(5)
+    [InlineData("0 3 30 2 MON", "1 8 15 22")]
+    [InlineData("0 3 1-7 * 7", "1 2 3 4 5 6 7 14 21 28")]
+    [InlineData("0 3 1-31/10 * 1", "1 8 11 15 21 22")]
+    [InlineData("0 3 */10 * 1", "1")] // a field that begins with a star makes both count
+    [InlineData("0 3 */2 * 1", "1 15")]
+    [InlineData("0 3 1-7 * */7", "7")]
+    [InlineData("0 3 ? * 0", "7 14 21 28")]
+    [InlineData("0 3 * * 0#1", "7")]
+    [InlineData("0 3 L * 1", "1 8 15 22 28")]
+    [InlineData("0 3 1 3 0", "")]
+    public void Upcoming_BothDayFields_AreJoinedAsInCrontab(string fields, string days) =>
+        Assert.Equal(
+            days,
+            string.Join(
+                ' ',
+                CronSchedule
+                    .Parse(fields, "Europe/Berlin")
+                    .Upcoming(At("2027-02-01T00:00:00+01:00"))
+                    .TakeWhile(time => time is { Year: 2027, Month: 2 })
+                    .Select(time => time.Day)
+            )
+        );
+
+    [Theory]
+    [InlineData("0 3 32 * 0", "UTC")]
     [InlineData("61 * * * *", "UTC")]
     [InlineData("* * * *", "UTC")]
     [InlineData("H 3 * * *", "UTC")]

@@ -1,6 +1,8 @@
 using Cpctl.Api.Contract.Configuration;
+using Cpctl.Api.Contract.Resources;
 using Cpctl.Bootstrap.Tests;
 using Cpctl.Bootstrap.Tests.Host;
+using Cpctl.Cli.Config;
 
 namespace Cpctl.Cli.Tests.Config;
 
@@ -23,6 +25,45 @@ public sealed class ConfigCommandTests : IDisposable
 
         Assert.Equal((0, ""), (run.ExitCode, run.Error));
         Assert.Contains("is valid: Kubernetes v1.28.4", run.Output, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Validate_Schedule_PrintsItsNextThreeTimes()
+    {
+        var run = await RunAsync(
+            "validate",
+            Write(Head + "  backup: {schedule: 0 3 30 2 1, plaintext: true, destination: {directory: /srv/backups}}\n")
+        );
+
+        Assert.Equal(0, run.ExitCode);
+        Assert.Matches(@"\n  next: (Mon \d{4}-02-\d\dT03:00:00Z(, |\n)){3}$", run.Output);
+    }
+
+    [Fact]
+    public void ScheduleText_BackupsDrillsAndWindows_AreInTheirTimeZones()
+    {
+        var spec = new ControlPlaneSpec
+        {
+            Backup = new BackupSpec
+            {
+                Schedule = "0 3 1 * 0",
+                TimeZone = "Europe/Berlin",
+                Drill = new DrillSpec { Schedule = "0 5 1 * *" },
+            },
+            Updates = new UpdatesSpec { Windows = [new UpdateWindow { Schedule = "0 22 * * 6" }] },
+        };
+
+        Assert.Equal(
+            [
+                "spec.backup.schedule \"0 3 1 * 0\" (Europe/Berlin; either day field is enough)",
+                "  next: Sun 2027-03-21T03:00:00+01:00, Sun 2027-03-28T03:00:00+02:00, Thu 2027-04-01T03:00:00+02:00",
+                "spec.backup.drill.schedule \"0 5 1 * *\" (Europe/Berlin)",
+                "  next: Thu 2027-04-01T05:00:00+02:00, Sat 2027-05-01T05:00:00+02:00, Tue 2027-06-01T05:00:00+02:00",
+                "spec.updates.windows[0].schedule \"0 22 * * 6\" (UTC)",
+                "  next: Sat 2027-03-20T22:00:00Z, Sat 2027-03-27T22:00:00Z, Sat 2027-04-03T22:00:00Z",
+            ],
+            ScheduleText.Lines(spec, new DateTimeOffset(2027, 3, 15, 0, 0, 0, TimeSpan.Zero))
+        );
     }
 
     [Fact]

@@ -35,6 +35,14 @@ public sealed class BackupDueTests
         Assert.Equal((TryAt(due), attempt, At(look)), (timing.Due, timing.Attempt, timing.LookAt));
     }
 
+    /// <summary>The condition BackupCurrent, the metric and its alert all take this time.</summary>
+    [Fact]
+    public void StaleAt_DayOfTheMonthAndOfTheWeek_CountsBoth() =>
+        Assert.Equal(
+            new DateTimeOffset(2027, 3, 1, 3, 0, 0, TimeSpan.Zero),
+            BackupDue.StaleAt(CronSchedule.Parse("0 3 1 * 0", "UTC"), new DateTimeOffset(2027, 2, 21, 3, 0, 0, TimeSpan.Zero))
+        );
+
     [Fact]
     public void Decide_NeverDue_LooksLaterAndNotAfterTheNextMoment() =>
         Gen.Select(Gen.Int[0, 100_000], Gen.Int[0, 20], Gen.Int[0, 100_000], Gen.Int[0, 100_000])
