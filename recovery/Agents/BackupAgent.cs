@@ -163,7 +163,8 @@ public sealed partial class BackupAgent : IController, IDisposable
         {
             if (SignerSet.TryLoad(_paths) is not { } signers)
                 return;
-            var gone = (await NodeBackup.PruneAsync(store, retention, made, signers, cancellationToken)).ToHashSet(StringComparer.Ordinal);
+            var outcomes = await NodeBackup.PruneAsync(store, retention, made, signers, cancellationToken);
+            var gone = outcomes[Deletion.Done].Concat(outcomes[Deletion.Hidden]).ToHashSet(StringComparer.Ordinal);
             foreach (
                 var backup in _backups
                     .List()
@@ -175,6 +176,10 @@ public sealed partial class BackupAgent : IController, IDisposable
 
             if (gone.Count > 0)
                 LogPruned(_logger, store.Location, string.Join(", ", gone.Order(StringComparer.Ordinal)));
+            if (outcomes[Deletion.Locked].Count() is > 0 and var locked)
+                LogLocked(_logger, store.Location, locked);
+            if (outcomes.Contains(Deletion.Hidden))
+                LogHidden(_logger, store.Location, BundlePruning.HiddenRemedy);
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
@@ -202,6 +207,12 @@ public sealed partial class BackupAgent : IController, IDisposable
 
     [LoggerMessage(5014, LogLevel.Warning, "Retention failed at {Location}: {Why}.")]
     private static partial void LogNotPruned(ILogger logger, string location, string why);
+
+    [LoggerMessage(5031, LogLevel.Information, "Retention leaves {Count} bundles in {Location} until their Object Lock ends.")]
+    private static partial void LogLocked(ILogger logger, string location, int count);
+
+    [LoggerMessage(5032, LogLevel.Warning, "Retention freed no space in {Location}, which keeps noncurrent versions. {Remedy}")]
+    private static partial void LogHidden(ILogger logger, string location, string remedy);
 
     [LoggerMessage(5015, LogLevel.Information, "Backup {Name} waits: {Directory} becomes visible to the agent with the next revision.")]
     private static partial void LogNotReached(ILogger logger, string name, string directory);

@@ -82,9 +82,9 @@ internal sealed class NodeBackup(NodePaths paths, NodeIdentity node, EtcdMemberP
     /// </summary>
     /// <param name="made">The record of the one that was just made.</param>
     /// <param name="signers">This node's: what their authority did not sign takes no signed one's place.</param>
-    /// <returns>The names of those that went.</returns>
+    /// <returns>Their names, by what became of them.</returns>
     /// <exception cref="IOException">The destination can't be read or written.</exception>
-    public static async Task<IReadOnlyList<string>> PruneAsync(
+    public static async Task<ILookup<Deletion, string>> PruneAsync(
         BundleStore store,
         BackupRetention retention,
         BundleRecord made,
@@ -93,10 +93,10 @@ internal sealed class NodeBackup(NodePaths paths, NodeIdentity node, EtcdMemberP
     )
     {
         var own = (await store.ListAsync(cancellationToken)).Where(bundle => bundle.Record is { } record && record.IsOfTheSameEtcd(made));
-        var gone = RetentionPlan.Remove(own, signers, retention, made.CreatedAt);
-        foreach (var bundle in gone)
-            await store.RemoveAsync(bundle, cancellationToken);
-        return [.. gone.Select(bundle => bundle.Name)];
+        var outcomes = new List<(Deletion Outcome, string Name)>();
+        foreach (var bundle in RetentionPlan.Remove(own, signers, retention, made.CreatedAt))
+            outcomes.Add((await store.RemoveAsync(bundle, cancellationToken), bundle.Name));
+        return outcomes.ToLookup(one => one.Outcome, one => one.Name);
     }
 
     /// <summary>

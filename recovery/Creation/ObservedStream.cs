@@ -5,6 +5,9 @@ namespace Cpctl.Recovery.Creation;
 /// <param name="observe">What it throws ends the transfer.</param>
 internal sealed class ObservedStream(Stream inner, Action<ReadOnlySpan<byte>> observe) : Stream
 {
+    /// <summary>How many bytes will pass; null if that is not known.</summary>
+    public long? ExpectedLength { get; init; }
+
     public override bool CanRead => inner.CanRead;
 
     public override bool CanSeek => false;

@@ -45,8 +45,16 @@ public sealed class BundleCopy(BackupAccess access)
             );
         }
 
-        if (!dryRun)
-            await source.CopyToAsync(bundle, target, cancellationToken);
-        return (bundle.Name, target.Location);
+        try
+        {
+            if (!dryRun)
+                await source.CopyToAsync(bundle, target, cancellationToken);
+            return (bundle.Name, target.Location);
+        }
+        catch (BundleException e)
+        {
+            const string Remedy = "Nothing was copied. Use another copy of it, or an earlier backup.";
+            throw new CpctlException(ExitCode.BadInput, $"{file} is damaged", e.Message, Remedy, e);
+        }
     }
 }

@@ -21,8 +21,8 @@ public sealed class BundlePlaces(BackupAccess access)
     }
 
     /// <summary>
-    /// A bucket is asked with credentials of the environment, as other tools for S3 use them, or else as the cluster does that is
-    /// configured for it.
+    /// The cluster's settings apply to the bucket that its spec names, unless AWS_ACCESS_KEY_ID is set. Any other bucket is reached as
+    /// AWS' own tools reach it.
     /// </summary>
     /// <exception cref="CpctlException">Bad input (2): nothing tells how the bucket is reached.</exception>
     public async Task<BundleStore> OpenAsync(string place, CancellationToken cancellationToken)
@@ -40,12 +40,34 @@ public sealed class BundlePlaces(BackupAccess access)
                 "Write it as s3://BUCKET or s3://BUCKET/PREFIX."
             );
         }
-        if (S3Environment.TryRead() is { } environment)
-            return new BundleStore(environment.Open(bucket, prefix, access.Services.Time));
-        var destination = (await AskedAsync(place, cancellationToken))?.Destination;
-        return destination?.S3?.Bucket == bucket
-            ? await OpenAsync(destination with { S3 = destination.S3 with { Prefix = prefix } }, cancellationToken)
-            : throw Unknown(place, ExitCode.BadInput, "spec.backup.destination of the cluster names another place", null);
+        if (S3Environment.HasAccessKey)
+            return new BundleStore(await S3Environment.OpenAsync(bucket, prefix, access.Services.Time, cancellationToken));
+        var (destination, failure) = await AskClusterAsync(cancellationToken);
+        if (destination?.S3?.Bucket == bucket)
+            return await OpenAsync(destination with { S3 = destination.S3 with { Prefix = prefix } }, cancellationToken);
+        var why = failure is null ? "spec.backup.destination names another place" : $"the cluster can't be asked: {failure.Why}";
+
+        // The cluster may mean a store of its own, and at Amazon a bucket of that name may be a stranger's.
+        if (failure is { Code: not ExitCode.BadInput } && !S3Environment.NamesStore)
+        {
+            throw new CpctlException(
+                failure.Code,
+                $"there are no settings for {place}",
+                why,
+                $"Set AWS_PROFILE, AWS_REGION or {S3Environment.Endpoint} to use the AWS settings of this machine.",
+                failure
+            );
+        }
+
+        try
+        {
+            return new BundleStore(await S3Environment.OpenAsync(bucket, prefix, access.Services.Time, cancellationToken));
+        }
+        catch (CpctlException e)
+        {
+            var code = failure?.Code == ExitCode.Unreachable ? failure.Code : e.Code;
+            throw new CpctlException(code, $"there are no settings for {place}", $"{e.Message}; and {why}", e.Remedy, e);
+        }
     }
 
     public async Task<BundleStore> OpenAsync(BackupDestination destination, CancellationToken cancellationToken)
@@ -67,24 +89,15 @@ public sealed class BundlePlaces(BackupAccess access)
         );
     }
 
-    private async Task<BackupSpec?> AskedAsync(string place, CancellationToken cancellationToken)
+    private async Task<(BackupDestination? Destination, CpctlException? Failure)> AskClusterAsync(CancellationToken cancellationToken)
     {
         try
         {
-            return (await ConfiguredAsync(cancellationToken)).Spec.Backup;
+            return ((await ConfiguredAsync(cancellationToken)).Spec.Backup?.Destination, null);
         }
         catch (CpctlException e)
         {
-            throw Unknown(place, e.Code, $"the cluster can't be asked: {e.Why}", e);
+            return (null, e);
         }
     }
-
-    private static CpctlException Unknown(string place, ExitCode code, string why, Exception? cause) =>
-        new(
-            code,
-            $"there are no settings for {place}",
-            $"{S3Environment.AccessKeyId} is not set, and {why}",
-            $"Set {S3Environment.Endpoint}, {S3Environment.AccessKeyId} and {S3Environment.SecretAccessKey}.",
-            cause
-        );
 }

@@ -7,9 +7,13 @@ namespace Cpctl.Recovery.Destinations;
 
 /// <summary><c>cpctl backup prune</c>: removes what retention rules no longer keep.</summary>
 /// <param name="access">How the command reaches backups.</param>
-/// <param name="tell">The name of each bundle that was removed, or would be.</param>
-public sealed class BundlePruning(BackupAccess access, Func<string, Task> tell)
+/// <param name="tell">The name of each bundle that no rule keeps, and what became of it.</param>
+public sealed class BundlePruning(BackupAccess access, Func<string, Deletion, Task> tell)
 {
+    /// <summary>What a person does about <see cref="Deletion.Hidden"/>.</summary>
+    public const string HiddenRemedy =
+        "Grant s3:ListBucketVersions and s3:DeleteObjectVersion, or let a lifecycle rule of the bucket expire noncurrent versions.";
+
     /// <param name="place">Null for the one that spec.backup names; a directory of it is this node's.</param>
     /// <param name="rules">Null for those of spec.backup.</param>
     /// <param name="dryRun">Removes nothing.</param>
@@ -46,14 +50,15 @@ public sealed class BundlePruning(BackupAccess access, Func<string, Task> tell)
                         : RetentionPlan.Remove(some, wanted, now)
                 )
                 .ToList();
+            var removed = 0;
             foreach (var bundle in gone)
             {
-                if (!dryRun)
-                    await store.RemoveAsync(bundle, cancellationToken);
-                await tell(bundle.Name);
+                var outcome = dryRun ? Deletion.Done : await store.RemoveAsync(bundle, cancellationToken);
+                removed += outcome == Deletion.Locked ? 0 : 1;
+                await tell(bundle.Name, outcome);
             }
 
-            return (gone.Count, all.Count, store.Location);
+            return (removed, all.Count, store.Location);
         });
     }
 

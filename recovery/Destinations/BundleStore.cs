@@ -99,23 +99,39 @@ public sealed class BundleStore(IBackupDestination destination) : IDisposable
     }
 
     /// <summary>Copies a bundle with its record and compares what arrived.</summary>
-    /// <exception cref="IOException">It can't be read or written, or is not what its record says.</exception>
+    /// <exception cref="IOException">It can't be read or written.</exception>
+    /// <exception cref="BundleException">It is not what its record says; nothing was stored at the target.</exception>
     public async Task CopyToAsync(StoredBundle bundle, BundleStore target, CancellationToken cancellationToken)
     {
         var record = bundle.Record ?? throw new IOException($"{bundle.Name} has no record, so it can't be verified");
+        using var hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
         await using (var content = await destination.OpenAsync(bundle.Name, cancellationToken))
-            await target.StoreAsync(bundle.Name, content, cancellationToken);
+        {
+            var source = new ObservedStream(content, Check) { ExpectedLength = bundle.SizeBytes };
+            await target.StoreAsync(bundle.Name, source, cancellationToken);
+        }
+
         await target.MustBeAsync(bundle.Name, record.SizeBytes, record.Sha256, cancellationToken);
 
         // As it was read: its signatures, and whatever a newer cpctl has told in it, go along.
         await target.RecordAsync(record.File, bundle.RecordJson ?? record.ToJson(), cancellationToken);
+
+        // Fails at the end of the source, before the target commits the file: a bucket with Object Lock would keep a bad copy.
+        void Check(ReadOnlySpan<byte> read)
+        {
+            hash.AppendData(read);
+            if (read.IsEmpty && Convert.ToHexStringLower(hash.GetCurrentHash()) is var found && found != record.Sha256)
+                throw new BundleException($"its SHA-256 is {found}, but its record says {record.Sha256}");
+        }
     }
 
-    /// <summary>The record first: a bundle without one counts for nothing, a record without a bundle would promise one.</summary>
-    public async Task RemoveAsync(StoredBundle bundle, CancellationToken cancellationToken)
+    /// <summary>Removes the bundle first, so that one that must stay keeps its record. A record without a bundle is never listed.</summary>
+    public async Task<Deletion> RemoveAsync(StoredBundle bundle, CancellationToken cancellationToken)
     {
-        await destination.DeleteAsync(bundle.Name + BundleRecord.Suffix, cancellationToken);
-        await destination.DeleteAsync(bundle.Name, cancellationToken);
+        var outcome = await destination.DeleteAsync(bundle.Name, cancellationToken);
+        if (outcome != Deletion.Locked)
+            await destination.DeleteAsync(bundle.Name + BundleRecord.Suffix, cancellationToken);
+        return outcome;
     }
 
     private static async Task<(long Size, string Hash)> DescribeAsync(string file, CancellationToken cancellationToken)
@@ -138,9 +154,12 @@ public sealed class BundleStore(IBackupDestination destination) : IDisposable
             found = Convert.ToHexStringLower(await SHA256.HashDataAsync(content, cancellationToken));
         if (found == hash)
             return;
-        await destination.DeleteAsync(name, cancellationToken);
+        var fate =
+            await destination.DeleteAsync(name, cancellationToken) == Deletion.Locked
+                ? "Object Lock keeps it there, without a record"
+                : "it was removed again";
         throw new IOException(
-            $"{name} at {Location} differs from what was written: SHA-256 {found} instead of {hash} ({size} bytes); it was removed again"
+            $"{name} at {Location} differs from what was written: SHA-256 {found} instead of {hash} ({size} bytes); {fate}"
         );
     }
 }

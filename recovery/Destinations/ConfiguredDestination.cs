@@ -15,7 +15,7 @@ internal static class ConfiguredDestination
 
     /// <summary>Credentials are read now, and kept nowhere: a Secret that was changed counts the next time.</summary>
     /// <exception cref="InvalidDataException">It names no place.</exception>
-    /// <exception cref="CpctlException">Bad input (2): the Secret with the credentials is missing or incomplete.</exception>
+    /// <exception cref="CpctlException">Bad input (2): the credentials are missing or incomplete.</exception>
     public static async Task<IBackupDestination> OpenAsync(
         BackupDestination spec,
         IKubernetesClient client,
@@ -25,19 +25,17 @@ internal static class ConfiguredDestination
         spec switch
         {
             { Directory: { } directory } => new DirectoryDestination(directory),
-            { S3: { } s3 } => new S3Destination(
+            { S3: { } s3 } => await S3Environment.OpenAsync(
                 LocationOf(s3),
-                CredentialsOf(
-                    await client.TryGetAsync(
-                        ResourceTypes.Secrets,
-                        ClusterNames.SystemNamespace,
-                        s3.CredentialsSecret.Name,
-                        cancellationToken
-                    ),
-                    s3.CredentialsSecret.Name
-                ),
+                s3.CredentialsSecret is { Name: var name }
+                    ? CredentialsOf(
+                        await client.TryGetAsync(ResourceTypes.Secrets, ClusterNames.SystemNamespace, name, cancellationToken),
+                        name
+                    )
+                    : null,
                 s3.CaBundle,
-                time
+                time,
+                cancellationToken
             ),
             _ => throw new InvalidDataException("spec.backup.destination is empty"),
         };
@@ -47,12 +45,14 @@ internal static class ConfiguredDestination
     internal static S3Credentials CredentialsOf(Secret? secret, string name)
     {
         var source = $"Secret {ClusterNames.SystemNamespace}/{name}";
-        return secret is null ? throw Unusable(name, $"there is no {source}") : new S3Credentials(Text(AccessKey), Text(SecretKey), source);
+        return secret is null
+            ? throw Unusable(name, $"there is no {source}")
+            : new S3Credentials(Required(AccessKey), Required(SecretKey), source, Text("sessionToken"));
 
-        string Text(string key) =>
-            secret.Data?.GetValueOrDefault(key) is { Length: > 0 } value
-                ? Encoding.UTF8.GetString(value).Trim()
-                : throw Unusable(name, $"{source} has no {key}");
+        string Required(string key) => Text(key) ?? throw Unusable(name, $"{source} has no {key}");
+
+        string? Text(string key) =>
+            Encoding.UTF8.GetString(secret.Data?.GetValueOrDefault(key) ?? []).Trim() is { Length: > 0 } text ? text : null;
     }
 
     private static S3Location LocationOf(S3Settings s3) => new(new Uri(s3.Endpoint), s3.Bucket, s3.Prefix ?? "", s3.Region, s3.PathStyle);

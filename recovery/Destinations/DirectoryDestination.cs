@@ -45,11 +45,11 @@ internal sealed class DirectoryDestination(string directory) : IBackupDestinatio
         );
     }
 
-    public Task DeleteAsync(string name, CancellationToken cancellationToken) =>
+    public Task<Deletion> DeleteAsync(string name, CancellationToken cancellationToken) =>
         Explained(() =>
         {
             File.Delete(At(name));
-            return true;
+            return Deletion.Done;
         });
 
     public void Dispose()

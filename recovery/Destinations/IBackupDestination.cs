@@ -25,7 +25,20 @@ public interface IBackupDestination : IDisposable
     Task StoreAsync(string name, Stream content, CancellationToken cancellationToken);
 
     /// <summary>Nothing happens when it is not there.</summary>
-    Task DeleteAsync(string name, CancellationToken cancellationToken);
+    Task<Deletion> DeleteAsync(string name, CancellationToken cancellationToken);
+}
+
+/// <summary>What became of a file that was to be deleted.</summary>
+public enum Deletion
+{
+    /// <summary>It is gone, and its space is free.</summary>
+    Done,
+
+    /// <summary>It is no longer listed, but a versioned bucket keeps its content.</summary>
+    Hidden,
+
+    /// <summary>It stays as it is, because Object Lock protects it.</summary>
+    Locked,
 }
 
 /// <summary>A file at a destination.</summary>

@@ -1,11 +1,16 @@
+using System.Text.RegularExpressions;
+using Amazon;
+using Amazon.Runtime;
+using Amazon.Runtime.Endpoints;
+using Amazon.S3;
 using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Configuration;
 using Cpctl.Recovery.Destinations.S3;
 
 namespace Cpctl.Recovery.Destinations;
 
-/// <summary>How a store is reached, by the variables that AWS' own tools read.</summary>
-internal sealed record S3Environment(Uri Address, string Region, S3Credentials Credentials, string? Authorities)
+/// <summary>How a store is reached by the variables, files and roles that AWS' own tools use.</summary>
+internal static partial class S3Environment
 {
     public const string Endpoint = "AWS_ENDPOINT_URL";
     public const string AccessKeyId = "AWS_ACCESS_KEY_ID";
@@ -13,53 +18,125 @@ internal sealed record S3Environment(Uri Address, string Region, S3Credentials C
 
     private const string AuthoritiesFile = "AWS_CA_BUNDLE";
 
-    /// <returns>Null when there is no access key in it.</returns>
-    /// <exception cref="CpctlException">Bad input (2): there is one, and something else is missing.</exception>
-    public static S3Environment? TryRead()
-    {
-        if (Variable(AccessKeyId) is not { } accessKey)
-            return null;
-        var secret = Variable(SecretAccessKey) ?? throw Missing(SecretAccessKey, "the access key's secret");
-        var address =
-            Uri.TryCreate(Variable(Endpoint), UriKind.Absolute, out var uri) && uri.Scheme is "http" or "https"
-                ? uri
-                : throw Missing(Endpoint, "an address such as https://s3.example.org");
-        return new S3Environment(
-            address,
-            Variable("AWS_REGION") ?? "us-east-1",
-            new S3Credentials(accessKey, secret, $"{AccessKeyId} and {SecretAccessKey}"),
-            ReadAuthorities()
-        );
-    }
+    private static readonly string[] StoreVariables = [Endpoint, "AWS_ENDPOINT_URL_S3", "AWS_PROFILE", "AWS_REGION", "AWS_DEFAULT_REGION"];
 
-    public S3Destination Open(string bucket, string prefix, TimeProvider time) =>
-        new(new S3Location(Address, bucket, prefix, Region, PathStyle: true), Credentials, Authorities, time);
+    public static bool HasAccessKey => Variable(AccessKeyId) is not null;
+
+    /// <summary>Whether a variable says which store is meant.</summary>
+    public static bool NamesStore => StoreVariables.Any(name => Variable(name) is not null);
+
+    /// <summary>The SDK quotes a line of a credentials file that it can't parse, and the line may be a secret.</summary>
+    [GeneratedRegex(":<.*> in file", RegexOptions.NonBacktracking | RegexOptions.Singleline)]
+    private static partial Regex QuotedLine { get; }
+
+    /// <summary>Of the SDK's reasons for each source of credentials, only that of a profile that exists is news.</summary>
+    [GeneratedRegex("(?:The profile|Error reading|Credential source).*", RegexOptions.NonBacktracking)]
+    private static partial Regex ProfileProblem { get; }
+
+    /// <exception cref="CpctlException">Bad input (2): the settings are incomplete or refused. Unreachable (4).</exception>
+    public static Task<S3Destination> OpenAsync(string bucket, string prefix, TimeProvider time, CancellationToken cancellationToken) =>
+        ExplainAsync(async () =>
+        {
+            // The SDK would pass over half a key and use another identity.
+            if (HasAccessKey && (Variable(SecretAccessKey) ?? Variable("AWS_SECRET_KEY")) is null)
+                throw Unusable(AccessKeyId, $"{SecretAccessKey} is not set", $"Set {SecretAccessKey} too.");
+            var (endpoint, authorities) = (ConfiguredEndpoint(), ReadAuthorities());
+
+            // A machine outside of AWS waits for the metadata service in vain, and another store does not need its region.
+            var (credentials, region) = await new AwsCredentialChain(authorities).ResolveAsync(
+                isInstance => Region(askInstance: isInstance || endpoint is null),
+                cancellationToken
+            );
+            var location = new S3Location(endpoint ?? EndpointOf(region), bucket, prefix, region, PathStyle: endpoint is not null);
+            return new S3Destination(location, credentials, authorities, time);
+        });
+
+    /// <summary>A store that the spec describes. The SDK reads this machine's files even if it is given credentials.</summary>
+    /// <param name="location">Which bucket.</param>
+    /// <param name="credentials">Null for those of this machine.</param>
+    /// <param name="authorities">PEM that verifies the store; null for those of this system.</param>
+    /// <exception cref="CpctlException">Bad input (2): there are no credentials, or they are refused. Unreachable (4).</exception>
+    public static Task<S3Destination> OpenAsync(
+        S3Location location,
+        S3Credentials? credentials,
+        string? authorities,
+        TimeProvider time,
+        CancellationToken cancellationToken
+    ) =>
+        ExplainAsync(async () =>
+        {
+            credentials ??= (
+                await new AwsCredentialChain(ReadAuthorities()).ResolveAsync(_ => location.Region, cancellationToken)
+            ).Credentials;
+            return new S3Destination(location, credentials, authorities, time);
+        });
+
+    /// <summary>Amazon's own endpoint.</summary>
+    internal static Uri EndpointOf(string region) =>
+        new(
+            new AmazonS3Config { RegionEndpoint = RegionEndpoint.GetBySystemName(region) }
+                .DetermineServiceOperationEndpoint(new ServiceOperationEndpointParameters(new Amazon.S3.Model.ListBucketsRequest()))
+                .URL
+        );
+
+    // The SDK for .NET does not read AWS_DEFAULT_REGION; the AWS CLI does.
+    private static string Region(bool askInstance) =>
+        Variable("AWS_REGION")
+        ?? Variable("AWS_DEFAULT_REGION")
+        ?? FallbackRegionFactory.GetRegionEndpoint(askInstance)?.SystemName
+        ?? "us-east-1";
+
+    private static Uri? ConfiguredEndpoint() =>
+        new AmazonS3Config().ServiceURL is not { Length: > 0 } text ? null
+        : Uri.TryCreate(text, UriKind.Absolute, out var uri) && uri.Scheme is "http" or "https" ? uri
+        : throw Unusable(Endpoint, "it is not an http or https address", "Use an address such as https://s3.example.org.");
 
     private static string? ReadAuthorities()
     {
+        const string Remedy = "Specify a PEM file.";
         if (Variable(AuthoritiesFile) is not { } file)
             return null;
         try
         {
             var pem = File.ReadAllText(file);
-            return PemCertificates.AreIn(pem) ? pem : throw Unusable("it contains no readable certificate", null);
+            return PemCertificates.AreIn(pem) ? pem : throw Unusable(AuthoritiesFile, "it contains no readable certificate", Remedy);
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
-            throw Unusable(e.Message, e);
+            throw Unusable(AuthoritiesFile, e.Message, Remedy);
         }
     }
 
-    private static CpctlException Unusable(string why, Exception? cause) =>
-        new(ExitCode.BadInput, $"{AuthoritiesFile} can't be used", why, "Specify a PEM file.", cause);
+    /// <summary>The SDK's providers throw many kinds of exceptions, and none of them is an error of cpctl.</summary>
+    private static async Task<T> ExplainAsync<T>(Func<Task<T>> work)
+    {
+        try
+        {
+            return await work();
+        }
+        catch (Exception e) when (e is not (CpctlException or OperationCanceledException { InnerException: null }))
+        {
+            var causes = S3Errors.Chain(e).ToList();
+            throw new CpctlException(
+                causes.Any(cause => cause is HttpRequestException or TimeoutException) ? ExitCode.Unreachable : ExitCode.BadInput,
+                "the AWS settings of this machine can't be used",
+                QuotedLine.Replace(Why(causes), " in file").ReplaceLineEndings(" ").TrimEnd(' ', '.'),
+                $"Set {AccessKeyId} and {SecretAccessKey}, correct the profile (AWS_PROFILE, ~/.aws), or give this machine a role. "
+                    + $"For a store other than Amazon's, set {Endpoint}."
+            );
+        }
+    }
+
+    private static string Why(List<Exception> causes) =>
+        causes[0].Message is var all && all.StartsWith("Failed to resolve AWS credentials", StringComparison.Ordinal)
+            ? $"no credentials were found in variables, in a profile, or as a role of this machine. {ProfileProblem.Match(all).Value}"
+            : string.Join(
+                ": ",
+                causes.Where(cause => cause is not TypeInitializationException).Select(cause => cause.Message.TrimEnd('.'))
+            );
 
     private static string? Variable(string name) => Environment.GetEnvironmentVariable(name) is { Length: > 0 } value ? value : null;
 
-    private static CpctlException Missing(string variable, string what) =>
-        new(
-            ExitCode.BadInput,
-            "the store can't be reached",
-            $"{AccessKeyId} is set, and {variable} does not name {what}",
-            $"Set {variable} too."
-        );
+    private static CpctlException Unusable(string variable, string why, string remedy) =>
+        new(ExitCode.BadInput, $"{variable} can't be used", why, remedy);
 }

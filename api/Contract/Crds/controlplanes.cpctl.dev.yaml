@@ -1273,7 +1273,8 @@ spec:
                   schedule:
                     type: string
                     description: >-
-                      Schedule in cron format: minute, hour, day of the month, month, day of the week. One
+                      Schedule in cron format: minute, hour, day of the month, month, day of the week. If
+                      neither day field begins with `*`, either of them is enough, as in crontab. One
                       missed backup is made up for. If absent, backups are made only on request.
                     pattern: ^[^ ]+( [^ ]+){4}$
                     maxLength: 128
@@ -1337,7 +1338,7 @@ spec:
                         description: >-
                           Bucket of an S3-compatible store, instead of a directory. All nodes use the same
                           bucket. It must exist.
-                        required: [endpoint, bucket, credentialsSecret]
+                        required: [endpoint, bucket]
                         properties:
                           endpoint:
                             type: string
@@ -1380,8 +1381,9 @@ spec:
                             type: object
                             description: >-
                               Secret in the namespace cpctl-system with the credentials, in its keys
-                              accessKeyID and secretAccessKey. The agent reads it for each backup, so changes
-                              take effect at once.
+                              accessKeyID, secretAccessKey and, for temporary ones, sessionToken. The agent reads
+                              it for each backup, so changes take effect at once. If absent, each node uses its
+                              default profile in /root/.aws, or else the role of its instance.
                             required: [name]
                             properties:
                               name:

@@ -58,10 +58,11 @@ public sealed record S3Settings
     /// <summary>PEM; null means what cpctl's image trusts.</summary>
     public string? CaBundle { get; set; }
 
-    public S3CredentialsReference CredentialsSecret { get; set; } = new();
+    /// <summary>Null takes the credentials of each node: a profile in /root/.aws, or the role of its instance.</summary>
+    public S3CredentialsReference? CredentialsSecret { get; set; }
 }
 
-/// <summary>A Secret in namespace cpctl-system with the keys accessKeyID and secretAccessKey.</summary>
+/// <summary>A Secret in namespace cpctl-system with the keys accessKeyID, secretAccessKey and, optionally, sessionToken.</summary>
 public sealed record S3CredentialsReference
 {
     public string Name { get; set; } = "";

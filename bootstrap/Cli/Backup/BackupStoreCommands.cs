@@ -20,9 +20,9 @@ internal static class BackupStoreCommands
             """
             Without a place, the command lists the cluster's EtcdBackup objects. With a place, it reads the records beside the
             bundles, which needs neither a key nor a cluster. VERIFIED means that the bundle was read back from its destination
-            and is intact. For a bucket that spec.backup.destination names, the settings and credentials there apply. For any
-            other bucket, set AWS_ENDPOINT_URL, AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY and, if needed, AWS_REGION and
-            AWS_CA_BUNDLE.
+            and is intact.
+            The bucket that spec.backup.destination names is reached with the settings there. For any other bucket, cpctl finds
+            endpoint, region and credentials as the AWS SDK does: in AWS_* variables, a profile, or the machine's role.
             Exit codes: 0 listed, 2 the place is unreadable, 4 the API server or the store does not answer.
 
             Examples:
@@ -70,9 +70,9 @@ internal static class BackupStoreCommands
             """
             A bundle stays if at least one rule keeps it. The rules on the command line replace those in spec.backup.retention.
             The newest verified bundle of each cluster always stays. The operator applies spec.backup.retention after each
-            scheduled backup. For a bucket that spec.backup.destination names, the settings and credentials there apply. For any
-            other bucket, set AWS_ENDPOINT_URL, AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY and, if needed, AWS_REGION and
-            AWS_CA_BUNDLE.
+            scheduled backup. In a versioned bucket, all versions of a bundle are deleted. A bundle under Object Lock stays.
+            The bucket that spec.backup.destination names is reached with the settings there. For any other bucket, cpctl finds
+            endpoint, region and credentials as the AWS SDK does: in AWS_* variables, a profile, or the machine's role.
             Exit codes: 0 done, 2 the place is unreadable or no rule is given, 4 the API server or the store does not answer.
 
             Examples:
@@ -123,9 +123,9 @@ internal static class BackupStoreCommands
             "Copy a bundle and verify the copy.",
             """
             The command also copies the bundle's record, so that the copy can be listed, pruned and copied again. It needs no key:
-            it compares the copy with the SHA-256 in the record, and removes an incomplete copy. For a bucket that
-            spec.backup.destination names, the settings and credentials there apply. For any other bucket, set AWS_ENDPOINT_URL,
-            AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY and, if needed, AWS_REGION and AWS_CA_BUNDLE.
+            it compares the copy with the SHA-256 in the record, and removes an incomplete copy.
+            The bucket that spec.backup.destination names is reached with the settings there. For any other bucket, cpctl finds
+            endpoint, region and credentials as the AWS SDK does: in AWS_* variables, a profile, or the machine's role.
             Exit codes: 0 copied and verified, 2 unreadable, not writable or incomplete, 3 the copy exists already, 4 the store
             does not answer.
 

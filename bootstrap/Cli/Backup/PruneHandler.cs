@@ -13,11 +13,20 @@ internal sealed class PruneHandler(CliServices services)
     /// <param name="cancellationToken">Ends it.</param>
     public async Task<int> RunAsync(string? place, BackupRetention? rules, bool dryRun, CancellationToken cancellationToken)
     {
-        var pruning = new BundlePruning(services.Backups, name =>
-            services.Console.Out.WriteLineAsync($"{(dryRun ? "would remove" : "removed")} {name}")
-        );
+        var pruning = new BundlePruning(services.Backups, (name, outcome) => ReportAsync(name, outcome, dryRun));
         var (gone, all, location) = await pruning.RunAsync(place, rules, dryRun, cancellationToken);
         await services.Console.Error.WriteLineAsync($"{gone} of {all} bundles in {location} {(dryRun ? "would be removed" : "removed")}");
         return (int)ExitCode.Done;
+    }
+
+    private async Task ReportAsync(string name, Deletion outcome, bool dryRun)
+    {
+        var notes = services.Console.Error;
+        if (outcome == Deletion.Locked)
+            await notes.WriteLineAsync($"note: {name} stays until its Object Lock ends; the next prune after that removes it.");
+        else
+            await services.Console.Out.WriteLineAsync($"{(dryRun ? "would remove" : "removed")} {name}");
+        if (outcome == Deletion.Hidden)
+            await notes.WriteLineAsync($"warning: the bucket keeps {name} as a noncurrent version. {BundlePruning.HiddenRemedy}");
     }
 }

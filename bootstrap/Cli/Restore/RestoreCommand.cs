@@ -86,8 +86,8 @@ internal static class RestoreCommand
             Exit codes: 0 done, 1 failed or the backup is damaged, 2 the backup is unreadable, a key is missing or the input does
             not match, 3 refused as unsafe, 4 the store does not answer.
 
-            For a bundle in a bucket, set AWS_ENDPOINT_URL, AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY and, if needed, AWS_REGION
-            and AWS_CA_BUNDLE.
+            For a bundle in a bucket, cpctl finds endpoint, region and credentials as the AWS SDK does: in AWS_* variables,
+            a profile, or the machine's role.
 
             Examples:
               cpctl restore today.tar.age --identity recovery.key --dry-run

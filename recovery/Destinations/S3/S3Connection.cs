@@ -20,13 +20,17 @@ internal sealed class S3Connection : IDisposable
         _http = new S3HttpClients(handler);
         _errors = new S3Errors(location, credentials);
         _client = new AmazonS3Client(
-            new BasicAWSCredentials(credentials.AccessKeyId, credentials.SecretAccessKey),
+            credentials.Identity,
             new AmazonS3Config
             {
                 ServiceURL = location.Endpoint.AbsoluteUri,
                 AuthenticationRegion = location.Region,
                 ForcePathStyle = location.PathStyle,
                 HttpClientFactory = _http,
+
+                // The endpoint is already chosen, and the SDK refuses these beside it.
+                UseFIPSEndpoint = false,
+                UseDualstackEndpoint = false,
                 RetryMode = RequestRetryMode.Standard,
                 MaxErrorRetry = retries,
 

@@ -1,14 +1,21 @@
+using Amazon.Runtime;
+
 namespace Cpctl.Recovery.Destinations.S3;
 
-/// <summary>A key of the store. A class and no record: a record would print its secret.</summary>
-/// <param name="accessKeyId">Its name.</param>
-/// <param name="secretAccessKey">What requests are signed with; never leaves this process.</param>
+/// <summary>What requests to a store are signed with.</summary>
+/// <param name="identity">A fixed key, or temporary credentials that renew themselves.</param>
 /// <param name="source">Where a person finds them: for messages.</param>
-internal sealed class S3Credentials(string accessKeyId, string secretAccessKey, string source)
+internal sealed class S3Credentials(AWSCredentials identity, string source)
 {
-    internal string AccessKeyId => accessKeyId;
+    public S3Credentials(string accessKeyId, string secretAccessKey, string source, string? sessionToken = null)
+        : this(
+            sessionToken is null
+                ? new BasicAWSCredentials(accessKeyId, secretAccessKey)
+                : new SessionAWSCredentials(accessKeyId, secretAccessKey, sessionToken),
+            source
+        ) { }
 
-    internal string SecretAccessKey => secretAccessKey;
+    internal AWSCredentials Identity => identity;
 
     internal string Source => source;
 

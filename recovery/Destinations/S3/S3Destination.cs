@@ -95,13 +95,8 @@ internal sealed class S3Destination : IBackupDestination
         await new S3Upload(_connection, _time).StoreAsync(name, content, cancellationToken);
     }
 
-    public Task DeleteAsync(string name, CancellationToken cancellationToken) =>
-        _connection.CallAsync(
-            $"remove {name}",
-            (store, cancellationToken) =>
-                store.DeleteObjectAsync(new DeleteObjectRequest { BucketName = Place.Bucket, Key = Place.KeyOf(name) }, cancellationToken),
-            cancellationToken
-        );
+    public Task<Deletion> DeleteAsync(string name, CancellationToken cancellationToken) =>
+        new S3Deletion(_connection, name).RunAsync(cancellationToken);
 
     public void Dispose() => _connection.Dispose();
 }

@@ -12,6 +12,9 @@ internal sealed class S3Errors(S3Location location, S3Credentials credentials)
     private const string Permissions =
         "s3:ListBucket, s3:GetObject, s3:PutObject, s3:DeleteObject, s3:AbortMultipartUpload and s3:ListBucketMultipartUploads";
 
+    /// <summary>No error code is reserved for Object Lock. AWS and Ceph name it in the message; MinIO says WORM.</summary>
+    private static readonly string[] LockWords = ["object lock", "WORM protected", "legal hold", "retention period"];
+
     private string HostName => location.Endpoint.Authority;
 
     /// <param name="purpose">What was to be done.</param>
@@ -53,13 +56,21 @@ internal sealed class S3Errors(S3Location location, S3Credentials credentials)
             {
                 Code = (cause as AmazonServiceException)?.ErrorCode ?? "",
                 IsUnreachable = !chain.OfType<AmazonServiceException>().Any(IsAnswer),
+                IsLocked = LockWords.Any(word => cause.Message.Contains(word, StringComparison.OrdinalIgnoreCase)),
             };
     }
 
     private (string? Why, string? Remedy) Refused(AmazonServiceException answer) =>
         CodeOf(answer) switch
         {
-            "InvalidAccessKeyId" => ("the store does not know the access key", $"Correct accessKeyID in {credentials.Source}."),
+            "InvalidAccessKeyId" => (
+                $"the store does not know the access key ({HostName})",
+                $"Correct the access key in {credentials.Source}. A temporary key also needs its session token."
+            ),
+            "ExpiredToken" or "InvalidToken" or "TokenRefreshRequired" => (
+                "the session token has expired or is not valid",
+                $"Renew the temporary credentials in {credentials.Source}."
+            ),
             "SignatureDoesNotMatch" => (
                 "access key and secret do not belong together, or the store does not know the key",
                 $"Correct both in {credentials.Source}."
@@ -100,7 +111,8 @@ internal sealed class S3Errors(S3Location location, S3Credentials credentials)
     /// <summary>The library also wraps failures of connections in this kind, without a status.</summary>
     private static bool IsAnswer(AmazonServiceException exception) => exception.StatusCode != default;
 
-    private static IEnumerable<Exception> Chain(Exception cause)
+    /// <summary>An exception and all its inner ones.</summary>
+    internal static IEnumerable<Exception> Chain(Exception cause)
     {
         for (var one = cause; one is not null; one = one.InnerException)
             yield return one;

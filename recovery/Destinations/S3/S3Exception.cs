@@ -15,6 +15,9 @@ internal sealed class S3Exception : IOException
     /// <summary>Nothing answered, as against an answer that says no.</summary>
     public bool IsUnreachable { get; internal init; }
 
+    /// <summary>The store names Object Lock as its reason.</summary>
+    internal bool IsLocked { get; init; }
+
     /// <summary>As the store calls it; empty when it did not say.</summary>
     internal string Code { get; init; } = "";
 }

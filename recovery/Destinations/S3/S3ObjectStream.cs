@@ -35,18 +35,30 @@ internal sealed class S3ObjectStream(S3Connection connection, string name, TimeP
     /// <summary>So that what is not there is told before anybody reads.</summary>
     public async Task OpenAsync(CancellationToken cancellationToken)
     {
-        var request = new GetObjectRequest { BucketName = connection.Location.Bucket, Key = connection.Location.KeyOf(name) };
-        if (_length is { } length)
+        var request = new GetObjectRequest
         {
-            request.ByteRange = new ByteRange(_position, length - 1);
-            request.EtagToMatch = _tag;
+            BucketName = connection.Location.Bucket,
+            Key = connection.Location.KeyOf(name),
+            EtagToMatch = _tag,
+
+            // Without a range the SDK takes the ETag for an MD5, and throws from Dispose if it differs. The record's SHA-256 decides.
+            ByteRange = _length is { } length ? new ByteRange(_position, length - 1) : new ByteRange("bytes=0-"),
+        };
+        try
+        {
+            _answer = await connection.CallAsync(
+                $"read {name}",
+                (store, cancellationToken) => store.GetObjectAsync(request, cancellationToken),
+                cancellationToken
+            );
+        }
+        catch (S3Exception e) when (_length is null && e.Code is "InvalidRange" or "RequestedRangeNotSatisfiable")
+        {
+            // An empty object has no first byte.
+            _length = 0;
+            return;
         }
 
-        _answer = await connection.CallAsync(
-            $"read {name}",
-            (store, cancellationToken) => store.GetObjectAsync(request, cancellationToken),
-            cancellationToken
-        );
         if (_length is null)
             (_length, _tag) = (_answer.ContentLength, _answer.ETag);
         else if (_answer.ContentLength != _length - _position)

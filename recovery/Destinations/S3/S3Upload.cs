@@ -1,11 +1,14 @@
 using Amazon.S3.Model;
+using Amazon.S3.Util;
 using Cpctl.Api.Kubernetes.Runtime;
+using Cpctl.Recovery.Creation;
 
 namespace Cpctl.Recovery.Destinations.S3;
 
 /// <summary>
 /// Puts a stream of any size into a bucket with the memory of one part. Every part is signed with its SHA-256, so the store refuses one
-/// that was changed on its way; nothing of the name is seen before all parts are there.
+/// that was changed on its way; nothing of the name is seen before all parts are there. Every part also has a Content-MD5, which a
+/// bucket with Object Lock requires. The SDK's comparison of that MD5 with the ETag is off, because an ETag need not be one.
 /// </summary>
 internal sealed class S3Upload(S3Connection connection, TimeProvider time)
 {
@@ -23,7 +26,7 @@ internal sealed class S3Upload(S3Connection connection, TimeProvider time)
 
     public async Task StoreAsync(string name, Stream content, CancellationToken cancellationToken)
     {
-        var part = new byte[PartSize(content.CanSeek ? content.Length - content.Position : null)];
+        var part = new byte[PartSize(content.CanSeek ? content.Length - content.Position : (content as ObservedStream)?.ExpectedLength)];
         var filled = await content.ReadAtLeastAsync(part, part.Length, throwOnEndOfStream: false, cancellationToken);
         if (filled < part.Length)
         {
@@ -59,6 +62,9 @@ internal sealed class S3Upload(S3Connection connection, TimeProvider time)
             ? UnknownPart
             : (int)Math.Clamp(((length.Value / MostParts) + (1 << 20)) >> 20 << 20, SmallestPart, int.MaxValue >> 20 << 20);
 
+    private static string Md5Of(byte[] content, int length) =>
+        AmazonS3Util.GenerateMD5ChecksumForStream(new MemoryStream(content, 0, length, false));
+
     // Some stores keep the frames of chunked encoding as if they were content.
     private async Task PutAsync(string name, byte[] content, int length, CancellationToken cancellationToken) =>
         await connection.CallAsync(
@@ -71,6 +77,8 @@ internal sealed class S3Upload(S3Connection connection, TimeProvider time)
                         Key = Place.KeyOf(name),
                         InputStream = new MemoryStream(content, 0, length, false),
                         UseChunkEncoding = false,
+                        MD5Digest = Md5Of(content, length),
+                        DisableDefaultChecksumValidation = true,
                     },
                     cancellationToken
                 ),
@@ -111,6 +119,8 @@ internal sealed class S3Upload(S3Connection connection, TimeProvider time)
                             PartNumber = number,
                             InputStream = new MemoryStream(content, 0, length, false),
                             UseChunkEncoding = false,
+                            MD5Digest = Md5Of(content, length),
+                            DisableDefaultChecksumValidation = true,
                         },
                         cancellationToken
                     ),

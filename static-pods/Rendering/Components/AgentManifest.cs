@@ -7,6 +7,8 @@ namespace Cpctl.StaticPods.Rendering.Components;
 /// <summary>cpctl's agent: on a control-plane node it owns the node, on a worker its kubelet and certificates.</summary>
 internal static class AgentManifest
 {
+    private const string RootHome = "/root";
+
     private static string HealthPort => $"{ComponentPorts.Agent}";
 
     public static string Render(ControlPlaneSpec spec, ClusterFacts facts, NodeRole role)
@@ -27,6 +29,7 @@ internal static class AgentManifest
                     // The agent is replaced side by side: it must know which of the two it is.
                     new("CPCTL_POD_NAME", name),
                     .. ProcessMemory.Environment,
+                    .. UsesAwsProfile(spec, role) ? [new("HOME", RootHome)] : Array.Empty<KeyValuePair<string, string>>(),
                 ],
                 Mounts = [.. Mounts(spec, facts, role)],
 
@@ -75,6 +78,9 @@ internal static class AgentManifest
                 };
             }
 
+            if (UsesAwsProfile(spec, role))
+                yield return new HostMount("aws", $"{RootHome}/.aws", "DirectoryOrCreate");
+
             // It asks the plugin that the spec names before any key needs it.
             foreach (var mount in HostMount.KmsPlugins([.. facts.Keys?.KmsEndpoints ?? [], .. KmsOf(spec)]))
                 yield return mount;
@@ -93,6 +99,10 @@ internal static class AgentManifest
         yield return HostMount.Writable("run", NodeFiles.Paths.RunDirectory);
         yield return new HostMount("pod-logs", NodeFiles.Paths.PodLogsDirectory, "DirectoryOrCreate");
     }
+
+    /// <summary>Without a Secret, backups to a bucket use the same profile as root's commands on the node.</summary>
+    private static bool UsesAwsProfile(ControlPlaneSpec spec, NodeRole role) =>
+        role == NodeRole.ControlPlane && spec.Backup?.Destination.S3 is { CredentialsSecret: null };
 
     private static string[] KmsOf(ControlPlaneSpec spec) => spec.Encryption.Kms is { } kms ? [kms.Endpoint] : [];
 }

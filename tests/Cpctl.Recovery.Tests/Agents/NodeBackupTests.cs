@@ -95,19 +95,21 @@ public sealed class NodeBackupTests : IDisposable
         );
     }
 
-    private Task<IReadOnlyList<string>> PruneAsync(BundleRecord made) =>
-        NodeBackup.PruneAsync(
-            _store,
-            new BackupRetention
-            {
-                Last = 1,
-                Daily = 0,
-                Weekly = 0,
-            },
-            made,
-            Signers,
-            Cancellation
-        );
+    private async Task<IEnumerable<string>> PruneAsync(BundleRecord made) =>
+        (
+            await NodeBackup.PruneAsync(
+                _store,
+                new BackupRetention
+                {
+                    Last = 1,
+                    Daily = 0,
+                    Weekly = 0,
+                },
+                made,
+                Signers,
+                Cancellation
+            )
+        )[Deletion.Done];
 
     private async Task<BundleRecord> AddAsync(int hour, string? etcdClusterId, long? epoch, SignerSet? by = null)
     {

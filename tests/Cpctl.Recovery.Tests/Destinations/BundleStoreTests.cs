@@ -72,7 +72,7 @@ public sealed class BundleStoreTests : IDisposable
 
         await File.WriteAllTextAsync(Path.Combine(There, Name), "a bundly", Cancellation);
         await other.RemoveAsync(bundle, Cancellation);
-        await Assert.ThrowsAsync<IOException>(() => store.CopyToAsync(bundle, other, Cancellation));
+        await Assert.ThrowsAsync<BundleException>(() => store.CopyToAsync(bundle, other, Cancellation));
         Assert.Empty(await other.ListAsync(Cancellation));
     }
 
@@ -149,7 +149,7 @@ public sealed class BundleStoreTests : IDisposable
         public Task StoreAsync(string name, Stream content, CancellationToken cancellationToken) =>
             inner.StoreAsync(name, new MemoryStream(Encoding.UTF8.GetBytes("a bundlf")), cancellationToken);
 
-        public Task DeleteAsync(string name, CancellationToken cancellationToken) => inner.DeleteAsync(name, cancellationToken);
+        public Task<Deletion> DeleteAsync(string name, CancellationToken cancellationToken) => inner.DeleteAsync(name, cancellationToken);
 
         public void Dispose() => inner.Dispose();
     }

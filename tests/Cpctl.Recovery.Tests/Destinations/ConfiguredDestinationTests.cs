@@ -12,11 +12,25 @@ public sealed class ConfiguredDestinationTests
     public void CredentialsOf_SecretWrittenWithALineEnd_IsWithoutIt()
     {
         var credentials = ConfiguredDestination.CredentialsOf(Of(("accessKeyID", "key\n"), ("secretAccessKey", "hidden\n")), "store");
+        var key = credentials.Identity.GetCredentials();
         Assert.Equal(
-            ("key", "hidden", "Secret cpctl-system/store"),
-            (credentials.AccessKeyId, credentials.SecretAccessKey, credentials.Source)
+            ("key", "hidden", false, "Secret cpctl-system/store"),
+            (key.AccessKey, key.SecretKey, key.UseToken, credentials.Source)
         );
     }
+
+    [Fact]
+    public void CredentialsOf_SecretWithASessionToken_HasIt()
+    {
+        var secret = Of(("accessKeyID", "key"), ("secretAccessKey", "hidden"), ("sessionToken", "session\n"));
+        Assert.Equal("session", ConfiguredDestination.CredentialsOf(secret, "store").Identity.GetCredentials().Token);
+    }
+
+    [Theory]
+    [InlineData("eu-central-1", "https://s3.eu-central-1.amazonaws.com/")]
+    [InlineData("cn-north-1", "https://s3.cn-north-1.amazonaws.com.cn/")]
+    public void EndpointOf_Region_IsAmazons(string region, string endpoint) =>
+        Assert.Equal(endpoint, S3Environment.EndpointOf(region).AbsoluteUri);
 
     [Fact]
     public void CredentialsOf_NoSecret_SaysHowItIsMade()

@@ -38,6 +38,26 @@ public class SpecFieldTests
         }
     }
 
+    [Theory]
+    [InlineData(null, true)]
+    [InlineData("backup-store", false)]
+    public void Render_BucketWithoutASecret_ShowsTheAgentRootsAwsProfile(string? secret, bool isShown)
+    {
+        var spec = TestSpecs.Spec();
+        var bucket = new S3Settings { CredentialsSecret = secret is null ? null : new S3CredentialsReference { Name = secret } };
+        spec.Backup = new BackupSpec { Destination = new BackupDestination { S3 = bucket } };
+
+        var files = RevisionRenderer.Render(spec, TestSpecs.Facts).Files;
+
+        Assert.Equal(
+            isShown ? 1 : 0,
+            files.Count(file =>
+                file.Text.Contains("path: /root/.aws", StringComparison.Ordinal)
+                && file.Text.Contains("name: HOME", StringComparison.Ordinal)
+            )
+        );
+    }
+
     [Fact]
     public void Cases_EveryFieldOfTheSpec_HasOne() =>
         Assert.Equal(

@@ -14,6 +14,7 @@ public sealed class S3ErrorsTests
     [InlineData(403, "InvalidAccessKeyId", "the store does not know the access key")]
     [InlineData(403, "AccessDenied", "the access key has no permission for this")]
     [InlineData(403, "RequestTimeTooSkewed", "the clocks of this machine and the store differ too much")]
+    [InlineData(400, "ExpiredToken", "the session token has expired")]
     [InlineData(507, "XMinioStorageFull", "the store is full")]
     [InlineData(400, "AuthorizationHeaderMalformed", "the bucket is in another region than us-east-1")]
     [InlineData(400, "Strange", "in the store's words (Strange)")]

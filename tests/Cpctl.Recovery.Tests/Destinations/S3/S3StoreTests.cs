@@ -1,6 +1,7 @@
 using System.Net;
 using System.Net.Sockets;
 using System.Security.Cryptography;
+using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Recovery.Destinations;
 using Cpctl.Recovery.Destinations.S3;
@@ -41,6 +42,46 @@ public sealed class S3StoreTests(S3ServerFixture fixture) : IClassFixture<S3Serv
         await destination.DeleteAsync(Name + ".json", Cancellation);
         await destination.DeleteAsync(Name, Cancellation);
         Assert.Empty(await destination.ListAsync(Cancellation));
+    }
+
+    [Fact]
+    public async Task Read_EmptyObject_IsEmpty()
+    {
+        using var destination = fixture.Server.Destination("empty");
+        await destination.StoreAsync(Name, new MemoryStream(), Cancellation);
+
+        Assert.Empty(await destination.ReadAsync(Name, Cancellation));
+    }
+
+    /// <summary>The agent opens its destination this way. No other test of this program reads the variables.</summary>
+    [Fact]
+    public async Task Open_SpecWithoutASecret_UsesTheCredentialsOfTheMachine()
+    {
+        var bucket = new S3Settings
+        {
+            Endpoint = fixture.Server.Endpoint.AbsoluteUri,
+            Bucket = S3Server.Bucket,
+            Prefix = "own",
+        };
+        var missing = await Assert.ThrowsAsync<CpctlException>(OpenAsync);
+        Assert.StartsWith("no credentials were found", missing.Why, StringComparison.Ordinal);
+
+        Environment.SetEnvironmentVariable(S3Environment.AccessKeyId, S3Server.AccessKey);
+        Environment.SetEnvironmentVariable(S3Environment.SecretAccessKey, S3Server.Secret);
+        try
+        {
+            using var destination = await OpenAsync();
+            await destination.StoreAsync(Name, new MemoryStream([1]), Cancellation);
+            Assert.True(await destination.HasAsync(Name, Cancellation));
+        }
+        finally
+        {
+            Environment.SetEnvironmentVariable(S3Environment.AccessKeyId, null);
+            Environment.SetEnvironmentVariable(S3Environment.SecretAccessKey, null);
+        }
+
+        Task<IBackupDestination> OpenAsync() =>
+            ConfiguredDestination.OpenAsync(new BackupDestination { S3 = bucket }, new FakeKubernetes(), TimeProvider.System, Cancellation);
     }
 
     [Fact]

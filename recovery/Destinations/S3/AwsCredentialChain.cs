@@ -1,0 +1,107 @@
+using System.Diagnostics;
+using System.Runtime.CompilerServices;
+using Amazon;
+using Amazon.Runtime;
+using Amazon.Runtime.Credentials;
+using Amazon.RuntimeDependencies;
+using Amazon.SSO;
+using Amazon.SSOOIDC;
+
+namespace Cpctl.Recovery.Destinations.S3;
+
+/// <summary>Finds credentials in the SDK's order: variables, web identity, profile, the container's role, the instance's role.</summary>
+/// <param name="authorities">PEM that verifies STS and SSO; null for those of this system.</param>
+internal sealed class AwsCredentialChain(string? authorities)
+{
+    private const string InstanceRole = "the role of this instance";
+
+    /// <summary>Fetches the credentials once, so that a failure is not taken for one of the store.</summary>
+    /// <param name="regionOf">Chooses the region; its argument is true if the credentials come from the instance's metadata.</param>
+    /// <param name="cancellationToken">Ends the wait.</param>
+    public async Task<(S3Credentials Credentials, string Region)> ResolveAsync(
+        Func<bool, string> regionOf,
+        CancellationToken cancellationToken
+    )
+    {
+        // The SDK asks the metadata service synchronously, and takes no token.
+        var (credentials, region) = await Task.Run(() => Resolve(regionOf), cancellationToken).WaitAsync(cancellationToken);
+        await credentials.Identity.GetCredentialsAsync().WaitAsync(cancellationToken);
+        return (credentials, region);
+    }
+
+    private (S3Credentials Credentials, string Region) Resolve(Func<bool, string> regionOf)
+    {
+        RegisterSingleSignOn();
+        using var resolver = new DefaultAWSCredentialsIdentityResolver();
+        var found = resolver.ResolveIdentity(clientConfig: null);
+        var source = SourceOf(found);
+        var region = regionOf(source == InstanceRole);
+        return (new S3Credentials(Adapt(found, region), source), region);
+    }
+
+    private static string SourceOf(AWSCredentials found) =>
+        found switch
+        {
+            EnvironmentVariablesAWSCredentials => "AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY",
+            AssumeRoleAWSCredentials role => $"role {role.RoleArn}",
+            AssumeRoleWithWebIdentityCredentials role => $"role {role.RoleArn}",
+            GenericContainerCredentials => "the role of this container",
+            BasicAWSCredentials or SessionAWSCredentials or RefreshingAWSCredentials =>
+                $"AWS profile {DefaultAWSCredentialsIdentityResolver.GetProfileName()}",
+
+            // The SDK's class for it is internal.
+            _ => InstanceRole,
+        };
+
+    private AWSCredentials Adapt(AWSCredentials found, string region)
+    {
+        // The SDK starts "sh" by its bare name, which .NET looks for in the current directory before PATH.
+        if (found is ProcessAWSCredentials process)
+            StartInfoOf(process).FileName = "/bin/sh";
+        return found switch
+        {
+            AssumeRoleAWSCredentials role => new RoleCredentials(Adapt(role.SourceCredentials, region), region, authorities, sts =>
+                sts.CredentialsFromAssumeRoleAuthenticationAsync(role.RoleArn, role.RoleSessionName, role.Options)
+            ),
+            AssumeRoleWithWebIdentityCredentials role => new RoleCredentials(
+                new AnonymousAWSCredentials(),
+                region,
+                authorities,
+                async sts =>
+                    await sts.CredentialsFromAssumeRoleWithWebIdentityAuthenticationAsync(
+                        (await File.ReadAllTextAsync(role.WebIdentityTokenFile, CancellationToken.None)).Trim(),
+                        role.RoleArn,
+                        role.RoleSessionName,
+                        new AssumeRoleWithWebIdentityCredentialsOptions()
+                    )
+            ),
+            _ => found,
+        };
+    }
+
+    /// <summary>Without these factories the SDK creates the clients by reflection.</summary>
+    private void RegisterSingleSignOn()
+    {
+        var registry = GlobalRuntimeDependencyRegistry.Instance;
+        registry.RegisterSSOClient(context => new AmazonSSOClient(
+            new AnonymousAWSCredentials(),
+            Configure<AmazonSSOConfig>(context.SSOClientContextData.Region)
+        ));
+        registry.RegisterSSOOIDCClient(context => new AmazonSSOOIDCClient(
+            new AnonymousAWSCredentials(),
+            Configure<AmazonSSOOIDCConfig>(context.SSOOIDCClientContextData.Region)
+        ));
+    }
+
+    private T Configure<T>(RegionEndpoint region)
+        where T : ClientConfig, new() =>
+        new()
+        {
+            RegionEndpoint = region,
+            HttpClientFactory = new S3HttpClients(S3HttpClients.Handler(authorities)),
+            DefaultConfigurationMode = DefaultConfigurationMode.Standard,
+        };
+
+    [UnsafeAccessor(UnsafeAccessorKind.Field, Name = "_processStartInfo")]
+    private static extern ref ProcessStartInfo StartInfoOf(ProcessAWSCredentials credentials);
+}

@@ -1,0 +1,41 @@
+using Amazon.Runtime;
+using Amazon.Runtime.SharedInterfaces;
+using Amazon.SecurityToken;
+
+namespace Cpctl.Recovery.Destinations.S3;
+
+/// <summary>
+/// Assumes a role through STS. The SDK's own classes create their client by reflection, which Native AOT lacks, and its hook for that case
+/// is not given the source credentials.
+/// </summary>
+/// <param name="source">Signs the request to STS.</param>
+/// <param name="region">The region of STS, unless an endpoint is configured.</param>
+/// <param name="authorities">PEM; null for those of this system.</param>
+/// <param name="assume">The request.</param>
+internal sealed class RoleCredentials(
+    AWSCredentials source,
+    string region,
+    string? authorities,
+    Func<ICoreAmazonSTS, Task<AssumeRoleImmutableCredentials>> assume
+) : RefreshingAWSCredentials
+{
+    // The SDK calls this when it signs the request for a further role with this one.
+    protected override CredentialsRefreshState GenerateNewCredentials() => GenerateNewCredentialsAsync().GetAwaiter().GetResult();
+
+    protected override async Task<CredentialsRefreshState> GenerateNewCredentialsAsync()
+    {
+        using var http = new S3HttpClients(S3HttpClients.Handler(authorities));
+        using var sts = new AmazonSecurityTokenServiceClient(
+            source,
+            new AmazonSecurityTokenServiceConfig
+            {
+                RegionEndpoint = Amazon.RegionEndpoint.GetBySystemName(region),
+                AuthenticationRegion = region,
+                HttpClientFactory = http,
+                DefaultConfigurationMode = DefaultConfigurationMode.Standard,
+            }
+        );
+        var assumed = await assume(sts);
+        return new CredentialsRefreshState(assumed, assumed.Expiration);
+    }
+}
