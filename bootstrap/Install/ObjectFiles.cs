@@ -20,9 +20,10 @@ internal static class ObjectFiles
         {
             try
             {
-                foreach (var document in Yaml.ReadManifests(await File.ReadAllTextAsync(file, cancellationToken)))
+                var text = await File.ReadAllTextAsync(file, cancellationToken);
+                foreach (var document in KubectlText.Documents(text).SelectMany(KubectlText.Objects))
                 {
-                    switch ((string?)document["apiVersion"], (string?)document["kind"])
+                    switch ((string?)document?["apiVersion"], (string?)document?["kind"])
                     {
                         case ("v1", "Secret"):
                             secrets.Add(Complete(document.Deserialize(ApiJson.Default.Secret)!));
@@ -40,7 +41,11 @@ internal static class ObjectFiles
             {
                 problems.Add($"{file}: {e.Message}");
             }
-            catch (Exception e) when (e is YamlFormatException or JsonException or InvalidOperationException)
+            catch (YamlFormatException e)
+            {
+                problems.Add($"{file}: it is not valid YAML with Secrets and ConfigMaps (line {e.Position.Line})");
+            }
+            catch (Exception e) when (e is JsonException or InvalidOperationException)
             {
                 problems.Add($"{file}: it is not valid YAML with Secrets and ConfigMaps");
             }

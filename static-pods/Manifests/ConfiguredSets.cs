@@ -39,7 +39,10 @@ internal static class ConfiguredSets
             return Unreadable(entry, $"{where} does not exist; create it, or remove the set from spec.manifests");
         try
         {
-            var files = (map.Data ?? new Dictionary<string, string>()).OrderBy(key => key.Key, StringComparer.Ordinal);
+            // `kubectl create configmap --from-file` puts a file that is not UTF-8, such as one of PowerShell, into binaryData.
+            var files = (map.Data ?? new Dictionary<string, string>())
+                .Concat(map.BinaryData?.Select(file => KeyValuePair.Create(file.Key, Decode(file.Value))) ?? [])
+                .OrderBy(key => key.Key, StringComparer.Ordinal);
             JsonObject[] objects = [.. files.SelectMany(file => ManifestText.Read(file.Key, file.Value))];
             return objects.Length > 0
                 ? new LoadedManifestSet(entry.Name, new ManifestSet(entry.Name, objects), null)
@@ -49,6 +52,13 @@ internal static class ConfiguredSets
         {
             return Unreadable(entry, $"{e.Message}; correct {where}");
         }
+    }
+
+    /// <summary>As UTF-8, unless a byte order mark names another encoding.</summary>
+    private static string Decode(byte[] content)
+    {
+        using var reader = new StreamReader(new MemoryStream(content));
+        return reader.ReadToEnd();
     }
 
     private static LoadedManifestSet Unreadable(ManifestsReference entry, string why) =>

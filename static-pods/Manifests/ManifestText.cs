@@ -15,7 +15,7 @@ public static class ManifestText
         IReadOnlyList<JsonNode> documents;
         try
         {
-            documents = Yaml.ReadManifests(text);
+            documents = KubectlText.Documents(text);
         }
         catch (YamlFormatException e)
         {
@@ -25,13 +25,10 @@ public static class ManifestText
         return
         [
             .. documents.SelectMany(
-                (document, index) => Objects(document).Select(one => Checked(one, $"document {index + 1} of {source}"))
+                (document, index) => KubectlText.Objects(document).Select(one => Checked(one, $"document {index + 1} of {source}"))
             ),
         ];
     }
-
-    private static IEnumerable<JsonNode?> Objects(JsonNode? document) =>
-        document is JsonObject list && Text(list["kind"]) == "List" && list["items"] is JsonArray items ? items : new[] { document };
 
     private static JsonObject Checked(JsonNode? document, string place)
     {

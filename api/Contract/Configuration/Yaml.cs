@@ -23,14 +23,6 @@ public static class Yaml
     public static IReadOnlyList<JsonNode> ReadAll(string text) =>
         [.. YamlReader.ReadAll(text).Select(document => document.Root).OfType<JsonNode>()];
 
-    /// <summary>
-    /// As <see cref="ReadAll"/>, for texts that were written for kubectl: it follows YAML 1.1, so that <c>0644</c> is octal and <c>yes</c>
-    /// is true.
-    /// </summary>
-    /// <exception cref="YamlFormatException">No YAML.</exception>
-    public static IReadOnlyList<JsonNode> ReadManifests(string text) =>
-        [.. YamlReader.ReadAll(text, isVersion11: true).Select(document => document.Root).OfType<JsonNode>()];
-
     /// <summary>Block-style YAML; deterministic, keys in the node's order, ends with a line break.</summary>
     public static string Write(JsonNode? node) => YamlWriter.Write(node);
 }

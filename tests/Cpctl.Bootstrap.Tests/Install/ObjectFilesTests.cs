@@ -29,6 +29,14 @@ public sealed class ObjectFilesTests : IDisposable
     public void Dispose() => _node.Dispose();
 
     [Fact]
+    public async Task Read_ListAsKubectlGetPrintsIt_GivesItsItems()
+    {
+        var objects = await ReadAsync("{apiVersion: v1, kind: List, items: [{apiVersion: v1, kind: Secret, metadata: {name: webhook}}]}");
+
+        Assert.Equal("webhook", Assert.Single(objects.Secrets).Metadata.Name);
+    }
+
+    [Fact]
     public async Task Read_ObjectsAsForKubectl_AreFilesAndOutliveAnInterruption()
     {
         var objects = await ReadAsync(Objects);

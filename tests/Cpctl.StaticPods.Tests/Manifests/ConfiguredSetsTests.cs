@@ -25,6 +25,15 @@ public class ConfiguredSetsTests
             StringComparison.Ordinal
         );
 
+    [Fact]
+    public void Read_FileInUtf16_IsReadFromBinaryData()
+    {
+        var content = System.Text.Encoding.Unicode.GetBytes($"\uFEFF{Manifest("a")}");
+        var map = Map(("b.yaml", Manifest("b"))) with { BinaryData = new Dictionary<string, byte[]> { ["a.yaml"] = content } };
+
+        Assert.Equal(["a", "b"], ConfiguredSets.Read(Entry, map).Set!.Objects.Select(one => (string)one["metadata"]!["name"]!));
+    }
+
     [Theory]
     [InlineData("", "contains no manifest; add one, or remove the set")]
     [InlineData("# kind: ConfigMap", "contains no manifest; add one, or remove the set")]

@@ -33,13 +33,22 @@ public class ManifestTextTests
     }
 
     [Fact]
+    public void Read_ListOfOneKind_GivesItsItemsThatKind() =>
+        Assert.Equal(
+            "ConfigMap a",
+            ManifestObjectReference
+                .Of(ManifestText.Read("a.yaml", "{apiVersion: v1, kind: ConfigMapList, items: [{metadata: {name: a}}]}").Single())
+                .ToString()
+        );
+
+    [Fact]
     public void Read_ValuesOfYaml11_MeanWhatKubectlTakesThemFor()
     {
         const string Values = "{mode: 0644, optional: yes, sha: 0891, text: \"0644\", none: 0}";
 
         var read = ManifestText.Read("a.yaml", $"{{apiVersion: v1, kind: ConfigMap, metadata: {{name: a}}, data: {Values}}}").Single();
 
-        Assert.Equal("""{"mode":420,"optional":true,"sha":"0891","text":"0644","none":0}""", read["data"]!.ToJsonString());
+        Assert.Equal("""{"mode":420,"optional":true,"sha":891,"text":"0644","none":0}""", read["data"]!.ToJsonString());
     }
 
     [Theory]

@@ -16,16 +16,12 @@ internal sealed class YamlReader
 
     private readonly Dictionary<string, (Position Key, Position Value)> _positions = new(StringComparer.Ordinal);
     private readonly Dictionary<string, string> _texts = new(StringComparer.Ordinal);
-    private readonly bool _isVersion11;
     private int _nodes;
-
-    private YamlReader(bool isVersion11) => _isVersion11 = isVersion11;
 
     /// <summary>Every document that holds something: comments before the first "---", or a "---" at the end, make none.</summary>
     /// <param name="text">YAML or JSON.</param>
-    /// <param name="isVersion11">Whether unquoted values mean what they mean in YAML 1.1.</param>
     /// <exception cref="YamlFormatException">The text is no YAML.</exception>
-    public static IReadOnlyList<YamlDocumentNode> ReadAll(string text, bool isVersion11 = false)
+    public static IReadOnlyList<YamlDocumentNode> ReadAll(string text)
     {
         var stream = new YamlStream();
         try
@@ -51,9 +47,7 @@ internal sealed class YamlReader
 
         return
         [
-            .. stream
-                .Documents.Where(document => !IsEmpty(document.RootNode))
-                .Select(document => new YamlReader(isVersion11).Read(document.RootNode)),
+            .. stream.Documents.Where(document => !IsEmpty(document.RootNode)).Select(document => new YamlReader().Read(document.RootNode)),
         ];
     }
 
@@ -80,7 +74,7 @@ internal sealed class YamlReader
     private JsonNode? ConvertScalar(YamlScalarNode scalar, FieldPath path)
     {
         _texts[path.ToString()] = scalar.Value ?? "";
-        return YamlScalar.ToJson(scalar, PositionOf(scalar.Start), _isVersion11);
+        return YamlScalar.ToJson(scalar, PositionOf(scalar.Start));
     }
 
     private JsonObject ConvertMapping(YamlMappingNode mapping, FieldPath path, int depth)

@@ -13,8 +13,7 @@ internal static partial class YamlScalar
 {
     /// <param name="scalar">What is written.</param>
     /// <param name="position">Where, for errors.</param>
-    /// <param name="isVersion11">Whether YAML 1.1's booleans and octal numbers count as such.</param>
-    public static JsonNode? ToJson(YamlScalarNode scalar, Position position, bool isVersion11 = false)
+    public static JsonNode? ToJson(YamlScalarNode scalar, Position position)
     {
         var text = scalar.Value ?? "";
         var tag = scalar.Tag.IsEmpty || scalar.Tag.IsNonSpecific ? "" : scalar.Tag.Value;
@@ -24,20 +23,8 @@ internal static partial class YamlScalar
         if (tag.Length > 0)
             throw new YamlFormatException($"the tag {tag} is not supported; write the value without it", position);
 
-        return (isVersion11 ? ResolveOld(text) : null) ?? Resolve(text);
+        return Resolve(text);
     }
-
-    /// <summary>What means something in YAML 1.1 alone, as kubectl reads it; null for everything else.</summary>
-    private static JsonValue? ResolveOld(string text) =>
-        text switch
-        {
-            "y" or "Y" or "yes" or "Yes" or "YES" or "on" or "On" or "ON" => JsonValue.Create(true),
-            "n" or "N" or "no" or "No" or "NO" or "off" or "Off" or "OFF" => JsonValue.Create(false),
-            _ when Octal().Match(text) is { Success: true } octal => Number(
-                Convert.ToInt64(octal.Groups["digits"].Value, 8).ToString(CultureInfo.InvariantCulture)
-            ),
-            _ => null,
-        };
 
     /// <summary>Whether a text must be quoted to be read back as this very text, by this reader and by YAML 1.1 readers.</summary>
     public static bool NeedsQuotes(string text) =>
@@ -80,13 +67,6 @@ internal static partial class YamlScalar
 
     [GeneratedRegex(@"^[-+]?(0|[1-9][0-9]*)\z", RegexOptions.CultureInvariant | RegexOptions.ExplicitCapture, RegexTimeout.Milliseconds)]
     private static partial Regex Integer();
-
-    [GeneratedRegex(
-        @"^0o?(?<digits>[0-7]{1,20})\z",
-        RegexOptions.CultureInvariant | RegexOptions.ExplicitCapture,
-        RegexTimeout.Milliseconds
-    )]
-    private static partial Regex Octal();
 
     [GeneratedRegex(@"^0x[0-9a-fA-F]+\z", RegexOptions.CultureInvariant | RegexOptions.ExplicitCapture, RegexTimeout.Milliseconds)]
     private static partial Regex Hexadecimal();

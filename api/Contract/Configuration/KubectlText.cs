@@ -1,0 +1,48 @@
+using System.Text.Json.Nodes;
+
+namespace Cpctl.Api.Contract.Configuration;
+
+/// <summary>
+/// Texts that were written for kubectl, with the meaning that it gives them: YAML 1.1 (<c>0644</c> is octal, <c>yes</c> is true), merge
+/// keys, tags, and JSON values one after another.
+/// </summary>
+public static class KubectlText
+{
+    private const string ListSuffix = "List";
+
+    /// <summary>kubectl reads only this of a kubeconfig or of a plugin's output. Null when there is none.</summary>
+    /// <exception cref="YamlFormatException">The text is neither YAML nor JSON.</exception>
+    public static JsonNode? FirstDocument(string text) => KubectlReader.ReadAll(text) is [var first, ..] ? first : null;
+
+    /// <summary>The documents of a manifest, without empty ones. kubectl ends its last line, which a block scalar there shows.</summary>
+    /// <exception cref="YamlFormatException">The text is neither YAML nor JSON.</exception>
+    public static IReadOnlyList<JsonNode> Documents(string text) => KubectlReader.ReadAll(text.EndsWith('\n') ? text : $"{text}\n");
+
+    /// <summary>The items of a list, or else the document itself. An item of a ConfigMapList is a ConfigMap by default.</summary>
+    public static IEnumerable<JsonNode?> Objects(JsonNode? document)
+    {
+        if (document is not JsonObject list || !IsList(list))
+            return [document];
+
+        var kind = Text(list["kind"]);
+        var items = list["items"] as JsonArray ?? [];
+        foreach (var item in items.OfType<JsonObject>().Where(item => Text(item["kind"]) is "" && Text(item["apiVersion"]) is ""))
+        {
+            item["apiVersion"] = Text(list["apiVersion"]);
+            item["kind"] = kind.EndsWith(ListSuffix, StringComparison.Ordinal) ? kind[..^ListSuffix.Length] : kind;
+        }
+
+        return items.SelectMany(Objects);
+    }
+
+    /// <summary>kubectl goes by the field alone. A named custom resource with other items than API objects stays whole here.</summary>
+    private static bool IsList(JsonObject document) =>
+        document.TryGetPropertyValue("items", out var items)
+        && (
+            Text(document["kind"]) == ListSuffix || (document["metadata"] as JsonObject)?["name"] is null
+                ? items is null or JsonArray
+                : items is JsonArray { Count: > 0 } all && all.All(item => (item as JsonObject)?["metadata"] is not null)
+        );
+
+    private static string Text(JsonNode? node) => node is JsonValue value && value.TryGetValue(out string? text) ? text : "";
+}
