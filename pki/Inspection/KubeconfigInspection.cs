@@ -24,7 +24,7 @@ internal sealed class KubeconfigInspection
         JsonObject? config;
         try
         {
-            config = Yaml.Read(text) as JsonObject;
+            config = KubectlText.FirstDocument(text) as JsonObject;
         }
         catch (YamlFormatException)
         {

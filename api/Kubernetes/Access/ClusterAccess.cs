@@ -31,7 +31,12 @@ public sealed record ClusterAccess
     /// <summary>Set only by a kubeconfig that asks for it.</summary>
     internal bool SkipTlsVerification { get; init; }
 
-    internal ExecPlugin? Exec { get; init; }
+    internal bool DisableCompression { get; init; }
+
+    /// <summary>"user:password" for basic authentication, which proxies in front of API servers use. It goes before the token.</summary>
+    internal string? BasicLogin { get; init; }
+
+    internal ICredentialSource? CredentialSource { get; init; }
 
     /// <summary>Null when requests are its own.</summary>
     internal Impersonation? ActsAs { get; init; }
@@ -42,7 +47,7 @@ public sealed record ClusterAccess
     /// <summary>Reads the files again.</summary>
     internal Func<ClusterAccess>? Reload { get; init; }
 
-    /// <summary>A kubeconfig's current context, or the named one. Client certificates, tokens and exec plugins are supported.</summary>
+    /// <summary>A kubeconfig's current context, or the named one, with the identity that kubectl would use.</summary>
     /// <exception cref="CpctlException">BadInput: the file is missing or not a usable kubeconfig.</exception>
     public static ClusterAccess FromKubeconfig(string path, string? context = null) => KubeconfigReader.Read([path], context);
 

@@ -3,7 +3,7 @@ using System.Globalization;
 using System.Text;
 using System.Text.Json.Nodes;
 using Cpctl.Api.Contract;
-using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Contract.Configuration;
 
 namespace Cpctl.Api.Kubernetes.Access;
 
@@ -11,9 +11,11 @@ namespace Cpctl.Api.Kubernetes.Access;
 /// A program that hands out credentials, as client.authentication.k8s.io defines it. It may talk to a person: on standard error, and on a
 /// terminal's standard input.
 /// </summary>
-internal sealed record ExecPlugin
+internal sealed record ExecPlugin : ICredentialSource
 {
     private const int Quoted = 4096;
+    private static readonly string[] CopiedTexts = ["server", "tls-server-name", "proxy-url"];
+    private static readonly string[] CopiedFlags = ["insecure-skip-tls-verify", "disable-compression"];
 
     public required string Command { get; init; }
 
@@ -28,33 +30,31 @@ internal sealed record ExecPlugin
 
     public string? InstallHint { get; init; }
 
-    public static ExecPlugin FromKubeconfig(JsonObject exec, string directory)
+    /// <summary>What the plugin is told about the cluster; null unless it has <c>provideClusterInfo</c>.</summary>
+    public JsonObject? Cluster { get; init; }
+
+    /// <param name="exec">The user's <c>exec</c>.</param>
+    /// <param name="cluster">The context's cluster.</param>
+    /// <param name="authorityPem">The cluster's authorities, also when it names them by a file.</param>
+    public static ExecPlugin FromKubeconfig(KubeconfigEntry exec, KubeconfigEntry cluster, string? authorityPem)
     {
-        var command = exec["command"]?.ToString() is { Length: > 0 } text
-            ? text
-            : throw new FormatException("its exec plugin has no command");
+        var command = exec.Text("command") ?? throw new FormatException("its exec plugin has no command");
         return new ExecPlugin
         {
             // A path with a slash is relative to the kubeconfig; a bare name is looked up in PATH.
-            Command = command.Contains('/', StringComparison.Ordinal) ? Path.GetFullPath(command, directory) : command,
-            Arguments = [.. exec["args"]?.AsArray().Select(arg => arg?.ToString() ?? "") ?? []],
-            Environment =
-            [
-                .. exec["env"]
-                    ?.AsArray()
-                    .OfType<JsonObject>()
-                    .Select(pair => KeyValuePair.Create(pair["name"]?.ToString() ?? "", pair["value"]?.ToString() ?? ""))
-                    ?? [],
-            ],
-            ApiVersion = exec["apiVersion"]?.ToString() ?? "client.authentication.k8s.io/v1",
-            InteractiveMode = exec["interactiveMode"]?.ToString() ?? "IfAvailable",
-            InstallHint = exec["installHint"]?.ToString(),
+            Command = command.Contains('/', StringComparison.Ordinal) ? exec.FullPath(command) : command,
+            Arguments = [.. exec.List("args").Select(arg => arg?.ToString() ?? "")],
+            Environment = [.. exec.Mappings("env").Select(pair => KeyValuePair.Create(pair.Text("name") ?? "", pair.Text("value") ?? ""))],
+            ApiVersion = exec.Text("apiVersion") ?? "client.authentication.k8s.io/v1",
+            InteractiveMode = exec.Text("interactiveMode") ?? "IfAvailable",
+            InstallHint = exec.Text("installHint"),
+            Cluster = exec.Flag("provideClusterInfo") ? ClusterInfo(cluster, authorityPem) : null,
         };
     }
 
     /// <param name="options">How it talks to a person, and how long it has.</param>
     /// <exception cref="KubernetesTransportException">The plugin can't be run, fails, or says nothing usable.</exception>
-    public async Task<ExecCredential> RunAsync(KubernetesClientOptions options, TimeProvider time, CancellationToken cancellationToken)
+    public async Task<ExecCredential> GetAsync(KubernetesClientOptions options, TimeProvider time, CancellationToken cancellationToken)
     {
         using var limited = new Runtime.TimeoutToken(options.PluginTimeout, time, cancellationToken);
         try
@@ -93,6 +93,21 @@ internal sealed record ExecPlugin
         }
     }
 
+    private static JsonObject ClusterInfo(KubeconfigEntry cluster, string? authorityPem)
+    {
+        var info = new JsonObject();
+        foreach (var field in CopiedTexts.Where(field => cluster.Text(field) is not null))
+            info[field] = cluster.Text(field);
+        foreach (var field in CopiedFlags.Where(cluster.Flag))
+            info[field] = true;
+        if (authorityPem is not null)
+            info["certificate-authority-data"] = Convert.ToBase64String(Encoding.UTF8.GetBytes(authorityPem));
+
+        var extension = cluster.Mappings("extensions").FirstOrDefault(one => one.Text("name") == "client.authentication.k8s.io/exec");
+        info["config"] = extension?.Fields["extension"]?.DeepClone();
+        return info;
+    }
+
     /// <summary>Passes on what it says as it says it: a question has no line break at its end.</summary>
     /// <returns>The beginning of it.</returns>
     private static async Task<string> TellAsync(StreamReader errors, TextWriter? person, CancellationToken cancellationToken)
@@ -122,32 +137,40 @@ internal sealed record ExecPlugin
         foreach (var (name, value) in Environment)
             start.Environment[name] = value;
 
+        var spec = new JsonObject { ["interactive"] = isInteractive };
+        if (Cluster is not null)
+            spec["cluster"] = Cluster.DeepClone();
         var info = new JsonObject
         {
             ["apiVersion"] = ApiVersion,
             ["kind"] = "ExecCredential",
-            ["spec"] = new JsonObject { ["interactive"] = isInteractive },
+            ["spec"] = spec,
         };
         start.Environment["KUBERNETES_EXEC_INFO"] = info.ToJsonString();
         return start;
     }
 }
 
-/// <summary>What a credential plugin printed.</summary>
+/// <summary>What a credential plugin printed, or an OpenID Connect provider issued.</summary>
 internal sealed record ExecCredential(string? Token, string? CertificatePem, string? KeyPem, DateTimeOffset? Expires)
 {
-    public static ExecCredential Parse(string json)
+    /// <param name="output">JSON or YAML. An empty field counts as a missing one.</param>
+    public static ExecCredential Parse(string output)
     {
-        var status = StrictJson.Parse(json)?["status"] as JsonObject ?? throw new FormatException("its output has no status");
-        var token = status["token"]?.ToString();
+        var status = (KubectlText.FirstDocument(output) as JsonObject)?["status"] is JsonObject fields
+            ? new KubeconfigEntry(fields, "", "its output")
+            : throw new FormatException("its output has no status");
+        var token = status.Text("token");
         if (BearerTokens.Problem(token) is { } problem)
             throw new FormatException($"its token {problem}");
         var credential = new ExecCredential(
             token,
-            status["clientCertificateData"]?.ToString(),
-            status["clientKeyData"]?.ToString(),
-            status["expirationTimestamp"]?.ToString() is { } expires ? DateTimeOffset.Parse(expires, CultureInfo.InvariantCulture) : null
+            status.Text("clientCertificateData"),
+            status.Text("clientKeyData"),
+            status.Text("expirationTimestamp") is { } expires ? DateTimeOffset.Parse(expires, CultureInfo.InvariantCulture) : null
         );
+        if (credential is { CertificatePem: null, KeyPem: not null } or { CertificatePem: not null, KeyPem: null })
+            throw new FormatException("its output has only one of clientCertificateData and clientKeyData");
         return credential.Token is null && credential.CertificatePem is null
             ? throw new FormatException("its output has neither a token nor a certificate")
             : credential;

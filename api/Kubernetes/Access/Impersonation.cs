@@ -1,3 +1,4 @@
+using System.Net;
 using System.Text;
 using System.Text.Json.Nodes;
 
@@ -7,9 +8,7 @@ namespace Cpctl.Api.Kubernetes.Access;
 /// Whom a kubeconfig's user acts as (<c>as</c>, <c>as-uid</c>, <c>as-groups</c>, <c>as-user-extra</c>): by it people give up rights on
 /// purpose.
 /// </summary>
-/// <param name="Headers">
-/// As the API server reads them, each name once: .NET joins the values of a header with commas, which the server takes for one value.
-/// </param>
+/// <param name="Headers">As the API server reads them. A name is repeated for each of its values.</param>
 internal sealed record Impersonation(IReadOnlyList<(string Name, string Value)> Headers)
 {
     /// <summary>
@@ -19,9 +18,7 @@ internal sealed record Impersonation(IReadOnlyList<(string Name, string Value)> 
 
     /// <param name="user">The user entry of a kubeconfig.</param>
     /// <returns>Null when it acts as itself.</returns>
-    /// <exception cref="FormatException">
-    /// Groups and the like are named and no user, which kubectl refuses too; or several values of one kind.
-    /// </exception>
+    /// <exception cref="FormatException">Groups and the like are named and no user, which kubectl refuses too.</exception>
     public static Impersonation? FromKubeconfig(JsonObject user)
     {
         (string, string)[] rest =
@@ -41,20 +38,23 @@ internal sealed record Impersonation(IReadOnlyList<(string Name, string Value)> 
         }
 
         (string Name, string Value)[] headers = [("Impersonate-User", name), .. rest];
-        if (
-            headers.GroupBy(header => header.Name, StringComparer.OrdinalIgnoreCase).FirstOrDefault(values => values.Count() > 1) is
-            { } several
-        )
-        {
-            throw new FormatException(
-                $"its user acts as {string.Join(" and ", several.Select(header => header.Value))} at once ({several.Key}), "
-                    + "which cpctl can't pass on; use credentials that have these permissions themselves"
-            );
-        }
-
         return headers.FirstOrDefault(header => header.Value.Any(char.IsControl)) is { Name: { } broken }
             ? throw new FormatException($"what its user acts as has a control character ({broken})")
             : new Impersonation(headers);
+    }
+
+    /// <summary>
+    /// The API server needs a header line for each value, and .NET would join them with commas. So the further lines are written into the
+    /// first value, which only HTTP/1.1 can carry. No value can add a line of its own: control characters are refused.
+    /// </summary>
+    public void AddTo(HttpRequestMessage request)
+    {
+        foreach (var values in Headers.GroupBy(header => header.Name, header => header.Value, StringComparer.OrdinalIgnoreCase))
+        {
+            request.Headers.TryAddWithoutValidation(values.Key, string.Join($"\r\n{values.Key}: ", values));
+            if (values.Skip(1).Any())
+                request.Version = HttpVersion.Version11;
+        }
     }
 
     private static IEnumerable<string> Values(JsonNode? node) =>

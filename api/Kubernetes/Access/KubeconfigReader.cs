@@ -1,4 +1,3 @@
-using System.Text;
 using System.Text.Json.Nodes;
 using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Configuration;
@@ -29,16 +28,28 @@ internal sealed class KubeconfigReader
             return new KubeconfigReader(paths).ReadContext(context);
         }
         catch (Exception ex)
-            when (ex
-                    is IOException
-                        or UnauthorizedAccessException
-                        or YamlFormatException
-                        or FormatException
-                        or InvalidOperationException
-                        or ArgumentException
-            )
+            when (ex is IOException or UnauthorizedAccessException or FormatException or InvalidOperationException or ArgumentException)
         {
             throw Unusable(string.Join(':', paths), ex.Message, ex);
+        }
+    }
+
+    /// <returns>Null when the file is empty.</returns>
+    /// <exception cref="FormatException">The text is not YAML.</exception>
+    internal static KubeconfigEntry? Parse(string path, string text)
+    {
+        try
+        {
+            return KubectlText.FirstDocument(text) switch
+            {
+                null => null,
+                JsonObject config => new KubeconfigEntry(config, path, path),
+                _ => throw new FormatException($"{path} does not consist of fields such as clusters, users and contexts"),
+            };
+        }
+        catch (YamlFormatException e)
+        {
+            throw new FormatException($"{path}:{e.Position}: {e.Message}", e);
         }
     }
 
@@ -51,103 +62,127 @@ internal sealed class KubeconfigReader
             inner
         );
 
-    private static string? Text(JsonNode? node) =>
-        node is null ? null
-        : node.ToString() is { Length: > 0 } text ? text
-        : null;
+    private static KubeconfigEntry Find(IReadOnlyList<KubeconfigEntry> sources, string list, string? name, string inner) =>
+        TryFind(sources, list, name, inner) ?? throw new FormatException($"it has no entry \"{name}\" under {list}");
 
-    private static Entry Find(IReadOnlyList<Source> sources, string list, string? name, string inner)
+    private static KubeconfigEntry? TryFind(IReadOnlyList<KubeconfigEntry> sources, string list, string? name, string inner) =>
+        sources.Select(source => source.Named(list, name, inner)).FirstOrDefault(found => found is not null);
+
+    /// <summary>For kubectl, an address without a scheme is plain HTTP.</summary>
+    private static Uri Server(KubeconfigEntry cluster)
     {
-        foreach (var source in sources)
-        {
-            if (source.Config[list]?.AsArray().FirstOrDefault(item => Text(item?["name"]) == name)?[inner] is { } found)
-                return new Entry(found.AsObject(), source.Directory);
-        }
-
-        throw new FormatException($"it has no entry \"{name}\" under {list}");
+        var server = cluster.Text("server") ?? throw new FormatException($"{cluster} has no server");
+        var address = server.Contains("://", StringComparison.Ordinal) ? server : $"http://{server}";
+        return Uri.TryCreate(address, UriKind.Absolute, out var url) && url.Scheme is "https" or "http"
+            ? url
+            : throw new FormatException($"the server of {cluster} is not a server address such as https://api.example.org:6443");
     }
 
     private ClusterAccess ReadContext(string? wanted)
     {
         var sources = ReadSources();
         var name = wanted
-            ?? sources.Select(source => Text(source.Config["current-context"])).FirstOrDefault(current => current is not null)
+            ?? sources.Select(source => source.Text("current-context")).FirstOrDefault(current => current is not null)
             ?? throw new FormatException("it has no current-context");
-        var context = Find(sources, "contexts", name, "context").Fields;
-        var cluster = Find(sources, "clusters", Text(context["cluster"]), "cluster");
-        var userName = Text(context["user"]);
-        var user = userName is null ? new Entry([], "/") : Find(sources, "users", userName, "user");
-        var server = Text(cluster.Fields["server"]) ?? throw new FormatException($"the cluster of context \"{name}\" has no server");
-        if (!Uri.TryCreate(server, UriKind.Absolute, out var endpoint) || endpoint.Scheme is not ("https" or "http"))
-            throw new FormatException($"\"{server}\" is not a server address");
-
-        if (user.Fields["auth-provider"] is not null || user.Fields["username"] is not null)
+        var context = Find(sources, "contexts", name, "context");
+        var cluster = Find(sources, "clusters", context.Text("cluster"), "cluster");
+        var server = Server(cluster);
+        var isTls = server.Scheme == Uri.UriSchemeHttps;
+        var userName = context.Text("user");
+        var user = isTls && userName is not null ? Find(sources, "users", userName, "user") : TryFind(sources, "users", userName, "user");
+        var access = new ClusterAccess
         {
-            throw new FormatException(
-                "its user authenticates with an auth-provider or a password, which Kubernetes no longer supports; "
-                    + "use a certificate, a token or an exec plugin"
-            );
-        }
-
-        return new ClusterAccess
-        {
-            Endpoints = [endpoint],
+            Endpoints = [new Uri(server.GetComponents(UriComponents.SchemeAndServer | UriComponents.Path, UriFormat.UriEscaped))],
             AuthorityPem = Material(cluster, "certificate-authority"),
-            ClientCertificatePem = Material(user, "client-certificate"),
-            ClientKeyPem = Material(user, "client-key"),
-            BearerToken = Token(user, userName),
-            TlsServerName = Text(cluster.Fields["tls-server-name"]),
-            Proxy = Text(cluster.Fields["proxy-url"]) is { } proxy ? new Uri(proxy) : null,
-            SkipTlsVerification = cluster.Fields["insecure-skip-tls-verify"]?.GetValue<bool>() ?? false,
-            Exec = user.Fields["exec"] is JsonObject exec ? ExecPlugin.FromKubeconfig(exec, user.Directory) : null,
-            ActsAs = Impersonation.FromKubeconfig(user.Fields),
+            TlsServerName = isTls ? cluster.Text("tls-server-name") : null,
+            Proxy = cluster.Text("proxy-url") is { } proxy ? new Uri(proxy) : null,
+            SkipTlsVerification = cluster.Flag("insecure-skip-tls-verify"),
+            DisableCompression = cluster.Flag("disable-compression"),
+            ActsAs = user is null ? null : Impersonation.FromKubeconfig(user.Fields),
             SourceFiles = _files,
             Reload = () => Read(_paths, wanted),
         };
+
+        // kubectl sends no credentials of a user over plain HTTP.
+        if (isTls && user is not null)
+            access = WithUser(access, user, userName, cluster);
+
+        // Go's HTTP client makes a header of a login in the address, and client-go leaves such a header alone.
+        var login = Uri.UnescapeDataString(server.UserInfo);
+        return login.Length == 0
+            ? access
+            : access with
+            {
+                BasicLogin = login.Contains(':', StringComparison.Ordinal) ? login : $"{login}:",
+            };
     }
 
-    private List<Source> ReadSources()
+    /// <summary>A token or a password goes before an auth-provider; these and a client certificate go before a plugin.</summary>
+    private ClusterAccess WithUser(ClusterAccess access, KubeconfigEntry user, string? name, KubeconfigEntry cluster)
+    {
+        var certificate = Material(user, "client-certificate");
+        var token = Token(user);
+        var login = user.Text("username") is { } username ? $"{username}:{user.Text("password")}" : null;
+        var (provider, exec) = (user.Mapping("auth-provider"), user.Mapping("exec"));
+        if (token is not null && login is not null)
+            throw new FormatException($"{user} has both a token and a username; remove one of them");
+        if (provider is not null && exec is not null)
+            throw new FormatException($"{user} has both an auth-provider and an exec plugin; remove one of them");
+
+        return access with
+        {
+            ClientCertificatePem = certificate,
+            ClientKeyPem = certificate is null
+                ? null
+                : Material(user, "client-key") ?? throw new FormatException($"{user} has a client certificate and no client-key"),
+            BearerToken = token,
+            BasicLogin = login,
+            CredentialSource =
+                token is not null || login is not null ? null
+                : provider is not null ? OidcProvider.FromKubeconfig(provider, name)
+                : exec is not null && certificate is null ? ExecPlugin.FromKubeconfig(exec, cluster, access.AuthorityPem)
+                : null,
+        };
+    }
+
+    private List<KubeconfigEntry> ReadSources()
     {
         var there = _paths.Count == 1 ? _paths : [.. _paths.Where(File.Exists)];
         if (there.Count == 0)
             throw new FormatException("none of these files exists");
-        var sources = new List<Source>();
-        foreach (var path in there)
-        {
-            try
-            {
-                if (Yaml.Read(File.ReadAllText(path)) is JsonObject config)
-                    sources.Add(new Source(config, Path.GetDirectoryName(path) ?? "/"));
-            }
-            catch (YamlFormatException e) when (there.Count > 1)
-            {
-                throw new FormatException($"{path}: {e.Message}", e);
-            }
-        }
 
+        List<KubeconfigEntry> sources = [.. there.Select(path => Parse(path, File.ReadAllText(path))).OfType<KubeconfigEntry>()];
         return sources.Count > 0 ? sources : throw new FormatException("it is empty");
     }
 
-    private string? Token(Entry user, string? name)
+    /// <summary>The file goes first; the inline token stands in while the file is empty or can't be read.</summary>
+    private string? Token(KubeconfigEntry user)
     {
-        var token = Text(user.Fields["tokenFile"]) is { } file ? ReadFile(file, user.Directory).Trim() : Text(user.Fields["token"]);
-        return BearerTokens.Problem(token) is { } problem ? throw new FormatException($"the token of user \"{name}\" {problem}") : token;
+        var token = user.Text("token")?.TrimEnd(' ', '\t');
+        if (user.Text("tokenFile") is { } file)
+        {
+            try
+            {
+                token = ReadFile(user.FullPath(file)).Trim() is { Length: > 0 } content
+                    ? content
+                    : token ?? throw new FormatException($"the tokenFile of {user}, {file}, is empty");
+            }
+            catch (Exception e) when (token is not null && e is IOException or UnauthorizedAccessException)
+            {
+                // The file is watched, and is used once it appears.
+            }
+        }
+
+        return BearerTokens.Problem(token) is { } problem ? throw new FormatException($"the token of {user} {problem}") : token;
     }
 
-    /// <summary>Inline data wins over the file, as with kubectl.</summary>
-    private string? Material(Entry owner, string field) =>
-        Text(owner.Fields[$"{field}-data"]) is { } data ? Encoding.UTF8.GetString(Convert.FromBase64String(data))
-        : Text(owner.Fields[field]) is { } file ? ReadFile(file, owner.Directory)
-        : null;
+    /// <summary>Inline data wins over the file.</summary>
+    private string? Material(KubeconfigEntry owner, string field) =>
+        owner.Decoded($"{field}-data") ?? (owner.Text(field) is { } file ? ReadFile(owner.FullPath(file)) : null);
 
-    private string ReadFile(string relative, string directory)
+    private string ReadFile(string path)
     {
-        var full = Path.GetFullPath(relative, directory);
-        _files.Add(full);
-        return File.ReadAllText(full);
+        _files.Add(path);
+        return File.ReadAllText(path);
     }
-
-    private sealed record Source(JsonObject Config, string Directory);
-
-    private sealed record Entry(JsonObject Fields, string Directory);
 }

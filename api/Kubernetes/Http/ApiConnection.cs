@@ -41,7 +41,8 @@ internal sealed partial class ApiConnection : IDisposable
     {
         var current = await CurrentAsync(null, cancellationToken);
         var response = await SendAsync(current, build, cancellationToken);
-        if (response.StatusCode != HttpStatusCode.Unauthorized || (current.Access.Reload is null && current.Access.Exec is null))
+        var canRenew = current.Access.Reload is not null || current.Access.CredentialSource is not null;
+        if (response.StatusCode != HttpStatusCode.Unauthorized || !canRenew)
             return response;
 
         // Refused credentials may have been renewed since: once more with fresh ones.

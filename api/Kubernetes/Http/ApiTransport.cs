@@ -4,6 +4,7 @@ using System.Net.Security;
 using System.Net.WebSockets;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
+using System.Text;
 using Cpctl.Api.Contract;
 using Cpctl.Api.Kubernetes.Access;
 using Cpctl.Api.Kubernetes.Proxies;
@@ -26,8 +27,11 @@ internal sealed class ApiTransport : IDisposable
         Access = access;
         _files = files;
         _expires = expires;
-        _http = new HttpMessageInvoker(handler);
-        _authorization = access.BearerToken is { } token ? new AuthenticationHeaderValue("Bearer", token) : null;
+        _http = new HttpMessageInvoker(access.ActsAs is { } other ? new ImpersonatingHandler(other, handler) : handler);
+        _authorization =
+            access.BasicLogin is { } login ? new AuthenticationHeaderValue("Basic", Convert.ToBase64String(Encoding.UTF8.GetBytes(login)))
+            : access.BearerToken is { } token ? new AuthenticationHeaderValue("Bearer", token)
+            : null;
         _serverName = access.TlsServerName;
     }
 
@@ -44,9 +48,9 @@ internal sealed class ApiTransport : IDisposable
         var stamps = new FileStamps(access.SourceFiles);
         var effective = access;
         DateTimeOffset? end = null;
-        if (access.Exec is { } plugin)
+        if (access.CredentialSource is { } source)
         {
-            var credential = await plugin.RunAsync(options, time, cancellationToken);
+            var credential = await source.GetAsync(options, time, cancellationToken);
             end = credential.Expires;
             effective = access with
             {
@@ -79,9 +83,6 @@ internal sealed class ApiTransport : IDisposable
         request.Version = HttpVersion.Version20;
         request.VersionPolicy = HttpVersionPolicy.RequestVersionOrLower;
         request.Headers.Authorization = _authorization;
-        foreach (var (name, value) in Access.ActsAs?.Headers ?? [])
-            request.Headers.TryAddWithoutValidation(name, value);
-
         if (_serverName is not null)
         {
             // The handler takes the TLS name from the Host header.
@@ -109,9 +110,6 @@ internal sealed class ApiTransport : IDisposable
             if (_serverName is not null)
                 socket.Options.SetRequestHeader("Host", _serverName);
 
-            foreach (var (name, value) in Access.ActsAs?.Headers ?? [])
-                socket.Options.SetRequestHeader(name, value);
-
             var secure = new UriBuilder(address) { Scheme = address.Scheme == Uri.UriSchemeHttps ? Uri.UriSchemeWss : Uri.UriSchemeWs };
             await socket.ConnectAsync(secure.Uri, _http, cancellationToken);
             return socket;
@@ -136,7 +134,8 @@ internal sealed class ApiTransport : IDisposable
             ConnectTimeout = options.ConnectTimeout,
             UseCookies = false,
             AllowAutoRedirect = false,
-            AutomaticDecompression = DecompressionMethods.GZip,
+            AutomaticDecompression = access.DisableCompression ? DecompressionMethods.None : DecompressionMethods.GZip,
+            RequestHeaderEncodingSelector = access.ActsAs is null ? null : (_, _) => Encoding.UTF8,
             EnableMultipleHttp2Connections = true,
             PooledConnectionIdleTimeout = TimeSpan.FromMinutes(1),
 

@@ -53,6 +53,19 @@ internal sealed class ApiReaders : IDisposable
                 typeof(YamlFormatException)
             ),
             new(
+                "text for kubectl",
+                FuzzedReader.Texts(
+                    "kind: AList\nitems:\n- &x {1.5: 0o7, on: !!binary aGk=, b: !!float 1_0}\n- <<: [*x]\n  c: |\n    text\n---\n- -0x1f\n",
+                    """{"a": [1e3, "\ud83d\ude00", null], "a": true}{"b": {}} {"c": 1.0}"""
+                ),
+                input =>
+                {
+                    foreach (var one in KubectlText.Documents(Text(input)).SelectMany(KubectlText.Objects))
+                        _ = one?.ToJsonString();
+                },
+                typeof(YamlFormatException)
+            ),
+            new(
                 "kubeconfig",
                 FuzzedReader.Texts(Kubeconfig(), Yaml.Read(Kubeconfig())!.ToJsonString()),
                 UseKubeconfig,
@@ -210,7 +223,7 @@ internal sealed class ApiReaders : IDisposable
     {
         var file = Path.Combine(_directory.Path, "kubeconfig");
         File.WriteAllBytes(file, input);
-        var access = ClusterAccess.FromKubeconfig(file) with { Exec = null };
+        var access = ClusterAccess.FromKubeconfig(file) with { CredentialSource = null };
         ApiTransport
             .CreateAsync(access, new KubernetesClientOptions(), TimeProvider.System, CancellationToken.None)
             .GetAwaiter()

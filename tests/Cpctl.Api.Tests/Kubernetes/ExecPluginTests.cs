@@ -46,6 +46,14 @@ public sealed class ExecPluginTests : IDisposable
     }
 
     [Fact]
+    public async Task Run_CertificateWithoutItsKey_IsRefused()
+    {
+        var error = await Assert.ThrowsAsync<KubernetesTransportException>(() => TokenAsync("echo 'status: {clientCertificateData: c}'"));
+
+        Assert.Contains("only one of clientCertificateData and clientKeyData", error.Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task Run_NobodyToAsk_IsToldSoAndStandardInputIsAtItsEnd() =>
         Assert.Equal(
             "{apiVersion:client.authentication.k8s.io/v1,kind:ExecCredential,spec:{interactive:false}}",
@@ -101,7 +109,7 @@ public sealed class ExecPluginTests : IDisposable
     private async Task<string> TokenAsync(string script, string fields = "", TimeProvider? time = null)
     {
         var token = "";
-        await using var server = new FakeHttpServer(exchange =>
+        await using var server = FakeHttpServer.WithTls(exchange =>
         {
             token = exchange.Headers["Authorization"]["Bearer ".Length..];
             return exchange.RespondAsync(200, "ok");
@@ -113,7 +121,7 @@ public sealed class ExecPluginTests : IDisposable
             $$"""
             current-context: c
             contexts: [{name: c, context: {cluster: c, user: u} }]
-            clusters: [{name: c, cluster: {server: '{{server.Address}}' } }]
+            clusters: [{name: c, cluster: {server: '{{server.Address}}', insecure-skip-tls-verify: true } }]
             users: [{name: u, user: {exec: {apiVersion: client.authentication.k8s.io/v1, command: ./plugin.sh{{fields}} } } }]
             """
         );

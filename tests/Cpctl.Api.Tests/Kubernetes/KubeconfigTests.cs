@@ -85,7 +85,7 @@ public sealed class KubeconfigTests : IDisposable
     [InlineData("current-context: a", "no entry \"a\" under contexts")]
     [InlineData("current-context: a\ncontexts: [{name: a, context: {cluster: x}}]", "no entry \"x\" under clusters")]
     [InlineData(
-        "current-context: a\ncontexts: [{name: a, context: {cluster: x}}]\nclusters: [{name: x, cluster: {server: '10.0.0.1:6443'}}]",
+        "current-context: a\ncontexts: [{name: a, context: {cluster: x}}]\nclusters: [{name: x, cluster: {server: 'ftp://a'}}]",
         "not a server address"
     )]
     [InlineData(
@@ -94,15 +94,15 @@ public sealed class KubeconfigTests : IDisposable
     )]
     [InlineData(
         "current-context: a\ncontexts: [{name: a, context: {cluster: x}}]\nclusters: [{name: x, cluster: {server: 'https://a', certificate-authority-data: '%%'}}]",
-        ""
+        "certificate-authority-data of cluster \"x\" is not base64"
     )]
     [InlineData(
         "current-context: a\ncontexts: [{name: a, context: {cluster: x, user: u}}]\nclusters: [{name: x, cluster: {server: 'https://a'}}]\nusers: [{name: u, user: {auth-provider: {name: gcp}}}]",
-        "auth-provider"
+        "use the exec plugin gke-gcloud-auth-plugin"
     )]
-    [InlineData("a: [", "")]
-    [InlineData("- a", "it is empty")]
-    [InlineData("current-context: a\ncontexts: none", "")]
+    [InlineData("a: 1\nb: c: d", "/config:2:")]
+    [InlineData("- a", "does not consist of fields")]
+    [InlineData("current-context: a\ncontexts: none", "is not a list")]
     public void FromKubeconfig_Unusable_IsBadInputWithTheReason(string text, string reason)
     {
         var error = Assert.Throws<CpctlException>(() => Read(text));
@@ -157,8 +157,14 @@ public sealed class KubeconfigTests : IDisposable
 
     [Theory]
     [InlineData("{token: t, as-groups: [viewers]}", "without \"as\"")]
-    [InlineData("{token: t, as: jane, as-groups: [a, b]}", "acts as a and b at once")]
-    public void FromKubeconfig_ActsAsWhatCannotBeSent_IsBadInput(string user, string reason)
+    [InlineData("{token: t, as: jane, as-groups: [a, \"b\\r\\nc: d\"]}", "control character")]
+    [InlineData("{token: t, username: jane}", "both a token and a username")]
+    [InlineData("{auth-provider: {name: oidc}, exec: {command: c}}", "both an auth-provider and an exec plugin")]
+    [InlineData("{auth-provider: {name: oidc}}", "needs idp-issuer-url and client-id")]
+    [InlineData("{client-certificate-data: YQ==}", "no client-key")]
+    [InlineData("{tokenFile: /dev/null}", "is empty")]
+    [InlineData("{token: [t]}", "token of user \"u\" is not a single value")]
+    public void FromKubeconfig_UserThatKubectlRefuses_IsBadInput(string user, string reason)
     {
         var error = Assert.Throws<CpctlException>(() => Read(Config("https://a", user)));
 
@@ -174,7 +180,7 @@ public sealed class KubeconfigTests : IDisposable
     public async Task ExecPlugin_ItsTokenIsUsedUntilItExpires()
     {
         var tokens = new List<string>();
-        await using var server = new FakeHttpServer(exchange =>
+        await using var server = FakeHttpServer.WithTls(exchange =>
         {
             tokens.Add(exchange.Headers["Authorization"]);
             return exchange.RespondAsync(200, "ok");
@@ -227,7 +233,7 @@ public sealed class KubeconfigTests : IDisposable
         $$"""
             current-context: c
             contexts: [{name: c, context: {cluster: c, user: u} }]
-            clusters: [{name: c, cluster: {server: '{{server}}' } }]
+            clusters: [{name: c, cluster: {server: '{{server}}', insecure-skip-tls-verify: true } }]
             users: [{name: u, user: {{user}} }]
             """;
 

@@ -150,7 +150,7 @@ public sealed class TlsTests
     {
         using var directory = new TempDirectory();
         var tokens = new List<string>();
-        await using var server = new FakeHttpServer(exchange =>
+        await using var server = FakeHttpServer.WithTls(exchange =>
         {
             tokens.Add(exchange.Headers["Authorization"]);
             return tokens.Count == 1 ? exchange.FailAsync(401, "Unauthorized", "expired") : exchange.RespondAsync(200, "ok");
@@ -161,7 +161,7 @@ public sealed class TlsTests
             $$"""
             current-context: c
             contexts: [{name: c, context: {cluster: c, user: u} }]
-            clusters: [{name: c, cluster: {server: '{{server.Address}}' } }]
+            clusters: [{name: c, cluster: {server: '{{server.Address}}', insecure-skip-tls-verify: true } }]
             users: [{name: u, user: {tokenFile: token} }]
             """
         );

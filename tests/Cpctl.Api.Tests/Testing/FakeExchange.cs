@@ -28,6 +28,9 @@ internal sealed class FakeExchange
 
     public Dictionary<string, string> Headers { get; } = new(StringComparer.OrdinalIgnoreCase);
 
+    /// <summary>Each line by itself, also when a name is repeated.</summary>
+    public List<(string Name, string Value)> HeaderLines { get; } = [];
+
     public string Body { get; private set; } = "";
 
     /// <summary>Cancelled when the server stops.</summary>
@@ -51,6 +54,7 @@ internal sealed class FakeExchange
         {
             var colon = header.IndexOf(':', StringComparison.Ordinal);
             exchange.Headers[header[..colon]] = header[(colon + 1)..].Trim();
+            exchange.HeaderLines.Add((header[..colon], header[(colon + 1)..].Trim()));
         }
 
         var body = new byte[int.Parse(exchange.Headers.GetValueOrDefault("Content-Length", "0"), CultureInfo.InvariantCulture)];

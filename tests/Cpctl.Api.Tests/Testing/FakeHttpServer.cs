@@ -25,6 +25,10 @@ internal sealed class FakeHttpServer : IAsyncDisposable
         _accepting = AcceptAsync();
     }
 
+    /// <summary>With a certificate that nobody trusts: a kubeconfig's credentials are only sent over TLS.</summary>
+    public static FakeHttpServer WithTls(Func<FakeExchange, Task> handler) =>
+        new(handler, new TestCertificates().Server(null, IPAddress.Loopback));
+
     public int Port => ((IPEndPoint)_listener.LocalEndpoint).Port;
 
     public Uri Address => new($"{(_certificate is null ? "http" : "https")}://127.0.0.1:{Port}");

@@ -1,6 +1,8 @@
 using System.Globalization;
 using System.Text;
+using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Configuration;
+using Cpctl.Api.Kubernetes.Access;
 using Cpctl.Bootstrap.Tests;
 using Cpctl.Bootstrap.Tests.Host;
 using Cpctl.Cli.Tests.Cases;
@@ -114,7 +116,7 @@ internal sealed class CommandFuzz : IAsyncDisposable
         string[] arguments = _random.Next(6) switch
         {
             0 => [.. Pick(FileCommands), Write("input", ByteDamage.Of(_random, Pick(_files)))],
-            1 => ["token", "list", "--kubeconfig", Write("kubeconfig", WithoutPlugins(ByteDamage.Of(_random, Kubeconfig())))],
+            1 => ["token", "list", "--kubeconfig", DamagedKubeconfig()],
             2 => ["render", "--config", Write("cluster.yaml", Configuration()), "--output", _node.Paths.At("out")],
             3 => ["config", "print", Write("cluster.yaml", Configuration())],
             _ => [.. Pick(ApiCommands), "--kubeconfig", Write("kubeconfig", Kubeconfig())],
@@ -150,9 +152,24 @@ internal sealed class CommandFuzz : IAsyncDisposable
             """
         );
 
-    // What a plugin does is not cpctl's.
-    private static byte[] WithoutPlugins(byte[] kubeconfig) =>
-        Encoding.UTF8.GetString(kubeconfig).Contains("exec", StringComparison.Ordinal) ? [] : kubeconfig;
+    /// <summary>One that would run a plugin, or lead to another server than the test's, is replaced with an empty one.</summary>
+    private string DamagedKubeconfig()
+    {
+        var content = ByteDamage.Of(_random, Kubeconfig());
+        var file = Write("kubeconfig", content);
+        try
+        {
+            var isHarmless =
+                ClusterAccess.FromKubeconfig(file) is { Proxy: null, Endpoints: [var server] }
+                && server.GetLeftPart(UriPartial.Authority) == _api.Address
+                && !Encoding.UTF8.GetString(content).Contains("exec", StringComparison.Ordinal);
+            return isHarmless ? file : Write("kubeconfig", []);
+        }
+        catch (CpctlException)
+        {
+            return file;
+        }
+    }
 
     private (int Code, byte[] Body) Answer(string path)
     {
