@@ -1,6 +1,7 @@
 using System.Text.Json.Nodes;
 using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Configuration;
+using Cpctl.Api.Kubernetes.Proxies;
 
 namespace Cpctl.Api.Kubernetes.Access;
 
@@ -95,7 +96,7 @@ internal sealed class KubeconfigReader
             Endpoints = [new Uri(server.GetComponents(UriComponents.SchemeAndServer | UriComponents.Path, UriFormat.UriEscaped))],
             AuthorityPem = Material(cluster, "certificate-authority"),
             TlsServerName = isTls ? cluster.Text("tls-server-name") : null,
-            Proxy = cluster.Text("proxy-url") is { } proxy ? new Uri(proxy) : null,
+            Proxy = cluster.Text("proxy-url") is { } proxy ? ProxyServer.ParseUrl(proxy) : null,
             SkipTlsVerification = cluster.Flag("insecure-skip-tls-verify"),
             DisableCompression = cluster.Flag("disable-compression"),
             ActsAs = user is null ? null : Impersonation.FromKubeconfig(user.Fields),

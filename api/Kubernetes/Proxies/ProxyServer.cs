@@ -44,5 +44,13 @@ internal sealed record ProxyServer(Uri Address, NetworkCredential? Login)
         );
     }
 
+    /// <summary>Reads a URL as Go does, which takes an @ in the login without an escape.</summary>
+    /// <exception cref="UriFormatException">It is no URL.</exception>
+    public static Uri ParseUrl(string text)
+    {
+        var at = Math.Max(text.LastIndexOf('@'), 0);
+        return new Uri(text[..at].Replace("@", "%40", StringComparison.Ordinal) + text[at..]);
+    }
+
     public override string ToString() => $"{Address.Host}:{Address.Port}";
 }

@@ -57,10 +57,10 @@ public sealed class ProxyRulesTests
     [Fact]
     public void Always_ProxyUrl_TakesLoopbackTooAndKeepsItsLogin()
     {
-        var rules = ProxyRules.Always(new Uri("socks5://me:a%2Fb@proxy:1080"));
+        var rules = ProxyRules.Always(ProxyServer.ParseUrl("socks5://me:a%2Fb@c@proxy:1080"));
 
         var proxy = rules.GetProxy(new Uri("https://127.0.0.1:6443"))!;
-        Assert.Equal(("socks5://proxy:1080/", "a/b"), (proxy.AbsoluteUri, rules.GetCredential(proxy, "socks5")?.Password));
+        Assert.Equal(("socks5://proxy:1080/", "a/b@c"), (proxy.AbsoluteUri, rules.GetCredential(proxy, "socks5")?.Password));
         Assert.Null(rules.GetCredential(new Uri("socks5://other:1080"), "socks5"));
         Assert.Throws<CpctlException>(() => ProxyRules.Always(new Uri("ftp://proxy")));
     }
