@@ -9,16 +9,11 @@ using Microsoft.Extensions.Logging;
 
 namespace Cpctl.StaticPods;
 
-/// <summary>
-/// What several controllers look at, watched once and also while another operator leads: a new leader knows everything at once.
-/// </summary>
+/// <summary>The informers that controllers share. They also run on standby operators, so a new leader starts with warm caches.</summary>
 public sealed class ClusterCaches
 {
-    /// <param name="client">The API.</param>
-    /// <param name="clocks">Of the nodes.</param>
-    /// <param name="signers">On this node's disk, by which revisions are judged; gives null where there are none.</param>
-    /// <param name="time">Clock.</param>
-    /// <param name="loggers">One logger for each kind of object.</param>
+    /// <param name="clocks">Tracks the offset of each node's clock.</param>
+    /// <param name="signers">Returns the signers on this node's disk, which authenticate revisions; null if there are none.</param>
     public ClusterCaches(IKubernetesClient client, NodeClocks clocks, Func<SignerSet?> signers, TimeProvider time, ILoggerFactory loggers)
     {
         Informer<T> Of<T>(ResourceType<T> type, InformerOptions options, Func<T, T>? transform = null, Func<T, T, bool>? isRoutine = null)
@@ -37,7 +32,7 @@ public sealed class ClusterCaches
         Pools = Of(ResourceTypes.NodePools, new InformerOptions());
         Backups = Of(ResourceTypes.EtcdBackups, new InformerOptions());
 
-        // Manifests are large, and read when they are applied.
+        // Cache only metadata: manifests are large, and are fetched when they are applied.
         ConfigMaps = Of(ResourceTypes.ConfigMaps, new InformerOptions { Namespace = ClusterNames.SystemNamespace }, map =>
             map with
             {
@@ -53,17 +48,17 @@ public sealed class ClusterCaches
         Sources = new SourceCaches(ControlPlanes, OtherSecrets, ConfigMaps);
     }
 
-    /// <summary>With the <see cref="EffectiveSpec"/>.</summary>
+    /// <summary>The cached object carries the <see cref="EffectiveSpec"/>.</summary>
     public Informer<ControlPlane> ControlPlanes { get; }
 
-    /// <summary>Their heartbeats are told by this process's clock. Those of workers wake no controller.</summary>
+    /// <summary>Heartbeats are converted to this process's clock. A worker's heartbeat triggers no controller.</summary>
     public Informer<ControlPlaneNode> Nodes { get; }
 
     public NodeClocks Clocks { get; }
 
     public Informer<Secret> RevisionSecrets { get; }
 
-    /// <summary>What <see cref="RevisionSecrets"/> hold; each is judged once, so that there is one of these.</summary>
+    /// <summary>The revisions in <see cref="RevisionSecrets"/>. The store is shared, so that each revision is authenticated once.</summary>
     public RevisionStore Revisions { get; }
 
     public Informer<KubeNode> KubeNodes { get; }
@@ -72,20 +67,20 @@ public sealed class ClusterCaches
 
     public Informer<EtcdBackup> Backups { get; }
 
-    /// <summary>That they change, not what they hold.</summary>
+    /// <summary>The ConfigMaps of the system namespace, without their data; used to observe changes.</summary>
     public Informer<ConfigMap> ConfigMaps { get; }
 
-    /// <summary>Of the same namespace, without revisions; that they change, too.</summary>
+    /// <summary>The Secrets of the system namespace other than revisions, without their data; used to observe changes.</summary>
     public Informer<Secret> OtherSecrets { get; }
 
-    /// <summary>Of both, those that components get files from.</summary>
+    /// <summary>The Secrets and ConfigMaps from which components get files.</summary>
     internal SourceCaches Sources { get; }
 
-    /// <summary>To be run all the time.</summary>
+    /// <summary>The informers to run, whether or not this operator leads.</summary>
     public IReadOnlyList<IController> All => [ControlPlanes, Nodes, RevisionSecrets, KubeNodes, Pools, Backups, ConfigMaps, OtherSecrets];
 
     /// <summary>
-    /// The etcd of the revision that the status calls the latest. Null while that one is deleted: the one before it is nobody's wish.
+    /// The etcd version of the latest revision in the status; null while that revision is deleted. Never falls back to an older revision.
     /// </summary>
     public ReleaseVersion? WantedEtcd() =>
         ControlPlanes.Get(null, ControlPlane.OnlyName)?.Status?.LatestRevision is { } latest ? Revisions.EtcdOf(latest) : null;

@@ -27,22 +27,19 @@ using Microsoft.Extensions.Logging;
 namespace Cpctl.StaticPods;
 
 /// <summary>
-/// The operator's controllers of this feature, put together: revisions, rollouts, status, updates, manifests, node pools, node labels and
-/// addresses, and the API's service.
+/// Composes the operator's controllers for revisions, rollouts, status, updates, manifests, node pools, node labels and addresses, and the
+/// Service default/kubernetes.
 /// </summary>
 public sealed class ClusterControllers : IDisposable
 {
     private readonly List<IDisposable> _disposables = [];
 
-    /// <param name="client">The API.</param>
-    /// <param name="caches">Run by the caller, also while the operator does not lead.</param>
-    /// <param name="reporting">Where events, metrics and problems of the controllers go.</param>
-    /// <param name="rules">What other features add to the conditions.</param>
-    /// <param name="facts">From the identity of the operator's node and the image it runs from.</param>
-    /// <param name="administrate">Runs work with a client that may do everything for that moment, under a name for audit logs.</param>
-    /// <param name="paths">Where certificates are.</param>
-    /// <param name="time">Clock.</param>
-    /// <param name="loggers">One logger for each controller.</param>
+    /// <param name="caches">The caller runs these, even while the operator does not lead.</param>
+    /// <param name="reporting">Receives the controllers' events, metrics and problems.</param>
+    /// <param name="rules">Condition rules that other features contribute.</param>
+    /// <param name="facts">Derived from the identity of the operator's node and from the operator's image.</param>
+    /// <param name="administrate">Runs work with a short-lived administrator client; the name appears in audit logs.</param>
+    /// <param name="paths">Locates the certificates.</param>
     public ClusterControllers(
         IKubernetesClient client,
         ClusterCaches caches,
@@ -155,7 +152,7 @@ public sealed class ClusterControllers : IDisposable
         ];
     }
 
-    /// <summary>To be run while the operator leads.</summary>
+    /// <summary>The controllers to run while the operator leads.</summary>
     public IReadOnlyList<IController> All { get; }
 
     public void Dispose() => _disposables.ForEach(disposable => disposable.Dispose());
@@ -168,9 +165,7 @@ public sealed class ClusterControllers : IDisposable
     }
 }
 
-/// <summary>How an operator tells what its controllers do.</summary>
-/// <param name="Recorder">Writes Events.</param>
-/// <param name="Meter">Takes metrics.</param>
-/// <param name="Leads">Whether this operator runs the controllers; the others report no metrics of the cluster.</param>
-/// <param name="State">Notes whether the status could be written.</param>
+/// <summary>The channels through which the operator's controllers report.</summary>
+/// <param name="Leads">Whether this operator is the leader; only the leader reports cluster metrics.</param>
+/// <param name="State">Records whether the status could be written.</param>
 public sealed record OperatorReporting(EventRecorder Recorder, Meter Meter, Func<bool> Leads, OperatorState State);

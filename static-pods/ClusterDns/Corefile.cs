@@ -6,7 +6,7 @@ namespace Cpctl.StaticPods.ClusterDns;
 /// <summary>The configuration of CoreDNS. It uses only what every release since 1.7.0 understands.</summary>
 internal static class Corefile
 {
-    /// <param name="dns">Without problems.</param>
+    /// <param name="dns">A validated DNS spec.</param>
     /// <param name="clusterDomain">The domain of Services and pods.</param>
     public static string Render(DnsSpec dns, string clusterDomain)
     {
@@ -21,7 +21,7 @@ internal static class Corefile
             "}",
         ];
 
-        // A pod that is told to stop answers until kube-proxy has taken it out of the Service.
+        // A terminating pod keeps answering until kube-proxy has removed it from the Service.
         string[] health = ["health :8080 {", "    lameduck 5s", "}"];
 
         // The most specific block gets a query. A stub domain that overlaps the cluster's zones must therefore answer for them, too.
@@ -34,8 +34,8 @@ internal static class Corefile
     }
 
     /// <summary>
-    /// A node's resolver on loopback is CoreDNS itself inside the pod. The plugin <c>loop</c> would end the process, and with it the names
-    /// of Services; refusing loopback clients ends only the query.
+    /// Renders one server block. If the node's resolver is on loopback, CoreDNS forwards to itself inside the pod. The <c>loop</c> plugin
+    /// would then exit the process and break Service names too; refusing loopback clients fails only the looping query.
     /// </summary>
     private static string Block(string zone, string[] plugins, IReadOnlyList<string> servers)
     {

@@ -9,7 +9,9 @@ namespace Cpctl.StaticPods.ClusterDns;
 /// <summary>The objects that run CoreDNS: coredns.yaml, completed from the spec and the state of the cluster. Pure.</summary>
 internal static class DnsManifests
 {
-    /// <summary>The label changes with image and configuration. Pods spread among those with the same value, also in a rollout.</summary>
+    /// <summary>
+    /// A hash of the image and configuration. Topology spread counts only pods with the same value, so it also holds in a rollout.
+    /// </summary>
     public const string ConfigLabel = "cpctl.dev/config";
 
     private const string Template = "coredns.yaml";
@@ -17,7 +19,7 @@ internal static class DnsManifests
     /// <summary>The user "nonroot" of the official images.</summary>
     private const int User = 65532;
 
-    /// <summary>From this minor on, every kubelet that may join is at least v1.22, which lets a pod open low ports to all users.</summary>
+    /// <summary>From this minor on, every supported kubelet is at least v1.22, which lets a pod open low ports to non-root users.</summary>
     private const int NonRootSince = 24;
 
     private const int PolicyV1Since = 21;
@@ -25,7 +27,7 @@ internal static class DnsManifests
 
     private static readonly string[] ToleratedTaints = [NodeLabels.ControlPlane, "node-role.kubernetes.io/master", "CriticalAddonsOnly"];
 
-    /// <returns>A set without objects when cpctl runs no DNS; null while the versions of the API servers are not known.</returns>
+    /// <returns>An empty set if cpctl runs no DNS; null while the API servers' versions are unknown.</returns>
     public static ManifestSet? Render(ControlPlaneSpec spec, DnsFacts facts)
     {
         if (spec.Dns is not { } dns)
@@ -44,7 +46,7 @@ internal static class DnsManifests
         var image = Images.CoreDns(spec, $"v{version}");
         var deployment = Find("Deployment")["spec"]!;
 
-        // A second pod without a node of its own would stay pending, and the budget would block every drain.
+        // A replica without its own node would stay pending, and the disruption budget would block every drain.
         deployment["replicas"] = Math.Clamp(facts.Nodes.Count(CanRunPod), 1, dns.Replicas);
         CompletePod(deployment["template"]!, image, OwnSets.Hash(image + files.ToJsonString()), version);
 
@@ -56,7 +58,10 @@ internal static class DnsManifests
         return new ManifestSet(ManifestsReference.Dns, objects);
     }
 
-    /// <summary>Kubernetes' own taints, for a node that is cordoned or not ready, pass: the budget must hold meanwhile.</summary>
+    /// <summary>
+    /// Whether CoreDNS can be scheduled on the node. Kubernetes' own taints (cordoned, not ready) are ignored, because the disruption
+    /// budget must keep holding while they are set.
+    /// </summary>
     private static bool CanRunPod(KubeNode node) =>
         node.Metadata.Labels?.GetValueOrDefault("kubernetes.io/os") is null or "linux"
         && (node.Spec?.Taints ?? []).All(taint =>
@@ -80,14 +85,14 @@ internal static class DnsManifests
         template["metadata"]!["labels"]![ConfigLabel] = hash;
         pod["tolerations"] = new JsonArray([.. ToleratedTaints.Select(key => new JsonObject { ["key"] = key, ["operator"] = "Exists" })]);
 
-        // The second pod waits for a node that has just joined, instead of starting beside the first.
+        // The second pod waits for a newly joined node instead of starting on the first pod's node.
         pod["topologySpreadConstraints"] = new JsonArray(
             Spread("kubernetes.io/hostname", "DoNotSchedule", hash),
             Spread("topology.kubernetes.io/zone", "ScheduleAnyway", hash)
         );
 
-        // Network policies name port 53, so CoreDNS listens there. Official images since 1.11 don't start without the capability; in
-        // other images it has no effect for a user other than root, who needs the sysctl.
+        // Network policies refer to port 53, so CoreDNS listens there. Official images since 1.11 don't start without NET_BIND_SERVICE. In
+        // other images the capability has no effect for a non-root user, so the sysctl is needed too.
         var container = pod["containers"]![0]!;
         container["image"] = image;
         container["securityContext"] = PodSecurity.Container(["NET_BIND_SERVICE"], user: isNonRoot ? User : 0);
@@ -109,8 +114,8 @@ internal static class DnsManifests
         };
 }
 
-/// <summary>What CoreDNS depends on besides the spec.</summary>
-/// <param name="Authorities">The cluster's authorities that are trusted now, PEM.</param>
+/// <summary>The inputs for rendering CoreDNS besides the spec.</summary>
+/// <param name="Authorities">The cluster's currently trusted CAs, as PEM.</param>
 /// <param name="ApiServers">Versions of the API servers that run, as in v1.20.2; empty while they are not known.</param>
 /// <param name="Nodes">All nodes of the cluster.</param>
 internal sealed record DnsFacts(string Authorities, IReadOnlyList<string> ApiServers, IReadOnlyList<KubeNode> Nodes);

@@ -4,12 +4,11 @@ using Cpctl.StaticPods.Manifests;
 
 namespace Cpctl.StaticPods.ClusterDns;
 
-/// <summary>Collects what CoreDNS depends on, for the operator that leads.</summary>
-/// <param name="caches">Run by the caller.</param>
-/// <param name="signers">Those of the operator's node; null while it has none.</param>
+/// <summary>Collects the inputs for rendering CoreDNS. Used by the leading operator.</summary>
+/// <param name="signers">Returns the signers of the operator's node; null while it has none.</param>
 internal sealed class DnsSource(ClusterCaches caches, Func<SignerSet?> signers)
 {
-    /// <summary>For the operator's manifests.</summary>
+    /// <summary>Returns the CoreDNS manifest set for the manifests controller.</summary>
     public IReadOnlyList<LoadedManifestSet> ReadSets(ControlPlaneSpec spec)
     {
         var keys = signers();

@@ -7,25 +7,25 @@ using Cpctl.StaticPods.Rendering;
 namespace Cpctl.StaticPods.ClusterEndpoint;
 
 /// <summary>
-/// A change of spec.controlPlaneEndpoint takes two revisions. The first adds the new host to the API servers' certificates. The second
-/// names the new endpoint, and is made only when nodes reach this cluster through it. The newest revision is the only state. Pure.
+/// A change of spec.controlPlaneEndpoint, which takes two revisions. The first adds the new host to the API servers' certificates. The
+/// second switches to the new endpoint, and is created only once nodes reach this cluster through it. The newest revision is the only
+/// state. Pure.
 /// </summary>
-/// <param name="From">host:port of the newest revision.</param>
-/// <param name="To">host:port of the spec.</param>
-/// <param name="Obstacle">Why the second revision can't be made yet, as a clause; null when it can.</param>
+/// <param name="From">The endpoint (host:port) in the newest revision.</param>
+/// <param name="To">The endpoint (host:port) in the spec.</param>
+/// <param name="Obstacle">Why the second revision can't be created yet, as a clause; null if it can.</param>
 internal sealed record EndpointMove(string From, string To, string? Obstacle)
 {
-    /// <summary>On the ControlPlane. Its value is an endpoint that only some nodes need to reach.</summary>
+    /// <summary>An annotation of the ControlPlane. Its value is an endpoint that only some nodes need to reach.</summary>
     public const string PartialAnnotation = "cpctl.dev/partial-endpoint";
 
-    /// <summary>For the status.</summary>
+    /// <summary>Describes the move for the status.</summary>
     public string Text => $"the endpoint is still {From}, not {To}: {Obstacle ?? "the next revision changes it"}";
 
-    /// <param name="controlPlane">What is requested.</param>
-    /// <param name="latest">Number of the newest revision.</param>
-    /// <param name="settings">Of that revision.</param>
-    /// <param name="nodes">All, workers too.</param>
-    /// <param name="now">By the clock of their heartbeats.</param>
+    /// <param name="latest">The number of the newest revision.</param>
+    /// <param name="settings">The settings of the newest revision.</param>
+    /// <param name="nodes">All nodes, including workers.</param>
+    /// <param name="now">The current time, on the same clock as the nodes' heartbeats.</param>
     /// <returns>Null when the spec requests no other endpoint.</returns>
     public static EndpointMove? Of(
         ControlPlane controlPlane,
@@ -76,18 +76,18 @@ internal sealed record EndpointMove(string From, string To, string? Obstacle)
             : null;
     }
 
-    /// <summary>The host of the old endpoint if certificates by <paramref name="spec"/> would lack it; otherwise null.</summary>
+    /// <summary>Returns the old endpoint's host if certificates issued for <paramref name="spec"/> would omit it; otherwise null.</summary>
     public static string? LostName(string from, ControlPlaneSpec spec, IReadOnlyList<ControlPlaneNode> nodes)
     {
         var host = EndpointName.Host(from);
         string[] kept = [EndpointName.Host(spec.ControlPlaneEndpoint ?? from), .. spec.CertSANs, .. spec.VirtualAddresses];
 
-        // A node's certificate has its own address. Another port there is a load balancer, which leads to other nodes too.
+        // A node's certificate covers its own address. Another port on that address is a load balancer, which routes to other nodes too.
         var isOwnServer = IsOfNode(host, nodes) && from.EndsWith($":{ComponentPorts.ApiServer}", StringComparison.Ordinal);
         return isOwnServer || kept.Contains(host, StringComparer.OrdinalIgnoreCase) ? null : host;
     }
 
-    /// <summary>What the next revision is rendered from.</summary>
+    /// <summary>Returns the spec from which the next revision is rendered.</summary>
     public ControlPlaneSpec Apply(ControlPlaneSpec spec) =>
         Obstacle is null
             ? spec
@@ -100,7 +100,10 @@ internal sealed record EndpointMove(string From, string To, string? Obstacle)
     private static bool IsOfNode(string host, IReadOnlyList<ControlPlaneNode> nodes) =>
         nodes.Any(node => node.Spec.Role == NodeRoles.ControlPlane && node.Spec.Ip == host);
 
-    /// <summary>A probe through a load balancer sees one API server; clients will see all.</summary>
+    /// <summary>
+    /// Checks that every API server has a certificate for the host. A probe through a load balancer reaches only one server, but clients
+    /// will reach all of them.
+    /// </summary>
     private static string? MissingCertificates(
         string host,
         long latest,
@@ -122,13 +125,13 @@ internal sealed record EndpointMove(string From, string To, string? Obstacle)
     {
         var missing = reporting.Where(node => EndpointReports.Of(node, to) is not { Problem: null }).ToList();
 
-        // The kubelet of a node without a local endpoint has no other way to the API, and then no kube-proxy has.
+        // On a node without a local endpoint, the kubelet has no other route to the API, and kube-proxy on all nodes uses the shared one.
         if (missing.Count == 0 || (isPartial && missing.Count < reporting.Count && !reporting.Any(AgentCapabilities.LacksLocalEndpoint)))
             return null;
         return EndpointReports.Failures(missing, to) ?? $"waiting for {EndpointReports.Names(missing)} to try it";
     }
 
-    /// <summary>A cluster that was restored from a backup of this one has the same CA.</summary>
+    /// <summary>Detects an endpoint that leads to another cluster: one restored from a backup of this cluster has the same CA.</summary>
     private static string? OtherServer(string to, IReadOnlyList<ControlPlaneNode> reporting, IReadOnlyList<ControlPlaneNode> nodes)
     {
         var own = nodes

@@ -3,8 +3,8 @@ using Cpctl.StaticPods.Status;
 
 namespace Cpctl.StaticPods.ClusterEndpoint;
 
-/// <summary>Whether nodes reach the API at the endpoint in use, as people and joining nodes have to.</summary>
-/// <param name="listNodes">Every node, workers too.</param>
+/// <summary>Decides whether nodes reach the API at the current endpoint, on which users and joining nodes depend.</summary>
+/// <param name="listNodes">Lists all nodes, including workers.</param>
 internal sealed class EndpointReachableRule(Func<IReadOnlyList<ControlPlaneNode>> listNodes) : IConditionRule
 {
     public Verdict? Decide(ControlPlane controlPlane, DateTimeOffset now)
@@ -22,6 +22,6 @@ internal sealed class EndpointReachableRule(Func<IReadOnlyList<ControlPlaneNode>
         return Verdict.False(type, isPartial ? ConditionReasons.PartlyUnreachable : ConditionReasons.Unreachable, failures);
     }
 
-    /// <summary>Nodes use their local endpoints, so that upgrades and rotations may go on.</summary>
+    /// <summary>Reports no problems: nodes use their local endpoints, so upgrades and rotations can continue.</summary>
     public IEnumerable<(string Reason, string Message)> Problems(ControlPlane controlPlane, DateTimeOffset now) => [];
 }

@@ -3,14 +3,15 @@ using Cpctl.StaticPods.Nodes;
 
 namespace Cpctl.StaticPods.ClusterEndpoint;
 
-/// <summary>Reads what agents report of endpoints. Pure.</summary>
+/// <summary>Evaluates the agents' reports on endpoint reachability. Pure.</summary>
 internal static class EndpointReports
 {
-    /// <summary>Nodes in a message: there may be thousands.</summary>
+    /// <summary>The maximum number of nodes named in a message; a cluster may have thousands.</summary>
     private const int Named = 3;
 
     /// <summary>
-    /// The nodes that count, by name: not those that join, leave or are silent. A cluster must be able to move away from a lost node.
+    /// The nodes whose reports count, ordered by name. Joining, leaving and silent nodes are excluded, so that the endpoint can be moved
+    /// away from a lost node.
     /// </summary>
     public static IReadOnlyList<ControlPlaneNode> Reporting(IEnumerable<ControlPlaneNode> nodes, DateTimeOffset now) =>
         [
@@ -23,7 +24,7 @@ internal static class EndpointReports
     public static EndpointStatus? Of(ControlPlaneNode node, string endpoint) =>
         node.Status?.Endpoints.FirstOrDefault(report => report.Endpoint == endpoint);
 
-    /// <summary>Which nodes fail, and why the first one does; null when none does.</summary>
+    /// <summary>Names the nodes that can't reach the endpoint, with the first one's error; null if none fails.</summary>
     public static string? Failures(IEnumerable<ControlPlaneNode> nodes, string endpoint) =>
         nodes.Where(node => Of(node, endpoint)?.Problem is not null).ToList() is [var first, ..] failing
             ? $"{Names(failing)} can't reach the API at {endpoint}: {Of(first, endpoint)!.Problem}"

@@ -7,22 +7,21 @@ using Cpctl.Api.Kubernetes.Access;
 namespace Cpctl.StaticPods.ClusterEndpoint;
 
 /// <summary>
-/// Asks an endpoint for /readyz on a new connection, without credentials, and says why that fails. It tests the way and the name that
-/// clients use; <see cref="ClusterService.ApiServerProbe"/> tests one server, by the service's name and on kept connections.
+/// Requests /readyz from an endpoint on a new, anonymous connection and reports why that fails. This tests the route and host name that
+/// clients use; <see cref="ClusterService.ApiServerProbe"/> tests a single server, by the Service's name and over pooled connections.
 /// </summary>
 internal static class ReachabilityProbe
 {
-    /// <summary>The server has a certificate of this cluster, so that a move corrects this.</summary>
+    /// <summary>The server's certificate is from this cluster but lacks the host; an endpoint move fixes this.</summary>
     public const string NameMissing = "the server's certificate does not include this host";
 
     public const string Untrusted = "the server has no valid certificate of this cluster's CA";
 
-    /// <summary>Longer than a resolver waits for its first DNS server.</summary>
+    /// <summary>Longer than a resolver's timeout for its first DNS server.</summary>
     private static readonly TimeSpan Limit = TimeSpan.FromSeconds(8);
 
     /// <param name="endpoint">host:port.</param>
-    /// <param name="authorities">The cluster's, PEM.</param>
-    /// <param name="cancellationToken">Ends the request.</param>
+    /// <param name="authorities">The cluster's CAs, as PEM.</param>
     public static async Task<EndpointStatus> AskAsync(string endpoint, string authorities, CancellationToken cancellationToken)
     {
         var result = new EndpointStatus { Endpoint = endpoint };

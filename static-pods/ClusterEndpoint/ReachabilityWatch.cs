@@ -3,22 +3,21 @@ using Cpctl.Api.Kubernetes.Runtime;
 
 namespace Cpctl.StaticPods.ClusterEndpoint;
 
-/// <summary>In every agent: tries the endpoint in use, and the one that the spec requests.</summary>
-/// <param name="controlPlane">As last seen; null before the first time.</param>
-/// <param name="ask">Tries host:port.</param>
-/// <param name="time">Clock.</param>
+/// <summary>Runs in every agent and probes the current endpoint and the one that the spec requests.</summary>
+/// <param name="controlPlane">Returns the last observed ControlPlane; null until one is observed.</param>
+/// <param name="ask">Probes a host:port.</param>
 internal sealed class ReachabilityWatch(
     Func<ControlPlane?> controlPlane,
     Func<string, CancellationToken, Task<EndpointStatus>> ask,
     TimeProvider time
 ) : IController
 {
-    /// <summary>In a row, before one is reported: a virtual address has moved by then.</summary>
+    /// <summary>Consecutive failures before one is reported; a virtual address has failed over by then.</summary>
     private const int Failures = 3;
 
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(5);
 
-    /// <summary>An idle node makes one TLS connection in this time.</summary>
+    /// <summary>The pause after a successful probe, so that an idle node opens only one TLS connection in this time.</summary>
     private static readonly TimeSpan AfterSuccess = TimeSpan.FromMinutes(1);
 
     private volatile IReadOnlyList<EndpointStatus> _status = [];
@@ -28,10 +27,10 @@ internal sealed class ReachabilityWatch(
 
     public string Name => "endpoint-reachability";
 
-    /// <summary>For the node's status.</summary>
+    /// <summary>The latest results, for the node's status.</summary>
     public IReadOnlyList<EndpointStatus> Status => _status;
 
-    /// <param name="authorityFile">The cluster's authorities, PEM; read for every request, as they are rotated.</param>
+    /// <param name="authorityFile">The PEM file of the cluster's CAs; read for every request, because they can be rotated.</param>
     public static ReachabilityWatch Of(Func<ControlPlane?> controlPlane, string authorityFile, TimeProvider time) =>
         new(
             controlPlane,
@@ -59,7 +58,7 @@ internal sealed class ReachabilityWatch(
             _asked = time.GetTimestamp();
             _failures = result.Problem is null ? 0 : _failures + 1;
 
-            // Behind a load balancer the certificate differs each time, and each difference would be a write.
+            // Drop the fingerprint: behind a load balancer it differs between probes, and each change would cause a status write.
             if (_failures is 0 or >= Failures)
                 _inUse = result with { Fingerprint = null };
         }

@@ -14,21 +14,19 @@ namespace Cpctl.StaticPods.ClusterEndpoint;
 /// <summary>
 /// <c>cpctl endpoint move</c>: checks an endpoint, writes it into the spec and follows the operator's <see cref="EndpointMove"/>.
 /// </summary>
-/// <param name="api">The cluster.</param>
-/// <param name="time">Clock.</param>
-/// <param name="news">Told what the move waits for.</param>
+/// <param name="news">Receives progress messages about what the move is waiting for.</param>
 public sealed class RequestedMove(IKubernetesClient api, TimeProvider time, TextWriter news)
 {
     private readonly RolloutObjects _objects = new(api);
 
-    /// <param name="to">host:port.</param>
-    /// <param name="isPartial">Some nodes, and this machine, need not reach it.</param>
-    /// <param name="dryRun">Checks, and says what would be written.</param>
+    /// <param name="to">The new endpoint, as host:port.</param>
+    /// <param name="isPartial">Whether to accept an endpoint that some nodes or this machine can't reach.</param>
+    /// <param name="dryRun">Only validates, and describes the change.</param>
     /// <param name="limit">How long to wait.</param>
-    /// <param name="cancellationToken">Ends the wait, not the move.</param>
-    /// <returns>What to tell the user.</returns>
+    /// <param name="cancellationToken">Cancels the wait, not the move.</param>
+    /// <returns>The message for the user.</returns>
     /// <exception cref="CpctlException">
-    /// Bad input (2): it can't be an endpoint. Refused (3): it does not lead to this cluster. Failed (1): the limit was reached.
+    /// Bad input (2): the value is no valid endpoint. Refused (3): it does not lead to this cluster. Failed (1): the wait timed out.
     /// </exception>
     public async Task<string> RunAsync(string to, bool isPartial, bool dryRun, TimeSpan limit, CancellationToken cancellationToken)
     {
@@ -101,7 +99,9 @@ public sealed class RequestedMove(IKubernetesClient api, TimeProvider time, Text
         );
     }
 
-    /// <summary>The checks took seconds, and a patch replaces the whole list of names: it starts from the object as it is now.</summary>
+    /// <summary>
+    /// Re-reads the ControlPlane before patching it: the checks take seconds, and a merge patch replaces the whole certSANs list.
+    /// </summary>
     private async Task<ControlPlane> WriteAsync(string to, string? kept, bool isPartial, CancellationToken cancellationToken)
     {
         var present = await _objects.ControlPlaneAsync(cancellationToken);
@@ -133,7 +133,7 @@ public sealed class RequestedMove(IKubernetesClient api, TimeProvider time, Text
         if (controlPlane.Status is not { } status || RolloutAssessment.PendingGeneration(controlPlane) is not null)
             return "waiting for the operator";
 
-        // Not the condition Ready itself: that waits for lost nodes, too.
+        // The Ready condition is not used to decide this, because it also waits for lost nodes.
         if (
             status.Endpoint != to
             || status.Nodes.Any(node => node.Ready && node.CurrentRevision != status.LatestRevision)

@@ -8,25 +8,27 @@ using Cpctl.Api.Kubernetes.Access;
 namespace Cpctl.StaticPods.ClusterService;
 
 /// <summary>
-/// Asks API servers whether they are ready. It keeps connections, because a handshake costs both sides more than the answer. A kept
-/// connection may lead to a server that drains while its successor is ready behind the same address, so only a new one can say no.
+/// Probes the readiness of API servers. Connections are reused, because a TLS handshake costs both sides more than the request. A reused
+/// connection may lead to a draining server whose successor is ready at the same address, so a failure is confirmed on a new one.
 /// </summary>
 public sealed class ApiServerProbe : IDisposable
 {
-    /// <summary>Only an API server has a certificate for it; kubelets have theirs from the same authority.</summary>
+    /// <summary>
+    /// Only API server certificates contain this name. The CA alone proves too little, because it also signs kubelet certificates.
+    /// </summary>
     private const string ServiceName = "kubernetes.default.svc";
 
     private static readonly TimeSpan DefaultTimeout = TimeSpan.FromSeconds(2);
 
-    /// <summary>A server that takes no new connections is noticed after this time.</summary>
+    /// <summary>Bounds the time to detect a server that no longer accepts new connections.</summary>
     private static readonly TimeSpan ConnectionLifetime = TimeSpan.FromSeconds(30);
 
     private readonly string _authorityFile;
     private readonly HttpClient _keeping;
     private readonly HttpClient _connecting;
 
-    /// <param name="authorityFile">The cluster's authorities, PEM; read again for every connection, as they are rotated.</param>
-    /// <param name="timeout">For connecting and for the answer together; two seconds when null.</param>
+    /// <param name="authorityFile">The PEM file of the cluster's CAs; read for every connection, because they can be rotated.</param>
+    /// <param name="timeout">The limit for connecting and responding together; two seconds if null.</param>
     public ApiServerProbe(string authorityFile, TimeSpan? timeout = null)
     {
         _authorityFile = authorityFile;
@@ -34,10 +36,10 @@ public sealed class ApiServerProbe : IDisposable
         _connecting = Client(TimeSpan.Zero, timeout ?? DefaultTimeout);
     }
 
-    /// <summary>The API server of the node that has an address.</summary>
+    /// <summary>The URL of the API server on the node with this address.</summary>
     public static Uri At(string ip) => new UriBuilder(Uri.UriSchemeHttps, ip, ComponentPorts.ApiServer).Uri;
 
-    /// <summary>False also when nothing answers.</summary>
+    /// <summary>Whether the server reports ready; false if it is unreachable.</summary>
     public Task<bool> IsReadyAsync(string ip, CancellationToken cancellationToken) => IsReadyAsync(At(ip), cancellationToken);
 
     /// <inheritdoc cref="IsReadyAsync(string, CancellationToken)"/>
@@ -50,7 +52,7 @@ public sealed class ApiServerProbe : IDisposable
         return isReady;
     }
 
-    /// <summary>Whether this node's API server takes connections, ready or not.</summary>
+    /// <summary>Whether this node's API server accepts connections, ready or not.</summary>
     public async Task<bool> IsListeningAsync(CancellationToken cancellationToken)
     {
         using var deadline = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
@@ -103,7 +105,7 @@ public sealed class ApiServerProbe : IDisposable
 
     private bool IsTrusted(object sender, X509Certificate? certificate, X509Chain? presented, SslPolicyErrors errors)
     {
-        // The name must fit; only the chain is judged anew, for the system does not know our authority.
+        // The host name must match. The chain is verified separately, because the system does not trust the cluster's CA.
         return certificate is X509Certificate2 leaf
             && (errors & ~SslPolicyErrors.RemoteCertificateChainErrors) == SslPolicyErrors.None
             && TrustAnchors.FromPem(File.ReadAllText(_authorityFile)).Vouch(leaf, presented?.ChainPolicy.ExtraStore);

@@ -1,8 +1,8 @@
 namespace Cpctl.StaticPods.ClusterService;
 
 /// <summary>
-/// Which API servers clients may be sent to. A server counts from its first good answer, and no longer after two bad ones in a row: one
-/// lost answer must not move every client. The last one stays: an address that may work is better than none.
+/// Tracks the API servers to which clients may be routed. A server is added after one successful probe and removed after two consecutive
+/// failures, so that one lost response does not move every client. The list never becomes empty: an address that may work beats none.
 /// </summary>
 internal sealed class ReadyServers
 {
@@ -10,10 +10,10 @@ internal sealed class ReadyServers
 
     private readonly Dictionary<string, int> _misses = new(StringComparer.Ordinal);
 
-    /// <summary>The addresses to publish, ordered; empty while no server ever answered.</summary>
+    /// <summary>The addresses to publish, sorted; empty until a server has been ready.</summary>
     public IReadOnlyList<string> Published { get; private set; } = [];
 
-    /// <summary>Takes one round of answers: every address that belongs to a control-plane node, and whether its server was ready.</summary>
+    /// <summary>Records one round of probes: each control-plane node's address, and whether its server was ready.</summary>
     public void Observe(IReadOnlyDictionary<string, bool> answers)
     {
         foreach (var (address, ready) in answers)

@@ -7,12 +7,11 @@ using Cpctl.StaticPods.Nodes;
 namespace Cpctl.StaticPods.ClusterService;
 
 /// <summary>
-/// Tells silent workers where an API server is: they may have been off while every control-plane node was replaced. The announcement is an
-/// empty datagram, and its sender's address is the message. Runs in the operator that leads.
+/// Announces an API server's address to silent workers, which may have been off while every control-plane node was replaced. The
+/// announcement is an empty datagram whose source address is the message. Runs in the leading operator.
 /// </summary>
-/// <param name="nodes">All of the cluster.</param>
-/// <param name="port">Where <see cref="Agent.Endpoint.ServerDiscovery"/> listens.</param>
-/// <param name="time">Clock.</param>
+/// <param name="nodes">Lists all nodes of the cluster.</param>
+/// <param name="port">The port on which <see cref="Agent.Endpoint.ServerDiscovery"/> listens.</param>
 internal sealed class ServerAnnouncer(Func<IEnumerable<ControlPlaneNode>> nodes, int port, TimeProvider time) : IController
 {
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(10);
@@ -26,7 +25,10 @@ internal sealed class ServerAnnouncer(Func<IEnumerable<ControlPlaneNode>> nodes,
             await AnnounceAsync(cancellationToken);
     }
 
-    /// <summary>Only a worker that has tried this cluster's endpoint: one from a backup may belong to the original.</summary>
+    /// <summary>
+    /// Whether a worker needs an announcement. It must have probed this cluster's endpoint before: a worker restored from a backup may
+    /// still belong to the original cluster.
+    /// </summary>
     internal static bool IsLost(ControlPlaneNode node, DateTimeOffset now) =>
         node is { Spec.Role: NodeRoles.Worker, Status.Endpoints.Count: > 0 } && AgentLiveness.IsSilent(node, now);
 
@@ -42,7 +44,7 @@ internal sealed class ServerAnnouncer(Func<IEnumerable<ControlPlaneNode>> nodes,
             }
             catch (Exception e) when (e is SocketException or FormatException)
             {
-                // No route, or no address: the worker is reported as silent already.
+                // There is no route or no valid address. The worker is already reported as silent.
             }
         }
     }

@@ -9,16 +9,14 @@ using Cpctl.StaticPods.Versions;
 
 namespace Cpctl.StaticPods.ClusterService;
 
-/// <summary>
-/// The two objects behind the service default/kubernetes, as API servers with a reconciler of their own would write them.
-/// </summary>
+/// <summary>Renders the Endpoints and EndpointSlice of the Service default/kubernetes, as the API server's own reconciler would.</summary>
 internal static class ServiceEndpoints
 {
     private const string Service = "kubernetes";
     private const string PortName = "https";
 
-    /// <param name="addresses">Of nodes whose API server is ready; at least one.</param>
-    /// <param name="version">Decides about the version of the EndpointSlice.</param>
+    /// <param name="addresses">The addresses of nodes whose API server is ready; at least one.</param>
+    /// <param name="version">The Kubernetes version, which selects the EndpointSlice's API version.</param>
     public static IReadOnlyList<JsonObject> For(IReadOnlyCollection<string> addresses, ReleaseVersion version)
     {
         var ordered = addresses.Distinct(StringComparer.Ordinal).Order(StringComparer.Ordinal).ToArray();
@@ -29,7 +27,7 @@ internal static class ServiceEndpoints
     {
         var metadata = Metadata();
 
-        // There is a slice of our own: nobody needs to derive another from this.
+        // cpctl writes the EndpointSlice itself, so the mirroring controller must not create another.
         metadata["labels"] = new JsonObject { ["endpointslice.kubernetes.io/skip-mirror"] = "true" };
         return new JsonObject
         {

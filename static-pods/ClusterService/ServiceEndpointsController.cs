@@ -7,15 +7,15 @@ using Microsoft.Extensions.Logging;
 namespace Cpctl.StaticPods.ClusterService;
 
 /// <summary>
-/// Publishes which API servers stand behind the service default/kubernetes. API servers make the service; their own reconcilers are off,
-/// as they would name slot ports and empty the list while two of them overlap. Runs in the operator that leads.
+/// Publishes the ready API servers as endpoints of the Service default/kubernetes. API servers create the Service, but their endpoint
+/// reconcilers are disabled: they would publish slot ports, and empty the list while two servers overlap. Runs in the leading operator.
 /// </summary>
 public sealed partial class ServiceEndpointsController : IController
 {
     private const string FieldManager = ComponentNames.Operator;
     private static readonly TimeSpan Between = TimeSpan.FromSeconds(3);
 
-    /// <summary>Somebody else may have changed the objects.</summary>
+    /// <summary>The objects are rewritten at this interval, in case another client has changed them.</summary>
     private static readonly TimeSpan WriteAgain = TimeSpan.FromMinutes(1);
 
     private readonly IKubernetesClient _client;
@@ -26,15 +26,13 @@ public sealed partial class ServiceEndpointsController : IController
     private readonly ILogger _logger;
     private readonly ReadyServers _servers = new();
 
-    /// <summary>The informers are run by whoever composes the operator.</summary>
+    /// <summary>The caller runs the informers.</summary>
     /// <param name="client">Writes Endpoints and EndpointSlice.</param>
-    /// <param name="controlPlanes">Names the Kubernetes version.</param>
-    /// <param name="nodes">Name the addresses.</param>
+    /// <param name="controlPlanes">Supplies the Kubernetes version.</param>
+    /// <param name="nodes">Supplies the addresses.</param>
     /// <param name="isReady">
-    /// Whether the API server at an address is ready, as <see cref="ApiServerProbe.IsReadyAsync(string, CancellationToken)"/> finds out.
+    /// Probes the API server at an address; see <see cref="ApiServerProbe.IsReadyAsync(string, CancellationToken)"/>.
     /// </param>
-    /// <param name="time">Between two rounds.</param>
-    /// <param name="logger">Where changes are told.</param>
     public ServiceEndpointsController(
         IKubernetesClient client,
         Informer<ControlPlane> controlPlanes,
@@ -95,7 +93,7 @@ public sealed partial class ServiceEndpointsController : IController
         if (_controlPlanes.List() is not [var controlPlane, ..])
             return false;
 
-        // What is served is the version that runs; the spec may be ahead of it.
+        // The running version determines which APIs are served; the spec may be ahead of it.
         var version = ReleaseVersion.Parse(controlPlane.Status?.Version ?? controlPlane.Spec.Version);
         try
         {

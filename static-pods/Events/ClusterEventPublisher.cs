@@ -7,8 +7,8 @@ using Cpctl.StaticPods.Rollouts;
 namespace Cpctl.StaticPods.Events;
 
 /// <summary>
-/// Tells, as Events of the ControlPlane, what the operator that leads decides. It only listens: the controllers know nothing of it, and
-/// none of them waits for an event to be written.
+/// Publishes the leading operator's decisions as Events of the ControlPlane. The publisher only observes: controllers do not depend on it,
+/// and never wait for an Event to be written.
 /// </summary>
 internal sealed class ClusterEventPublisher : IController
 {
@@ -45,7 +45,7 @@ internal sealed class ClusterEventPublisher : IController
 
     public async Task RunAsync(CancellationToken cancellationToken)
     {
-        // What happened before is another operator's to tell.
+        // Earlier decisions were the previous leader's to report.
         _lastStep = null;
         _leads = true;
         try

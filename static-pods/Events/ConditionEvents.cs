@@ -3,7 +3,9 @@ using Cpctl.StaticPods.Status;
 
 namespace Cpctl.StaticPods.Events;
 
-/// <summary>What is told when a condition turns. Progress has events of its own, and Upgradeable only sums up the others.</summary>
+/// <summary>
+/// Derives Events from condition transitions. Progressing is covered by rollout Events, and Upgradeable only summarizes the others.
+/// </summary>
 internal static class ConditionEvents
 {
     public static IEnumerable<EventText> Of(IReadOnlyList<Condition> before, IReadOnlyList<Condition> after) =>

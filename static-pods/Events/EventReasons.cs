@@ -3,7 +3,7 @@ namespace Cpctl.StaticPods.Events;
 /// <summary>The reasons of Events about rollouts. They are public: scripts and documentation use them.</summary>
 public static class EventReasons
 {
-    // Of the ControlPlane, by the operator.
+    // Events of the ControlPlane, recorded by the operator.
     public const string RevisionMade = "RevisionMade";
     public const string RevisionRefused = "RevisionRefused";
     public const string RolloutSuperseded = "RolloutSuperseded";
@@ -30,7 +30,7 @@ public static class EventReasons
     public const string UpdateInstalled = "UpdateInstalled";
     public const string UpdateFailed = "UpdateFailed";
 
-    // Of a ControlPlaneNode, by the operator.
+    // Events of a ControlPlaneNode, recorded by the operator.
     public const string NodeLeaves = "NodeLeaves";
     public const string NodeRemoved = "NodeRemoved";
     public const string NodeDeleted = "NodeDeleted";
@@ -38,7 +38,7 @@ public static class EventReasons
     public const string AddressChanged = "AddressChanged";
     public const string AddressRefused = "AddressRefused";
 
-    // Of a ControlPlaneNode, by its agent.
+    // Events of a ControlPlaneNode, recorded by its agent.
     public const string ImagePulled = "ImagePulled";
     public const string KubeletConfigured = "KubeletConfigured";
     public const string ComponentStarted = "ComponentStarted";

@@ -2,8 +2,8 @@ using Cpctl.Api.Kubernetes.Runtime;
 
 namespace Cpctl.StaticPods.Events;
 
-/// <summary>What an Event says.</summary>
-/// <param name="Severity">Whether somebody should look.</param>
+/// <summary>The content of an Event.</summary>
+/// <param name="Severity">Whether the Event needs attention.</param>
 /// <param name="Reason">One of <see cref="EventReasons"/>.</param>
 /// <param name="Message">A sentence.</param>
 internal sealed record EventText(EventSeverity Severity, string Reason, string Message)

@@ -3,11 +3,11 @@ using Cpctl.StaticPods.Rollouts;
 
 namespace Cpctl.StaticPods.Events;
 
-/// <summary>What is told when a rollout's decision becomes another one. What its nodes do meanwhile their agents tell.</summary>
+/// <summary>Derives Events from changes of the rollout decision. Each agent reports its own node's steps.</summary>
 internal static class RolloutEvents
 {
-    /// <param name="before">The decision before; null for the first of a leadership.</param>
-    /// <param name="after">The decision now.</param>
+    /// <param name="before">The previous decision; null for the first one after this operator became leader.</param>
+    /// <param name="after">The current decision.</param>
     public static IEnumerable<EventText> Of(RolloutStep? before, RolloutStep after)
     {
         if (before is RolloutStep.Paused && after is not RolloutStep.Paused)
@@ -20,7 +20,7 @@ internal static class RolloutEvents
             RolloutStep.Stopped => EventText.Warning(EventReasons.RolloutStopped, after.Reason),
             RolloutStep.Wait { Refusal: not GateRule.None } => EventText.Normal(EventReasons.GateWaits, after.Reason),
 
-            // An operator that has just begun to lead finds a settled cluster settled.
+            // A new leader that finds the cluster already settled reports no completed rollout.
             RolloutStep.Settled when before is not (null or RolloutStep.Settled) => EventText.Normal(
                 EventReasons.RolloutComplete,
                 after.Reason

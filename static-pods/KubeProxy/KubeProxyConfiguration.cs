@@ -7,9 +7,7 @@ using Cpctl.StaticPods.Rendering;
 
 namespace Cpctl.StaticPods.KubeProxy;
 
-/// <summary>
-/// The files that kube-proxy reads, under the names that kubeadm's clusters have: network plugins look there for the mode.
-/// </summary>
+/// <summary>Renders kube-proxy's files under the names that kubeadm uses, because network plugins read the proxy mode from them.</summary>
 internal static class KubeProxyConfiguration
 {
     public const string Directory = "/var/lib/kube-proxy";
@@ -18,10 +16,8 @@ internal static class KubeProxyConfiguration
 
     private const string ServiceAccount = "/var/run/secrets/kubernetes.io/serviceaccount";
 
-    /// <summary>File name to text.</summary>
-    /// <param name="spec">The settings.</param>
-    /// <param name="facts">What they depend on.</param>
-    /// <param name="version">Of the kube-proxy that reads them, which may be older than the spec's.</param>
+    /// <summary>Returns the text of each file by its name.</summary>
+    /// <param name="version">The version of the kube-proxy that reads the files; it may be older than the spec's.</param>
     public static JsonObject Files(ControlPlaneSpec spec, KubeProxyFacts facts, ReleaseVersion version) =>
         new()
         {
@@ -39,7 +35,7 @@ internal static class KubeProxyConfiguration
             ["apiVersion"] = "kubeproxy.config.k8s.io/v1alpha1",
             ["kind"] = "KubeProxyConfiguration",
 
-            // Decides about the address family of health and metrics, too.
+            // This also selects the address family of the health and metrics endpoints.
             ["bindAddress"] = Subnets.Primary(spec.Networking.PodSubnet).Contains(':', StringComparison.Ordinal) ? "::" : "0.0.0.0",
             ["clientConnection"] = new JsonObject { ["kubeconfig"] = $"{Directory}/{KubeconfigFile}" },
             ["clusterCIDR"] = spec.Networking.PodSubnet,
@@ -48,9 +44,9 @@ internal static class KubeProxyConfiguration
     }
 
     /// <summary>
-    /// By the node's or the cluster's endpoint: the address of the service "kubernetes" leads nowhere before kube-proxy runs. The
-    /// authorities are in the file and not in the service account's ca.crt, as kube-proxy reads them only when it starts: others make
-    /// another file, and that starts it anew.
+    /// Renders a kubeconfig for the node's or the cluster's endpoint, because the Service "kubernetes" is unreachable until kube-proxy
+    /// runs. The CAs are embedded instead of taken from the service account's ca.crt: kube-proxy reads them only at startup, and embedding
+    /// makes a CA change alter the file, which restarts it.
     /// </summary>
     private static JsonObject Kubeconfig(KubeProxyFacts facts) =>
         new()

@@ -7,27 +7,28 @@ using Cpctl.StaticPods.Rendering;
 namespace Cpctl.StaticPods.KubeProxy;
 
 /// <summary>
-/// kube-proxy as a DaemonSet. Names, labels and volumes are those of kubeadm's: in a cluster that has one already, this one takes its
-/// place, and no node ever runs two.
+/// Renders kube-proxy as a DaemonSet. Names, labels and volumes match kubeadm's, so it replaces an existing kubeadm DaemonSet and no node
+/// ever runs two proxies.
 /// </summary>
 internal static class KubeProxyManifests
 {
     public const string Name = ManifestsReference.KubeProxy;
     public const string Namespace = "kube-system";
 
-    /// <summary>Changes with the configuration, and with it every pod. Nobody else's DaemonSet has it.</summary>
+    /// <summary>A hash of the configuration, so that a change restarts every pod. It also marks the DaemonSet as cpctl's.</summary>
     public const string ConfigAnnotation = "cpctl.dev/config";
 
     /// <summary>
-    /// The endpoint in the configuration, which the operator may not read. On the DaemonSet and not on its pods: it restarts none.
+    /// Repeats the endpoint from the ConfigMap, which the operator may not read. It is set on the DaemonSet instead of the pod template, so
+    /// it restarts no pod.
     /// </summary>
     public const string EndpointAnnotation = "cpctl.dev/endpoint";
 
-    /// <param name="spec">With defaults applied, also that of <see cref="KubeProxyDefault"/>, and without problems.</param>
-    /// <param name="facts">What runs.</param>
+    /// <param name="spec">A validated spec with defaults applied, including <see cref="KubeProxyDefault"/>.</param>
+    /// <param name="facts">The observed state of the cluster.</param>
     /// <returns>
-    /// A set without objects when cpctl runs none; null while what it has applied must stay as it is, because API servers' versions are not
-    /// known.
+    /// An empty set if cpctl runs no kube-proxy; null if the applied objects must stay unchanged because the API servers' versions are
+    /// unknown.
     /// </returns>
     public static ManifestSet? Render(ControlPlaneSpec spec, KubeProxyFacts facts)
     {
@@ -61,7 +62,9 @@ internal static class KubeProxyManifests
         ];
     }
 
-    /// <summary>What lags behind the spec's version keeps the image that it has: the spec names only that of the next one.</summary>
+    /// <summary>
+    /// A kube-proxy that lags behind spec.version keeps its current image, because the spec names only the new version's image.
+    /// </summary>
     private static string Image(ControlPlaneSpec spec, KubeProxyFacts facts, string version) =>
         version != spec.Version && version == facts.Running && facts.RunningImage is { } running
             ? running
@@ -106,7 +109,7 @@ internal static class KubeProxyManifests
             {
                 ["selector"] = new JsonObject { ["matchLabels"] = Labels() },
 
-                // Services go on while it starts anew: its rules stay.
+                // Services keep working while kube-proxy restarts, because its rules stay in the kernel.
                 ["updateStrategy"] = new JsonObject
                 {
                     ["type"] = "RollingUpdate",
@@ -168,7 +171,7 @@ internal static class KubeProxyManifests
                     }
             ),
 
-            // It sets kernel parameters, for which capabilities do not suffice.
+            // kube-proxy sets kernel parameters, for which capabilities do not suffice.
             ["securityContext"] = new JsonObject { ["privileged"] = true },
             ["volumeMounts"] = new JsonArray(
                 new JsonObject { ["name"] = Name, ["mountPath"] = KubeProxyConfiguration.Directory },

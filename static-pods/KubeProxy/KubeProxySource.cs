@@ -11,7 +11,7 @@ using Cpctl.StaticPods.Upgrades;
 
 namespace Cpctl.StaticPods.KubeProxy;
 
-/// <summary>Finds out what kube-proxy depends on, for the operator that leads.</summary>
+/// <summary>Collects the inputs for rendering kube-proxy. Used by the leading operator.</summary>
 internal sealed class KubeProxySource
 {
     private static readonly string LocalEndpoint = $"127.0.0.1:{ComponentPorts.LocalEndpoint}";
@@ -24,14 +24,13 @@ internal sealed class KubeProxySource
     private readonly Func<SignerSet?> _signers;
     private readonly ConcurrentDictionary<string, LostEndpoint> _lost = new(StringComparer.Ordinal);
 
-    /// <param name="client">Reads the kube-proxy that runs.</param>
+    /// <param name="client">Fetches the running kube-proxy DaemonSet.</param>
     /// <param name="nodes">
-    /// Tell with <paramref name="revisions"/> what API servers run, and whether every node has a local endpoint.
+    /// With <paramref name="revisions"/>, supplies the API servers' versions and shows which nodes have a local endpoint.
     /// </param>
-    /// <param name="kubeNodes">Tell what kubelets run.</param>
-    /// <param name="revisions">Those of the cluster.</param>
-    /// <param name="cluster">Its endpoint, when there is no revision and a node has no local one.</param>
-    /// <param name="signers">Of the operator's node; null while it has none.</param>
+    /// <param name="kubeNodes">Supplies the kubelets' versions.</param>
+    /// <param name="cluster">Supplies the fallback endpoint, used if there is no revision and a node has no local endpoint.</param>
+    /// <param name="signers">Returns the signers of the operator's node; null while it has none.</param>
     public KubeProxySource(
         IKubernetesClient client,
         Informer<ControlPlaneNode> nodes,
@@ -45,14 +44,14 @@ internal sealed class KubeProxySource
         nodes.Subscribe(Hear, routineToo: true);
     }
 
-    /// <summary>For the operator's manifests.</summary>
+    /// <summary>Returns the kube-proxy manifest set for the manifests controller.</summary>
     public async Task<IReadOnlyList<LoadedManifestSet>> ReadSetsAsync(ControlPlane controlPlane, CancellationToken cancellationToken) =>
         OwnSets.Loaded(KubeProxyManifests.Name, await ReadAsync(controlPlane, cancellationToken));
 
     /// <returns>
-    /// As <see cref="KubeProxyManifests.Render"/>; null, too, while the spec has problems and there is or should be a kube-proxy.
+    /// As <see cref="KubeProxyManifests.Render"/>; also null while the spec is invalid and a kube-proxy exists or is requested.
     /// </returns>
-    /// <exception cref="KubernetesApiException">The API server refuses to show what runs.</exception>
+    /// <exception cref="KubernetesApiException">The API server refuses the request for the running kube-proxy.</exception>
     public async Task<ManifestSet?> ReadAsync(ControlPlane controlPlane, CancellationToken cancellationToken)
     {
         var running = await RunningKubeProxy.ReadAsync(_client, cancellationToken);
@@ -71,11 +70,13 @@ internal sealed class KubeProxySource
         return KubeProxyManifests.Render(spec, facts);
     }
 
-    /// <summary>Never the spec's, which may lead nowhere.</summary>
+    /// <summary>The endpoint of the newest revision. The spec's is never used, because it may not be reachable yet.</summary>
     private string SharedEndpoint() =>
         (_revisions.Latest() is { } latest ? NodeSettings.Of(latest).ControlPlaneEndpoint : null) ?? _cluster.ControlPlaneEndpoint;
 
-    /// <summary>Also while another operator leads: the next leader knows for how long a node has been without its endpoint.</summary>
+    /// <summary>
+    /// Tracks how long each node has lacked its local endpoint. Runs on standby operators too, so that a new leader knows it.
+    /// </summary>
     internal void Hear(InformerChange<ControlPlaneNode> change)
     {
         var name = change.Object.Metadata.Name!;
@@ -86,7 +87,8 @@ internal sealed class KubeProxySource
     }
 
     /// <summary>
-    /// kube-proxy runs on nodes without an agent, too: workers that another tool has joined. These will never have a local endpoint.
+    /// Whether kube-proxy can use the local endpoint. It also runs on workers that another tool has joined; these have no agent, and so
+    /// never have a local endpoint.
     /// </summary>
     private bool UsesLocalEndpoint(RunningKubeProxy running)
     {
@@ -98,16 +100,16 @@ internal sealed class KubeProxySource
     }
 }
 
-/// <summary>What kube-proxy depends on besides the spec.</summary>
+/// <summary>The inputs for rendering kube-proxy besides the spec.</summary>
 /// <param name="Endpoint">host:port by which every node reaches the API.</param>
-/// <param name="Authorities">The cluster's authorities that are trusted now, PEM.</param>
+/// <param name="Authorities">The cluster's currently trusted CAs, as PEM.</param>
 /// <param name="ApiServers">Versions of the API servers that run, as in v1.20.2; empty while they are not known.</param>
 /// <param name="Kubelets">Versions that kubelets of all nodes report.</param>
 internal sealed record KubeProxyFacts(string Endpoint, string Authorities, IReadOnlyList<string> ApiServers, IReadOnlyList<string> Kubelets)
 {
-    /// <summary>Version of the kube-proxy that runs, be it cpctl's or another's; null when there is none.</summary>
+    /// <summary>The version of the running kube-proxy, whether or not cpctl manages it; null if there is none.</summary>
     public string? Running { get; init; }
 
-    /// <summary>The image of that one.</summary>
+    /// <summary>The image of the running kube-proxy.</summary>
     public string? RunningImage { get; init; }
 }

@@ -4,15 +4,14 @@ using Cpctl.StaticPods.Upgrades;
 namespace Cpctl.StaticPods.KubeProxy;
 
 /// <summary>
-/// Which version kube-proxy gets: it follows the API servers, and is never of a later minor release than one of them. Source: Kubernetes'
-/// "Version Skew Policy", which allows kube-proxy the same distance to an API server as a kubelet. That it does not overtake kubelets is
-/// cpctl's own, stricter rule.
+/// Chooses kube-proxy's version: it follows the API servers, and never has a newer minor than any of them. Kubernetes' "Version Skew
+/// Policy" allows kube-proxy the same skew as a kubelet. Not overtaking the kubelets is cpctl's own, stricter rule.
 /// </summary>
 internal static class KubeProxyVersion
 {
     /// <param name="wanted">spec.version.</param>
-    /// <param name="facts">What runs.</param>
-    /// <returns>As in v1.20.2; null when nothing can be said yet.</returns>
+    /// <param name="facts">The observed state of the cluster.</param>
+    /// <returns>A version such as v1.20.2; null while the API servers' versions are unknown.</returns>
     public static string? Choose(string wanted, KubeProxyFacts facts)
     {
         ReleaseVersion[] servers = [.. facts.ApiServers.Select(ReleaseVersion.Parse).Order()];
@@ -24,7 +23,7 @@ internal static class KubeProxyVersion
         if (Array.TrueForAll(servers, server => server == next) && !Array.Exists(kubelets, next.IsNewerMinorThan))
             return wanted;
 
-        // In the middle of an upgrade, or while kubelets wait for theirs, what runs goes on as long as it is supported.
+        // During an upgrade, or while kubelets await theirs, the running version stays as long as its skew is supported.
         return
             ReleaseVersion.TryParse(facts.Running) is { } running
             && !running.IsNewerMinorThan(servers[0])

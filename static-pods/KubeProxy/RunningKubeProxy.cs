@@ -6,15 +6,15 @@ using Cpctl.StaticPods.Manifests;
 
 namespace Cpctl.StaticPods.KubeProxy;
 
-/// <summary>The kube-proxy that a cluster has.</summary>
-/// <param name="Version">Of the DaemonSet kube-system/kube-proxy, be it cpctl's or another's; null when there is none.</param>
-/// <param name="IsOwn">cpctl runs it. It still does when somebody has deleted the DaemonSet.</param>
+/// <summary>The observed state of the cluster's kube-proxy.</summary>
+/// <param name="Version">The version of the DaemonSet kube-system/kube-proxy, whoever manages it; null if there is none.</param>
+/// <param name="IsOwn">Whether cpctl manages kube-proxy. This stays true if the DaemonSet has been deleted.</param>
 public sealed record RunningKubeProxy(string? Version, bool IsOwn)
 {
-    /// <summary>Its name in full; null when there is none.</summary>
+    /// <summary>The full image name; null if there is no DaemonSet.</summary>
     public string? Image { get; init; }
 
-    /// <summary>host:port by which it reaches the API; null when there is none, and when it is not cpctl's.</summary>
+    /// <summary>The host:port by which kube-proxy reaches the API; null if there is no DaemonSet or cpctl does not manage it.</summary>
     public string? Endpoint { get; init; }
 
     private static readonly JsonObject DaemonSet = new()
@@ -24,7 +24,7 @@ public sealed record RunningKubeProxy(string? Version, bool IsOwn)
         ["metadata"] = new JsonObject { ["name"] = KubeProxyManifests.Name, ["namespace"] = KubeProxyManifests.Namespace },
     };
 
-    /// <exception cref="KubernetesApiException">The API server refuses to show it.</exception>
+    /// <exception cref="KubernetesApiException">The API server refuses the request.</exception>
     public static async Task<RunningKubeProxy> ReadAsync(IKubernetesClient client, CancellationToken cancellationToken) =>
         Of(
             await client.TryGetAsync(DaemonSet, cancellationToken),
@@ -33,8 +33,10 @@ public sealed record RunningKubeProxy(string? Version, bool IsOwn)
             )
         );
 
-    /// <param name="daemonSet">As the API server has it; null when there is none.</param>
-    /// <param name="inventory">Tells whose it was when there is none: what cpctl has given up leaves the inventory.</param>
+    /// <param name="daemonSet">The live DaemonSet; null if there is none.</param>
+    /// <param name="inventory">
+    /// Shows whether a missing DaemonSet is cpctl's: objects that cpctl no longer manages leave the inventory.
+    /// </param>
     internal static RunningKubeProxy Of(JsonObject? daemonSet, ManifestInventory inventory)
     {
         if (daemonSet is null)

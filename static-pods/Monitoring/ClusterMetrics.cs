@@ -8,7 +8,7 @@ using Cpctl.StaticPods.Revisions;
 
 namespace Cpctl.StaticPods.Monitoring;
 
-/// <summary>The control plane as the operator that leads sees it. The others serve none of these: what they know may be old.</summary>
+/// <summary>Metrics of the control plane. Only the leading operator serves them, because a standby's data may be stale.</summary>
 internal sealed class ClusterMetrics
 {
     private static readonly MetricDefinition Latest = new("cpctl_latest_revision", MetricKind.Gauge, "Number of the newest revision.");
@@ -126,7 +126,7 @@ internal sealed class ClusterMetrics
         );
     }
 
-    /// <summary>For the reference.</summary>
+    /// <summary>All definitions, for the generated metrics reference.</summary>
     public static IReadOnlyList<MetricDefinition> All { get; } =
     [Latest, Retained, Nodes, Target, Current, LastGood, Failed, Heartbeat, ClockOffset, Expiry, Unreachable, EtcdQuota, ConditionMetric];
 

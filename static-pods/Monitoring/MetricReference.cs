@@ -8,7 +8,7 @@ using Cpctl.StaticPods.Updates;
 
 namespace Cpctl.StaticPods.Monitoring;
 
-/// <summary>Every metric of this feature and of those it stands on, by who serves it.</summary>
+/// <summary>All metrics of this feature and its dependencies, grouped by the process that serves them.</summary>
 public static class MetricReference
 {
     public static IReadOnlyList<MetricDefinition> Agent { get; } =

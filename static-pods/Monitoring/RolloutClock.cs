@@ -2,13 +2,13 @@ using Cpctl.StaticPods.Rollouts;
 
 namespace Cpctl.StaticPods.Monitoring;
 
-/// <summary>Times rollouts from the decisions made: from the first that moves a node, or holds one back, to the one that ends it.</summary>
+/// <summary>Times a rollout from the first decision that moves or holds back a node to the decision that ends it.</summary>
 internal sealed class RolloutClock(TimeProvider time)
 {
     private readonly Lock _gate = new();
     private DateTimeOffset? _started;
 
-    /// <summary>When the rollout that goes on began; null while none does.</summary>
+    /// <summary>The start of the current rollout; null if there is none.</summary>
     public DateTimeOffset? Started
     {
         get
@@ -18,8 +18,8 @@ internal sealed class RolloutClock(TimeProvider time)
         }
     }
 
-    /// <summary>Takes note of a decision.</summary>
-    /// <returns>How long the rollout took that this decision ended, and how it ended; null when it ended none.</returns>
+    /// <summary>Records a decision.</summary>
+    /// <returns>The duration and result of the rollout that this decision ended; null if it ended none.</returns>
     public (TimeSpan Took, string Result)? Decided(RolloutStep step)
     {
         lock (_gate)
@@ -38,7 +38,7 @@ internal sealed class RolloutClock(TimeProvider time)
         }
     }
 
-    /// <summary>Another operator leads: what it decides is not known here.</summary>
+    /// <summary>Resets the clock while another operator leads, because its decisions are not observed here.</summary>
     public void Forget()
     {
         lock (_gate)

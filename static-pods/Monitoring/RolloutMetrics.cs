@@ -5,7 +5,7 @@ using Cpctl.StaticPods.Rollouts;
 
 namespace Cpctl.StaticPods.Monitoring;
 
-/// <summary>What the operator that leads decides about rollouts.</summary>
+/// <summary>Metrics of the leading operator's rollout decisions.</summary>
 internal sealed class RolloutMetrics
 {
     private static readonly string[] Phases = ["settled", "moving", "waiting", "gated", "paused", "stopped"];
@@ -59,7 +59,7 @@ internal sealed class RolloutMetrics
         progress.Subscribe(Decided);
     }
 
-    /// <summary>For the reference.</summary>
+    /// <summary>All definitions, for the generated metrics reference.</summary>
     public static IReadOnlyList<MetricDefinition> All { get; } = [Phase, Started, Duration, Refusals];
 
     internal static string? PhaseOf(RolloutStep? step) =>

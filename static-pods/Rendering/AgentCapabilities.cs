@@ -5,34 +5,37 @@ using Cpctl.StaticPods.Revisions;
 namespace Cpctl.StaticPods.Rendering;
 
 /// <summary>
-/// What agents can carry out that those of an earlier release cannot, by names that are never given another meaning. Agents say in their
-/// status what they can, and revisions hold only what every control-plane agent can: while cpctl itself is upgraded, an operator of the new
-/// release renders for agents of the old one.
+/// Names of features that agents of earlier releases lack; a name never changes its meaning. Agents report their capabilities in their
+/// status, and a revision uses only those that every control-plane agent has, because during an upgrade of cpctl a new operator renders for
+/// old agents.
 /// </summary>
 /// <remarks>
-/// Names and not one level: a fix that is taken back to an earlier release brings its own name along, and none of those between. Once no
-/// supported release is without one, the name and what is rendered without it go.
+/// Capabilities are names instead of one level, so that a backported fix can add its name without those in between. Once every supported
+/// release has a capability, remove its name and the fallback rendering.
 /// </remarks>
 internal static class AgentCapabilities
 {
     /// <summary>
-    /// Keeps a directory with keys and certificates for each component (<see cref="ComponentUsers"/> says whose), which then sees nothing
-    /// else.
+    /// The agent keeps a directory of keys and certificates for each component (owned as in <see cref="ComponentUsers"/>), so that a
+    /// component sees only its own credentials.
     /// </summary>
     public const string ComponentCredentials = "component-credentials";
 
     /// <summary>
-    /// Has the node's local endpoint, and the kubeconfig by which a kubelet uses it. Not told by an agent whose port another program has.
+    /// The agent serves the node's local endpoint and writes the kubelet's kubeconfig for it. Not reported while another program holds the
+    /// port.
     /// </summary>
     public const string LocalEndpoint = "local-endpoint";
 
-    /// <summary>Takes the kubelet's files that a revision has for its node alone (<see cref="NodeKubeletFiles"/>).</summary>
+    /// <summary>The agent applies the kubelet files that a revision holds for its own node (<see cref="NodeKubeletFiles"/>).</summary>
     public const string NodeKubelets = "node-kubelets";
 
-    /// <summary>Writes the loader of etcd's launcher under a name without an architecture (<see cref="Components.EtcdLoader"/>).</summary>
+    /// <summary>
+    /// The agent writes the loader of etcd's launcher under an architecture-neutral name (<see cref="Components.EtcdLoader"/>).
+    /// </summary>
     public const string PlainLoaderName = "plain-loader-name";
 
-    /// <summary>What this release can, ordered.</summary>
+    /// <summary>The capabilities of this release, sorted.</summary>
     public static IReadOnlyList<string> All { get; } =
     [
         ComponentCredentials,
@@ -43,17 +46,17 @@ internal static class AgentCapabilities
         PlainLoaderName,
     ];
 
-    /// <summary>What this release can on one node, ordered.</summary>
+    /// <summary>The capabilities of this release on one node, sorted.</summary>
     public static IReadOnlyList<string> OnNode(bool hasLocalEndpoint) =>
         hasLocalEndpoint ? All : [.. All.Where(name => name != LocalEndpoint)];
 
-    /// <summary>What a revision may ask of agents; ordered.</summary>
+    /// <summary>The capabilities that a new revision may rely on, sorted.</summary>
     /// <param name="nodes">
-    /// All there are. One that is silent counts with what it said last, for it may come back as it was. One that leaves, or has yet to
-    /// report, does not count: the agent that a joining node begins with is that of the newest revision.
+    /// All nodes. A silent node counts with its last report, because it may return unchanged. A node that is leaving or has not reported
+    /// yet does not count: a joining node starts with the newest revision's agent.
     /// </param>
     /// <param name="latest">
-    /// The newest revision: what it asks goes on while nobody has reported, as after an installation or a restore. Null before the first.
+    /// The newest revision; null before the first. Its capabilities are kept until a node reports, as after an installation or a restore.
     /// </param>
     internal static IReadOnlyList<string> Of(IEnumerable<ControlPlaneNode> nodes, Revision? latest)
     {
@@ -63,11 +66,13 @@ internal static class AgentCapabilities
             : [.. All.Where(name => reports.All(told => told.Contains(name, StringComparer.Ordinal)))];
     }
 
-    /// <summary>Whether a node, be it a worker, is without its local endpoint. Who counts is as in <see cref="Of"/>.</summary>
+    /// <summary>
+    /// Whether a node of either role lacks its local endpoint. Leaving and unreported nodes are ignored, as in <see cref="Of"/>.
+    /// </summary>
     internal static bool LacksLocalEndpoint(ControlPlaneNode node) =>
         ToldByAny(node) is { } told && !told.Contains(LocalEndpoint, StringComparer.Ordinal);
 
-    /// <summary>Whether another revision may be due because of what a node's agent tells now.</summary>
+    /// <summary>Whether the node's reported capabilities have changed, which may require a new revision.</summary>
     internal static bool IsChanged(ControlPlaneNode before, ControlPlaneNode now) =>
         (Told(before), Told(now)) switch
         {
@@ -77,12 +82,12 @@ internal static class AgentCapabilities
         };
 
     /// <summary>
-    /// What the agent that reported last can; null when the node does not count. An agent of a release that does not tell leaves the words
-    /// of its successor in the status after it has taken its place again: these name the successor's version.
+    /// The capabilities that a control-plane node's agent reported; null if the node does not count. After a rollback, an agent that
+    /// predates capabilities leaves the newer agent's report in the status; the report's version identifies it as stale.
     /// </summary>
     private static IReadOnlyList<string>? Told(ControlPlaneNode node) => node.Spec.Role == NodeRoles.ControlPlane ? ToldByAny(node) : null;
 
-    /// <summary>The same of a worker's agent, too.</summary>
+    /// <summary>The reported capabilities of a node of either role; null if the node does not count.</summary>
     private static IReadOnlyList<string>? ToldByAny(ControlPlaneNode node) =>
         node is not { Spec.Leave: not true, Status: { LastHeartbeat: not null } status } ? null
         : status.Capabilities is { } told && told.AgentVersion == status.AgentVersion ? told.Names

@@ -1,9 +1,9 @@
 namespace Cpctl.StaticPods.Rendering;
 
 /// <summary>
-/// What servers take with TLS 1.2: forward secrecy and authenticated encryption alone (CIS Kubernetes Benchmark 1.10, 1.2.29 and 4.2.12).
-/// TLS 1.3 has its own. The names are those that Go of every supported release knows; HTTP/2 needs the second one (RFC 9113, section
-/// 9.2.2).
+/// The TLS 1.2 cipher suites that servers accept: only those with forward secrecy and authenticated encryption (CIS Kubernetes Benchmark
+/// 1.10, 1.2.29 and 4.2.12). TLS 1.3 has its own suites. Go knows these names in every supported release; HTTP/2 requires the second one
+/// (RFC 9113, section 9.2.2).
 /// </summary>
 internal static class CipherSuites
 {

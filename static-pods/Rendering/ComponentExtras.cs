@@ -3,13 +3,15 @@ using Cpctl.StaticPods.Revisions;
 
 namespace Cpctl.StaticPods.Rendering;
 
-/// <summary>What a person adds to a component beside flags: files in its revision, volumes of the node, environment variables.</summary>
+/// <summary>
+/// Renders the user's additions to a component other than flags: files in the revision, host volumes and environment variables.
+/// </summary>
 internal static class ComponentExtras
 {
     private static readonly string Folder = Path.GetFileName(ComponentSpec.FilesDirectory);
 
     /// <summary>
-    /// The pod with what <paramref name="spec"/> adds to it, in a fixed order, so that equal settings render equal manifests.
+    /// Adds the extras of <paramref name="spec"/> to the pod in a fixed order, so that equal settings render equal manifests.
     /// </summary>
     public static PodDescription With(this PodDescription pod, ComponentSpec spec) =>
         pod with
@@ -27,7 +29,7 @@ internal static class ComponentExtras
             (ComponentNames.Scheduler, "scheduler", spec.Scheduler),
         ];
 
-    /// <summary>Those that stand in the spec itself.</summary>
+    /// <summary>The extra files that are given inline in the spec.</summary>
     public static IEnumerable<RevisionFile> Files(ControlPlaneSpec spec) =>
         Of(spec)
             .SelectMany(one =>
@@ -46,14 +48,14 @@ internal static class ComponentExtras
         if (spec.ExtraFiles.Count == 0 && spec.ExtraFilesFrom.Count == 0)
             return [];
 
-        // A restored cluster may lack the files of objects: its components start without them, and the status tells.
+        // A restored cluster may lack the files from Secrets and ConfigMaps. Its components start without them, and the status reports it.
         var type = spec.ExtraFiles.Count > 0 ? "Directory" : "DirectoryOrCreate";
         return [new HostMount("files", Directory(component), type) { SeenAs = ComponentSpec.FilesDirectory }];
     }
 
     private static string Directory(string component) => Path.Combine(NodeFiles.ConfigDirectory(component), Folder);
 
-    /// <summary>Named so that no volume of a later release can have the name.</summary>
+    /// <summary>The prefix keeps the name from colliding with a volume that a later release adds.</summary>
     private static HostMount Mount(ExtraVolume volume) =>
         new($"extra-{volume.Name}", volume.HostPath, volume.PathType, volume.ReadOnly) { SeenAs = volume.MountPath };
 }

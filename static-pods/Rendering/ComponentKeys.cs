@@ -3,14 +3,16 @@ using Cpctl.Pki.Rotation;
 
 namespace Cpctl.StaticPods.Rendering;
 
-/// <summary>Which keys each component reads only when it starts, as a mark for its manifest.</summary>
+/// <summary>
+/// Computes, for each component, a mark of the keys that it reads only at startup. A changed mark in the manifest restarts it.
+/// </summary>
 internal static class ComponentKeys
 {
     internal static string? Etcd(KeysStatus? keys) => RevisionKeys.Mark(keys, [RotationName.Etcd]);
 
-    /// <summary>It signs tokens and encrypts by files of which it never reads a second time.</summary>
-    /// <param name="keys">As published.</param>
-    /// <param name="hasTokenSigner">An external signer signs the tokens, and names the keys that are accepted.</param>
+    /// <summary>kube-apiserver never reloads the files with which it signs tokens and encrypts data.</summary>
+    /// <param name="keys">The published keys.</param>
+    /// <param name="hasTokenSigner">Whether an external signer signs the tokens and supplies the accepted keys.</param>
     internal static string? ApiServer(KeysStatus? keys, bool hasTokenSigner) =>
         hasTokenSigner
             ? RevisionKeys.Mark(
@@ -25,15 +27,15 @@ internal static class ComponentKeys
             );
 
     /// <summary>
-    /// It signs the tokens of Secrets. Its own, which it asks the API server for, do not outlive the key that signed them either. So are
-    /// the authorities, which it also tells pods.
+    /// kube-controller-manager signs the tokens in Secrets, and its own tokens from the API server become invalid with the key that signed
+    /// them. It also reads the cluster's CAs, which it publishes to pods, only at startup.
     /// </summary>
-    /// <param name="keys">As published.</param>
-    /// <param name="hasTokenSigner">It signs nothing then.</param>
+    /// <param name="keys">The published keys.</param>
+    /// <param name="hasTokenSigner">Whether an external signer is used; the controller manager then signs no tokens.</param>
     internal static string? ControllerManager(KeysStatus? keys, bool hasTokenSigner) =>
         RevisionKeys.Mark(keys, [RotationName.Cluster], hasTokenSigner ? [] : [RotationName.ServiceAccount]);
 
-    /// <summary>The authorities of its kubeconfig.</summary>
+    /// <summary>The component reads the CAs of its kubeconfig only at startup.</summary>
     internal static string? Scheduler(KeysStatus? keys) => RevisionKeys.Mark(keys, [RotationName.Cluster]);
 
     /// <inheritdoc cref="Scheduler"/>

@@ -1,6 +1,6 @@
 namespace Cpctl.StaticPods.Rendering;
 
-/// <summary>The parts of a revision that change, and are applied, on their own.</summary>
+/// <summary>The parts of a revision that change and are applied independently.</summary>
 public static class ComponentNames
 {
     public const string Etcd = "etcd";
@@ -10,13 +10,13 @@ public static class ComponentNames
     public const string Operator = "cpctl-operator";
     public const string Agent = "cpctl-agent";
 
-    /// <summary>Where cpctl is in its own image.</summary>
+    /// <summary>The path of cpctl in its own image.</summary>
     public const string CpctlPath = "/usr/bin/cpctl";
 
     /// <summary>Configuration and arguments of the node's kubelet: files only, no static pod.</summary>
     public const string Kubelet = "kubelet";
 
-    /// <summary>Settings the node's agent acts on itself: one file, nothing to restart.</summary>
+    /// <summary>Settings that the node's agent applies itself: one file, nothing to restart.</summary>
     public const string Settings = "settings";
 
     /// <summary>

@@ -2,7 +2,7 @@ using Cpctl.Api.Contract.Resources;
 
 namespace Cpctl.StaticPods.Rendering;
 
-/// <summary>Feature gates concern all four Kubernetes programs: a feature that only some of them have on does not work.</summary>
+/// <summary>Feature gates apply to all four Kubernetes components, because a feature that only some of them enable does not work.</summary>
 internal static class FeatureGates
 {
     public static IEnumerable<KeyValuePair<string, bool>> Ordered(ControlPlaneSpec spec) =>

@@ -1,6 +1,6 @@
 namespace Cpctl.StaticPods.Rendering;
 
-/// <summary>Command-line flags in alphabetical order: of each, what was set last counts.</summary>
+/// <summary>Command-line flags in alphabetical order. The last value set for a flag wins.</summary>
 internal sealed class FlagSet
 {
     private readonly SortedDictionary<string, IReadOnlyList<string>> _values = new(StringComparer.Ordinal);
@@ -17,10 +17,7 @@ internal sealed class FlagSet
     /// <summary>A flag that is given once for each of <paramref name="values"/>, in their order.</summary>
     public void Repeat(string flag, IReadOnlyList<string> values) => _values[flag] = values;
 
-    /// <summary>
-    /// Sets every flag of <paramref name="values"/>, whether it was set before or not. A value of several lines gives the flag once for
-    /// each.
-    /// </summary>
+    /// <summary>Sets or replaces every flag in <paramref name="values"/>. A multi-line value repeats the flag once per line.</summary>
     public FlagSet Override(IEnumerable<KeyValuePair<string, string>> values)
     {
         foreach (var (flag, value) in values)

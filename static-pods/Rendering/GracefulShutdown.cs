@@ -11,7 +11,7 @@ namespace Cpctl.StaticPods.Rendering;
 /// </summary>
 internal static class GracefulShutdown
 {
-    /// <summary>What the hook requests from the agent.</summary>
+    /// <summary>The agent's HTTP path that the hook requests.</summary>
     public const string HookPath = "/pre-stop";
 
     private const string Total = "shutdownGracePeriod";
@@ -19,7 +19,7 @@ internal static class GracefulShutdown
     private const string ByPriority = "shutdownGracePeriodByPodPriority";
     private const string Seconds = "shutdownGracePeriodSeconds";
 
-    /// <summary>What the hand-over may take besides the API server's shutdown delay.</summary>
+    /// <summary>The time allowed for the hand-over in addition to the API server's shutdown delay.</summary>
     private const int OtherStepsSeconds = 15;
 
     /// <summary>The hand-over does not shorten the time of ordinary pods below this.</summary>
@@ -32,17 +32,16 @@ internal static class GracefulShutdown
             : null;
 
     /// <summary>
-    /// Raises the period of critical pods to what the hand-over needs; the kubelet's default is zero. The total stays where it can, because
-    /// logind or a cloud may not allow a longer one.
+    /// Raises the grace period of critical pods, zero by default, to what the hand-over needs. The total period is kept where possible,
+    /// because logind or a cloud provider may not allow a longer one.
     /// </summary>
     /// <param name="configuration">A control-plane node's KubeletConfiguration, which is changed in place.</param>
-    /// <param name="spec">The settings.</param>
     public static void ReserveHandOver(JsonObject configuration, ControlPlaneSpec spec)
     {
         var needed = HandOverSeconds(spec);
         if (configuration[ByPriority] is JsonArray groups)
         {
-            // A pod belongs to the highest group that is not above it, or else to the lowest.
+            // A pod belongs to the highest group whose priority does not exceed the pod's, or else to the lowest group.
             var ascending = groups.OfType<JsonObject>().OrderBy(group => Number(group["priority"])).ToList();
             var ours = ascending.FindLast(group => Number(group["priority"]) <= PodResources.Priority) ?? ascending.FirstOrDefault();
             if (ours is not null && Number(ours[Seconds]) < needed)

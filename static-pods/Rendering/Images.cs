@@ -4,7 +4,7 @@ using Cpctl.StaticPods.Revisions;
 
 namespace Cpctl.StaticPods.Rendering;
 
-/// <summary>The image of each component, as the spec names it or as it follows from repository and version.</summary>
+/// <summary>The image of each component: the spec's override, or a name derived from the repository and version.</summary>
 public static class Images
 {
     public static string ApiServer(ControlPlaneSpec spec) => spec.Images.ApiServer ?? Kubernetes(spec, ComponentNames.ApiServer);
@@ -16,17 +16,17 @@ public static class Images
 
     public static string Etcd(ControlPlaneSpec spec) => spec.Images.Etcd ?? $"{spec.ImageRepository}/etcd:{spec.EtcdVersion}";
 
-    /// <param name="spec">Names the image of its own version, and the repository of others.</param>
-    /// <param name="version">It follows the spec's, and may lag behind it.</param>
+    /// <param name="spec">Its image override applies only to spec.version; other versions come from its repository.</param>
+    /// <param name="version">kube-proxy's version, which may lag behind the spec's.</param>
     public static string KubeProxy(ControlPlaneSpec spec, string version) =>
         version == spec.Version && spec.Images.KubeProxy is { } image ? image : $"{spec.ImageRepository}/kube-proxy:{version}";
 
-    /// <param name="spec">May name the image in full.</param>
-    /// <param name="kubernetes">The release that CoreDNS belongs to. It follows the spec's, and may lag behind it.</param>
+    /// <param name="spec">May override the image.</param>
+    /// <param name="kubernetes">The Kubernetes release that selects CoreDNS's version; it may lag behind the spec's.</param>
     public static string CoreDns(ControlPlaneSpec spec, string kubernetes) =>
         spec.Images.CoreDNS ?? CoreDnsReleases.Image(spec.ImageRepository, kubernetes);
 
-    /// <summary>The images of kube-proxy and CoreDNS, as far as cpctl runs them.</summary>
+    /// <summary>The images of kube-proxy and CoreDNS, if cpctl manages them.</summary>
     public static IEnumerable<string> OfAddons(ControlPlaneSpec spec)
     {
         if (spec.KubeProxy.Enabled == true)
@@ -36,8 +36,8 @@ public static class Images
     }
 
     /// <summary>The image that holds the kubelet.</summary>
-    /// <param name="spec">Names repository and version.</param>
-    /// <param name="source">May name it in full.</param>
+    /// <param name="spec">Supplies the repository and version.</param>
+    /// <param name="source">May override the image.</param>
     internal static string Kubelet(ControlPlaneSpec spec, KubeletSourceSpec source) =>
         source.Image ?? $"{spec.ImageRepository}/kubelet:{spec.KubeletTag() ?? spec.Version}";
 
@@ -51,10 +51,10 @@ public static class Images
             : null;
 
     /// <summary>The images that a pod's manifest names.</summary>
-    /// <exception cref="InvalidDataException">The text is no pod's manifest.</exception>
+    /// <exception cref="InvalidDataException">The text is not a pod manifest.</exception>
     public static IReadOnlyList<string> InManifest(string manifest) => ManifestFacts.Read(manifest).Images;
 
-    /// <summary>Every image a control-plane node needs, each once: what is pulled before anything is changed.</summary>
+    /// <summary>The distinct images that a control-plane node needs. They are pulled before anything is changed.</summary>
     public static IReadOnlyList<string> All(ControlPlaneSpec spec, ClusterFacts facts) =>
         [
             .. new[] { Etcd(spec), ApiServer(spec), ControllerManager(spec), Scheduler(spec) }

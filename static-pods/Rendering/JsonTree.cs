@@ -2,14 +2,14 @@ using System.Text.Json.Nodes;
 
 namespace Cpctl.StaticPods.Rendering;
 
-/// <summary>Trees of JSON nodes, put together without reflection.</summary>
+/// <summary>Helpers that build JSON trees without reflection.</summary>
 internal static class JsonTree
 {
     public static JsonArray Strings(IEnumerable<string> values) => [.. values.Select(value => (JsonNode)value)];
 
     /// <summary>
-    /// The same tree with apiVersion and kind first and all other fields in alphabetical order, at every level: the API server gives a
-    /// user's objects back in an order of its own, and the order of fields must not make a revision.
+    /// Copies a tree with apiVersion and kind first and all other fields sorted, at every level. The API server returns a user's objects in
+    /// its own field order, and a different order must not create a revision.
     /// </summary>
     public static JsonObject Canonical(JsonObject tree)
     {
@@ -38,8 +38,8 @@ internal static class JsonTree
         };
 
     /// <summary>
-    /// <paramref name="over"/> laid over <paramref name="under"/>: objects merge field by field, everything else replaces;
-    /// null removes a field. Neither argument is changed.
+    /// Merges <paramref name="over"/> into a copy of <paramref name="under"/>: objects merge field by field, other values replace, and null
+    /// removes a field.
     /// </summary>
     public static JsonObject Merge(JsonObject under, JsonObject? over)
     {

@@ -6,8 +6,8 @@ using Cpctl.StaticPods.Versions;
 namespace Cpctl.StaticPods.Rendering;
 
 /// <summary>
-/// What the kubelet takes on its command line only, as an environment file that shells and systemd read alike:
-/// <c>CPCTL_KUBELET_ARGS="--a=b --c=d"</c>. Rules of the spec keep away what either would read as something else.
+/// Renders the kubelet's command-line flags as an environment file that shells and systemd parse alike: <c>CPCTL_KUBELET_ARGS="--a=b
+/// --c=d"</c>. Spec validation rejects characters that either would interpret.
 /// </summary>
 internal static class KubeletArguments
 {

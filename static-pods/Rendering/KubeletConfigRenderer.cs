@@ -8,23 +8,21 @@ using Cpctl.StaticPods.Versions;
 namespace Cpctl.StaticPods.Rendering;
 
 /// <summary>
-/// The kubelet's configuration and arguments, with placeholders: on a control-plane node a part of the revision, on a worker the agent's
-/// own.
+/// Renders the kubelet's configuration and arguments, with placeholders. On a control-plane node they are part of the revision; on a worker
+/// the agent renders them itself.
 /// </summary>
 public static class KubeletConfigRenderer
 {
     private const string Taints = "registerWithTaints";
 
-    /// <summary>config.yaml and cpctl.env.</summary>
-    /// <param name="spec">The settings.</param>
-    /// <param name="role">The node's.</param>
+    /// <summary>Renders config.yaml and cpctl.env.</summary>
     /// <param name="facts">
-    /// The cluster's authorities, of which the kubelet reads those of its kubeconfig only when it starts, and how it reaches the API.
+    /// Supplies the cluster's CAs, which the kubelet reads from its kubeconfig only at startup, and the kubelet's route to the API.
     /// </param>
-    /// <param name="pool">What the node's pool lays over the settings of the cluster; null for nothing.</param>
+    /// <param name="pool">The overrides from the node's pool; null if there are none.</param>
     public static IReadOnlyList<RevisionFile> Render(ControlPlaneSpec spec, NodeRole role, ClusterFacts facts, PoolKubelet? pool = null)
     {
-        // A kubelet from an image follows the API servers: until it does, it gets only what its own release knows.
+        // A kubelet from an image is upgraded after the API servers. Until then it gets only settings that its own release knows.
         if (pool?.Program is { } program)
             spec = spec with { Version = $"v{program.Version}" };
         var configuration = JsonTree.Merge(Configuration(spec, role), pool?.Settings.Configuration);
@@ -42,12 +40,12 @@ public static class KubeletConfigRenderer
     }
 
     /// <summary>
-    /// On a machine with systemd-resolved, pods need other DNS servers than those in /etc/resolv.conf. Only the node knows, so it is no
-    /// part of the revision.
+    /// Adds resolvConf: with systemd-resolved, pods need other DNS servers than those in /etc/resolv.conf. This depends on the node, so it
+    /// is not part of the revision.
     /// </summary>
-    /// <param name="text">config.yaml.</param>
-    /// <param name="file">Where the node lists them; null when the kubelet's default serves.</param>
-    /// <returns>The same text where somebody has chosen a file in spec.kubelet.</returns>
+    /// <param name="text">The text of config.yaml.</param>
+    /// <param name="file">The node's resolver file; null to use the kubelet's default.</param>
+    /// <returns>The unchanged text if spec.kubelet already sets resolvConf.</returns>
     internal static string WithResolver(string text, string? file) =>
         file is null || text.Split('\n').Any(line => line.StartsWith("resolvConf:", StringComparison.Ordinal))
             ? text
@@ -71,8 +69,8 @@ public static class KubeletConfigRenderer
             ["clusterDomain"] = spec.Networking.DnsDomain,
             ["readOnlyPort"] = 0,
 
-            // The agent renews both certificates. The kubelet reads the client's again by itself; for the other the agent restarts it where
-            // it must.
+            // The agent renews both certificates. The kubelet reloads its client certificate itself; for the serving certificate, the agent
+            // restarts it where necessary.
             ["rotateCertificates"] = false,
             ["serverTLSBootstrap"] = false,
             ["staticPodPath"] = NodeFiles.Paths.ManifestsDirectory,
@@ -102,7 +100,7 @@ public static class KubeletConfigRenderer
         return JsonTree.Merge(configuration, spec.Kubelet?.Configuration);
     }
 
-    /// <summary>Without the fields that this release does not know yet, or takes as flags.</summary>
+    /// <summary>Removes the fields that this release does not know yet or accepts only as flags.</summary>
     private static JsonObject ForRelease(JsonObject configuration, ControlPlaneSpec spec)
     {
         var version = ReleaseVersion.Parse(spec.Version);

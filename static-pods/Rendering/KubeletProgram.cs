@@ -7,17 +7,17 @@ using Cpctl.StaticPods.Revisions;
 namespace Cpctl.StaticPods.Rendering;
 
 /// <summary>
-/// A kubelet that comes from an image. Its path is in the kubelet's environment file, which the host's unit reads: so program and settings
-/// change together, and whoever puts the file back puts the program back, too.
+/// A kubelet binary extracted from an image. Its path is stored in the environment file that the systemd unit reads, so the binary and its
+/// settings change together, and restoring the file restores the binary too.
 /// </summary>
-/// <param name="Image">With a tag that names its version.</param>
-/// <param name="Version">Of the program; its settings are rendered for it.</param>
+/// <param name="Image">The image, whose tag gives the version.</param>
+/// <param name="Version">The kubelet's version, for which its settings are rendered.</param>
 internal sealed record KubeletProgram(string Image, ReleaseVersion Version)
 {
-    /// <summary>Begins the line of the kubelet's environment file that has the image.</summary>
+    /// <summary>The prefix of the line that records the image in the kubelet's environment file.</summary>
     private const string Mark = "# Image of the kubelet: ";
 
-    /// <summary>Where the node has it. Each image has a directory of its own, which tells a person the version.</summary>
+    /// <summary>The binary's path on the node. Each image has its own directory, whose name shows the version.</summary>
     public string Path =>
         System.IO.Path.Combine(
             NodeFiles.Paths.KubeletProgramsDirectory,
@@ -25,14 +25,14 @@ internal sealed record KubeletProgram(string Image, ReleaseVersion Version)
             "kubelet"
         );
 
-    /// <summary>For the kubelet's environment file.</summary>
+    /// <summary>The lines to add to the kubelet's environment file.</summary>
     public string Lines => $"CPCTL_KUBELET=\"{Path}\"\n{Mark}{Image}\n";
 
-    /// <summary>Null for none, and for a name without a version.</summary>
+    /// <summary>Returns null if there is no image or its tag has no version.</summary>
     public static KubeletProgram? Of(string? image) =>
         image is not null && ImageTag.Version(image) is { } version ? new(image, version) : null;
 
-    /// <summary>That of a node's kubelet; null for the machine's own.</summary>
+    /// <summary>Reads the program from a node's kubelet files; null if the node uses the host's own kubelet.</summary>
     public static KubeletProgram? In(IEnumerable<RevisionFile> files) =>
         Of(
             files

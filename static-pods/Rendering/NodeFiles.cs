@@ -2,7 +2,7 @@ using Cpctl.Api.Node;
 
 namespace Cpctl.StaticPods.Rendering;
 
-/// <summary>The paths that manifests and configuration name: always those of the node itself.</summary>
+/// <summary>The paths used in manifests and configuration files. They are always relative to the node's real root.</summary>
 internal static class NodeFiles
 {
     public static NodePaths Paths { get; } = new("/");
@@ -16,8 +16,8 @@ internal static class NodeFiles
     public static string EtcdPki(string file) => Path.Combine(Paths.EtcdPkiDirectory, file);
 
     /// <summary>
-    /// A directory of one component's configuration in one revision. Side-by-side pods read their own, and a fallback finds the old one
-    /// unchanged.
+    /// A component's configuration directory for one revision. Overlapping pods each read their own, and a fallback finds the old one
+    /// intact.
     /// </summary>
     public static string ConfigDirectory(string component) =>
         Path.Combine(Paths.ConfigDirectory, $"{component}-r{NodePlaceholders.ComponentRevision}");

@@ -3,18 +3,18 @@ using Cpctl.StaticPods.Revisions;
 namespace Cpctl.StaticPods.Rendering;
 
 /// <summary>
-/// The kubelet's files of control-plane nodes whose pool gives them other settings. A revision holds them beside those for everybody, each
-/// node's in a directory of its name, and a node takes its own.
+/// Per-node kubelet files, for control-plane nodes whose pool overrides the settings. A revision stores them beside the shared files, in a
+/// directory named after each node, and each node picks its own.
 /// </summary>
 internal static class NodeKubeletFiles
 {
     private static readonly string Kubelets = Path.Combine(NodeFiles.Paths.ConfigDirectory, "kubelets") + "/";
 
-    /// <summary>The kubelet's files as the revision holds them for one node.</summary>
+    /// <summary>Moves the kubelet's files to the paths at which a revision stores them for one node.</summary>
     public static IEnumerable<RevisionFile> For(string node, IEnumerable<RevisionFile> files) =>
         files.Select(file => file with { Path = Path.Combine(Kubelets, node, Path.GetFileName(file.Path)) });
 
-    /// <summary>What a node gets: its own kubelet's files where there are such, and nobody else's.</summary>
+    /// <summary>Selects a node's files: its own kubelet files replace the shared ones, and other nodes' files are dropped.</summary>
     public static IEnumerable<RevisionFile> Of(IReadOnlyList<RevisionFile> files, string node)
     {
         var own = files

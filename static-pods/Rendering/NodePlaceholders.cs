@@ -8,7 +8,7 @@ using Cpctl.StaticPods.Revisions;
 namespace Cpctl.StaticPods.Rendering;
 
 /// <summary>
-/// The closed list of what differs between nodes. A revision names them as {{name}}; the agent puts in its own values.
+/// The fixed set of values that differ between nodes. A revision contains them as {{name}}, and the agent substitutes its own values.
 /// </summary>
 public static partial class NodePlaceholders
 {
@@ -19,7 +19,7 @@ public static partial class NodePlaceholders
     public const string NodeIp = "{{nodeIP}}";
 
     /// <summary>
-    /// Both addresses of the node, with a comma between them. Only in clusters with dual stack: agents of earlier releases don't know it.
+    /// Both addresses of the node, comma-separated. Used only in dual-stack clusters, because agents of earlier releases don't know it.
     /// </summary>
     public const string NodeIps = "{{nodeIPs}}";
 
@@ -35,8 +35,8 @@ public static partial class NodePlaceholders
     public static IReadOnlyList<string> All { get; } = [NodeName, NodeIp, NodeIps, NodeUrlHost, SlotPort, ComponentRevision];
 
     /// <summary>
-    /// The files of <paramref name="revision"/> as they belong on <paramref name="node"/>, in the same order: the kubelet's are its own
-    /// where the revision has such.
+    /// Returns the files of <paramref name="revision"/> for <paramref name="node"/> in the same order, with placeholders filled and with
+    /// the node's own kubelet files if the revision has any.
     /// </summary>
     /// <param name="slotPort">The slot on which this revision's API server is to run.</param>
     /// <exception cref="InvalidDataException">A file names a placeholder that is not on the list.</exception>
@@ -85,9 +85,8 @@ public static partial class NodePlaceholders
         Placeholder().Matches(text).Select(match => match.Value).FirstOrDefault(found => !All.Contains(found, StringComparer.Ordinal));
 
     /// <summary>
-    /// The runtime's socket has no placeholder: containerd's usual one stands for it, in what the kubelet and the agent are told. So
-    /// revisions of earlier releases fit every node, and agents of earlier releases, which know no placeholder for it, take revisions of
-    /// this one.
+    /// Substitutes the node's runtime socket for containerd's default path in the kubelet's and agent's files. The socket has no
+    /// placeholder, so that revisions of earlier releases fit every node, and agents of earlier releases accept this release's revisions.
     /// </summary>
     private static string WithRuntime(string component, string text, string socket) =>
         component switch

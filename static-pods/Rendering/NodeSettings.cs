@@ -8,18 +8,18 @@ using Cpctl.StaticPods.Revisions;
 namespace Cpctl.StaticPods.Rendering;
 
 /// <summary>
-/// The settings of the spec that the node's agent acts on itself, as a file of the revision: certificates, names, the virtual address and
-/// limits of a rollout. With them on disk an agent renews certificates while the API is down. The operator compares the next spec with
-/// them, and with what the API server is told. A change of these restarts nothing.
+/// The revision file with the settings that the agent applies itself: certificates, names, the virtual address and rollout limits. Having
+/// them on disk lets an agent renew certificates while the API is down. The operator compares the next spec with these settings and with
+/// the API server's flags. Changing them restarts nothing.
 /// </summary>
 public static class NodeSettings
 {
-    /// <summary>Every heartbeat leads several controllers to the same few revisions.</summary>
+    /// <summary>Caches parsed settings, because every heartbeat makes several controllers read the same few revisions.</summary>
     private static readonly ConditionalWeakTable<Revision, ControlPlaneSpec> Parsed = [];
 
     public static string FilePath => Path.Combine(NodeFiles.Paths.ConfigDirectory, "settings.yaml");
 
-    /// <summary>The file, a ControlPlane spec with only the fields that concern the agent.</summary>
+    /// <summary>Renders the file: a ControlPlane spec with only the fields that concern the agent.</summary>
     internal static RevisionFile Render(ControlPlaneSpec spec, ClusterFacts facts)
     {
         var all = JsonSerializer.SerializeToNode(spec, ApiJson.Default.ControlPlaneSpec)!.AsObject();
@@ -36,7 +36,7 @@ public static class NodeSettings
 
         settings["etcd"] = new JsonObject { ["version"] = spec.EtcdVersion };
 
-        // The operator's: pausing makes no revision, nor do the days of rotations, nor what a rotation is to encrypt.
+        // Only the operator uses these fields, so changing them must not create a revision.
         settings["rollout"]!.AsObject().Remove("paused");
         settings["certificates"]!.AsObject().Remove("rotateEvery");
         settings["encryption"]!.AsObject().Remove("resources");
@@ -56,7 +56,7 @@ public static class NodeSettings
     }
 
     /// <summary>The settings of a revision; every other field has its default. Callers share the object: do not change it.</summary>
-    /// <exception cref="InvalidDataException">It has none.</exception>
+    /// <exception cref="InvalidDataException">The revision has no settings file.</exception>
     public static ControlPlaneSpec Of(Revision revision) => Parsed.GetValue(revision, Parse);
 
     private static ControlPlaneSpec Parse(Revision revision)
@@ -66,7 +66,7 @@ public static class NodeSettings
             ? Read(file.Text)
             : throw new InvalidDataException($"revision {revision.Number} holds no {FilePath}");
 
-        // From the manifest, for revisions of earlier releases say it nowhere else: whose tokens pods hold, and where the data is in etcd.
+        // The token issuers and the etcd prefix come from the manifest, because revisions of earlier releases store them nowhere else.
         if (files.FirstOrDefault(file => file is { Component: ComponentNames.ApiServer, IsManifest: true }) is { } manifest)
         {
             var flags = Flags(manifest.Text);
@@ -79,7 +79,7 @@ public static class NodeSettings
     }
 
     /// <summary>The settings of a revision's file; every other field has its default.</summary>
-    /// <exception cref="InvalidDataException">The text is something else.</exception>
+    /// <exception cref="InvalidDataException">The text is not a settings file.</exception>
     public static ControlPlaneSpec Read(string text)
     {
         try
@@ -97,15 +97,13 @@ public static class NodeSettings
     internal static TimeSpan ShutdownDelay(string manifest) =>
         GoDuration.TryParse(Flags(manifest)["shutdown-delay-duration"].LastOrDefault(), out var delay) ? delay : TimeSpan.Zero;
 
-    /// <summary>
-    /// The flags in a static pod's manifest of a revision, with the values of those that are given several times in their order.
-    /// </summary>
-    /// <exception cref="InvalidDataException">The text is no pod's manifest.</exception>
+    /// <summary>Parses the flags of a static pod manifest. A repeated flag keeps its values in order.</summary>
+    /// <exception cref="InvalidDataException">The text is not a pod manifest.</exception>
     private static ILookup<string, string> Flags(string manifest)
     {
         try
         {
-            // It is no YAML as long as a placeholder stands for a port.
+            // The manifest is not valid YAML until the port placeholder is filled.
             var filled = manifest.Replace(NodePlaceholders.SlotPort, "0", StringComparison.Ordinal);
             return (Yaml.Read(filled)?["spec"]?["containers"]?[0]?["command"]?.AsArray() ?? [])
                 .Select(argument => argument!.GetValue<string>().Split('=', 2))

@@ -2,7 +2,7 @@ using Cpctl.Api.Contract.Resources;
 
 namespace Cpctl.StaticPods.Rendering;
 
-/// <summary>What differs between the static pods of a control plane; <see cref="PodManifest"/> makes the manifest of it.</summary>
+/// <summary>The properties that differ between static pods; <see cref="PodManifest"/> renders them as a manifest.</summary>
 internal sealed record PodDescription
 {
     public required string Name { get; init; }
@@ -14,13 +14,13 @@ internal sealed record PodDescription
     /// <summary>The container's name; the component's when null.</summary>
     public string? Container { get; init; }
 
-    /// <summary>In the place of those by which a component of the control plane is found; null for these.</summary>
+    /// <summary>Replaces the standard labels of a control-plane component; null to use the standard ones.</summary>
     public IReadOnlyDictionary<string, string>? Labels { get; init; }
 
-    /// <summary>The value of the label cpctl.dev/revision; null for a pod that belongs to none.</summary>
+    /// <summary>The value of the label cpctl.dev/revision; null for a pod that belongs to no revision.</summary>
     public string? Revision { get; init; }
 
-    /// <summary>Changes when the pod has to start anew to trust what it should; null until a key is rotated.</summary>
+    /// <summary>A mark that changes when the pod must restart to load new keys or CAs; null until a key is rotated.</summary>
     public string? Trust { get; init; }
 
     public required string Image { get; init; }
@@ -42,24 +42,21 @@ internal sealed record PodDescription
     /// <summary>See <see cref="GracefulShutdown.HookSeconds"/>; null for a pod without the hook.</summary>
     public int? HookSeconds { get; init; }
 
-    /// <summary>It runs once, without priority, and no longer than this; null for one that the kubelet keeps running.</summary>
+    /// <summary>If set, the pod runs once, without priority, for at most this long. If null, the kubelet keeps it running.</summary>
     public int? DeadlineSeconds { get; init; }
 
-    /// <summary>Null for nothing.</summary>
+    /// <summary>Null for no resource request.</summary>
     public required string? CpuRequest { get; init; }
 
     /// <inheritdoc cref="CpuRequest"/>
     public required string? MemoryRequest { get; init; }
 
-    /// <summary>
-    /// Capabilities that the container runtime does not give by itself; all others are dropped unless
-    /// <see cref="KeepsDefaultCapabilities"/>.
-    /// </summary>
+    /// <summary>Linux capabilities to add. All others are dropped unless <see cref="KeepsDefaultCapabilities"/> is set.</summary>
     public IReadOnlyList<string> Capabilities { get; init; } = [];
 
     public bool KeepsDefaultCapabilities { get; init; }
 
-    /// <summary>The number of the user and group it runs as; root's, 0, is that of its image.</summary>
+    /// <summary>The user and group id to run as; 0 keeps the image's user, which is root.</summary>
     public int User { get; init; }
 
     public bool HostPid { get; init; }
@@ -68,11 +65,10 @@ internal sealed record PodDescription
 /// <summary>An HTTP probe against a port of the node's loopback, unless <paramref name="Host"/> says otherwise.</summary>
 /// <param name="Path">Path and query.</param>
 /// <param name="Port">A number, or the placeholder for one.</param>
-/// <param name="Https">The kubelet does not check the certificate.</param>
+/// <param name="Https">Whether to use HTTPS; the kubelet does not verify the certificate.</param>
 /// <param name="FailureThreshold">Failures in a row until the probe counts as failed.</param>
 /// <param name="PeriodSeconds">Time between two probes.</param>
-/// <param name="TimeoutSeconds">How long one may take.</param>
-/// <param name="Host">Where to probe.</param>
+/// <param name="TimeoutSeconds">The timeout of one probe.</param>
 internal sealed record HttpProbe(
     string Path,
     string Port,
@@ -83,26 +79,26 @@ internal sealed record HttpProbe(
     string Host = "127.0.0.1"
 );
 
-/// <summary>A path of the host, mounted into a static pod, under the same path unless it says otherwise.</summary>
+/// <summary>A hostPath volume of a static pod, mounted at the same path by default.</summary>
 /// <param name="Name">The volume's name.</param>
 /// <param name="Path">On the host and in the container.</param>
 /// <param name="Type">A hostPath type such as Directory, DirectoryOrCreate, File.</param>
 /// <param name="ReadOnly">False when the component writes there.</param>
-/// <param name="FollowsHost">True when mounts that the host makes below it later must appear, and vanish, in the pod too.</param>
+/// <param name="FollowsHost">Whether mounts and unmounts below the path propagate from the host into the pod.</param>
 internal sealed record HostMount(string Name, string Path, string Type = "Directory", bool ReadOnly = true, bool FollowsHost = false)
 {
-    /// <summary>Where the container sees it, if not under the same path.</summary>
+    /// <summary>The mount point in the container, if it differs from the host path.</summary>
     public string? SeenAs { get; init; }
 
     /// <summary>
-    /// What the component reads of keys and certificates, in the place of everything below /etc/kubernetes: flags and kubeconfigs name the
-    /// same paths as on the host.
+    /// Mounts the component's own keys and certificates over /etc/kubernetes, so that flags and kubeconfigs use the same paths as on the
+    /// host.
     /// </summary>
     public static HostMount Credentials(string component) =>
         new("credentials", NodeFiles.Paths.Credentials(component)) { SeenAs = NodeFiles.Paths.KubernetesDirectory };
 
     /// <summary>
-    /// The directories of KMS plugins' sockets. Made when they are missing: a plugin may start after the pod, as when the node boots.
+    /// Mounts the socket directories of KMS plugins. They are created if missing, because a plugin may start after the pod at boot.
     /// </summary>
     /// <param name="endpoints">As in <see cref="KmsEndpoint"/>.</param>
     public static IEnumerable<HostMount> KmsPlugins(IEnumerable<string> endpoints) =>
@@ -112,8 +108,8 @@ internal sealed record HostMount(string Name, string Path, string Type = "Direct
             .Order(StringComparer.Ordinal)
             .Select((directory, i) => new HostMount($"kms-{i + 1}", directory, "DirectoryOrCreate"));
 
-    /// <summary>The directory of the external signer's socket, unless a KMS plugin's is the same.</summary>
-    /// <param name="socket">Null when a key of cpctl's signs.</param>
+    /// <summary>Mounts the external signer's socket directory, unless it is already mounted for a KMS plugin.</summary>
+    /// <param name="socket">Null if cpctl's own key signs tokens.</param>
     /// <param name="kmsEndpoints">As for <see cref="KmsPlugins"/>.</param>
     public static IEnumerable<HostMount> TokenSigner(string? socket, IEnumerable<string> kmsEndpoints) =>
         System.IO.Path.GetDirectoryName(socket) is { } directory

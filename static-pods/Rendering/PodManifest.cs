@@ -4,8 +4,8 @@ using Cpctl.Api.Contract.Configuration;
 namespace Cpctl.StaticPods.Rendering;
 
 /// <summary>
-/// The manifest of a static pod. None declares ports: on the host's network they add nothing, and two pods that name one port,
-/// as side-by-side revisions would, are refused by the kubelet ("Predicate NodePorts failed").
+/// Renders the manifest of a static pod. No pod declares ports: they have no effect on the host network, and the kubelet would reject the
+/// second of two overlapping revisions that declare the same port ("Predicate NodePorts failed").
 /// </summary>
 internal static class PodManifest
 {

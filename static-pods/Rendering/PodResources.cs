@@ -2,12 +2,12 @@ using System.Text.Json.Nodes;
 
 namespace Cpctl.StaticPods.Rendering;
 
-/// <summary>What pods of the control plane ask for: one that asks for nothing gets next to no processor once others want it.</summary>
+/// <summary>Resource requests of control-plane pods. A pod without requests gets almost no CPU under contention.</summary>
 internal static class PodResources
 {
     /// <summary>
-    /// Of an etcd that serves the cluster, for a while or for good. More than the other components ask for: a leader that has to wait for
-    /// the processor behind its node's API servers misses heartbeats and loses its office. OpenShift's etcd asks for as much.
+    /// The request of any etcd that serves the cluster, temporary or not. It exceeds the other components' requests, because a leader that
+    /// waits for CPU behind the API servers misses heartbeats and loses leadership. OpenShift's etcd requests the same.
     /// </summary>
     public const string EtcdCpu = "300m";
 

@@ -2,18 +2,18 @@ using System.Text.Json.Nodes;
 
 namespace Cpctl.StaticPods.Rendering;
 
-/// <summary>What static pods may do: as little as the component works with.</summary>
+/// <summary>Least-privilege security contexts for static pods.</summary>
 internal static class PodSecurity
 {
     /// <summary>The pod's securityContext.</summary>
     public static JsonObject Pod() => new() { ["seccompProfile"] = new JsonObject { ["type"] = "RuntimeDefault" } };
 
     /// <summary>
-    /// The container's securityContext: no capability beyond <paramref name="capabilities"/>, nothing written but to volumes.
+    /// The container's securityContext: only the given <paramref name="capabilities"/>, and a read-only root file system.
     /// </summary>
-    /// <param name="capabilities">Those it needs.</param>
-    /// <param name="keepsDefault">It keeps those that a container runtime gives by itself.</param>
-    /// <param name="user">The number of its user and group; 0 says nothing, and the image's is taken: root in all of them.</param>
+    /// <param name="capabilities">The Linux capabilities to add.</param>
+    /// <param name="keepsDefault">Whether to keep the container runtime's default capabilities.</param>
+    /// <param name="user">The user and group id; 0 leaves it unset, so the image's user (root in all of them) applies.</param>
     public static JsonObject Container(IReadOnlyList<string>? capabilities = null, bool keepsDefault = false, int user = 0)
     {
         var rights = new JsonObject();

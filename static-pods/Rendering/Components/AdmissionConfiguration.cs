@@ -4,7 +4,7 @@ using Cpctl.Api.Contract.Resources;
 
 namespace Cpctl.StaticPods.Rendering.Components;
 
-/// <summary>The user's settings of admission plugins, as the file that kube-apiserver reads them from.</summary>
+/// <summary>Renders the user's admission plugin settings as kube-apiserver's admission configuration file.</summary>
 internal static class AdmissionConfiguration
 {
     public const string FileName = "admission.yaml";

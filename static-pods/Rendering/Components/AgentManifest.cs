@@ -4,7 +4,7 @@ using Cpctl.Api.Node;
 
 namespace Cpctl.StaticPods.Rendering.Components;
 
-/// <summary>cpctl's agent: on a control-plane node it owns the node, on a worker its kubelet and certificates.</summary>
+/// <summary>Renders the pod of cpctl's agent, which manages a whole control-plane node, or a worker's kubelet and certificates.</summary>
 internal static class AgentManifest
 {
     private const string RootHome = "/root";
@@ -26,21 +26,21 @@ internal static class AgentManifest
                 Environment =
                 [
                     new("CPCTL_NODE_NAME", NodePlaceholders.NodeName),
-                    // The agent is replaced side by side: it must know which of the two it is.
+                    // The old and the new agent overlap during a replacement, so each must know its own pod.
                     new("CPCTL_POD_NAME", name),
                     .. ProcessMemory.Environment,
                     .. UsesAwsProfile(spec, role) ? [new("HOME", RootHome)] : Array.Empty<KeyValuePair<string, string>>(),
                 ],
                 Mounts = [.. Mounts(spec, facts, role)],
 
-                // A successor waits until its predecessor leaves, and the predecessor answers here meanwhile.
+                // A new agent waits for the old one to exit; until then the old one answers these probes.
                 Liveness = new("/healthz", HealthPort, Https: false, FailureThreshold: 6, PeriodSeconds: 10),
                 Readiness = new("/readyz", HealthPort, Https: false, FailureThreshold: 3, PeriodSeconds: 2),
                 GracePeriodSeconds = 10,
                 HookSeconds = role == NodeRole.ControlPlane ? GracefulShutdown.HookSeconds(spec, facts) : null,
 
-                // Below 29m, cgroup v2 gives the lowest weight there is. A worker's asks for little more: its successor starts beside it,
-                // and the kubelet evicts pods from a full node to make room.
+                // Below 29m, cgroup v2 assigns the lowest possible weight. A worker's agent requests little more than that, because its
+                // successor starts beside it and the kubelet evicts pods from a full node to make room.
                 CpuRequest = role == NodeRole.ControlPlane ? "100m" : "30m",
                 MemoryRequest = "48Mi",
 
@@ -51,8 +51,8 @@ internal static class AgentManifest
     }
 
     /// <summary>
-    /// Files of the host have several owners: it reads them, gives them away, and changes their modes. On the control plane it also
-    /// redirects the node's API port to a slot, and asks by raw packets whether somebody else has the virtual address.
+    /// The agent reads, chowns and chmods host files of several owners. On a control-plane node it also redirects the API port to a slot,
+    /// and sends raw packets to detect another holder of the virtual address.
     /// </summary>
     private static IReadOnlyList<string> Capabilities(ControlPlaneSpec spec, ClusterFacts facts, NodeRole role) =>
         [
@@ -70,7 +70,7 @@ internal static class AgentManifest
             yield return HostMount.Writable("etcd", NodeFiles.Paths.EtcdDataDirectory);
             if (spec.Backup?.Destination.Directory is { } backups)
             {
-                // Not itself but what it is in: a share that is mounted there later appears, and one that hangs keeps no agent from
+                // Mount the parent directory: a share that is mounted later becomes visible, and a hung share can't keep the agent from
                 // starting.
                 yield return HostMount.Writable("backups", Path.GetDirectoryName(backups)!) with
                 {
@@ -81,12 +81,13 @@ internal static class AgentManifest
             if (UsesAwsProfile(spec, role))
                 yield return new HostMount("aws", $"{RootHome}/.aws", "DirectoryOrCreate");
 
-            // It asks the plugin that the spec names before any key needs it.
+            // The agent probes the KMS plugin in the spec before any key depends on it.
             foreach (var mount in HostMount.KmsPlugins([.. facts.Keys?.KmsEndpoints ?? [], .. KmsOf(spec)]))
                 yield return mount;
         }
 
-        // Pods' volumes are mounted below the first and containers below the second: both must not be held once the host is done with them.
+        // Pod volumes and containers are mounted below these two directories. The agent must not pin those mounts after the host unmounts
+        // them.
         yield return HostMount.Writable("kubelet", NodeFiles.Paths.KubeletDirectory, "Directory") with
         {
             FollowsHost = true,

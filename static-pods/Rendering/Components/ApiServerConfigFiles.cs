@@ -5,7 +5,7 @@ namespace Cpctl.StaticPods.Rendering.Components;
 /// <summary>The files in kube-apiserver's configuration directory.</summary>
 internal static class ApiServerConfigFiles
 {
-    /// <summary>The keys of an external signer, while a key of cpctl's signs tokens.</summary>
+    /// <summary>The public keys of an external signer, still accepted while cpctl's own key signs tokens.</summary>
     public const string ServiceAccountKeys = "service-account-keys.pem";
 
     public static IEnumerable<(string Name, string Text)> Of(ControlPlaneSpec spec)

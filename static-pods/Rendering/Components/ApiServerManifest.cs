@@ -6,23 +6,20 @@ using Cpctl.StaticPods.Versions;
 
 namespace Cpctl.StaticPods.Rendering.Components;
 
-/// <summary>kube-apiserver, on the slot its node gives it.</summary>
+/// <summary>Renders the kube-apiserver pod, which listens on the slot port that its node assigns.</summary>
 internal static class ApiServerManifest
 {
-    /// <summary>
-    /// Requests in flight when the drain begins have this long after shutdownDelayDuration; the server itself allows 60 s.
-    /// </summary>
+    /// <summary>Time for in-flight requests to finish after shutdownDelayDuration; kube-apiserver itself allows 60 s.</summary>
     private const int DrainSeconds = 60;
 
-    /// <summary>Without it a node could change other nodes.</summary>
+    /// <summary>Without this admission plugin, a kubelet could modify other nodes.</summary>
     private const string NodeRestriction = "NodeRestriction";
 
     private static string ConfigDirectory => NodeFiles.ConfigDirectory(ComponentNames.ApiServer);
 
-    /// <param name="spec">The settings.</param>
-    /// <param name="trust">Changes with the keys and authorities that are read only when it starts.</param>
-    /// <param name="hasCredentials">The agent keeps a directory for it; without that it reads kubeadm's.</param>
-    /// <param name="kmsEndpoints">Of the KMS plugins that its keys need.</param>
+    /// <param name="trust">A mark of the keys and CAs that the server reads only at startup.</param>
+    /// <param name="hasCredentials">Whether the agent keeps a credentials directory for it; otherwise kubeadm's paths are mounted.</param>
+    /// <param name="kmsEndpoints">The endpoints of the KMS plugins that the encryption keys need.</param>
     /// <param name="hookSeconds">See <see cref="GracefulShutdown.HookSeconds"/>.</param>
     public static string Render(
         ControlPlaneSpec spec,
@@ -54,11 +51,10 @@ internal static class ApiServerManifest
                     .. HostMount.TokenSigner(spec.ApiServer.ServiceAccountSigningEndpoint, kmsEndpoints),
                 ],
 
-                // The slot answers for this server only: the redirected port would answer for its neighbour.
+                // Probe the slot port: the redirected port may lead to the node's other API server.
                 Startup = Probe("/livez", failures: 120, period: 1),
 
-                // One that waits for its etcd is alive: a restart would help nobody, and end what its clients still have when etcd is back
-                // a moment later.
+                // Liveness excludes etcd: a restart would not help, and would drop client connections that survive a short etcd outage.
                 Liveness = Probe("/livez?exclude=etcd", failures: 8, period: 10),
                 Readiness = Probe("/readyz", failures: 3, period: 1),
                 GracePeriodSeconds = (int)Math.Ceiling(GoDuration.Parse(spec.ApiServer.ShutdownDelayDuration).TotalSeconds) + DrainSeconds,
@@ -101,9 +97,9 @@ internal static class ApiServerManifest
         flags["tls-cipher-suites"] = string.Join(',', CipherSuites.Names);
         flags["service-cluster-ip-range"] = spec.Networking.ServiceSubnet;
 
-        // Without shutdown-send-retry-after: with it, every kept connection that is used while the server drains waits for 5 s instead of
-        // one second, and rarely even that. Without shutdown-watch-termination-grace-period: the server would exit a minute sooner, but
-        // answer 503 to watches that are opened again on their connection.
+        // shutdown-send-retry-after is not set: it would delay every reused connection by 5 s during a drain, instead of rarely by 1 s.
+        // shutdown-watch-termination-grace-period is not set: the server would exit a minute sooner, but would answer 503 to watches that
+        // are reopened on the same connection.
         flags["shutdown-delay-duration"] = spec.ApiServer.ShutdownDelayDuration;
         flags["event-ttl"] = spec.ApiServer.EventTTL;
         flags["max-requests-inflight"] = Text(spec.ApiServer.MaxRequestsInflight);
@@ -112,7 +108,8 @@ internal static class ApiServerManifest
         flags["profiling"] = "false";
         flags["allow-privileged"] = "true";
 
-        // The operator publishes default/kubernetes: a server's own lease would name its slot port, and empty while two overlap.
+        // The operator publishes default/kubernetes. The lease reconciler would publish the slot port, and empty the list while two servers
+        // overlap.
         flags["endpoint-reconciler-type"] = "none";
     }
 
@@ -162,7 +159,7 @@ internal static class ApiServerManifest
         FeatureGates.AddTo(flags, spec);
         flags["audit-policy-file"] = Path.Combine(ConfigDirectory, AuditPolicy.FileName);
 
-        // A file a slot: two servers never rotate one file.
+        // Each slot has its own log, so that two servers never rotate the same file.
         flags["audit-log-path"] = Path.Combine(NodeFiles.AuditLogDirectory, $"audit-{NodePlaceholders.SlotPort}.log");
         flags["audit-log-maxage"] = "30";
         flags["audit-log-maxbackup"] = "10";
@@ -174,7 +171,7 @@ internal static class ApiServerManifest
         flags.Repeat("service-account-issuer", ServiceAccountIssuer.All(spec));
         if (spec.ApiServer.ServiceAccountSigningEndpoint is { } endpoint)
         {
-            // It refuses files of keys beside it: the signer names all keys whose tokens are accepted.
+            // kube-apiserver rejects key files together with this flag: the signer supplies all keys whose tokens are accepted.
             flags["service-account-signing-endpoint"] = endpoint;
             return;
         }

@@ -5,7 +5,7 @@ using Cpctl.Api.Contract.Resources;
 namespace Cpctl.StaticPods.Rendering.Components;
 
 /// <summary>
-/// What kube-apiserver's audit log holds: the user's policy, or who changed what and who read Secrets, never anything's content.
+/// Renders the user's audit policy or the default one, which logs writes and reads of Secrets, but never request or response bodies.
 /// </summary>
 internal static class AuditPolicy
 {
@@ -44,7 +44,8 @@ internal static class AuditPolicy
                         Resource("authentication.k8s.io", "tokenreviews")
                     ),
                 },
-                // Whoever is in a pod or behind a proxy acts as that pod or node. Over WebSockets these come as "get": kubernetes#133515.
+                // Exec and proxy access lets a user act as the pod or node. Over WebSockets these requests have the verb "get":
+                // kubernetes#133515.
                 new JsonObject
                 {
                     ["level"] = "Metadata",

@@ -6,9 +6,9 @@ using Cpctl.StaticPods.Versions;
 namespace Cpctl.StaticPods.Rendering.Components;
 
 /// <summary>
-/// AuthenticationConfiguration: who besides holders of certificates and tokens is somebody. Anonymous requests reach health endpoints only,
-/// because the kubelet's probes and load balancers have no identity. Newer releases authenticate nobody elsewhere; older ones know the
-/// anonymous user everywhere and leave it to RBAC, which grants that user health and version.
+/// Renders the AuthenticationConfiguration for OIDC and anonymous users. Anonymous requests may reach only the health endpoints, which
+/// kubelet probes and load balancers call without credentials. Releases without this file accept the anonymous user on every path and rely
+/// on RBAC, which grants it only health and version.
 /// </summary>
 internal static class AuthenticationFile
 {
@@ -16,9 +16,7 @@ internal static class AuthenticationFile
 
     private static readonly string[] HealthPaths = ["/livez", "/readyz", "/healthz"];
 
-    /// <summary>
-    /// False for old releases, and when the user's own flags leave no room for the file: the server refuses it beside them.
-    /// </summary>
+    /// <summary>False for old releases, and if the user's extra flags conflict with the file: the server rejects the combination.</summary>
     public static bool IsUsed(ControlPlaneSpec spec) =>
         KubernetesVersionTable.Takes(
             ComponentNames.ApiServer,
@@ -74,7 +72,7 @@ internal static class AuthenticationFile
         return jwt;
     }
 
-    /// <summary>What the flag does by itself, and the file leaves to its author.</summary>
+    /// <summary>Reproduces the default prefix of the oidc-username-prefix flag; the configuration file has no such default.</summary>
     private static string UsernamePrefix(OidcSpec oidc) =>
         oidc.UsernamePrefix switch
         {

@@ -5,14 +5,17 @@ using Cpctl.Api.Contract.Resources;
 namespace Cpctl.StaticPods.Rendering.Components;
 
 /// <summary>
-/// The user's AuthorizationConfiguration. Its webhooks are not asked about the control plane, its administrators and the nodes: one that
-/// fails or refuses everything would otherwise keep everybody from taking it back.
+/// Renders the user's AuthorizationConfiguration. Its webhooks are skipped for the control plane, its administrators and the nodes;
+/// otherwise a webhook that fails or denies everything would keep everyone from reverting it.
 /// </summary>
 internal static class AuthorizationFile
 {
     public const string FileName = "authorization.yaml";
 
-    /// <summary>Kubelets probe API servers as anonymous users: refused, they would kill every one of them.</summary>
+    /// <summary>
+    /// The conditions under which a webhook is called. Anonymous users are exempt because kubelet probes are anonymous: denying them would
+    /// make the kubelets kill every API server.
+    /// </summary>
     private static readonly string[] AskedAbout =
     [
         "!request.user.startsWith('cpctl:')",

@@ -5,14 +5,15 @@ using Cpctl.StaticPods.Versions;
 
 namespace Cpctl.StaticPods.Rendering.Components;
 
-/// <summary>kube-controller-manager.</summary>
+/// <summary>Renders the kube-controller-manager pod.</summary>
 internal static class ControllerManagerManifest
 {
     private static string Port => $"{ComponentPorts.ControllerManager}";
 
-    /// <param name="spec">The settings.</param>
-    /// <param name="trust">Changes with the keys and authorities that are read only when it starts.</param>
-    /// <param name="hasCredentials">The agent keeps a directory for it; without that it reads kubeadm's, as root.</param>
+    /// <param name="trust">A mark of the keys and CAs that the component reads only at startup.</param>
+    /// <param name="hasCredentials">
+    /// Whether the agent keeps a credentials directory for it; otherwise it reads kubeadm's paths, as root.
+    /// </param>
     public static string Render(ControlPlaneSpec spec, string? trust, bool hasCredentials) =>
         PodManifest.Render(
             new PodDescription
@@ -30,7 +31,7 @@ internal static class ControllerManagerManifest
                     [
                         HostMount.File("kubeconfig", NodeFiles.Paths.ControllerManagerKubeconfig),
                         new("pki", NodeFiles.Paths.PkiDirectory),
-                        // The pair alone: the other authorities' keys lie in the same directory.
+                        // Mount only this key pair: the other CAs' keys are in the same directory.
                         HostMount.File("signing-certificate", NodeFiles.Paths.ClusterSigningCertificate),
                         HostMount.File("signing-key", NodeFiles.Paths.ClusterSigningKey),
                     ],
@@ -58,7 +59,7 @@ internal static class ControllerManagerManifest
             ["cluster-signing-duration"] = spec.Certificates.LeafValidity,
             ["cluster-signing-key-file"] = hasCredentials ? NodeFiles.Pki("cluster-ca.key") : NodeFiles.Paths.ClusterSigningKey,
 
-            // Expired join tokens are removed; cluster-info is not signed with tokens, for joins check the authority's hash instead.
+            // tokencleaner removes expired join tokens. bootstrapsigner stays off, because joining nodes verify the CA's hash instead.
             ["controllers"] = "*,tokencleaner",
             ["kubeconfig"] = NodeFiles.Paths.ControllerManagerKubeconfig,
             ["leader-elect"] = "true",
@@ -70,7 +71,7 @@ internal static class ControllerManagerManifest
             ["use-service-account-credentials"] = "true",
         };
 
-        // API servers do not accept what this key signs. Without it no Secret gets a token that never ends.
+        // With an external signer, API servers reject tokens signed by this key. Without the flag, no Secret gets a non-expiring token.
         if (spec.ApiServer.ServiceAccountSigningEndpoint is not null)
             flags.Remove("service-account-private-key-file");
 

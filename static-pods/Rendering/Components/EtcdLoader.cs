@@ -1,8 +1,8 @@
 namespace Cpctl.StaticPods.Rendering.Components;
 
 /// <summary>
-/// Names, below a node's bin directory, of the loader that starts etcd-launch. Every agent writes its own loader under both, whatever
-/// machine it runs on.
+/// File names, in a node's bin directory, of the dynamic loader that starts etcd-launch. Every agent writes its loader under both names,
+/// whatever its architecture.
 /// </summary>
 internal static class EtcdLoader
 {

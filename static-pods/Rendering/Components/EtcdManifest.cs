@@ -5,21 +5,21 @@ using Cpctl.Etcd.Versions;
 namespace Cpctl.StaticPods.Rendering.Components;
 
 /// <summary>
-/// The node's etcd member. <c>cpctl etcd-launch</c> waits until its predecessor has let go, checks that the data directory is this
-/// member's, adds the member's identity and becomes etcd. It comes from the host with its own loader and libraries: etcd's image has none.
+/// Renders the pod of the node's etcd member. <c>cpctl etcd-launch</c> waits for the previous etcd to exit, checks that the data directory
+/// belongs to this member, adds the member's identity and execs etcd. The launcher is mounted from the host with its own loader and
+/// libraries, because etcd's image has none.
 /// </summary>
 internal static class EtcdManifest
 {
-    /// <summary>Leadership is moved before a planned stop. A long drain of watches is what would cost writes.</summary>
+    /// <summary>
+    /// Short, because leadership is transferred before a planned stop, and a long drain of watches would make writes fail.
+    /// </summary>
     public const int GracePeriodSeconds = 2;
 
     private static string MetricsPort => $"{ComponentPorts.EtcdMetrics}";
 
-    /// <param name="spec">The settings.</param>
-    /// <param name="trust">Changes with etcd's authorities, which etcd reads only when it starts.</param>
-    /// <param name="facts">
-    /// What the agents can carry out: the name of the launcher's loader, and whether there is a directory of credentials.
-    /// </param>
+    /// <param name="trust">A mark of etcd's CAs, which etcd reads only at startup.</param>
+    /// <param name="facts">The agents' capabilities, which select the loader's name and the credentials mount.</param>
     public static string Render(ControlPlaneSpec spec, string? trust, ClusterFacts facts)
     {
         var version = ReleaseVersion.Parse(spec.EtcdVersion);
@@ -51,7 +51,7 @@ internal static class EtcdManifest
                         : new("pki", NodeFiles.Paths.EtcdPkiDirectory),
                 ],
 
-                // A large write-ahead log takes minutes to read; and while a successor waits, its predecessor answers here.
+                // Replaying a large WAL takes minutes. While a new pod waits to start etcd, the old one answers these probes.
                 Startup = new(health.Liveness, MetricsPort, Https: false, FailureThreshold: 600, PeriodSeconds: 1),
                 Liveness = new(health.Liveness, MetricsPort, Https: false, FailureThreshold: 8, PeriodSeconds: 10),
                 GracePeriodSeconds = GracePeriodSeconds,
@@ -62,7 +62,10 @@ internal static class EtcdManifest
         );
     }
 
-    /// <summary>In a fixed order, and behind cpctl's own, whose order tells agents whether etcd has to restart.</summary>
+    /// <summary>
+    /// The user's flags, sorted. They follow cpctl's own flags, whose order must stay stable because agents compare it to decide whether
+    /// etcd must restart.
+    /// </summary>
     private static IEnumerable<string> Extra(IReadOnlyDictionary<string, string> flags) =>
         flags.OrderBy(flag => flag.Key, StringComparer.Ordinal).Select(flag => $"--{flag.Key}={flag.Value}");
 

@@ -1,16 +1,16 @@
 namespace Cpctl.StaticPods.Rendering.Components;
 
 /// <summary>
-/// A pod that shows that the kubelet starts pods with a new configuration: like cpctl's own ones in all that the kubelet sets up for them
-/// (network, resolver, seccomp), and with nothing to do.
+/// Renders a no-op pod that proves that the kubelet can start pods with a new configuration. Its network, resolver and seccomp settings
+/// match those of cpctl's own pods.
 /// </summary>
 internal static class KubeletProofManifest
 {
     public const string PodName = "cpctl-kubelet-proof";
 
-    /// <param name="image">cpctl's: it is on the node.</param>
-    /// <param name="revision">The one whose configuration is proved.</param>
-    /// <param name="podName">Each kind of proof has its own.</param>
+    /// <param name="image">cpctl's image, which is already on the node.</param>
+    /// <param name="revision">The revision whose configuration is tested.</param>
+    /// <param name="podName">The pod's name; each kind of proof uses its own.</param>
     public static string Render(string image, long revision, string podName = PodName) =>
         PodManifest.Render(
             new PodDescription

@@ -3,7 +3,7 @@ using Cpctl.Api.Contract.Resources;
 namespace Cpctl.StaticPods.Rendering.Components;
 
 /// <summary>
-/// An OpenID Connect provider as flags: for releases before <see cref="AuthenticationFile"/>, and beside a user's own oidc flags.
+/// Renders an OIDC provider as flags, for releases without <see cref="AuthenticationFile"/> or when the user sets oidc flags.
 /// </summary>
 internal static class OidcFlags
 {

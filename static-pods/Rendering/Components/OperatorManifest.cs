@@ -3,7 +3,7 @@ using Cpctl.Api.Contract.Resources;
 
 namespace Cpctl.StaticPods.Rendering.Components;
 
-/// <summary>cpctl's operator: one on every control-plane node, one of them leads.</summary>
+/// <summary>Renders the pod of cpctl's operator, which runs on every control-plane node with leader election.</summary>
 internal static class OperatorManifest
 {
     private static string HealthPort => $"{ComponentPorts.Operator}";
@@ -29,11 +29,11 @@ internal static class OperatorManifest
                             HostMount.File("node", NodeFiles.Paths.NodeIdentityFile),
                             new("pki", NodeFiles.Paths.PkiDirectory),
                         },
-                    // It signs the certificates of joining nodes and seals the signers to them.
+                    // The operator signs the certificates of joining nodes and seals the signers to them.
                     new("signers", NodeFiles.Paths.SignersDirectory),
-                    // A revision whose Secret was deleted is made again from here.
+                    // The operator recreates a deleted revision Secret from this directory.
                     new("revisions", NodeFiles.Paths.RevisionsDirectory, "DirectoryOrCreate"),
-                    // The address of the temporary etcd while a cluster is being made.
+                    // Holds the address of the temporary etcd during bootstrap.
                     new("etcd", Path.GetDirectoryName(NodeFiles.Paths.BootstrapEtcdEndpointFile)!, "DirectoryOrCreate"),
                 ],
                 Liveness = new("/healthz", HealthPort, Https: false, FailureThreshold: 6, PeriodSeconds: 10),

@@ -5,7 +5,7 @@ using Cpctl.StaticPods.Versions;
 
 namespace Cpctl.StaticPods.Rendering.Components;
 
-/// <summary>KubeSchedulerConfiguration: cpctl's fields with the user's laid over them.</summary>
+/// <summary>Renders the KubeSchedulerConfiguration: cpctl's fields, overridden by the user's.</summary>
 internal static class SchedulerConfiguration
 {
     public static string Render(ControlPlaneSpec spec)

@@ -5,7 +5,7 @@ using Cpctl.StaticPods.Versions;
 
 namespace Cpctl.StaticPods.Rendering.Components;
 
-/// <summary>kube-scheduler.</summary>
+/// <summary>Renders the kube-scheduler pod.</summary>
 internal static class SchedulerManifest
 {
     private static string Port => $"{ComponentPorts.Scheduler}";
@@ -14,9 +14,10 @@ internal static class SchedulerManifest
 
     public static string ConfigPath => Path.Combine(ConfigDirectory, "config.yaml");
 
-    /// <param name="spec">The settings.</param>
-    /// <param name="trust">Changes with the cluster's authorities: those for its kubeconfig are read only when it starts.</param>
-    /// <param name="hasCredentials">The agent keeps a directory for it; without that it reads kubeadm's, as root.</param>
+    /// <param name="trust">A mark of the cluster's CAs, which the scheduler reads from its kubeconfig only at startup.</param>
+    /// <param name="hasCredentials">
+    /// Whether the agent keeps a credentials directory for it; otherwise it reads kubeadm's paths, as root.
+    /// </param>
     public static string Render(ControlPlaneSpec spec, string? trust, bool hasCredentials) =>
         PodManifest.Render(
             new PodDescription

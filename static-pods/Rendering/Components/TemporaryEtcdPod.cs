@@ -1,8 +1,7 @@
 namespace Cpctl.StaticPods.Rendering.Components;
 
 /// <summary>
-/// The static pod of an etcd that runs for a while and is no member of the control plane's etcd: during an installation, and during a
-/// recovery.
+/// The static pod of a temporary etcd, which runs apart from the node's regular member during an installation or a recovery.
 /// </summary>
 public sealed record TemporaryEtcdPod
 {
@@ -13,21 +12,24 @@ public sealed record TemporaryEtcdPod
     /// <summary>The program and its flags.</summary>
     public required IReadOnlyList<string> Command { get; init; }
 
-    /// <summary>Absolute, the same on the node and in the container.</summary>
+    /// <summary>An absolute path, the same on the node and in the container.</summary>
     public required string DataDirectory { get; init; }
 
-    /// <summary>The kubelet makes the data directory. False: etcd does not start without it, for it would begin an empty cluster.</summary>
+    /// <summary>
+    /// If true, the kubelet creates the data directory. If false, the pod does not start without it, because etcd would create an empty
+    /// cluster.
+    /// </summary>
     public bool BeginsEmpty { get; init; }
 
     /// <summary>Where etcd's keys and certificates are on the node.</summary>
     public required string CredentialsOnNode { get; init; }
 
-    /// <summary>Where etcd sees them.</summary>
+    /// <summary>Where the keys and certificates are mounted in the container.</summary>
     public required string Credentials { get; init; }
 
     public required int GracePeriodSeconds { get; init; }
 
-    /// <summary>YAML for the kubelet's directory.</summary>
+    /// <summary>Renders the static pod manifest as YAML.</summary>
     public string Manifest() =>
         PodManifest.Render(
             new PodDescription

@@ -1,8 +1,8 @@
 namespace Cpctl.StaticPods.Rendering.Components;
 
 /// <summary>
-/// A static pod that runs a program once beside the control plane. It asks for nothing and has no priority: when memory is short, it is the
-/// first to go, and it waits for whoever needs the processor.
+/// A static pod that runs a program once beside the control plane. It has no resource requests and no priority, so it is evicted first
+/// under memory pressure and yields the CPU to other pods.
 /// </summary>
 public sealed record TemporaryPod
 {
@@ -11,7 +11,7 @@ public sealed record TemporaryPod
     /// <summary>The container's name.</summary>
     public required string Container { get; init; }
 
-    /// <summary>Its only ones: nothing that looks for the components of the cluster finds it.</summary>
+    /// <summary>The pod's only labels, so that selectors for control-plane components never match it.</summary>
     public required IReadOnlyDictionary<string, string> Labels { get; init; }
 
     public required string Image { get; init; }
@@ -19,16 +19,16 @@ public sealed record TemporaryPod
     /// <summary>The program and its flags.</summary>
     public required IReadOnlyList<string> Command { get; init; }
 
-    /// <summary>Those that the program needs.</summary>
+    /// <summary>The Linux capabilities that the program needs.</summary>
     public required IReadOnlyList<string> Capabilities { get; init; }
 
-    /// <summary>Directories of the node, and where the container sees them. It may write there.</summary>
+    /// <summary>Host directories and their writable mount points in the container.</summary>
     public required IReadOnlyList<(string OnNode, string Seen)> Directories { get; init; }
 
-    /// <summary>When the kubelet ends it, if nobody else has.</summary>
+    /// <summary>The time after which the kubelet kills the pod if it still runs.</summary>
     public required int DeadlineSeconds { get; init; }
 
-    /// <summary>YAML for the kubelet's directory.</summary>
+    /// <summary>Renders the static pod manifest as YAML.</summary>
     public string Manifest() =>
         PodManifest.Render(
             new PodDescription
