@@ -5,12 +5,13 @@ using Cpctl.StaticPods.Agent.LocalApi;
 
 namespace Cpctl.Cli;
 
-/// <summary>Asks the API about the cluster; when it does not answer, this node's agent about this node.</summary>
+/// <summary>
+/// Queries the API server about the cluster. If it does not answer, falls back to the local agent's report about this node.
+/// </summary>
 internal sealed class ApiOrAgent(CliServices services, string? kubeconfig)
 {
-    /// <param name="api">What to ask the API.</param>
-    /// <param name="agent">What to make of the agent's report; the text says why the API did not answer.</param>
-    /// <param name="cancellationToken">Ends the wait.</param>
+    /// <param name="api">The query to run against the API.</param>
+    /// <param name="agent">Builds the result from the agent's report and the reason why the API did not answer.</param>
     /// <exception cref="CpctlException">
     /// Unreachable (4): neither answers. Bad input (2): no kubeconfig that can be used, and no agent.
     /// </exception>
@@ -38,7 +39,7 @@ internal sealed class ApiOrAgent(CliServices services, string? kubeconfig)
         }
         catch (CpctlException e) when (kubeconfig is null && Path.Exists(services.Paths.AgentSocket))
         {
-            // A worker has no kubeconfig that may ask; its agent answers all the same.
+            // A worker has no kubeconfig with the necessary permissions, but its agent still answers.
             fault = e.Why;
         }
 

@@ -7,7 +7,7 @@ using Cpctl.Recovery.Bundles;
 
 namespace Cpctl.Cli;
 
-/// <summary>What every command is given from outside: streams, time, the machine and where its files are.</summary>
+/// <summary>The dependencies of every command: console streams, clock, host and node paths.</summary>
 internal sealed record CliServices(CliConsole Console, TimeProvider Time, IHost Host, NodePaths Paths) : NodeServices(Time, Host, Paths)
 {
     public BackupAccess Backups => new(this, () => ClusterConnection.Open(this, null), Console.InIsTerminal ? null : Console.OpenInput);
@@ -19,8 +19,9 @@ internal sealed record CliServices(CliConsole Console, TimeProvider Time, IHost 
     }
 
     /// <summary>
-    /// For a command that takes <see cref="CommonOptions.CriSocket"/>: with the runtime that the user or the machine names.
+    /// Returns the services with the container runtime that <see cref="CommonOptions.CriSocket"/> names, or else the one found on the
+    /// machine.
     /// </summary>
-    /// <exception cref="CpctlException">As <see cref="RuntimeChoice.Choose"/> says.</exception>
+    /// <exception cref="CpctlException">See <see cref="RuntimeChoice.Choose"/>.</exception>
     public CliServices WithRuntime(string? socket) => this with { Paths = RuntimeChoice.Choose(Paths, socket) };
 }

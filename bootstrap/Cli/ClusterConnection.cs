@@ -14,7 +14,7 @@ namespace Cpctl.Cli;
 internal static class ClusterConnection
 {
     /// <summary>
-    /// How long a kubeconfig's credential plugin may take, as Kubernetes writes durations: a person may have to sign in somewhere.
+    /// The environment variable that sets the timeout of a kubeconfig's credential plugin, which may wait for an interactive login.
     /// </summary>
     public const string PluginTimeoutVariable = "CPCTL_EXEC_TIMEOUT";
 
@@ -35,7 +35,9 @@ internal static class ClusterConnection
             }
         );
 
-    /// <summary>A node reaches its own cluster directly, whatever proxy the shell has. Others are reached as by kubectl.</summary>
+    /// <summary>
+    /// A node connects to its own cluster directly. Other clusters are reached through the environment's proxy, as with kubectl.
+    /// </summary>
     internal static ProxyRules ProxiesFor(CliServices services, string? kubeconfig, ClusterAccess access)
     {
         var proxies = ProxyRules.FromEnvironment(services.Host.Variable);
@@ -60,11 +62,11 @@ internal static class ClusterConnection
 
         var access = ClusterAccess.FromKubeconfigs(files.Length > 0 ? files : [services.Paths.AdminKubeconfig]);
 
-        // On the node itself its own API server will do when the shared endpoint is down.
+        // On a node, fall back to the local API server when the shared endpoint is down.
         return files.Length == 0 ? access.WithEndpoints([.. access.Endpoints, LocalApi.Url]) : access;
     }
 
-    /// <summary>Whether it is this node's own cluster that is asked: by its own kubeconfig, named or not.</summary>
+    /// <summary>Whether the command uses this node's admin.conf, explicitly or by default, and so targets the node's own cluster.</summary>
     public static bool IsOwn(CliServices services, string? kubeconfig)
     {
         string[] files = kubeconfig is not null ? [kubeconfig] : FromEnvironment();
@@ -104,7 +106,7 @@ internal static class ClusterConnection
         }
     }
 
-    // Like kubectl's, the variable may name several files.
+    // As with kubectl, the variable may name several files.
     private static string[] FromEnvironment() =>
         Environment.GetEnvironmentVariable("KUBECONFIG")?.Split(':', StringSplitOptions.RemoveEmptyEntries) ?? [];
 }

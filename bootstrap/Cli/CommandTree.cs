@@ -75,7 +75,7 @@ internal static class CommandTree
             VerifyPodCommand.Create(),
         };
 
-        // `cpctl version` tells more, in the formats of every other command; two ways to ask would only differ.
+        // Remove the built-in --version: `cpctl version` reports more and supports the usual output formats.
         if (root.Options.FirstOrDefault(option => option.Name == "--version") is { } builtIn)
             root.Options.Remove(builtIn);
         RefuseUnknownOptions(root);
@@ -85,7 +85,8 @@ internal static class CommandTree
     }
 
     /// <summary>
-    /// The parser takes an option that a command does not have for its argument: `etcd repair --yes` would look for a member of that name.
+    /// Rejects arguments that start with a dash. The parser treats an unknown option as an argument, so `etcd repair --yes` would otherwise
+    /// search for a member named "--yes".
     /// </summary>
     private static void RefuseUnknownOptions(Command command)
     {

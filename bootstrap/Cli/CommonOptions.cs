@@ -44,7 +44,7 @@ internal static class CommonOptions
             HelpName = "SOCKET",
         };
 
-    /// <summary>Refuses names that are no check's, and those of checks that nobody may ignore.</summary>
+    /// <summary>The --ignore option. Rejects unknown check names and checks that can't be ignored.</summary>
     public static Option<string[]> Ignore()
     {
         var option = new Option<string[]>("--ignore")

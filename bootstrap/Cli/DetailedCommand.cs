@@ -2,9 +2,9 @@ using System.CommandLine;
 
 namespace Cpctl.Cli;
 
-/// <summary>A command whose own help tells more than the one line it has in the list of commands.</summary>
+/// <summary>A command whose --help prints a longer text in addition to its one-line description.</summary>
 internal sealed class DetailedCommand(string name, string description, string details) : Command(name, description)
 {
-    /// <summary>What it does in full, with examples.</summary>
+    /// <summary>The full description, with examples.</summary>
     public string Details { get; } = details;
 }

@@ -3,7 +3,7 @@ using Cpctl.Cli.Terminal;
 
 namespace Cpctl.Cli;
 
-/// <summary>-o table|json|yaml, the same on every command that tells something.</summary>
+/// <summary>The option -o table|json|yaml, shared by all commands that print a result.</summary>
 internal sealed class OutputOption : Option<string>
 {
     public OutputOption()

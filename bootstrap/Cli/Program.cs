@@ -1,14 +1,14 @@
 using Cpctl.Cli;
 
-// etcd waits for this one: it must not pay for parsing, terminals or TLS.
+// etcd's start waits for etcd-launch, so skip the cost of setting up the parser, the terminal and TLS.
 if (args is ["etcd-launch", ..])
     return await Cpctl.Etcd.Launch.EtcdLaunch.RunAsync(args[1..], Console.Error, TimeProvider.System);
 
-// Nothing but its own work is to count in the times of a verification.
+// verify-pod skips the same setup, which would distort the times that a verification reports.
 if (args is ["verify-pod", ..])
     return await Cpctl.StaticPods.Verification.TestPodProgram.RunAsync(args[1..], Console.Out, TimeProvider.System);
 
-// systemd starts these with the loader and the libraries of cpctl's image.
+// systemd starts the machine commands with the loader and the libraries of cpctl's image, so ignore the host's OpenSSL configuration.
 if (args is ["machine", ..])
     Cpctl.Api.Node.HostOpenSslConfiguration.Ignore();
 

@@ -3,13 +3,13 @@ using Cpctl.Api.Contract.Text;
 
 namespace Cpctl.Cli;
 
-/// <summary>The latest sign that an operator works.</summary>
+/// <summary>The latest renewal of the ControlPlane status or of the lease, which shows that an operator is alive.</summary>
 /// <param name="Subject">What the operator renews, for messages.</param>
-/// <param name="At">By the operator's clock; null when no operator has renewed it.</param>
+/// <param name="At">The renewal time by the operator's clock; null when there has been no renewal.</param>
 /// <param name="By">The operator's node.</param>
 internal sealed record Renewal(string Subject, DateTimeOffset? At, string? By)
 {
-    /// <summary>A renewal this recent by this machine's clock is believed at once.</summary>
+    /// <summary>A renewal younger than this by the local clock is accepted without waiting for another.</summary>
     private static readonly TimeSpan Fresh = TimeSpan.FromSeconds(17);
 
     public string Text =>

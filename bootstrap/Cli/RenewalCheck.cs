@@ -9,17 +9,19 @@ using Cpctl.StaticPods.Status;
 namespace Cpctl.Cli;
 
 /// <summary>
-/// Whether an operator renews the status that a command is about to show. This machine's clock need not be the operator's: when by it the
-/// status is old, it is looked whether the status is renewed before our eyes.
+/// Checks that an operator still renews the status that a command is about to show. The local clock may differ from the operator's, so a
+/// status that seems stale is polled for a new renewal first.
 /// </summary>
 internal sealed class RenewalCheck(IKubernetesClient api, CliConsole console, TimeProvider time)
 {
     private static readonly TimeSpan LookAgain = TimeSpan.FromSeconds(1);
 
-    /// <summary>Together with the age of a renewal that is no longer fresh, this makes half a minute.</summary>
+    /// <summary>How long to wait for a renewal. Added to the age at which a renewal becomes stale, this makes about 30 s.</summary>
     private static readonly TimeSpan Limit = TimeSpan.FromSeconds(12);
 
-    /// <summary>Why the status of <paramref name="seen"/> counts for nothing, as a sentence's beginning; null when it is renewed.</summary>
+    /// <summary>
+    /// Returns why the status of <paramref name="seen"/> is stale, as the start of a sentence; null when an operator renews it.
+    /// </summary>
     public async Task<string?> ProblemAsync(ControlPlane seen, CancellationToken cancellationToken)
     {
         var renewal = await RenewalAsync(seen, cancellationToken);
@@ -55,12 +57,12 @@ internal sealed class RenewalCheck(IKubernetesClient api, CliConsole console, Ti
         }
         catch (KubernetesApiException e) when (e.Status == HttpStatusCode.Forbidden)
         {
-            // The commands of that release believed the status and needed no right to read leases. Roles written for them keep working.
+            // That release's commands trusted the status and needed no permission to read leases. Keep roles written for them working.
             return Renewal.OfStatus(seen) with { At = time.GetUtcNow() };
         }
     }
 
-    /// <summary>Without looking for a renewal: it was found missing already.</summary>
+    /// <summary>Explains why no operator is working. The caller has already established that renewals have stopped.</summary>
     public async Task<string> ExplainAsync(Renewal last, CancellationToken cancellationToken)
     {
         var told = SilentOperator.Why(await api.ListAllAsync(ResourceTypes.ControlPlaneNodes, null, null, cancellationToken));
@@ -69,10 +71,11 @@ internal sealed class RenewalCheck(IKubernetesClient api, CliConsole console, Ti
     }
 
     /// <summary>
-    /// What refuses operators refuses agents as well, and then nobody can tell it in the API: a write is tried that changes nothing and is
-    /// admitted like one that does.
+    /// Sends an empty status patch, which passes admission like a real write, to learn whether the API rejects writes. Whatever rejects the
+    /// operators' writes rejects the agents' too, so neither can report it in a status.
     /// </summary>
-    /// <returns>Null when it is taken, or fails for a reason of this user's own, as missing rights are.</returns>
+    /// <returns>The reason; null when the patch succeeds or fails for a reason specific to this user, such as missing
+    /// permissions.</returns>
     private async Task<string?> RefusalAsync(CancellationToken cancellationToken)
     {
         try

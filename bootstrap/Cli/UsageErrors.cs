@@ -5,7 +5,7 @@ using Cpctl.Cli.Terminal;
 
 namespace Cpctl.Cli;
 
-/// <summary>Says what is wrong with a command line, all of it, and where the help is.</summary>
+/// <summary>Prints all parse errors of a command line, and the command that shows its help.</summary>
 internal static class UsageErrors
 {
     public static int Write(ParseResult parsed, TerminalWriter error)

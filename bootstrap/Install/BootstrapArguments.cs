@@ -1,18 +1,18 @@
 namespace Cpctl.Bootstrap.Install;
 
-/// <summary>What the user gave <c>cpctl bootstrap</c>; null where nothing was given.</summary>
+/// <summary>The arguments of <c>cpctl bootstrap</c>; an omitted option is null.</summary>
 public sealed record BootstrapArguments(string? Config, string? NodeName, string? NodeIp, bool DryRun, string? Authorities = null)
 {
-    /// <summary>The image of agent and operator; wins over the configuration's.</summary>
+    /// <summary>The image of the agent and the operator; overrides the one in the configuration.</summary>
     public string? Image { get; init; }
 
     /// <summary>
-    /// Only the machine is going to be checked: an image that is missing is reported together with whatever else is wrong, and the files
-    /// that an unfinished installation was given need not be named again.
+    /// Only preflight will run. A missing image is then reported with the other findings, and the files given to an unfinished installation
+    /// need not be given again.
     /// </summary>
     public bool ChecksOnly { get; init; }
 
-    /// <summary>Preflight checks whose problems are to be warnings.</summary>
+    /// <summary>Preflight checks whose errors are downgraded to warnings.</summary>
     public IReadOnlyList<string> Ignored { get; init; } = [];
 
     /// <summary>A file with credentials for registries.</summary>

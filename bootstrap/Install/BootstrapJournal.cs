@@ -3,7 +3,7 @@ using Cpctl.Bootstrap.Sequence;
 
 namespace Cpctl.Bootstrap.Install;
 
-/// <summary>What bootstrap's journal says about the past of this machine.</summary>
+/// <summary>Reads the results of past runs from the bootstrap journal.</summary>
 public static class BootstrapJournal
 {
     /// <summary>The finished installation's entry, null when there was none or the node has been reset since.</summary>

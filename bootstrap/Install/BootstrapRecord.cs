@@ -10,14 +10,14 @@ using Cpctl.Bootstrap.Sequence;
 namespace Cpctl.Bootstrap.Install;
 
 /// <summary>
-/// What an installation was begun with, kept on disk until it is finished: a continued run uses these settings even where defaults depend
-/// on the machine (its address, the image found), and is refused when it is given others.
+/// The settings that an installation started with, kept on disk until it finishes. A resumed run reuses them, including defaults taken from
+/// the machine (address, image), and refuses different settings.
 /// </summary>
 /// <param name="NodeName">The first node's name.</param>
 /// <param name="NodeIp">Its address.</param>
 /// <param name="Given">The configuration as the user gave it, defaults of the schema applied.</param>
 /// <param name="ControlPlane">The configuration with the machine's values filled in: what the cluster gets.</param>
-/// <param name="Restored">The backup that the cluster is brought back from; null for a new cluster.</param>
+/// <param name="Restored">The backup that the cluster is restored from; null for a new cluster.</param>
 public sealed record BootstrapRecord(
     string NodeName,
     string NodeIp,
@@ -26,19 +26,19 @@ public sealed record BootstrapRecord(
     RestoredFrom? Restored = null
 )
 {
-    /// <summary>The node's address of the other family; null in a cluster that has one.</summary>
+    /// <summary>The node's address in the second IP family; null in a single-stack cluster.</summary>
     public string? SecondIp { get; init; }
 
-    /// <summary>As --node-ip takes them.</summary>
+    /// <summary>The node's addresses in the format of --node-ip.</summary>
     public string Addresses => SecondIp is null ? NodeIp : $"{NodeIp},{SecondIp}";
 
-    /// <summary>Fingerprints of the authorities that the user brought, by kind; the authorities themselves never come here.</summary>
+    /// <summary>Fingerprints of the CAs that the user provided, by kind. The record never holds the CAs themselves.</summary>
     public IReadOnlyDictionary<string, string> Authorities { get; init; } = new Dictionary<string, string>();
 
-    /// <summary>ConfigMaps of spec.manifests that the cluster gets.</summary>
+    /// <summary>The ConfigMaps to create for spec.manifests.</summary>
     public IReadOnlyList<ConfigMap> Manifests { get; init; } = [];
 
-    /// <summary>What components get files from.</summary>
+    /// <summary>The Secrets and ConfigMaps that components get files from.</summary>
     public FileObjects Objects { get; init; } = FileObjects.None;
 
     /// <summary>
@@ -46,7 +46,7 @@ public sealed record BootstrapRecord(
     /// </summary>
     public bool HasRegistryCredentials { get; init; }
 
-    /// <exception cref="CpctlException">It is damaged.</exception>
+    /// <exception cref="CpctlException">The record is damaged.</exception>
     public static BootstrapRecord? TryLoad(NodePaths paths)
     {
         try
@@ -96,12 +96,10 @@ public sealed record BootstrapRecord(
         AtomicFile.Write(PathOf(paths), json.ToJsonString(), FileModes.Secret);
     }
 
-    /// <summary>Puts the record aside once the cluster itself holds everything in it.</summary>
+    /// <summary>Archives the record once the cluster holds all of its content.</summary>
     public static void Retire(NodePaths paths, TimeProvider time) => new Archive(paths, time).Move(PathOf(paths));
 
-    /// <summary>
-    /// The same installation as if it had been given a configuration alone, and no authorities, credentials, manifests or objects.
-    /// </summary>
+    /// <summary>Returns the record without the provided CAs, registry credentials, manifests and objects.</summary>
     public BootstrapRecord WithoutFiles() =>
         this with
         {

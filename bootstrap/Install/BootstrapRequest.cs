@@ -10,18 +10,18 @@ using Cpctl.Pki.Import;
 
 namespace Cpctl.Bootstrap.Install;
 
-/// <summary>Makes of what the user gave, what the machine says and what an earlier run recorded the one thing that is to be done.</summary>
+/// <summary>Combines the user's arguments, the machine's defaults and an earlier run's record into one installation request.</summary>
 public sealed class BootstrapRequest(IHost host, ICri cri, NodePaths paths, TimeProvider time)
 {
     /// <param name="Record">The settings to install with.</param>
-    /// <param name="IsResumed">An interrupted installation goes on.</param>
-    /// <param name="AlreadyDone">What to tell when there is nothing to do; null when there is.</param>
+    /// <param name="IsResumed">Whether an interrupted installation is being resumed.</param>
+    /// <param name="AlreadyDone">The message to print when the node is already installed; otherwise null.</param>
     public sealed record Resolved(BootstrapRecord Record, bool IsResumed, string? AlreadyDone)
     {
-        /// <summary>Authorities of the user's own.</summary>
+        /// <summary>The CAs that the user provided.</summary>
         public AuthorityImport Provided { get; init; } = AuthorityImport.None;
 
-        /// <summary>Preflight checks whose problems are to be warnings.</summary>
+        /// <summary>Preflight checks whose errors are downgraded to warnings.</summary>
         public IReadOnlyList<string> Ignored { get; init; } = [];
 
         /// <summary>Credentials for registries that the user gave; null when there are none.</summary>
@@ -105,7 +105,7 @@ public sealed class BootstrapRequest(IHost host, ICri cri, NodePaths paths, Time
         var version = await KubeletVersion.ReadAsync(host, cancellationToken);
         var standard = new ControlPlane { Metadata = { Name = ControlPlane.OnlyName }, Spec = { Version = version ?? "" } };
 
-        // No kubelet, no version: preflight says that the kubelet is absent, and nothing goes on.
+        // Without a kubelet the version is unknown. Preflight reports the missing kubelet and stops the installation.
         return version is null ? standard : ConfigFile.RequireRunnable(standard, "the standard configuration");
     }
 

@@ -8,10 +8,10 @@ using Cpctl.StaticPods.Agent.Slots;
 
 namespace Cpctl.Bootstrap.Install;
 
-/// <summary>From a bare machine to a control plane that runs, and owns, itself.</summary>
+/// <summary>Runs the phases that turn a bare machine into the first node of a self-hosted control plane.</summary>
 public sealed class BootstrapSequence(NodeServices services, ICri cri)
 {
-    /// <returns>What to tell the user.</returns>
+    /// <returns>The closing message for the user.</returns>
     public async Task<string> RunAsync(BootstrapRequest.Resolved request, IPhaseProgress progress, CancellationToken cancellationToken)
     {
         using var journal = await PreflightGate.PassAsync(request.Record, services, progress, () =>
@@ -42,12 +42,12 @@ public sealed class BootstrapSequence(NodeServices services, ICri cri)
             cancellationToken
         );
 
-        // Only now: without a record an installation that is not recorded as done could not be continued.
+        // Archive the record last: until the journal says done, a resumed installation needs it.
         BootstrapRecord.Retire(services.Paths, services.Time);
         return NextSteps.Text(installation, objects.Token);
     }
 
-    /// <summary>Looks at the machine without changing it.</summary>
+    /// <summary>Runs the preflight checks without changing the machine.</summary>
     public Task<PreflightReport> PreflightAsync(BootstrapRequest.Resolved request, CancellationToken cancellationToken) =>
         PreflightChecks
             .Standard(services.Host, cri, services.Time)

@@ -14,8 +14,8 @@ using Cpctl.StaticPods.Revisions;
 namespace Cpctl.Bootstrap.Install;
 
 /// <summary>
-/// The objects a new cluster begins with, each made unless it is there. What a user or the operator may have changed since (the control
-/// plane, a node's target) is never written over; definitions and roles are.
+/// Creates the initial API objects of a new cluster. Objects that a user or the operator may have changed (the ControlPlane, a node's
+/// target revision) are never overwritten; CRDs and roles are.
 /// </summary>
 internal sealed class ClusterObjects(Installation installation, ApiStartupRetry persistence)
 {
@@ -42,7 +42,9 @@ internal sealed class ClusterObjects(Installation installation, ApiStartupRetry 
         await Task.WhenAll(ClusterRbac.Manifests().Select(manifest => ApplyAsync(manifest, cancellationToken)));
     }
 
-    /// <summary>What components get files from. The operator looks for it as soon as there is a ControlPlane.</summary>
+    /// <summary>
+    /// Creates the Secrets and ConfigMaps that components get files from. The operator reads them once the ControlPlane exists.
+    /// </summary>
     public Task EnsureFileObjectsAsync(CancellationToken cancellationToken)
     {
         var (secrets, maps) = (installation.Record.Objects.Secrets, installation.Record.Objects.ConfigMaps);
@@ -59,7 +61,9 @@ internal sealed class ClusterObjects(Installation installation, ApiStartupRetry 
         );
     }
 
-    /// <summary>For the nodes that join, and for whoever changes them later.</summary>
+    /// <summary>
+    /// Stores the registry credentials in a Secret, from which joining nodes get them and in which users can change them.
+    /// </summary>
     public Task EnsureRegistryCredentialsAsync(CancellationToken cancellationToken) =>
         installation.RegistryCredentials is { } credentials
             ? ApplyAsync(RegistryCredentialsSecret.Of(credentials), cancellationToken)
@@ -90,7 +94,7 @@ internal sealed class ClusterObjects(Installation installation, ApiStartupRetry 
     public Task EnsureControlPlaneAsync(CancellationToken cancellationToken) =>
         EnsureOwnAsync(ResourceTypes.ControlPlanes, installation.Record.ControlPlane with { Status = null }, cancellationToken);
 
-    /// <summary>What spec.manifests refers to; the operator applies it.</summary>
+    /// <summary>Creates the ConfigMaps that spec.manifests refers to. The operator applies their content.</summary>
     public Task EnsureManifestsAsync(CancellationToken cancellationToken) =>
         Task.WhenAll(
             installation.Record.Manifests.Select(map =>
@@ -98,7 +102,7 @@ internal sealed class ClusterObjects(Installation installation, ApiStartupRetry 
             )
         );
 
-    /// <summary>Where the cluster is and by what authority it is known; for people and tools, no part of joining.</summary>
+    /// <summary>Publishes the cluster's endpoint and CA in cluster-info, for users and tools. Joining does not use it.</summary>
     public Task EnsureClusterInfoAsync(CancellationToken cancellationToken) =>
         ApplyAsync(
             ClusterInfo.Of(
@@ -148,8 +152,8 @@ internal sealed class ClusterObjects(Installation installation, ApiStartupRetry 
         persistence.TryAsync(() => Api.ApplyAsync(manifest, OwnManifests.FieldManager, cancellationToken), cancellationToken);
 
     /// <summary>
-    /// Makes an object of one of cpctl's own kinds unless it is there. Applied, not created: who creates an object of a kind that was
-    /// defined less than two seconds ago has to wait for two seconds, so that other API servers know the kind, too. There are none yet.
+    /// Creates a cpctl custom resource unless it exists. Uses apply, because the API server delays a create by two seconds when the CRD is
+    /// new, for the sake of other API servers that do not exist here yet.
     /// </summary>
     private Task<bool> EnsureOwnAsync<T>(ResourceType<T> type, T own, CancellationToken cancellationToken)
         where T : class, IKubeObject =>
@@ -168,7 +172,8 @@ internal sealed class ClusterObjects(Installation installation, ApiStartupRetry 
         );
 
     /// <summary>
-    /// Not applied: applying an object without a field of its own writes it anew each time, and a restored one is to stay as it is.
+    /// Creates the namespace unless it exists. Applying an object that sets no fields would rewrite it every time, and a restored namespace
+    /// must stay unchanged.
     /// </summary>
     private Task<bool> EnsureNamespaceAsync(string name, CancellationToken cancellationToken) =>
         persistence.TryAsync(

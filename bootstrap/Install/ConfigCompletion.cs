@@ -7,15 +7,15 @@ using Cpctl.Bootstrap.Nodes;
 namespace Cpctl.Bootstrap.Install;
 
 /// <summary>
-/// Fills in what the configuration of a new cluster leaves to the first node: its own address for the endpoint, if there is no virtual one,
-/// the image that this program came in, what <see cref="KubeProxyDefault"/> says, and the <see cref="ProxyEnvironment"/>.
+/// Fills in the settings of a new cluster that depend on the first node: the endpoint (the virtual address, else the node's), the cpctl
+/// image, <see cref="KubeProxyDefault"/> and <see cref="ProxyEnvironment"/>.
 /// </summary>
 public sealed class ConfigCompletion(ICri cri)
 {
-    /// <summary>False to leave the image empty where there is none.</summary>
+    /// <summary>When false, the image stays unset if none is found, instead of causing an error.</summary>
     public bool RequiresImage { get; init; } = true;
 
-    /// <summary>Variables of the environment that a cluster is installed from; there are none where it exists already.</summary>
+    /// <summary>Reads an environment variable of the installing process. The default finds none, which suits an existing cluster.</summary>
     public Func<string, string?> Environment { get; init; } = _ => null;
 
     public async Task<ControlPlane> CompleteAsync(ControlPlane given, NodeNaming node, CancellationToken cancellationToken)
@@ -35,8 +35,8 @@ public sealed class ConfigCompletion(ICri cri)
     private static NodeNaming Shared(ControlPlaneSpec spec, NodeNaming node) =>
         spec.VirtualAddresses is [var address, ..] ? node with { Ip = address } : node;
 
-    // Null when the runtime does not answer and this is no release: preflight reports that together with whatever else is wrong, and
-    // nothing goes on.
+    // Returns null when the runtime does not answer and this build is not a release. Preflight reports that with its other findings and
+    // stops the installation.
     private async Task<string?> ImageAsync(CancellationToken cancellationToken)
     {
         try

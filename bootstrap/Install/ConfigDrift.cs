@@ -2,10 +2,10 @@ using System.Text.Json.Nodes;
 
 namespace Cpctl.Bootstrap.Install;
 
-/// <summary>Where two configurations differ.</summary>
+/// <summary>Finds the differences between two configurations.</summary>
 public static class ConfigDrift
 {
-    /// <summary>One line a difference, as in "spec.version: v1.20.2, now v1.21.0"; empty when they are the same.</summary>
+    /// <summary>Returns one line per difference, such as "spec.version: v1.20.2, now v1.21.0".</summary>
     public static IReadOnlyList<string> Find(JsonNode? begun, JsonNode? now)
     {
         var found = new List<string>();

@@ -7,23 +7,23 @@ using Cpctl.StaticPods.Revisions;
 
 namespace Cpctl.Bootstrap.Install;
 
-/// <summary>Reads the user's configuration; whatever is wrong with it is said all at once.</summary>
+/// <summary>Reads the user's configuration file and reports all of its problems at once.</summary>
 public static class ConfigFile
 {
-    /// <summary>As a file's name: standard input.</summary>
+    /// <summary>The file name that stands for standard input.</summary>
     public const string StandardInput = "-";
 
     /// <exception cref="CpctlException">Bad input (2): the file is missing, or has problems, each with its path and line.</exception>
     public static async Task<ControlPlane> ReadAsync(string file, CancellationToken cancellationToken) =>
         (await ReadAsync(file, RunProblems, cancellationToken)).ControlPlane;
 
-    /// <summary>The configuration of a cluster that is to be made.</summary>
-    /// <exception cref="CpctlException">Bad input (2), as from the other.</exception>
+    /// <summary>Reads and validates the configuration of a new cluster.</summary>
+    /// <exception cref="CpctlException">Bad input (2): the file is missing or invalid.</exception>
     public static async Task<ControlPlane> ReadNewClusterAsync(string file, CancellationToken cancellationToken) =>
         (await ValidateAsync(file, cancellationToken)).ControlPlane;
 
-    /// <summary>As <see cref="ReadNewClusterAsync"/>, with what is no problem but worth knowing.</summary>
-    /// <exception cref="CpctlException">Bad input (2), as from the other.</exception>
+    /// <summary>Like <see cref="ReadNewClusterAsync"/>, but also returns notes, which are not errors.</summary>
+    /// <exception cref="CpctlException">Bad input (2): the file is missing or invalid.</exception>
     public static Task<(ControlPlane ControlPlane, IReadOnlyList<ConfigProblem> Notes)> ValidateAsync(
         string file,
         CancellationToken cancellationToken
@@ -38,11 +38,11 @@ public static class ConfigFile
         };
 
     /// <summary>The configuration of a cluster that another tool made, and that cpctl takes over.</summary>
-    /// <exception cref="CpctlException">Bad input (2), as from the others.</exception>
+    /// <exception cref="CpctlException">Bad input (2): the file is missing or invalid.</exception>
     public static async Task<ControlPlane> ReadForeignClusterAsync(string file, CancellationToken cancellationToken) =>
         (await ReadAsync(file, spec => [.. RunProblems(spec), .. ForeignClusterProblems(spec)], cancellationToken)).ControlPlane;
 
-    /// <summary>The settings of a file as they are written, without defaults: for one that is laid over a running cluster's.</summary>
+    /// <summary>Reads the spec's fields as written, without defaults, so that they can be merged over a running cluster's spec.</summary>
     /// <exception cref="CpctlException">Bad input (2), as from <see cref="ReadAsync(string, CancellationToken)"/>.</exception>
     public static async Task<JsonObject> ReadFieldsAsync(string file, CancellationToken cancellationToken)
     {
@@ -51,12 +51,12 @@ public static class ConfigFile
         return result.Value is null ? throw Bad(file, result.Problems) : Yaml.Read(text)?["spec"] as JsonObject ?? [];
     }
 
-    /// <exception cref="CpctlException">Bad input (2): the file is missing, or no patch of a spec.</exception>
+    /// <exception cref="CpctlException">Bad input (2): the file is missing or is not a patch of a spec.</exception>
     public static async Task<SpecPatch> ReadPatchAsync(string file, CancellationToken cancellationToken) =>
         SpecPatch.Read(await ReadTextAsync(file, cancellationToken), file);
 
-    /// <summary>A file of any objects, with those of cpctl's API in its current version.</summary>
-    /// <exception cref="CpctlException">Bad input (2): the file is missing, or no YAML.</exception>
+    /// <summary>Converts the cpctl objects in a YAML file to the current API version and leaves other objects unchanged.</summary>
+    /// <exception cref="CpctlException">Bad input (2): the file is missing or is not YAML.</exception>
     public static async Task<(string Text, int Objects)> MigrateAsync(string file, CancellationToken cancellationToken)
     {
         var text = await ReadTextAsync(file, cancellationToken);
@@ -77,9 +77,9 @@ public static class ConfigFile
     }
 
     /// <summary>
-    /// The configuration with another image of agent and operator, read anew: the schema says what a name of an image may be.
+    /// Sets the image of the agent and the operator, then parses the configuration again so that the schema validates the name.
     /// </summary>
-    /// <exception cref="CpctlException">Bad input (2): it is none.</exception>
+    /// <exception cref="CpctlException">Bad input (2): the image name is invalid.</exception>
     public static ControlPlane WithImage(ControlPlane controlPlane, string image)
     {
         var changed = controlPlane with { Spec = controlPlane.Spec with { Images = controlPlane.Spec.Images with { Cpctl = image } } };
@@ -87,7 +87,7 @@ public static class ConfigFile
         return result.Value ?? throw Bad("--image", result.Problems);
     }
 
-    /// <summary>What no schema can know: settings and versions that no control plane can run with.</summary>
+    /// <summary>Rejects settings and versions that pass the schema but that no control plane can run with.</summary>
     /// <exception cref="CpctlException">Bad input (2), with every problem.</exception>
     public static ControlPlane RequireRunnable(ControlPlane controlPlane, string source)
     {
@@ -95,7 +95,7 @@ public static class ConfigFile
         return problems.Count == 0 ? controlPlane : throw Bad(source, problems);
     }
 
-    /// <summary>Only a cluster that another tool made, and that cpctl takes over, may have a prefix of its own.</summary>
+    /// <summary>Rejects a custom etcd prefix, which only a cluster taken over from another tool may have.</summary>
     internal static IReadOnlyList<ConfigProblem> NewClusterProblems(ControlPlaneSpec spec) =>
         EtcdPrefix.Of(spec) is EtcdPrefix.Default
             ? []
@@ -110,7 +110,9 @@ public static class ConfigFile
                 ),
             ];
 
-    /// <summary>Its first components start before there is an API that could serve Secrets and ConfigMaps.</summary>
+    /// <summary>
+    /// Rejects extraFilesFrom: a taken-over cluster's first components start before an API can serve Secrets and ConfigMaps.
+    /// </summary>
     internal static IReadOnlyList<ConfigProblem> ForeignClusterProblems(ControlPlaneSpec spec) =>
         [
             .. FileSources

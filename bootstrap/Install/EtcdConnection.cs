@@ -3,7 +3,7 @@ using Cpctl.Etcd.Client;
 
 namespace Cpctl.Bootstrap.Install;
 
-/// <summary>An etcd member asked from this node, with the agent's client certificate.</summary>
+/// <summary>A connection from this node to an etcd member, authenticated with the agent's client certificate.</summary>
 public sealed class EtcdConnection : IDisposable
 {
     private readonly EtcdCredentials _credentials;
@@ -14,7 +14,7 @@ public sealed class EtcdConnection : IDisposable
         Member = new EtcdMember(endpoint, credentials);
     }
 
-    /// <summary>The node's own member.</summary>
+    /// <summary>The client URL of this node's own etcd member.</summary>
     public static Uri LocalUrl { get; } = new(EtcdUrls.Local);
 
     public EtcdMember Member { get; }

@@ -7,11 +7,11 @@ using Cpctl.StaticPods.Revisions;
 namespace Cpctl.Bootstrap.Install;
 
 /// <summary>
-/// Secrets and ConfigMaps that components of a new cluster get files from: no API can serve them yet. They are created as soon as there is
-/// one.
+/// The Secrets and ConfigMaps that a new cluster's components get files from. Bootstrap holds them until an API server is up, and then
+/// creates them.
 /// </summary>
-/// <param name="Secrets">In namespace cpctl-system.</param>
-/// <param name="ConfigMaps">As <paramref name="Secrets"/>.</param>
+/// <param name="Secrets">Secrets in the namespace cpctl-system.</param>
+/// <param name="ConfigMaps">ConfigMaps in the same namespace as <paramref name="Secrets"/>.</param>
 public sealed record FileObjects(IReadOnlyList<Secret> Secrets, IReadOnlyList<ConfigMap> ConfigMaps)
 {
     public static FileObjects None { get; } = new([], []);
@@ -46,7 +46,7 @@ public sealed record FileObjects(IReadOnlyList<Secret> Secrets, IReadOnlyList<Co
             ),
         ]);
 
-    /// <exception cref="JsonException">It is none of <see cref="ToJson"/>.</exception>
+    /// <exception cref="JsonException">The JSON is not in the format of <see cref="ToJson"/>.</exception>
     public static FileObjects FromJson(JsonNode? json)
     {
         var objects = (json?.AsObject() ?? []).Select(one => one.Value).ToList();

@@ -16,7 +16,7 @@ public sealed class FirstNodeFiles
     /// <summary>The journal's step that says these files have been written.</summary>
     public const string Step = "files";
 
-    /// <summary>Where the first API server runs.</summary>
+    /// <summary>The port of the slot in which the first API server runs.</summary>
     internal const int SlotPort = ApiServerSlots.First;
 
     private readonly string[] _startedAtOnce;
@@ -42,9 +42,9 @@ public sealed class FirstNodeFiles
     /// <summary>The cluster's first revision, or the first after a restore; with placeholders, as the operator would render it.</summary>
     public Revision Revision { get; }
 
-    /// <param name="restored">For a cluster that is brought back: its revisions count on.</param>
-    /// <param name="sourced">What components get from Secrets and ConfigMaps, which no API serves yet.</param>
-    /// <param name="keys">Those that a KMS holds, which API servers reach by its plugin; null when there are none.</param>
+    /// <param name="restored">Set for a restored cluster, whose revision numbers continue from the backup's.</param>
+    /// <param name="sourced">Files from Secrets and ConfigMaps, which no API serves yet.</param>
+    /// <param name="keys">The keys held by a KMS, which API servers reach through its plugin; null when there are none.</param>
     public static FirstNodeFiles Of(
         ControlPlaneSpec spec,
         NodeIdentity identity,
@@ -71,14 +71,14 @@ public sealed class FirstNodeFiles
         );
     }
 
-    /// <summary>Writes what the first minute needs; the kubelet, once it is started, finds all of it.</summary>
+    /// <summary>Writes the files that the first pods need, so that the kubelet finds them all when it starts.</summary>
     public void Write(NodePaths paths)
     {
         HandOver.Begin(paths, _node);
         NodeDirectory.Ensure(paths.EtcdDataDirectory, FileModes.SecretDirectory);
         NodeDirectory.Ensure(paths.BootstrapEtcdDataDirectory, FileModes.SecretDirectory);
 
-        // Another manifest for the same pod would restart it, with another cluster token.
+        // Keep an existing manifest: a new one has another cluster token and would restart the pod.
         if (!File.Exists(paths.Manifest(TemporaryEtcd.PodName)))
             AtomicFile.Write(paths.Manifest(TemporaryEtcd.PodName), _temporaryEtcd, FileModes.Secret);
 
@@ -86,8 +86,8 @@ public sealed class FirstNodeFiles
     }
 
     /// <summary>
-    /// Starts the operator of a restored cluster. Not at once: it would find the old settings' objects, and number revisions, before the
-    /// first one of the restored cluster is there.
+    /// Starts the operator of a restored cluster. This is deferred until the restored cluster's first revision exists; otherwise the
+    /// operator would create revisions from the old settings.
     /// </summary>
     public void WriteOperator(NodePaths paths) =>
         RevisionFileWriter.Write([.. _files.Where(file => file.IsManifest && file.Component == ComponentNames.Operator)], paths);

@@ -4,12 +4,12 @@ using Cpctl.Bootstrap.Nodes;
 namespace Cpctl.Bootstrap.Install;
 
 /// <summary>
-/// Whether the cluster still begins with the temporary etcd, on disk: the file that names it is written before anything temporary starts,
-/// and taken away as the first step after the temporary member has left.
+/// Records on disk whether the cluster still uses the temporary etcd. The endpoint file is written before that etcd starts, and is removed
+/// as the first step after its member has left.
 /// </summary>
 internal static class HandOver
 {
-    /// <summary>True when the temporary etcd had been started and has been taken out since.</summary>
+    /// <summary>True when the temporary etcd was started and has since been removed.</summary>
     public static bool IsBehind(NodePaths paths, Journal journal) =>
         journal.IsDone(PhaseNames.Kubelet, FirstNodeFiles.Step) && !File.Exists(paths.BootstrapEtcdEndpointFile);
 

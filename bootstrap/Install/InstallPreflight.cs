@@ -4,7 +4,7 @@ using Cpctl.StaticPods.Rendering;
 
 namespace Cpctl.Bootstrap.Install;
 
-/// <summary>What bootstrap asks the preflight checks to look at.</summary>
+/// <summary>Builds the input of the preflight checks from a bootstrap request.</summary>
 public static class InstallPreflight
 {
     public static PreflightSubject Subject(BootstrapRequest.Resolved request, NodePaths paths)

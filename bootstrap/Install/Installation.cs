@@ -16,8 +16,8 @@ using Cpctl.StaticPods.Revisions;
 namespace Cpctl.Bootstrap.Install;
 
 /// <summary>
-/// What the phases of one installation share: where they work, with what settings, and what earlier phases made. Every run begins with the
-/// first phase, so later ones find the made things here and never ask whether they are there.
+/// The state shared by the phases of one installation: paths, settings and the results of earlier phases. Every run starts with the first
+/// phase, so later phases can rely on those results.
 /// </summary>
 public sealed class Installation(BootstrapRecord record, Journal journal, NodePaths paths, IHost host, ICri cri, TimeProvider time)
     : IDisposable
@@ -39,13 +39,13 @@ public sealed class Installation(BootstrapRecord record, Journal journal, NodePa
 
     public TimeProvider Time { get; } = time;
 
-    /// <summary>Authorities of the user's own, for the signers that are made.</summary>
+    /// <summary>The CAs that the user provided, used when the signers are created.</summary>
     public AuthorityImport Provided { get; init; } = AuthorityImport.None;
 
     /// <summary>Credentials for registries that the user gave; null when there are none.</summary>
     public CredentialsFile? RegistryCredentials { get; init; }
 
-    /// <summary>What components get from Secrets and ConfigMaps, which no API serves yet.</summary>
+    /// <summary>The components' files from Secrets and ConfigMaps, which no API serves yet.</summary>
     public IReadOnlyList<RevisionFile> SourcedFiles { get; init; } = [];
 
     public ControlPlaneSpec Spec => Record.ControlPlane.Spec;
@@ -59,7 +59,7 @@ public sealed class Installation(BootstrapRecord record, Journal journal, NodePa
 
     public Polling Polling => new(Time);
 
-    /// <summary>Why images could not be pulled, by their names. Set by the kubelet phase.</summary>
+    /// <summary>Pull errors by image name. Set by the kubelet phase.</summary>
     internal IReadOnlyDictionary<string, string> PullFailures { get; set; } = new Dictionary<string, string>();
 
     public StaticPodState Pods => new(Cri, Paths, Record.NodeName) { PullFailures = PullFailures };
@@ -87,17 +87,17 @@ public sealed class Installation(BootstrapRecord record, Journal journal, NodePa
         set => _revision = value;
     }
 
-    /// <summary>The API as the cluster's administrator. Made by the api-server phase.</summary>
+    /// <summary>An API client with administrator rights. Set by the api-server phase.</summary>
     public IKubernetesClient Api
     {
         get => _api ?? throw NotYet("api-server");
         set => _api = value;
     }
 
-    /// <summary>True once the temporary etcd has been taken out: this node's own etcd is the cluster's.</summary>
+    /// <summary>True once the temporary etcd has been removed and this node's own etcd serves the cluster.</summary>
     public bool IsHandedOver => HandOver.IsBehind(Paths, Journal);
 
-    /// <param name="pods">The beginnings of the names of the pods whose logs a failed wait quotes.</param>
+    /// <param name="pods">Name prefixes of the pods whose logs are quoted when the wait fails.</param>
     public NodeWait Wait(params string[] pods) => new(new NodeServices(Time, Host, Paths), Cri, Polling, pods);
 
     public void Dispose() => (_api as IDisposable)?.Dispose();

@@ -3,7 +3,7 @@ using Cpctl.Api.Kubernetes;
 
 namespace Cpctl.Bootstrap.Install;
 
-/// <summary>Reads that several phases do while they wait: an API that is just changing hands is no error.</summary>
+/// <summary>API reads for phases that poll. They tolerate errors, because the API may be down briefly during the hand-over.</summary>
 internal static class InstallationApi
 {
     /// <summary>This node's ControlPlaneNode; null when it does not exist or nothing answers right now.</summary>

@@ -6,12 +6,12 @@ using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Cpctl.Bootstrap.Install;
 
-/// <summary>This node's API server, asked as the cluster's administrator: through the redirect, whichever slot it leads to.</summary>
+/// <summary>Administrator access to this node's API server through the port redirect, whichever slot is active.</summary>
 public static class LocalApi
 {
     public static Uri Url { get; } = new($"https://127.0.0.1:{ComponentPorts.ApiServer}");
 
-    /// <summary>How long one look at /readyz may take: a server that is only starting may accept and then say nothing.</summary>
+    /// <summary>The timeout of one /readyz request. A starting server may accept the connection and then not respond.</summary>
     private static readonly TimeSpan LookLimit = TimeSpan.FromSeconds(2);
 
     public static KubernetesClient Connect(NodePaths paths, TimeProvider time) =>

@@ -15,14 +15,13 @@ internal static class ManifestFiles
     /// <summary>The API server's limit for all data of a ConfigMap.</summary>
     private const int MaxBytes = 1024 * 1024;
 
-    /// <summary>Set names are values of a label.</summary>
+    /// <summary>The limit of a label value, because a set's name is used as one.</summary>
     private const int LongestName = 63;
 
     private const string Prefix = "manifests-";
 
-    /// <exception cref="CpctlException">
-    /// Bad input (2): a file is missing, too large or contains no manifests; all that is wrong at once.
-    /// </exception>
+    /// <exception cref="CpctlException">Bad input (2): a file is missing, too large or contains no manifests. Lists all problems at
+    /// once.</exception>
     public static async Task<IReadOnlyList<ConfigMap>> ReadAsync(IReadOnlyList<string> files, CancellationToken cancellationToken)
     {
         var maps = new List<ConfigMap>();
@@ -48,8 +47,8 @@ internal static class ManifestFiles
         return problems.Count == 0 ? maps : throw Bad(problems);
     }
 
-    /// <summary>The configuration with the files' sets behind its own.</summary>
-    /// <exception cref="CpctlException">Bad input (2): it has a set of the same name.</exception>
+    /// <summary>Appends one manifest set per file to the configuration's spec.manifests.</summary>
+    /// <exception cref="CpctlException">Bad input (2): the configuration already has a set of the same name.</exception>
     public static ControlPlane AddTo(ControlPlane controlPlane, IReadOnlyList<ConfigMap> maps)
     {
         ManifestsReference[] sets = [.. maps.Select(SetOf)];

@@ -17,7 +17,7 @@ using Microsoft.Extensions.Logging;
 
 namespace Cpctl.Cli.Agent;
 
-/// <summary><c>cpctl agent</c>: one on every node.</summary>
+/// <summary><c>cpctl agent</c>: the process that runs on every node.</summary>
 internal static class AgentProcess
 {
     public static async Task<int> RunAsync(CliServices services, CancellationToken cancellationToken)
@@ -43,7 +43,7 @@ internal static class AgentProcess
         }
         catch (OperationCanceledException) when (cancellationToken.IsCancellationRequested)
         {
-            // The kubelet stops the pod: nothing is wrong, and nothing is left half-done that the journal would not know.
+            // The kubelet is stopping the pod, which is no error. The journal records any unfinished work.
         }
 
         return (int)ExitCode.Done;
@@ -51,7 +51,7 @@ internal static class AgentProcess
         IEnumerable<IController> OwnNode(AgentDutyContext context) =>
             context.Node.Role == NodeRole.ControlPlane ? [KeepingOf(context.Client, context.Node, members, services, loggers)] : [];
 
-        // Outside a pod there is only the host.
+        // Outside a pod, every directory of the host is reachable.
         bool Reaches(string directory) => podName is null || HostMounts.Reach(directory);
     }
 

@@ -3,9 +3,7 @@ using Microsoft.Extensions.Logging;
 
 namespace Cpctl.Cli.Agent;
 
-/// <summary>
-/// Writes one line an event, as container logs want it: time, level, category, event id, message; an exception follows on lines of its own.
-/// </summary>
+/// <summary>Writes one line per log event: time, level, category, event id and message. An exception follows on separate lines.</summary>
 internal sealed class LineLogger(string category, TextWriter output, TimeProvider time, LogLevel minimum) : ILogger
 {
     public IDisposable? BeginScope<TState>(TState state)

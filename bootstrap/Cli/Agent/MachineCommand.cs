@@ -4,7 +4,7 @@ using Cpctl.StaticPods.Machines.Service;
 
 namespace Cpctl.Cli.Agent;
 
-/// <summary>What systemd runs on the host for the node's agent.</summary>
+/// <summary><c>cpctl machine</c>: hidden commands that systemd runs on the host on behalf of the node's agent.</summary>
 internal static class MachineCommand
 {
     public static Command Create(CliServices services)
@@ -28,7 +28,7 @@ internal static class MachineCommand
         }
         catch (OperationCanceledException) when (cancellationToken.IsCancellationRequested)
         {
-            // systemd stops the unit, which has not failed.
+            // systemd is stopping the unit, which is no failure.
         }
     }
 

@@ -8,12 +8,10 @@ using Microsoft.Extensions.Logging;
 
 namespace Cpctl.Cli.Agent;
 
-/// <summary>A process's /healthz, /metrics and /standing on loopback.</summary>
-/// <param name="port">Where to listen on 127.0.0.1.</param>
-/// <param name="metrics">Prometheus text, made when asked.</param>
-/// <param name="standing">JSON for /standing, made when asked.</param>
-/// <param name="time">Limits slow clients.</param>
-/// <param name="loggers">For requests that fail.</param>
+/// <summary>Serves the process's /healthz, /metrics and /standing (its state as JSON) on the loopback address.</summary>
+/// <param name="port">The port on 127.0.0.1.</param>
+/// <param name="metrics">Produces the Prometheus text for each request.</param>
+/// <param name="standing">Produces the JSON of /standing for each request.</param>
 internal sealed class ProcessHealth(int port, Func<string> metrics, Func<byte[]> standing, TimeProvider time, ILoggerFactory loggers)
     : IController
 {

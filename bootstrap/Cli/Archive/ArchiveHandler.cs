@@ -8,7 +8,7 @@ using Cpctl.Etcd.Launch;
 
 namespace Cpctl.Cli.Archive;
 
-/// <summary><c>cpctl archive list</c> and <c>prune</c>: what was put aside on this node.</summary>
+/// <summary><c>cpctl archive list</c> and <c>prune</c>: list and remove the files that cpctl has archived on this node.</summary>
 internal sealed class ArchiveHandler(CliServices services)
 {
     private readonly ArchiveContents _contents = new(services.Paths);
@@ -40,8 +40,8 @@ internal sealed class ArchiveHandler(CliServices services)
         return (int)ExitCode.Done;
     }
 
-    /// <param name="rule">What stays.</param>
-    /// <param name="dryRun">Only says what would go.</param>
+    /// <param name="rule">Selects the entries to keep.</param>
+    /// <param name="dryRun">Only prints the entries that would be removed.</param>
     public int Prune(ArchiveRule rule, bool dryRun)
     {
         var entries = Entries("prune");

@@ -7,10 +7,10 @@ using Cpctl.Recovery.Destinations;
 
 namespace Cpctl.Cli.Backup;
 
-/// <summary><c>cpctl backup list</c>: what the cluster knows, or what is at a place.</summary>
+/// <summary><c>cpctl backup list</c>: lists the cluster's EtcdBackup objects, or the bundles in a directory or bucket.</summary>
 internal sealed class BackupListHandler(CliServices services)
 {
-    /// <summary>By the EtcdBackups, newest last, as they came.</summary>
+    /// <summary>Lists the EtcdBackup objects in order of creation, newest last.</summary>
     public async Task<int> ObjectsAsync(string? kubeconfig, OutputFormat format, CancellationToken cancellationToken)
     {
         using var client = ClusterConnection.Open(services, kubeconfig);
@@ -19,7 +19,7 @@ internal sealed class BackupListHandler(CliServices services)
         return (int)ExitCode.Done;
     }
 
-    /// <summary>By the records beside the bundles, newest first; needs neither key nor cluster.</summary>
+    /// <summary>Lists bundles from the records stored beside them, newest first. Needs neither a key nor a cluster.</summary>
     public async Task<int> PlaceAsync(string place, OutputFormat format, CancellationToken cancellationToken)
     {
         using var store = await new BundlePlaces(services.Backups).OpenAsync(place, cancellationToken);

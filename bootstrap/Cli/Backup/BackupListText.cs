@@ -7,7 +7,7 @@ using Cpctl.Recovery.Destinations;
 
 namespace Cpctl.Cli.Backup;
 
-/// <summary>Lists of backups, for people and for programs.</summary>
+/// <summary>Formats lists of backups as a table, JSON or YAML.</summary>
 internal static class BackupListText
 {
     public static void Write(TerminalWriter output, OutputFormat format, IEnumerable<EtcdBackup> backups)

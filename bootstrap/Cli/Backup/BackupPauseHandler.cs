@@ -28,7 +28,7 @@ internal sealed class BackupPauseHandler(IKubernetesClient api, CliConsole conso
             return (int)ExitCode.Done;
         }
 
-        // Which place it is matters most when another cluster writes there too.
+        // Show the destination, because another cluster may be writing there too.
         var place = backup.Destination.S3 is { } s3 ? $"s3://{s3.Bucket}/{s3.Prefix}" : backup.Destination.Directory;
         if (dryRun)
         {

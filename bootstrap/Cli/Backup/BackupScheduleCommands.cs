@@ -3,7 +3,7 @@ using Cpctl.Api.Kubernetes;
 
 namespace Cpctl.Cli.Backup;
 
-/// <summary>Those of <c>cpctl backup</c> that are about the schedule.</summary>
+/// <summary>The subcommands of <c>cpctl backup</c> that pause and resume the schedule.</summary>
 internal static class BackupScheduleCommands
 {
     public static Command CreatePause(CliServices services) =>

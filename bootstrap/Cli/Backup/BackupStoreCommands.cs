@@ -3,7 +3,7 @@ using Cpctl.Api.Contract.Resources;
 
 namespace Cpctl.Cli.Backup;
 
-/// <summary>Those of <c>cpctl backup</c> that are about bundles that were made by schedule or by request.</summary>
+/// <summary>The subcommands of <c>cpctl backup</c> that list, prune and copy stored bundles.</summary>
 internal static class BackupStoreCommands
 {
     public static DetailedCommand CreateList(CliServices services)

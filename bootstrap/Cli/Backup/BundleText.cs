@@ -5,7 +5,7 @@ using Cpctl.Recovery.Bundles;
 
 namespace Cpctl.Cli.Backup;
 
-/// <summary>What a bundle's manifest says.</summary>
+/// <summary>Formats the manifest of a backup bundle as text or JSON.</summary>
 internal static class BundleText
 {
     public static JsonObject About(BundleReport report)

@@ -7,9 +7,7 @@ namespace Cpctl.Cli.Backup;
 internal sealed class CopyHandler(CliServices services)
 {
     /// <param name="file">A bundle with its record beside it.</param>
-    /// <param name="place">Where the copy goes.</param>
-    /// <param name="dryRun">Only says what would be done.</param>
-    /// <param name="cancellationToken">Ends it.</param>
+    /// <param name="place">The destination directory or bucket.</param>
     public async Task<int> RunAsync(string file, string place, bool dryRun, CancellationToken cancellationToken)
     {
         var (name, location) = await new BundleCopy(services.Backups).RunAsync(file, place, dryRun, cancellationToken);

@@ -6,7 +6,7 @@ namespace Cpctl.Cli.Backup;
 /// <summary><c>cpctl backup create</c>.</summary>
 internal sealed class CreateHandler(CliServices services)
 {
-    /// <param name="output">Null for a name of its own in the current directory.</param>
+    /// <param name="output">The bundle's path; null generates a name in the current directory.</param>
     public async Task<int> RunAsync(
         string? output,
         IReadOnlyList<string> recipients,

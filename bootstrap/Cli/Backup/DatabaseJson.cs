@@ -4,10 +4,10 @@ using Cpctl.Etcd.Database;
 
 namespace Cpctl.Cli.Backup;
 
-/// <summary>What stands in a database, for programs.</summary>
+/// <summary>Formats the report on an etcd database as JSON.</summary>
 internal static class DatabaseJson
 {
-    /// <param name="about">What is known about the file from elsewhere; its fields come first.</param>
+    /// <param name="about">Facts about the file that do not come from the database; these fields come first.</param>
     public static JsonObject Of(JsonObject about, SnapshotReport report)
     {
         var database = report.Database;

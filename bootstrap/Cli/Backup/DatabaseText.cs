@@ -6,12 +6,12 @@ using Cpctl.Etcd.Database;
 
 namespace Cpctl.Cli.Backup;
 
-/// <summary>What stands in a database, for people.</summary>
+/// <summary>Formats the report on an etcd database as text.</summary>
 internal static class DatabaseText
 {
     private const int Shown = 15;
 
-    /// <param name="about">What is known about the file from elsewhere.</param>
+    /// <param name="about">Facts about the file that do not come from the database.</param>
     public static void Write(TerminalWriter output, JsonObject about, SnapshotReport report)
     {
         var database = report.Database;

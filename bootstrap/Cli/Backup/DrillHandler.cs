@@ -6,7 +6,7 @@ namespace Cpctl.Cli.Backup;
 /// <summary><c>cpctl backup verify --drill</c>.</summary>
 internal sealed class DrillHandler(CliServices services)
 {
-    /// <returns>0: the bundle gives the same cluster again.</returns>
+    /// <returns>0 when restoring the bundle reproduces the cluster.</returns>
     public async Task<int> RunAsync(string backup, IReadOnlyList<string> identities, CancellationToken cancellationToken)
     {
         var drill = new RequestedDrill(services.Backups, services.Console.Out, services.Console.Error);

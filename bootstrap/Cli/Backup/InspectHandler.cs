@@ -4,11 +4,11 @@ using Cpctl.Recovery.Inspection;
 
 namespace Cpctl.Cli.Backup;
 
-/// <summary><c>cpctl etcd inspect</c>, <c>cpctl backup inspect</c> and <c>verify</c>: files, without any cluster.</summary>
+/// <summary><c>cpctl etcd inspect</c>, <c>cpctl backup inspect</c> and <c>verify</c>: examine files without a running cluster.</summary>
 internal sealed class InspectHandler(CliServices services)
 {
-    /// <param name="directory">etcd's --data-dir, of a member that does not run.</param>
-    /// <returns>1 when it is damaged.</returns>
+    /// <param name="directory">The --data-dir of a stopped etcd member.</param>
+    /// <returns>1 when the data directory is damaged.</returns>
     public async Task<int> DataDirectoryAsync(string directory, OutputFormat format, CancellationToken cancellationToken)
     {
         var found = await InspectedDataDirectory.ReadAsync(directory, cancellationToken);
@@ -20,7 +20,7 @@ internal sealed class InspectHandler(CliServices services)
     }
 
     /// <param name="identities">Key files, any of which may open a bundle.</param>
-    /// <returns>1 when it is damaged, or can't be opened.</returns>
+    /// <returns>1 when the backup is damaged or can't be opened.</returns>
     public async Task<int> BackupAsync(
         string backup,
         IReadOnlyList<string> identities,
@@ -36,7 +36,7 @@ internal sealed class InspectHandler(CliServices services)
         return Exit(found.IsGood);
     }
 
-    /// <returns>1 when it is damaged, or can't be opened.</returns>
+    /// <returns>1 when the backup is damaged or can't be opened.</returns>
     public async Task<int> VerifyAsync(string backup, IReadOnlyList<string> identities, CancellationToken cancellationToken)
     {
         var found = await InspectedBackup.ReadAsync(services.Backups, backup, identities, cancellationToken);

@@ -7,7 +7,7 @@ using Cpctl.Recovery.Inspection;
 
 namespace Cpctl.Cli.Backup;
 
-/// <summary>What was found in a backup or a data directory, for people and for programs.</summary>
+/// <summary>Formats the result of inspecting a backup or a data directory as text or JSON.</summary>
 internal static class InspectionText
 {
     public static void Write(TerminalWriter output, InspectedDataDirectory found) =>
@@ -32,7 +32,7 @@ internal static class InspectionText
         return found.Snapshot is null ? about : DatabaseJson.Of(about, found.Snapshot);
     }
 
-    /// <summary>Only whether it is good, and why not.</summary>
+    /// <summary>Prints whether the backup is good, and its problems if it is not.</summary>
     public static void WriteVerdict(TerminalWriter output, string backup, InspectedBackup found)
     {
         var database = found.Snapshot?.Database;

@@ -10,11 +10,10 @@ internal sealed class KeygenHandler(CliServices services)
 {
     public const string MayBeTheOnlyKey = "the file exists and may be the only key to existing backups";
 
-    /// <param name="file">Where the key goes, 0600; must not be there.</param>
-    /// <returns>0. The recipient is on stdout, alone.</returns>
-    /// <exception cref="CpctlException">
-    /// Refused (3): there is something; another key would make backups to the old one worthless.
-    /// </exception>
+    /// <param name="file">The key file to create, with mode 0600. It must not exist.</param>
+    /// <returns>0. Standard output holds only the recipient (the public key).</returns>
+    /// <exception cref="CpctlException">Refused (3): the file exists. Replacing a key would make the backups encrypted to it
+    /// unreadable.</exception>
     public async Task<int> RunAsync(string file)
     {
         NewFile.RequireAbsent(file, MayBeTheOnlyKey, "Choose another name, or move the file first.");

@@ -7,10 +7,8 @@ namespace Cpctl.Cli.Backup;
 /// <summary><c>cpctl backup prune</c>.</summary>
 internal sealed class PruneHandler(CliServices services)
 {
-    /// <param name="place">Null for the one that spec.backup names; a directory of it is this node's.</param>
-    /// <param name="rules">Null for those of spec.backup.</param>
-    /// <param name="dryRun">Only says what would go.</param>
-    /// <param name="cancellationToken">Ends it.</param>
+    /// <param name="place">Null for the destination in spec.backup; a directory there is taken to be on this node.</param>
+    /// <param name="rules">Null for the retention rules in spec.backup.</param>
     public async Task<int> RunAsync(string? place, BackupRetention? rules, bool dryRun, CancellationToken cancellationToken)
     {
         var pruning = new BundlePruning(services.Backups, (name, outcome) => ReportAsync(name, outcome, dryRun));

@@ -4,7 +4,7 @@ using Cpctl.Cli.Terminal;
 
 namespace Cpctl.Cli.Bootstrap;
 
-/// <summary>What <c>cpctl bootstrap --dry-run</c> says when nothing is in the way.</summary>
+/// <summary>The output of <c>cpctl bootstrap --dry-run</c> when preflight passes.</summary>
 internal static class DryRunText
 {
     public static async Task WriteAsync(TerminalWriter output, BootstrapRequest.Resolved request)

@@ -7,9 +7,8 @@ namespace Cpctl.Cli.Certs;
 internal sealed class BreakGlassHandler(CliServices services)
 {
     /// <param name="file">Where to write the kubeconfig; null or - for standard output.</param>
-    /// <param name="validFor">As Kubernetes writes durations.</param>
-    /// <param name="server">Of the kubeconfig; null for the cluster's endpoint.</param>
-    /// <param name="cancellationToken">Ends the work.</param>
+    /// <param name="validFor">A duration in Kubernetes' format, such as 1h30m.</param>
+    /// <param name="server">The server URL to put in the kubeconfig; null for the cluster's endpoint.</param>
     public async Task<int> RunAsync(string? file, string validFor, string? server, CancellationToken cancellationToken)
     {
         await services.Console.Error.WriteLineAsync(

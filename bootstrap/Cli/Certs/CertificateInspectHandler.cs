@@ -9,12 +9,11 @@ using Cpctl.Pki.Inspection;
 
 namespace Cpctl.Cli.Certs;
 
-/// <summary><c>cpctl certs inspect</c>: what files are and what is wrong with them; asks nobody.</summary>
+/// <summary><c>cpctl certs inspect</c>: describes certificate files and their defects, without contacting any server.</summary>
 internal sealed class CertificateInspectHandler(CliServices services)
 {
     /// <param name="files">PEM files and kubeconfigs.</param>
-    /// <param name="authority">PEM of who should have signed; null for anybody.</param>
-    /// <param name="format">How to write the result.</param>
+    /// <param name="authority">A PEM file with the CA that must have signed the certificates; null accepts any issuer.</param>
     /// <returns>1 when something is wrong with a file.</returns>
     public int Run(IReadOnlyList<string> files, string? authority, OutputFormat format)
     {

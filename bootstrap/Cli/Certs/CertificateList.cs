@@ -9,10 +9,10 @@ internal sealed record CertificateList
 {
     public required StatusSource Source { get; init; }
 
-    /// <summary>By node, leaves before authorities, as the agents report them.</summary>
+    /// <summary>Ordered by node. Within a node the agent's order is kept: leaf certificates before CAs.</summary>
     public required IReadOnlyList<CertificateRow> Items { get; init; }
 
-    /// <summary>Nodes that have reported no certificate: they have just joined, or their agents are older.</summary>
+    /// <summary>Nodes that have reported no certificates, because they have just joined or run an older agent.</summary>
     public required IReadOnlyList<string> Silent { get; init; }
 
     public bool NeedsAttention => Items.Any(item => item.State is not (CertificateState.Valid or CertificateState.Due));

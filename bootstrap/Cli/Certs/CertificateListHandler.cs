@@ -7,10 +7,12 @@ using Cpctl.StaticPods.Status;
 
 namespace Cpctl.Cli.Certs;
 
-/// <summary><c>cpctl certs list</c>: what every agent reports, or this node's agent when the API does not answer.</summary>
+/// <summary>
+/// <c>cpctl certs list</c>: lists the certificates that the agents report. If the API does not answer, lists only this node's.
+/// </summary>
 internal sealed class CertificateListHandler(CliServices services, string? kubeconfig)
 {
-    /// <param name="node">Null for all.</param>
+    /// <param name="node">Null for all nodes.</param>
     /// <returns>1 when a certificate needs attention.</returns>
     public async Task<int> RunAsync(string? node, OutputFormat format, CancellationToken cancellationToken)
     {

@@ -12,14 +12,12 @@ using Cpctl.StaticPods.Rollouts;
 
 namespace Cpctl.Cli.Certs;
 
-/// <summary><c>cpctl certs rotate</c>: asks the operator for a rotation and shows how it goes.</summary>
+/// <summary><c>cpctl certs rotate</c>: requests a rotation from the operator and shows its progress.</summary>
 internal sealed class CertificateRotateHandler(CliServices services, string? kubeconfig)
 {
-    /// <param name="name">What to rotate.</param>
-    /// <param name="authorities">Directory with the authority to rotate to; null lets the operator make one.</param>
-    /// <param name="dryRun">Only says what would be done.</param>
-    /// <param name="wait">Until it is done.</param>
-    /// <param name="format">How to write the result.</param>
+    /// <param name="name">The CA or key to rotate.</param>
+    /// <param name="authorities">A directory with the new CA; null lets the operator generate one.</param>
+    /// <param name="wait">Waits until the rotation is complete.</param>
     public async Task<int> RunAsync(
         string name,
         string? authorities,

@@ -12,7 +12,7 @@ internal sealed record CertificateRow
 
     public required CertificateState State { get; init; }
 
-    /// <summary>Negative when it has expired.</summary>
+    /// <summary>Negative when the certificate has expired.</summary>
     public required long SecondsLeft { get; init; }
 
     public required DateTimeOffset NotAfter { get; init; }
@@ -33,7 +33,7 @@ internal sealed record CertificateRow
 
     public string? Fingerprint { get; init; }
 
-    /// <summary>For a server's: whether clients are shown this one; null when that is not known.</summary>
+    /// <summary>For a serving certificate: whether the server presents it to clients. Null when that is unknown.</summary>
     public bool? Served { get; init; }
 
     public static CertificateRow Of(string node, CertificateStatus certificate, DateTimeOffset now) =>

@@ -4,10 +4,10 @@ using Cpctl.StaticPods.Status;
 
 namespace Cpctl.Cli.Certs;
 
-/// <summary>A list of certificates for people.</summary>
+/// <summary>Prints a list of certificates as a table.</summary>
 internal static class CertificateTable
 {
-    /// <summary>An API server's certificate has a dozen names; <c>-o json</c> has them all.</summary>
+    /// <summary>How many subject alternative names the table shows. An API server has a dozen; <c>-o json</c> lists all.</summary>
     private const int NamesShown = 2;
 
     public static void Write(TerminalWriter output, CertificateList list)

@@ -1,6 +1,6 @@
 namespace Cpctl.Cli.Certs;
 
-/// <summary>A time span in its two largest units: people plan in days, and watch in seconds.</summary>
+/// <summary>Formats a time span compactly: whole days from two days up, otherwise its two largest units.</summary>
 internal static class RemainingTime
 {
     public static string Text(TimeSpan left) =>

@@ -7,7 +7,7 @@ using Cpctl.Pki.Rotation;
 
 namespace Cpctl.Cli.Certs;
 
-/// <summary>Shows a rotation's steps as they come, until it is complete. It goes on without being watched.</summary>
+/// <summary>Polls a rotation and shows its steps until it is complete. The rotation continues if the command stops watching.</summary>
 internal sealed class RotationWatch(IKubernetesClient api, TimeProvider time)
 {
     private static readonly TimeSpan LookAgain = TimeSpan.FromMilliseconds(500);
@@ -15,8 +15,8 @@ internal sealed class RotationWatch(IKubernetesClient api, TimeProvider time)
     /// <summary>The steps that take time, as a list of phases.</summary>
     public static IReadOnlyList<string> Phases { get; } = [.. RotationSteps.All.Where(step => step != RotationSteps.Complete)];
 
-    /// <returns>The rotation when it is complete.</returns>
-    /// <exception cref="CpctlException">Refused (3): the operator can't use the authority that was brought.</exception>
+    /// <returns>The status of the completed rotation.</returns>
+    /// <exception cref="CpctlException">Refused (3): the operator can't use the CA that the user provided.</exception>
     public async Task<KeyRotationStatus> FollowAsync(string id, IPhaseProgress progress, CancellationToken cancellationToken)
     {
         var shown = -1;
@@ -47,7 +47,7 @@ internal sealed class RotationWatch(IKubernetesClient api, TimeProvider time)
         );
     }
 
-    /// <summary>A step may be over before it was seen: it is shown all the same.</summary>
+    /// <summary>Advances the display to the current step, including steps that began and ended between two polls.</summary>
     private static int Show(int shown, KeyRotationStatus rotation, IPhaseProgress progress)
     {
         var now = rotation.CompletedAt is not null ? Phases.Count : Phases.ToList().IndexOf(rotation.Step);
@@ -66,7 +66,7 @@ internal sealed class RotationWatch(IKubernetesClient api, TimeProvider time)
         return shown;
     }
 
-    /// <summary>An API server that is just being replaced is no reason to stop watching.</summary>
+    /// <summary>Returns null on temporary errors, so that watching continues while an API server is being replaced.</summary>
     private async Task<KeyRotationStatus?> TryReadAsync(string id, IPhaseProgress progress, CancellationToken cancellationToken)
     {
         try

@@ -1,8 +1,8 @@
 namespace Cpctl.Cli.Completion;
 
 /// <summary>
-/// Shell functions that ask the program itself what could come next (its hidden [suggest:POSITION] directive), so that they never fall
-/// behind the commands.
+/// Shell completion scripts. They get their suggestions from cpctl's hidden [suggest:POSITION] directive, so they always match the current
+/// commands.
 /// </summary>
 internal static class CompletionScripts
 {

@@ -8,7 +8,7 @@ using Cpctl.Cli.Terminal;
 
 namespace Cpctl.Cli.Config;
 
-/// <summary><c>cpctl config</c>: what bootstrap would make of a file.</summary>
+/// <summary><c>cpctl config</c>: validates or migrates a configuration file, or prints it as bootstrap would complete it.</summary>
 internal sealed class ConfigHandler(CliServices services)
 {
     public async Task<int> ValidateAsync(string file, CancellationToken cancellationToken)
@@ -25,7 +25,7 @@ internal sealed class ConfigHandler(CliServices services)
     public async Task<int> MigrateAsync(string file, CancellationToken cancellationToken)
     {
         var (text, objects) = await ConfigFile.MigrateAsync(file, cancellationToken);
-        // A file keeps what a terminal must not get, such as the carriage returns of its line ends.
+        // Redirected output bypasses the terminal filter, so that characters such as carriage returns are preserved.
         await (services.Console.OutIsTerminal ? services.Console.Out : services.Console.Out.Plain).WriteAsync(text);
         await services.Console.Error.WriteLineAsync(
             objects switch

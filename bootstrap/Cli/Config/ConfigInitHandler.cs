@@ -23,7 +23,7 @@ internal sealed class ConfigInitHandler(CliServices services)
         var recipient = identity.Recipient.ToString();
         var text = (await CompleteAsync(request, recipient, cancellationToken)).Render();
 
-        // The options or the patch may have other recipients, or no backups.
+        // No key is needed if the options or the patch set other recipients or disable backups.
         var key = text.Contains(recipient, StringComparison.Ordinal)
             ? request.KeyFile ?? Path.Combine(Path.GetDirectoryName(file) ?? "", "recovery.key")
             : null;
@@ -46,7 +46,7 @@ internal sealed class ConfigInitHandler(CliServices services)
         }
         catch (CpctlException) when (key is not null)
         {
-            // Nothing is encrypted to the key yet, and it would stand in the way of the next try.
+            // Nothing is encrypted to the key yet, and a leftover key file would block the next attempt.
             File.Delete(key);
             throw;
         }

@@ -9,7 +9,7 @@ using Cpctl.StaticPods.Upgrades.Facts;
 
 namespace Cpctl.Cli.Diff;
 
-/// <summary><c>cpctl diff</c>: reads a file and the cluster, and tells what the one would do to the other.</summary>
+/// <summary><c>cpctl diff</c>: shows what applying a configuration file would change in the cluster.</summary>
 internal sealed class DiffHandler(CliServices services, string? kubeconfig)
 {
     public async Task<int> RunAsync(string file, bool withFiles, OutputFormat format, CancellationToken cancellationToken)

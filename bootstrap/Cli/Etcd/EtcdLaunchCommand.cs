@@ -2,7 +2,7 @@ using System.CommandLine;
 
 namespace Cpctl.Cli.Etcd;
 
-/// <summary>Only here so that its name is taken: Program runs it before anything is parsed.</summary>
+/// <summary>A placeholder that reserves the name <c>etcd-launch</c>. Program runs that command before it parses the command line.</summary>
 internal static class EtcdLaunchCommand
 {
     public static Command Create() =>

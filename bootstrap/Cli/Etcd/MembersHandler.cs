@@ -6,7 +6,7 @@ using Cpctl.Etcd.Membership;
 
 namespace Cpctl.Cli.Etcd;
 
-/// <summary><c>cpctl etcd status</c>, <c>members</c> and <c>alarms</c>: they only ask.</summary>
+/// <summary>The read-only commands <c>cpctl etcd status</c>, <c>members</c> and <c>alarms</c>.</summary>
 internal sealed class MembersHandler(CliServices services)
 {
     /// <returns>1 when a member is unhealthy or an alarm is raised.</returns>

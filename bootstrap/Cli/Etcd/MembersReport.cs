@@ -7,7 +7,7 @@ using Cpctl.Etcd.Membership;
 
 namespace Cpctl.Cli.Etcd;
 
-/// <summary>A view of etcd for people and for programs.</summary>
+/// <summary>Formats etcd's members and alarms as tables or JSON.</summary>
 internal static class MembersReport
 {
     public static void WriteStatus(TerminalWriter output, ClusterView view)

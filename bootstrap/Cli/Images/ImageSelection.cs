@@ -1,7 +1,7 @@
 namespace Cpctl.Cli.Images;
 
-/// <summary>Whose images are meant.</summary>
-/// <param name="Config">The file of a configuration; null asks the cluster.</param>
-/// <param name="Kubeconfig">How to reach the cluster, when it is asked.</param>
-/// <param name="Further">Images that no configuration names.</param>
+/// <summary>Selects the configuration whose images a <c>cpctl images</c> command works on.</summary>
+/// <param name="Config">A configuration file; null uses the running cluster's configuration.</param>
+/// <param name="Kubeconfig">The kubeconfig for reading the running cluster's configuration.</param>
+/// <param name="Further">Additional images that the configuration does not name.</param>
 internal sealed record ImageSelection(string? Config, string? Kubeconfig, IReadOnlyList<string> Further);

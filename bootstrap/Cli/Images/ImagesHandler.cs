@@ -10,7 +10,7 @@ using Cpctl.Cli.Terminal;
 
 namespace Cpctl.Cli.Images;
 
-/// <summary><c>cpctl images</c>: which images a control-plane node needs, and how they get there.</summary>
+/// <summary><c>cpctl images</c>: lists, pulls, saves and loads the images that a control-plane node needs.</summary>
 internal sealed class ImagesHandler(CliServices services)
 {
     public async Task<int> ListAsync(ImageSelection selection, OutputFormat format, CancellationToken cancellationToken)
@@ -58,10 +58,9 @@ internal sealed class ImagesHandler(CliServices services)
         return (int)ExitCode.Done;
     }
 
-    /// <param name="program">The kubelet.</param>
+    /// <param name="program">The path of the kubelet binary.</param>
     /// <param name="image">The image's name; null for the default.</param>
-    /// <param name="file">The archive.</param>
-    /// <param name="cancellationToken">Ends the work.</param>
+    /// <param name="file">The image archive to write.</param>
     public async Task<int> BuildKubeletAsync(string program, string? image, string file, CancellationToken cancellationToken)
     {
         var (name, digest) = await KubeletImage.BuildAsync(program, image, file, cancellationToken);
@@ -69,7 +68,7 @@ internal sealed class ImagesHandler(CliServices services)
         return (int)ExitCode.Done;
     }
 
-    /// <summary>As bootstrap does. On a node they are its agent's.</summary>
+    /// <summary>Writes the runtime's registry configuration, as bootstrap does. On an installed node, the agent owns those files.</summary>
     private async Task PutRegistriesInPlaceAsync(string file, CancellationToken cancellationToken)
     {
         var registries = (await ConfigFile.ReadAsync(file, cancellationToken)).Spec.Registries;

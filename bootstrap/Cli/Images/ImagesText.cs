@@ -4,7 +4,7 @@ using Cpctl.Cli.Terminal;
 
 namespace Cpctl.Cli.Images;
 
-/// <summary>The images that a node needs, for people and for programs.</summary>
+/// <summary>Formats the images that a node needs as a table or JSON.</summary>
 internal static class ImagesText
 {
     private const string NotKnown = "not known";

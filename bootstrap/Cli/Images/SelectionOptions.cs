@@ -2,7 +2,7 @@ using System.CommandLine;
 
 namespace Cpctl.Cli.Images;
 
-/// <summary>The options that say whose images are meant, the same on every command that asks.</summary>
+/// <summary>The options that select images, shared by the <c>cpctl images</c> subcommands.</summary>
 internal sealed class SelectionOptions
 {
     private readonly Option<string?> _config = new("--config", "-c")

@@ -4,17 +4,16 @@ using Cpctl.Cli.Terminal;
 namespace Cpctl.Cli.Join;
 
 /// <summary>
-/// The join token from where the user has it. On a command line everybody on the machine can read it, and shells remember it.
+/// Reads the join token from the command line, a file or standard input. The last two keep it out of the process list and the shell
+/// history.
 /// </summary>
 internal static class JoinToken
 {
-    /// <summary>Far more than a token has.</summary>
+    /// <summary>The read limit, far above the length of any token.</summary>
     private const int MaxChars = 4096;
 
-    /// <param name="token">As given on the command line; null when it was not.</param>
-    /// <param name="file">The file it is in, "-" for standard input; null when none was named.</param>
-    /// <param name="console">For standard input.</param>
-    /// <param name="cancellationToken">Ends the wait for it.</param>
+    /// <param name="token">The value of --token; null when the option is absent.</param>
+    /// <param name="file">The value of --token-file ("-" for standard input); null when the option is absent.</param>
     /// <returns>The token without white space around it; its form is not checked.</returns>
     /// <exception cref="CpctlException">Bad input (2): none or both given, or the file can't be read or holds no single line.</exception>
     public static async Task<string> ReadAsync(string? token, string? file, CliConsole console, CancellationToken cancellationToken)

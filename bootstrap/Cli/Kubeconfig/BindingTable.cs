@@ -3,7 +3,7 @@ using Cpctl.Pki.Users;
 
 namespace Cpctl.Cli.Kubeconfig;
 
-/// <summary>Bindings, with what of the user each of them names.</summary>
+/// <summary>Prints a user's role bindings, each with the subject (user or group) through which it applies.</summary>
 internal static class BindingTable
 {
     public static void Write(TerminalWriter output, IReadOnlyList<UserBinding> bindings)

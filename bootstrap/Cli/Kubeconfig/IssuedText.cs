@@ -5,10 +5,10 @@ using Cpctl.Pki.Users;
 
 namespace Cpctl.Cli.Kubeconfig;
 
-/// <summary>What <c>cpctl kubeconfig user</c> says beside the kubeconfig: how long it is valid, and what its user may do.</summary>
+/// <summary>The notes that <c>cpctl kubeconfig user</c> prints: how long the kubeconfig is valid, and which roles its user has.</summary>
 internal static class IssuedText
 {
-    /// <summary>A signer rounds, and dates a certificate back.</summary>
+    /// <summary>The lifetime may differ from the request by this much, because signers round it and backdate certificates.</summary>
     private static readonly TimeSpan Tolerance = TimeSpan.FromMinutes(10);
 
     public static void Write(TerminalWriter output, UserRequest user, UserKubeconfig issued)

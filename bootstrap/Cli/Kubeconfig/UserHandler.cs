@@ -9,16 +9,12 @@ using Cpctl.Pki.Users;
 namespace Cpctl.Cli.Kubeconfig;
 
 /// <summary><c>cpctl kubeconfig user</c>.</summary>
-/// <param name="api">The cluster.</param>
-/// <param name="own">How the caller reaches it.</param>
-/// <param name="console">For the kubeconfig, and what is said about it.</param>
-/// <param name="time">Clock.</param>
+/// <param name="own">The caller's own server address and credentials.</param>
 internal sealed class UserHandler(IKubernetesClient api, ClusterAccess own, CliConsole console, TimeProvider time)
 {
-    /// <param name="user">Whom for.</param>
-    /// <param name="server">Of the kubeconfig; null for the caller's.</param>
-    /// <param name="file">Where to write it; null or - for standard output.</param>
-    /// <param name="cancellationToken">Ends the work.</param>
+    /// <param name="user">The user to issue the kubeconfig for.</param>
+    /// <param name="server">The server URL to put in the kubeconfig; null for the one that the caller uses.</param>
+    /// <param name="file">Where to write the kubeconfig; null or - for standard output.</param>
     public async Task<int> RunAsync(UserRequest user, string? server, string? file, CancellationToken cancellationToken)
     {
         KubeconfigTarget.Check(file, server);

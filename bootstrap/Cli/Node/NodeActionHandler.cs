@@ -20,7 +20,7 @@ internal sealed class NodeActionHandler(CliServices services, string? kubeconfig
         return (int)await Removal(api).ReplaceAsync(old, next, dryRun, wait, cancellationToken);
     }
 
-    /// <param name="component">Null for all of them.</param>
+    /// <param name="component">Null restarts all components.</param>
     public async Task<int> RestartAsync(string name, string? component, CancellationToken cancellationToken)
     {
         using var api = ClusterConnection.Open(services, kubeconfig);

@@ -5,7 +5,7 @@ using Cpctl.StaticPods.NodePools;
 
 namespace Cpctl.Cli.Node;
 
-/// <summary>A node's settings and where each comes from, for people and for programs.</summary>
+/// <summary>Formats a node's settings, and the source of each, as text or JSON.</summary>
 internal static class NodeDescriptionText
 {
     public static void Write(TerminalWriter output, NodeDescription description)

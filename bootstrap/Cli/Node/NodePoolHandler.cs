@@ -4,13 +4,10 @@ using Cpctl.StaticPods.NodePools;
 
 namespace Cpctl.Cli.Node;
 
-/// <summary><c>cpctl node pool</c> and <c>describe</c>: to which pool a node belongs, and what it has from it.</summary>
+/// <summary><c>cpctl node pool</c> and <c>describe</c>: assign a node to a NodePool, and show its effective settings.</summary>
 internal sealed class NodePoolHandler(CliServices services, string? kubeconfig)
 {
-    /// <param name="name">The node.</param>
-    /// <param name="pool">Null takes it out of its pool.</param>
-    /// <param name="dryRun">Only check.</param>
-    /// <param name="cancellationToken">Ends the request.</param>
+    /// <param name="pool">Null removes the node from its pool.</param>
     public async Task<int> AssignAsync(string name, string? pool, bool dryRun, CancellationToken cancellationToken)
     {
         using var api = ClusterConnection.Open(services, kubeconfig);

@@ -2,14 +2,14 @@ using Cpctl.Api.Node;
 
 namespace Cpctl.Cli.Operator;
 
-/// <summary>Ends the operator when its node has become another (its address has changed): the kubelet starts it anew as that.</summary>
+/// <summary>
+/// Stops the operator when the node's identity changes, for example its address. The kubelet restarts it with the new identity.
+/// </summary>
 internal static class IdentityWatch
 {
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(5);
 
-    /// <summary>
-    /// Runs <paramref name="work"/> until it ends, or until node.json no longer says what <paramref name="identity"/> does.
-    /// </summary>
+    /// <summary>Runs <paramref name="work"/> until it ends or node.json no longer matches <paramref name="identity"/>.</summary>
     public static async Task RunAsync(
         Func<CancellationToken, Task> work,
         NodeIdentity identity,
@@ -31,7 +31,7 @@ internal static class IdentityWatch
             await Task.Delay(Interval, time, cancellationToken);
     }
 
-    /// <summary>Null while the file says nothing.</summary>
+    /// <summary>Null while node.json is missing or unreadable.</summary>
     private static NodeIdentity? Current(NodePaths paths)
     {
         try

@@ -20,7 +20,7 @@ using Microsoft.Extensions.Logging;
 
 namespace Cpctl.Cli.Operator;
 
-/// <summary>What a leading operator runs. Controllers live with their features; this only puts them together.</summary>
+/// <summary>Composes the controllers that the leading operator runs. The controllers themselves live with their features.</summary>
 internal sealed class LeaderControllers : IDisposable
 {
     private readonly NodeIdentityController _identities;
@@ -46,7 +46,7 @@ internal sealed class LeaderControllers : IDisposable
             new ClusterOfNode(paths, identity).AdministrateAsync(OperatorAccess.Of(paths, identity), user, work, time, loggers);
         _identities = new NodeIdentityController(client, Signers, identity.Endpoint, time, loggers.CreateLogger<NodeIdentityController>());
 
-        // Bootstrap writes the image into the ControlPlane object; facts name none beside it.
+        // The image stays empty here, because bootstrap writes it into the ControlPlane object.
         var facts = new ClusterFacts(identity.ClusterId, identity.Endpoint, CpctlImage: "");
         var recorder = new EventRecorder(client, ComponentNames.Operator, identity.Name, time, loggers.CreateLogger<EventRecorder>());
         _controlPlane = new ClusterControllers(

@@ -25,7 +25,8 @@ internal sealed class Leadership(
 ) : IController
 {
     /// <summary>
-    /// A new cluster's API appears at some moment: everybody waits for the first operator, so it looks often, but not for ever.
+    /// The initial interval of polling for the ControlPlane object. It is short because bootstrap waits for the first operator; polling
+    /// slows down after two minutes.
     /// </summary>
     private static readonly TimeSpan FirstInterval = TimeSpan.FromMilliseconds(200);
     private static readonly TimeSpan LaterInterval = TimeSpan.FromSeconds(2);
@@ -39,11 +40,12 @@ internal sealed class Leadership(
         var own = new OwnSigners(services.Paths);
         var caches = new ClusterCaches(client, new NodeClocks(services.Time), own.Current, services.Time, loggers);
 
-        // Made once, run whenever this operator leads: they listen to the caches all the time, and a second set would listen twice.
+        // Create the controllers once and reuse them in every term: they stay subscribed to the caches, so a second set would duplicate the
+        // subscriptions.
         using var controllers = new LeaderControllers(client, caches, metrics, state, services, identity, loggers);
         using var together = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
 
-        // Maintenance of etcd goes by etcd's leadership, not by the lease: a full database takes no writes, the lease's neither.
+        // etcd maintenance follows etcd's leader, not the lease: a full database rejects all writes, including lease renewals.
         var caching = new ControllerHost(
             [.. caches.All, Maintenance(caches)],
             services.Time,
@@ -89,7 +91,8 @@ internal sealed class Leadership(
     }
 
     /// <summary>
-    /// Caches and lease back off when they fail; started before the API of a new cluster exists, they would be asleep when it appears.
+    /// Waits until the ControlPlane object is readable. If the caches and the elector started earlier, they would be in back-off when a new
+    /// cluster's API comes up.
     /// </summary>
     private async Task WaitForControlPlaneAsync(CancellationToken cancellationToken)
     {

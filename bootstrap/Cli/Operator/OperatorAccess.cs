@@ -8,8 +8,8 @@ namespace Cpctl.Cli.Operator;
 internal static class OperatorAccess
 {
     /// <summary>
-    /// This node's API server first, then any that is ready by the local endpoint, then the endpoint all share: the loss of one node's
-    /// server must not cost the operator its eyes.
+    /// Tries this node's API server, then any ready server through the local endpoint, then the shared endpoint, so that the operator keeps
+    /// working when one API server is down.
     /// </summary>
     public static ClusterAccess Of(NodePaths paths, NodeIdentity identity)
     {

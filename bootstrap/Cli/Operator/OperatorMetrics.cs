@@ -26,10 +26,10 @@ internal sealed class OperatorMetrics : IDisposable
         Leader.Observe(Meter, () => leads() ? 1 : 0);
     }
 
-    /// <summary>For the reference.</summary>
+    /// <summary>All metrics of the operator, for the generated reference page.</summary>
     public static IReadOnlyList<MetricDefinition> All { get; } = [Leader, .. MetricReference.Operator, .. BackupMetrics.All];
 
-    /// <summary>For what the controllers measure.</summary>
+    /// <summary>The meter on which the controllers record their metrics.</summary>
     public Meter Meter { get; } = new("Cpctl.Operator");
 
     /// <summary>Whether this operator is the one that runs the controllers.</summary>

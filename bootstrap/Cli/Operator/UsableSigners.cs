@@ -4,16 +4,16 @@ using Cpctl.StaticPods.Status;
 namespace Cpctl.Cli.Operator;
 
 /// <summary>
-/// Leads only while this node's signers can be used: without them an operator signs nothing, makes revisions that no node runs, and keeps
-/// the lease from those who could.
+/// Lets the operator compete for the lease only while this node's signers are usable. Without them it could sign nothing, would create
+/// revisions that no node can run, and would keep the lease from a working operator.
 /// </summary>
 internal sealed class UsableSigners(OwnSigners signers, OperatorState state, TimeProvider time)
 {
-    /// <summary>The agent restores what is lost within a turn or two.</summary>
+    /// <summary>The poll interval. The agent restores lost signers within one or two passes of its loop.</summary>
     private static readonly TimeSpan LookAgain = TimeSpan.FromSeconds(2);
 
     /// <summary>
-    /// Runs <paramref name="compete"/> again and again; it is ended whenever the signers are gone, and begins when they are there again.
+    /// Runs <paramref name="compete"/> while the signers are usable: cancels it when they are lost, and restarts it when they return.
     /// </summary>
     public async Task WhileThereAsync(Func<CancellationToken, Task> compete, CancellationToken cancellationToken)
     {

@@ -50,7 +50,7 @@ internal sealed class PreflightHandler(CliServices services)
         return (int)report.Code;
     }
 
-    /// <summary>On stderr: stdout has the report, for programs too.</summary>
+    /// <summary>Prints the fixes to stderr, because stdout carries the report, which programs may parse.</summary>
     private void Tell(string prefix, IReadOnlyList<string> steps)
     {
         foreach (var step in steps)

@@ -5,7 +5,7 @@ using Cpctl.Cli.Terminal;
 
 namespace Cpctl.Cli.Preflight;
 
-/// <summary>A report of the checks, for people and for programs.</summary>
+/// <summary>Formats a preflight report as text or JSON.</summary>
 internal static class PreflightText
 {
     public static void Write(TerminalWriter output, PreflightReport report)

@@ -4,9 +4,8 @@ using Cpctl.Cli.Terminal;
 
 namespace Cpctl.Cli.Progress;
 
-/// <summary>A command's user at its console.</summary>
-/// <param name="services">Of the command.</param>
-/// <param name="command">Its name, as in "restore".</param>
+/// <summary>Shows progress, warnings and confirmation prompts on the console.</summary>
+/// <param name="command">The command's name, such as "restore".</param>
 internal sealed class ConsoleDialog(CliServices services, string command) : IUserDialog
 {
     public async Task<string> ShowAsync(

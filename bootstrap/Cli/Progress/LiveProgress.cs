@@ -5,7 +5,7 @@ using Spectre.Console;
 
 namespace Cpctl.Cli.Progress;
 
-/// <summary>The phase list of a terminal: every phase with its time, the running one with what it waits for.</summary>
+/// <summary>A live list of phases on a terminal. It shows each phase's duration and what the running phase is waiting for.</summary>
 internal sealed class LiveProgress : IPhaseProgress
 {
     private readonly IAnsiConsole _console;
@@ -53,7 +53,7 @@ internal sealed class LiveProgress : IPhaseProgress
                 display.UpdateTarget(progress.Render());
             });
 
-        // What follows, a result or an error, begins on a line of its own.
+        // Start the result or error that follows on a new line.
         console.WriteLine();
         await running;
     }

@@ -14,7 +14,7 @@ internal sealed class PhaseLine(string name)
     public TimeSpan Taken { get; set; }
 }
 
-/// <summary>How a phase stands in the live list.</summary>
+/// <summary>The state of a phase in the live list.</summary>
 internal enum PhaseState
 {
     Ahead,

@@ -4,7 +4,7 @@ using Cpctl.Bootstrap.Sequence;
 
 namespace Cpctl.Cli.Progress;
 
-/// <summary>One line an event, <c>[  3.2s] phase: message</c>: for logs, pipes and scripts.</summary>
+/// <summary>Prints progress as one line per event, <c>[  3.2s] phase: message</c>, for logs, pipes and scripts.</summary>
 internal sealed class PlainProgress(TextWriter output, TimeProvider time) : IPhaseProgress
 {
     private readonly long _started = time.GetTimestamp();
@@ -28,7 +28,7 @@ internal sealed class PlainProgress(TextWriter output, TimeProvider time) : IPha
     {
         lock (_gate)
         {
-            // Waiting repeats itself every tenth of a second; a log wants it once.
+            // A wait repeats its message every 100 ms; log it only once.
             if (message == _lastMessage)
                 return;
             _lastMessage = message;

@@ -20,7 +20,7 @@ internal static class ProgressDisplay
             ? RunLiveAsync(console, time, phases, work, cancellationToken)
             : work(new PlainProgress(console.Error, time));
 
-    // Apart, so that the terminal library is only loaded when there is a terminal.
+    // A separate method, so that the terminal library is loaded only when there is a terminal.
     [MethodImpl(MethodImplOptions.NoInlining)]
     private static Task RunLiveAsync(
         CliConsole console,

@@ -2,7 +2,7 @@ using System.CommandLine;
 
 namespace Cpctl.Cli.Release;
 
-/// <summary>How servers are reached, on the command line.</summary>
+/// <summary>The options of <c>cpctl release</c> for reaching registries and servers: credentials and additional CAs.</summary>
 internal sealed class AccessOptions
 {
     private readonly Option<string?> _credentials = new("--credentials")

@@ -8,9 +8,8 @@ internal static class KeyPassword
 {
     public const string Variable = "CPCTL_KEY_PASSWORD";
 
-    /// <param name="services">Environment and terminal.</param>
-    /// <param name="file">Has it in its first line; null for none.</param>
-    /// <exception cref="CpctlException">BadInput (2): nobody can be asked.</exception>
+    /// <param name="file">A file whose first line is the password; null falls back to the environment variable, then to a prompt.</param>
+    /// <exception cref="CpctlException">Bad input (2): no password is given, and there is no terminal to prompt on.</exception>
     public static string Read(CliServices services, string? file)
     {
         if (file is not null)

@@ -2,7 +2,7 @@ using System.CommandLine;
 
 namespace Cpctl.Cli.Release;
 
-/// <summary>What a release consists of, on the command line.</summary>
+/// <summary>The command-line options that describe one release.</summary>
 internal sealed class ReleaseOptions
 {
     private readonly Option<string?> _kubernetes = new("--kubernetes")
@@ -71,7 +71,7 @@ internal sealed class ReleaseOptions
         });
     }
 
-    /// <summary>Null when none is named.</summary>
+    /// <summary>The release that the options describe; null without --kubernetes.</summary>
     public Api.Contract.Resources.Release? Of(ParseResult parsed) =>
         parsed.GetValue(_kubernetes) is not { } kubernetes
             ? null

@@ -57,7 +57,7 @@ internal sealed class RenderHandler(CliServices services)
         return (int)ExitCode.Done;
     }
 
-    /// <summary>Behind a certificate and its key are links and versions; nobody wants to read them thrice.</summary>
+    /// <summary>Hides the "..data" links and versioned directories behind a key pair, which would list each file three times.</summary>
     private static bool IsForPeople(string file) => !file.Contains("/..", StringComparison.Ordinal);
 
     private static void RequireEmpty(string output)

@@ -44,7 +44,7 @@ internal sealed class ForeignOptions
 
     public bool AreGiven(CommandResult parsed) => parsed.GetValue(_pki) is not null;
 
-    /// <returns>Null for a bundle.</returns>
+    /// <returns>Null without --pki, that is, when a bundle is restored.</returns>
     public ForeignArguments? Read(ParseResult parsed) =>
         parsed.GetValue(_pki) is { } pki && parsed.GetValue(_config) is { } config
             ? new ForeignArguments(pki, config, parsed.GetValue(_encryption))

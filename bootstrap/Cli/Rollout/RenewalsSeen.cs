@@ -4,18 +4,15 @@ using Cpctl.StaticPods.Rollouts;
 
 namespace Cpctl.Cli.Rollout;
 
-/// <summary>
-/// Follows whether an operator renews the status while it is watched: what an operator said that works no longer is not believed.
-/// </summary>
+/// <summary>Tracks status renewals during a watch, so that the last report of an operator that has stopped is not trusted.</summary>
 internal sealed class RenewalsSeen(RenewalCheck check, TimeProvider time)
 {
     private Renewal? _first;
     private Renewal? _last;
     private long _since = time.GetTimestamp();
 
-    /// <returns>
-    /// The report; stalled when no renewal was seen for <see cref="StatusRenewal.Limit"/>, and pending while neither is known.
-    /// </returns>
+    /// <returns>The report, changed to Stalled after <see cref="StatusRenewal.Limit"/> without a renewal, or to Pending while it is unknown
+    /// whether an operator is alive.</returns>
     public async Task<RolloutReport> JudgeAsync(ControlPlane seen, RolloutReport report, CancellationToken cancellationToken)
     {
         var renewal = await check.RenewalAsync(seen, cancellationToken);

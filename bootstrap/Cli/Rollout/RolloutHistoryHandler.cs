@@ -13,7 +13,7 @@ namespace Cpctl.Cli.Rollout;
 /// <summary><c>cpctl rollout history</c> and <c>diff</c>: the revisions that are kept, and what they changed.</summary>
 internal sealed class RolloutHistoryHandler(IKubernetesClient api, CliConsole console)
 {
-    /// <summary>More are counted, not shown, in the table.</summary>
+    /// <summary>How many changes the table shows per revision; the rest are only counted.</summary>
     private const int ShownChanges = 3;
 
     public async Task<int> ShowAsync(OutputFormat format, CancellationToken cancellationToken)
@@ -43,10 +43,9 @@ internal sealed class RolloutHistoryHandler(IKubernetesClient api, CliConsole co
         return (int)ExitCode.Done;
     }
 
-    /// <param name="from">A revision that is kept.</param>
-    /// <param name="to">Another; null for the latest.</param>
-    /// <param name="format">The table is the diff itself, for people and for patch tools.</param>
-    /// <param name="cancellationToken">Ends the request.</param>
+    /// <param name="from">The number of a stored revision.</param>
+    /// <param name="to">The revision to compare with; null for the latest.</param>
+    /// <param name="format">The table format prints the plain diff, which patch tools can read.</param>
     /// <exception cref="CpctlException">Bad input (2): there is no such revision (any more).</exception>
     public async Task<int> DiffAsync(long from, long? to, OutputFormat format, CancellationToken cancellationToken)
     {

@@ -9,7 +9,7 @@ using Cpctl.StaticPods.Rollouts;
 
 namespace Cpctl.Cli.Rollout;
 
-/// <summary><c>cpctl rollout status</c>: which node is where, and why it waits.</summary>
+/// <summary><c>cpctl rollout status</c>: shows each node's revision and what the node is waiting for.</summary>
 internal sealed class RolloutStatusHandler(IKubernetesClient api, CliConsole console, TimeProvider time)
 {
     private static readonly TimeSpan LookAgain = TimeSpan.FromSeconds(1);
@@ -25,7 +25,7 @@ internal sealed class RolloutStatusHandler(IKubernetesClient api, CliConsole con
         return (int)(report.Phase is RolloutPhase.Failed or RolloutPhase.Stalled ? ExitCode.Failed : ExitCode.Done);
     }
 
-    /// <summary>Says on stderr what happens, until it is over; then as <see cref="ShowAsync"/>.</summary>
+    /// <summary>Prints progress to stderr until the rollout ends, then prints the same report as <see cref="ShowAsync"/>.</summary>
     /// <returns>
     /// Done (0) only when every node runs the latest revision; failed (1) when it failed, is paused or takes longer than the limit.
     /// </returns>
@@ -84,7 +84,7 @@ internal sealed class RolloutStatusHandler(IKubernetesClient api, CliConsole con
         return (controlPlane, RolloutAssessment.Of(controlPlane, await objects.NodesAsync(cancellationToken), time.GetUtcNow()));
     }
 
-    /// <summary>An API server that is just being replaced is no reason to stop watching.</summary>
+    /// <summary>Returns null on temporary errors, so that watching continues while an API server is being replaced.</summary>
     private async Task<RolloutReport?> TryReportAsync(RenewalsSeen renewals, CancellationToken cancellationToken)
     {
         try

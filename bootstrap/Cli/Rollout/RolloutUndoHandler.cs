@@ -5,7 +5,9 @@ using Cpctl.StaticPods.Agent.LocalApi;
 
 namespace Cpctl.Cli.Rollout;
 
-/// <summary><c>cpctl rollout undo</c>: asks this node's agent, for whatever the API would be asked for needs an operator.</summary>
+/// <summary>
+/// <c>cpctl rollout undo</c>: sends the request to this node's agent, because a request through the API needs a working operator.
+/// </summary>
 internal sealed class RolloutUndoHandler(NodePaths paths, CliConsole console)
 {
     public async Task<int> UndoAsync(CancellationToken cancellationToken)

@@ -9,12 +9,12 @@ using Cpctl.StaticPods.Status;
 
 namespace Cpctl.Cli.Status;
 
-/// <summary><c>cpctl status</c>: asks the API, else this node's agent.</summary>
+/// <summary><c>cpctl status</c>: reads the status from the API, or from this node's agent when the API does not answer.</summary>
 internal sealed class StatusHandler(CliServices services, string? kubeconfig)
 {
     public async Task<int> RunAsync(OutputFormat format, CancellationToken cancellationToken)
     {
-        // Most of the time goes into preparing TLS and JSON, once for each kind of request: side by side, another core shares it.
+        // Most of the time is spent initializing TLS and JSON for each kind of request, so run the requests in parallel.
         var local = Task.Run(() => LocalAsync(cancellationToken), cancellationToken);
         var report = await new ApiOrAgent(services, kubeconfig).AskAsync(
             api => FromApiAsync(api, local, cancellationToken),
@@ -35,13 +35,14 @@ internal sealed class StatusHandler(CliServices services, string? kubeconfig)
         var isFresh = Renewal.OfStatus(controlPlane).IsFresh(services.Time.GetUtcNow());
         var silence = await new RenewalCheck(api, services.Console, services.Time).ProblemAsync(controlPlane, cancellationToken);
 
-        // Waiting for a renewal takes seconds: the agent's first answer is old then.
+        // Waiting for a renewal takes seconds, so fetch the agent's report again in that case.
         var own = isFresh ? await local : await LocalAsync(cancellationToken);
         return StatusAssessment.OfCluster(controlPlane, await nodes, services.Time.GetUtcNow(), silence, own);
     }
 
     /// <summary>
-    /// This node's own agent knows what the API could not be told; none is asked about a cluster that a kubeconfig names.
+    /// Fetches the local agent's report, which may hold state that the agent could not write to the API. Null when the agent does not
+    /// answer or the command uses another kubeconfig than this node's.
     /// </summary>
     private async Task<NodeReport?> LocalAsync(CancellationToken cancellationToken)
     {

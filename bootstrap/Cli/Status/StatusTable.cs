@@ -6,7 +6,7 @@ using Cpctl.StaticPods.Status;
 
 namespace Cpctl.Cli.Status;
 
-/// <summary>A status report for people.</summary>
+/// <summary>Prints a status report as text and tables.</summary>
 internal static class StatusTable
 {
     public static void Write(TerminalWriter output, StatusReport report)

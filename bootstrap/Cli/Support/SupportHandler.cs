@@ -7,19 +7,18 @@ using Cpctl.Cli.Terminal;
 
 namespace Cpctl.Cli.Support;
 
-/// <summary><c>cpctl support</c>: one file with all that somebody needs who looks into a problem from elsewhere.</summary>
+/// <summary><c>cpctl support</c>: collects the data needed to diagnose a problem remotely into one archive.</summary>
 internal sealed class SupportHandler(CliServices services)
 {
     private static readonly SupportTexts Texts = new(ContainerTable, view =>
         Text(writer => ResultWriter.Write(writer, OutputFormat.Json, MembersReport.ToJson(view)))
     );
 
-    /// <param name="output">The file; "-" is stdout, null a name of its own in the current directory.</param>
-    /// <param name="kubeconfig">How to reach the API; null for the usual ways.</param>
-    /// <param name="thisNode">Leave the API and the other nodes alone.</param>
-    /// <param name="logMegabytes">Of each file only so much of its end, in MiB.</param>
-    /// <param name="cancellationToken">Ends the work.</param>
-    /// <returns>1 when something could not be had.</returns>
+    /// <param name="output">The archive's path; "-" is stdout, and null generates a name in the current directory.</param>
+    /// <param name="kubeconfig">Null for the default kubeconfig.</param>
+    /// <param name="thisNode">Collects only from this node, without contacting the API or other nodes.</param>
+    /// <param name="logMegabytes">How much of the end of each file to keep, in MiB.</param>
+    /// <returns>1 when some data could not be collected.</returns>
     public async Task<int> RunAsync(
         string? output,
         string? kubeconfig,

@@ -1,7 +1,7 @@
 namespace Cpctl.Cli.Terminal;
 
 /// <summary>
-/// The three streams of a command and whether people look at them. Results go to <see cref="Out"/>, everything else to <see cref="Error"/>.
+/// A command's standard streams, and whether each is a terminal. Results go to <see cref="Out"/>, everything else to <see cref="Error"/>.
 /// </summary>
 internal sealed record CliConsole(
     TextReader In,

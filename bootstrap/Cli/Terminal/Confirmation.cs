@@ -2,14 +2,13 @@ using Cpctl.Api.Contract;
 
 namespace Cpctl.Cli.Terminal;
 
-/// <summary>Asks a person whether a command is meant.</summary>
+/// <summary>Prompts the user to confirm a command.</summary>
 internal static class Confirmation
 {
-    /// <param name="console">Where to ask.</param>
-    /// <param name="command">Its name, as in "reset".</param>
-    /// <param name="plan">What it is about to do.</param>
-    /// <param name="answer">What has to be typed.</param>
-    /// <exception cref="CpctlException">Bad input (2): there is nobody to ask, or the answer was another one.</exception>
+    /// <param name="command">The command's name, such as "reset".</param>
+    /// <param name="plan">A description of what the command will do.</param>
+    /// <param name="answer">The text that the user must type.</param>
+    /// <exception cref="CpctlException">Bad input (2): standard input is not a terminal, or the answer does not match.</exception>
     public static void Ask(CliConsole console, string command, string plan, string answer)
     {
         if (!console.InIsTerminal)

@@ -13,7 +13,7 @@ internal static class ErrorText
         WriteBlock(error, "do", exception.Remedy);
     }
 
-    /// <summary>Something nobody foresaw: the whole exception, because only it says where to look.</summary>
+    /// <summary>Prints an unexpected exception in full, because only its stack trace locates the fault.</summary>
     public static void WriteUnexpected(TerminalWriter error, Exception exception)
     {
         error.WriteLine($"error: {UrlPasswords.Hide(exception.Message)}");

@@ -6,7 +6,7 @@ namespace Cpctl.Cli.Terminal;
 /// <summary>A file that a command creates for the user, and that must not replace another.</summary>
 internal static class NewFile
 {
-    /// <exception cref="CpctlException">Refused (3): something has this name.</exception>
+    /// <exception cref="CpctlException">Refused (3): the path exists.</exception>
     public static void RequireAbsent(string file, string why, string remedy)
     {
         if (Path.Exists(file))

@@ -4,8 +4,8 @@ using Cpctl.Api.Contract.Text;
 namespace Cpctl.Cli.Terminal;
 
 /// <summary>
-/// What stands between cpctl and a terminal: no character that drives it or can't be seen passes, wherever a text comes from. Interpolated
-/// texts keep the line they are written to (<see cref="TerminalLine"/>).
+/// Filters all output so that no control or invisible character reaches the terminal, whatever the text's source. Interpolated values can't
+/// break the line that they are written to (<see cref="TerminalLine"/>).
 /// </summary>
 internal sealed class TerminalWriter : TextWriter
 {
@@ -15,7 +15,7 @@ internal sealed class TerminalWriter : TextWriter
         CoreNewLine = plain.NewLine.ToCharArray();
     }
 
-    /// <summary>The stream itself, for what moves a cursor on purpose.</summary>
+    /// <summary>The unfiltered writer, for output that needs control characters, such as cursor movement.</summary>
     public TextWriter Plain { get; }
 
     public override Encoding Encoding => Plain.Encoding;

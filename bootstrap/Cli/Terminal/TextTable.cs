@@ -8,7 +8,7 @@ internal sealed class TextTable(params string[] headings)
     private const string Gap = "   ";
     private readonly List<string[]> _rows = [headings];
 
-    /// <summary>Adds a row; what is null or empty is shown as "-"; a cell is one line, whatever it holds.</summary>
+    /// <summary>Adds a row. A null or empty cell is shown as "-", and every cell is kept to one line.</summary>
     public void Add(params string?[] cells) =>
         _rows.Add([.. cells.Select(cell => string.IsNullOrEmpty(cell) ? "-" : VisibleText.OfLine(cell))]);
 

@@ -9,7 +9,7 @@ using Cpctl.StaticPods.Upgrades.Facts;
 
 namespace Cpctl.Cli.Upgrade;
 
-/// <summary><c>cpctl upgrade plan</c>: reads, judges, tells; changes nothing.</summary>
+/// <summary><c>cpctl upgrade plan</c>: checks whether an upgrade is possible and prints the plan. Changes nothing.</summary>
 internal sealed class UpgradePlanHandler(CliServices services, string? kubeconfig)
 {
     public async Task<int> RunAsync(string? version, string? etcdVersion, OutputFormat format, CancellationToken cancellationToken)

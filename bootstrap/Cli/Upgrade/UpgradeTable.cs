@@ -3,7 +3,7 @@ using Cpctl.StaticPods.Upgrades;
 
 namespace Cpctl.Cli.Upgrade;
 
-/// <summary>A plan for people.</summary>
+/// <summary>Prints an upgrade plan as text and tables.</summary>
 internal static class UpgradeTable
 {
     public static void Write(TerminalWriter output, UpgradePlan plan)

@@ -3,12 +3,10 @@ using Cpctl.Pki;
 
 namespace Cpctl.Bootstrap.Install.Endpoint;
 
-/// <summary>
-/// Which of two clusters that claim one endpoint keeps it; both sides come to the same answer without talking to each other.
-/// </summary>
+/// <summary>Decides which of two clusters that claim one endpoint keeps it. Both reach the same result without communicating.</summary>
 internal static class EndpointConflict
 {
-    /// <summary>The cluster whose authority is older wins; of two made in the same second, the one with the smaller pin.</summary>
+    /// <summary>The cluster with the older CA wins. If both CAs date from the same second, the smaller pin wins.</summary>
     public static bool WeWin(X509Certificate2 ours, X509Certificate2 theirs)
     {
         var age = ours.NotBefore.CompareTo(theirs.NotBefore);

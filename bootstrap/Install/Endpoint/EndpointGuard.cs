@@ -10,15 +10,15 @@ using Cpctl.StaticPods.Agent.Slots;
 namespace Cpctl.Bootstrap.Install.Endpoint;
 
 /// <summary>
-/// One endpoint, one cluster. Two nodes told to bootstrap behind the same load balancer would each make a cluster and the balancer would
-/// mix them: whoever finds another cluster there stops, or, if both are at it, the younger one does.
+/// Prevents two clusters behind one endpoint, whose traffic a load balancer would mix. Bootstrap stops if it finds another cluster there;
+/// of two concurrent bootstraps, the younger one stops.
 /// </summary>
 public sealed class EndpointGuard(Installation installation, IApiServerSlots slots)
 {
-    /// <summary>A load balancer spreads connections: one look would see only one of its servers.</summary>
+    /// <summary>How many probes to send. A load balancer spreads connections, so one probe would reach only one backend.</summary>
     private const int Looks = 4;
 
-    /// <summary>Before anything is made: nobody's API server may answer at the endpoint.</summary>
+    /// <summary>Checks, before anything is created, that no API server answers at the endpoint.</summary>
     /// <exception cref="CpctlException">Refused (3): the endpoint serves a cluster already.</exception>
     public static async Task RefuseOccupiedAsync(BootstrapRecord record, CancellationToken cancellationToken)
     {
@@ -37,8 +37,10 @@ public sealed class EndpointGuard(Installation installation, IApiServerSlots slo
         );
     }
 
-    /// <summary>Once our API server runs: it must be the only one behind the endpoint.</summary>
-    /// <exception cref="CpctlException">Refused (3): another cluster is older, this one gives way.</exception>
+    /// <summary>
+    /// Checks, once this node's API server runs, that no older cluster shares the endpoint. Rolls the installation back if one does.
+    /// </summary>
+    /// <exception cref="CpctlException">Refused (3): an older cluster serves the endpoint.</exception>
     public async Task RefuseRivalAsync(Action<string> say, CancellationToken cancellationToken)
     {
         if (!TrySplit(installation.Endpoint, out var host, out var port))
@@ -58,7 +60,8 @@ public sealed class EndpointGuard(Installation installation, IApiServerSlots slo
             throw Lost(theirs);
         }
 
-        // The rival is gone since: what gave way before is a cluster that others can join, and no reset may take it for nothing.
+        // If this node yielded in an earlier run, the rival is now gone. Others can join this cluster, so a reset must no longer treat it
+        // as abandoned.
         LeftClusterMarker.Remove(installation.Paths);
     }
 

@@ -5,14 +5,14 @@ using Cpctl.Pki.Signers;
 
 namespace Cpctl.Bootstrap.Install.Endpoint;
 
-/// <summary>Finds out whose API server, if anybody's, answers at an address. Trusts nothing and sends nothing.</summary>
+/// <summary>Identifies the API server at an address, if any, by a TLS handshake. Trusts no certificate and sends no request.</summary>
 internal static class EndpointProbe
 {
     private static readonly TimeSpan Limit = TimeSpan.FromSeconds(3);
 
     /// <summary>
-    /// The authority a server there presents (API servers of cpctl send theirs; of another server its own certificate must do); null when
-    /// nothing completes a TLS handshake, as behind a load balancer without a backend.
+    /// Returns the CA that the server presents, as cpctl's API servers do, or else the server's own certificate. Null when no TLS handshake
+    /// completes, as behind a load balancer without backends.
     /// </summary>
     public static async Task<X509Certificate2?> AuthorityAtAsync(string host, int port, CancellationToken cancellationToken)
     {

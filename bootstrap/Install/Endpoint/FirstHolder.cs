@@ -4,8 +4,8 @@ using Cpctl.StaticPods.Agent.VirtualIP;
 namespace Cpctl.Bootstrap.Install.Endpoint;
 
 /// <summary>
-/// Keeps the virtual address on the first node until its agent does: agents agree on the holder through etcd, which the node does not have
-/// yet. If this process dies, the kernel removes the address.
+/// Holds the virtual address on the first node until the agent takes over. Agents elect the holder through etcd, which the node does not
+/// have yet. If this process dies, the kernel removes the address.
 /// </summary>
 public sealed class FirstHolder : IAsyncDisposable
 {
@@ -20,12 +20,13 @@ public sealed class FirstHolder : IAsyncDisposable
             ? HoldAsync(address, installation, warn, _stop.Token)
             : Task.CompletedTask;
 
-    /// <summary>Begins at once. A spec without a virtual address is fine.</summary>
-    /// <param name="installation">Whose node gets the address.</param>
-    /// <param name="warn">Told why the node can't have it.</param>
+    /// <summary>Starts holding the address at once. Does nothing if the spec has no virtual address.</summary>
+    /// <param name="warn">Receives the reason when the node can't take the address.</param>
     public static FirstHolder Begin(Installation installation, Action<string> warn) => new(installation, warn);
 
-    /// <summary>Before anything is made: this machine must be able to have the address, and no other may have it.</summary>
+    /// <summary>
+    /// Checks, before anything is created, that this machine can take the virtual address and that no other machine has it.
+    /// </summary>
     /// <exception cref="CpctlException">Refused (3).</exception>
     public static async Task RefuseTakenAsync(BootstrapRecord record, TimeProvider time, CancellationToken cancellationToken)
     {
@@ -61,7 +62,7 @@ public sealed class FirstHolder : IAsyncDisposable
         var isHere = false;
         string? said = null;
 
-        // With its first revision the node has an etcd of its own.
+        // Once its first revision is applied, the node has its own etcd and the agent takes over.
         while (!installation.Journal.IsDone(PhaseNames.Revision))
         {
             var problem = isHere ? null : await address.FindProblemAsync(cancellationToken);

@@ -7,8 +7,8 @@ using Cpctl.StaticPods.Rendering;
 namespace Cpctl.Bootstrap.Install.Endpoint;
 
 /// <summary>
-/// Ends what this node began, because an older cluster owns the endpoint: its API server goes at once, as long as it answers the balancer
-/// mixes two clusters. The files stay for a reset to put aside.
+/// Stops this node's installation because an older cluster owns the endpoint. The API server is removed first, since the load balancer
+/// mixes both clusters while it answers. The files remain for a reset to archive.
 /// </summary>
 internal sealed class InstallRollback(NodePaths paths, IApiServerSlots slots, PodStop stop, Archive archive)
 {
@@ -17,7 +17,7 @@ internal sealed class InstallRollback(NodePaths paths, IApiServerSlots slots, Po
         LeftClusterMarker.Write(paths);
         await slots.RemoveAsync(cancellationToken);
 
-        // An agent that runs already puts back what is taken away before it has ended: manifests and the redirect.
+        // Stop the agent before the other pods, and remove the API server again: a running agent restores manifests and the redirect.
         await EndAsync(pod => pod.StartsWith(ComponentNames.Agent, StringComparison.Ordinal), say, cancellationToken);
         await slots.RemoveAsync(cancellationToken);
         await EndAsync(_ => true, say, cancellationToken);
@@ -25,7 +25,7 @@ internal sealed class InstallRollback(NodePaths paths, IApiServerSlots slots, Po
 
     private async Task EndAsync(Func<string, bool> which, Action<string> say, CancellationToken cancellationToken)
     {
-        // A leading dot marks what is being written; the kubelet ignores it too.
+        // A leading dot marks a file that is still being written; the kubelet ignores it too.
         var pods = Directory
             .EnumerateFiles(paths.ManifestsDirectory, "*.yaml")
             .Select(path => Path.GetFileNameWithoutExtension(path))
