@@ -1,8 +1,9 @@
 namespace Cpctl.Etcd.Client;
 
 /// <summary>A raised alarm.</summary>
-/// <param name="MemberId">The member that raised it, 0 when etcd does not know which (corruption found between two).</param>
-/// <param name="Kind">What it is about.</param>
+/// <param name="MemberId">
+/// The member that raised the alarm; 0 when etcd found corruption between two members and cannot attribute it.
+/// </param>
 public sealed record EtcdAlarm(ulong MemberId, EtcdAlarmKind Kind);
 
 public enum EtcdAlarmKind
@@ -10,7 +11,7 @@ public enum EtcdAlarmKind
     /// <summary>A kind this client does not know.</summary>
     Other,
 
-    /// <summary>The database reached its quota: the cluster takes no writes until space is won back and the alarm disarmed.</summary>
+    /// <summary>The database reached its quota: the cluster refuses writes until space is reclaimed and the alarm is disarmed.</summary>
     NoSpace,
 
     /// <summary>Members differ in content: reads and writes are refused.</summary>

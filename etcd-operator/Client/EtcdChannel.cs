@@ -4,7 +4,7 @@ using Grpc.Net.Client;
 
 namespace Cpctl.Etcd.Client;
 
-/// <summary>Makes the channel that <see cref="EtcdMember"/> speaks over.</summary>
+/// <summary>Creates the gRPC channel that <see cref="EtcdMember"/> uses.</summary>
 internal static class EtcdChannel
 {
     /// <summary>
@@ -12,15 +12,15 @@ internal static class EtcdChannel
     /// stops at 4 MB: a decision about one member needs an answer from that member, and a change must be sent once.
     /// </summary>
     /// <param name="forLongCall">
-    /// It pings the member, and so notices a frozen one, whose machine still answers. That takes a timer which wakes the process about once
-    /// a second as long as the channel lasts, so only a channel that ends with its call does.
+    /// Enables keep-alive pings, which detect a frozen member whose machine still responds. Their timer wakes the process about once a
+    /// second for the life of the channel, so only a channel that is disposed after its call enables them.
     /// </param>
     internal static GrpcChannel Create(Uri endpoint, EtcdCredentials credentials, EtcdTimeouts timeouts, bool forLongCall)
     {
         if (!string.Equals(endpoint.Scheme, Uri.UriSchemeHttps, StringComparison.Ordinal))
             throw new ArgumentException($"etcd is spoken to by https only, not {endpoint}", nameof(endpoint));
 
-        // A long call is not to fail for a handshake on a busy machine.
+        // A long call must not fail because of a slow handshake on a busy machine.
         var connect = forLongCall ? timeouts.Lost : timeouts.Connect;
 
         // The rest of the time is for TLS.

@@ -2,14 +2,14 @@ using Cpctl.Api.Node;
 
 namespace Cpctl.Etcd.Client;
 
-/// <summary>Where a client's etcd credentials are on a node. They are renewed in place, so they are named, not kept.</summary>
+/// <summary>The paths of an etcd client's credentials on a node. The files are renewed in place, so their content is not cached.</summary>
 public sealed record EtcdCredentialFiles(string Authority, string Certificate, string Key)
 {
     public static EtcdCredentialFiles Operator(NodePaths paths) => Of(paths, "operator-client");
 
     public static EtcdCredentialFiles Agent(NodePaths paths) => Of(paths, "agent-client");
 
-    /// <summary>What the node's member itself shows.</summary>
+    /// <summary>The certificate that the node's own etcd member presents.</summary>
     public static EtcdCredentialFiles Member(NodePaths paths) => Of(paths, "server");
 
     private static EtcdCredentialFiles Of(NodePaths paths, string client) =>

@@ -5,7 +5,7 @@ using Cpctl.Api.Kubernetes.Access;
 
 namespace Cpctl.Etcd.Client;
 
-/// <summary>The etcd authorities we believe and the certificate we show.</summary>
+/// <summary>The trusted etcd CAs and the certificate that this process presents.</summary>
 public sealed class EtcdCredentials : IDisposable
 {
     private readonly X509Certificate2Collection _authorities;
@@ -19,7 +19,7 @@ public sealed class EtcdCredentials : IDisposable
 
     /// <summary>Reads PEM files; the authority file may hold several certificates (while an authority is rotated).</summary>
     /// <exception cref="IOException">A file is missing or unreadable.</exception>
-    /// <exception cref="InvalidDataException">A file is not what its name says.</exception>
+    /// <exception cref="InvalidDataException">A file does not contain the expected certificate or key.</exception>
     public static EtcdCredentials Load(string authorityFile, string certificateFile, string keyFile)
     {
         try
@@ -34,8 +34,8 @@ public sealed class EtcdCredentials : IDisposable
         }
     }
 
-    /// <returns>Null without an authority.</returns>
-    /// <exception cref="CryptographicException">Something is not what it should be.</exception>
+    /// <returns>Null when the PEM text contains no CA certificate.</returns>
+    /// <exception cref="CryptographicException">A certificate or the key is invalid.</exception>
     public static EtcdCredentials? FromPem(string authorities, string certificate, string key)
     {
         var collection = new X509Certificate2Collection();
@@ -50,9 +50,7 @@ public sealed class EtcdCredentials : IDisposable
             authority.Dispose();
     }
 
-    /// <summary>
-    /// As a client of etcd: whom we connect to must be certified by one of the authorities, for the name it was asked by.
-    /// </summary>
+    /// <summary>TLS client options: the server's certificate must be signed by a trusted CA and match the requested host name.</summary>
     public SslClientAuthenticationOptions ToClientOptions()
     {
         var options = new TrustAnchors(_authorities).ClientOptions();
@@ -60,7 +58,7 @@ public sealed class EtcdCredentials : IDisposable
         return options;
     }
 
-    /// <summary>As a member of etcd: whoever connects must show a certificate of one of the authorities.</summary>
+    /// <summary>TLS server options: clients must present a certificate signed by a trusted CA.</summary>
     public SslServerAuthenticationOptions ToServerOptions()
     {
         var options = new TrustAnchors(_authorities).ServerOptions();

@@ -6,7 +6,7 @@ namespace Cpctl.Etcd.Client;
 public sealed class EtcdException : Exception
 {
     /// <summary>
-    /// What etcd says to clients without a user when somebody has enabled authentication; rpctypes/error.go of 3.4 to 3.6.
+    /// The errors that etcd returns to clients without a user when authentication is enabled (rpctypes/error.go, 3.4 to 3.6).
     /// </summary>
     private static readonly string[] AuthErrors =
     [
@@ -29,7 +29,7 @@ public sealed class EtcdException : Exception
 
     public Uri Endpoint { get; }
 
-    /// <summary>etcd's own words when <see cref="Failure"/> is <see cref="EtcdFailure.Refused"/>.</summary>
+    /// <summary>etcd's error message when <see cref="Failure"/> is <see cref="EtcdFailure.Refused"/>.</summary>
     public string Reason { get; }
 
     /// <summary>The database has reached its quota: reads work, writes are refused. ErrGRPCNoSpace of rpctypes/error.go.</summary>
@@ -39,7 +39,7 @@ public sealed class EtcdException : Exception
     {
         var reason = error.Status.Detail;
 
-        // etcd says "unavailable" both for "I have no leader" and, through gRPC, for "nobody is listening": the prefix tells them apart.
+        // The status is Unavailable both when etcd has no leader and when gRPC cannot connect. Only etcd's errors have these prefixes.
         var fromEtcd =
             reason.StartsWith("etcdserver:", StringComparison.Ordinal)
             || reason.StartsWith("rpc not supported", StringComparison.Ordinal)
@@ -73,7 +73,7 @@ public sealed class EtcdException : Exception
     }
 }
 
-/// <summary>What went wrong between us and one member; each asks for a different reaction.</summary>
+/// <summary>How a call to a member failed. Each kind needs different handling.</summary>
 public enum EtcdFailure
 {
     /// <summary>
@@ -81,9 +81,9 @@ public enum EtcdFailure
     /// </summary>
     Unreachable,
 
-    /// <summary>The deadline passed, ours or etcd's own. It is not known whether a change was made.</summary>
+    /// <summary>The client's or etcd's deadline passed. It is not known whether a change was made.</summary>
     Timeout,
 
-    /// <summary>etcd answered and said no; nothing was changed.</summary>
+    /// <summary>etcd rejected the request; nothing was changed.</summary>
     Refused,
 }

@@ -6,7 +6,7 @@ namespace Cpctl.Etcd.Client;
 
 public sealed partial class EtcdMember
 {
-    /// <summary>Hashes all keys up to <paramref name="revision"/>, given so that members can be compared while writes go on.</summary>
+    /// <summary>Hashes all keys up to <paramref name="revision"/>. A fixed revision lets members be compared during writes.</summary>
     public async Task<EtcdHash> HashAsync(long revision, CancellationToken cancellationToken)
     {
         ArgumentOutOfRangeException.ThrowIfNegativeOrZero(revision);
@@ -15,8 +15,8 @@ public sealed partial class EtcdMember
     }
 
     /// <summary>
-    /// Hashes all keys there are now: for a member that nobody writes to. At the very revision that it was compacted at, older members
-    /// refuse a revision.
+    /// Hashes all current keys of a member that receives no writes. The request names no revision, because older etcd releases reject one
+    /// that equals the compaction revision.
     /// </summary>
     public async Task<EtcdHash> HashNowAsync(CancellationToken cancellationToken)
     {
@@ -31,7 +31,7 @@ public sealed partial class EtcdMember
         return [.. answer.Alarms.Select(a => new EtcdAlarm(a.MemberID, ToKind(a.Alarm)))];
     }
 
-    /// <summary>Takes one alarm back. etcd raises NoSpace again at the next write when space was not won back.</summary>
+    /// <summary>Disarms one alarm. etcd raises NoSpace again at the next write unless space was reclaimed.</summary>
     public async Task DisarmAsync(EtcdAlarm alarm, CancellationToken cancellationToken)
     {
         var kind = alarm.Kind switch
@@ -50,8 +50,8 @@ public sealed partial class EtcdMember
     }
 
     /// <summary>
-    /// Gives up all history before <paramref name="revision"/> and returns when it is gone from the database. Watches and lists that go on
-    /// from there have to begin anew.
+    /// Discards all history before <paramref name="revision"/> and returns when it is physically removed. Watches and paged lists at older
+    /// revisions must restart.
     /// </summary>
     public async Task CompactAsync(long revision, CancellationToken cancellationToken)
     {
@@ -62,20 +62,19 @@ public sealed partial class EtcdMember
         }
         catch (EtcdException e) when (e.Reason.Contains("required revision has been compacted", StringComparison.Ordinal))
         {
-            // Somebody else was faster: that is what was wanted.
+            // Another client has already compacted this revision.
         }
     }
 
-    /// <summary>Rewrites this member's database without holes. The member serves nothing meanwhile (measured: 7.5 s for 1.3 GiB).</summary>
+    /// <summary>Rewrites this member's database without free pages. The member serves nothing meanwhile (7.5 s for 1.3 GiB).</summary>
     public async Task DefragmentAsync(CancellationToken cancellationToken) =>
         await LongCallAsync((channel, o) => new MaintenanceClient(channel).DefragmentAsync(new DefragmentRequest(), o), cancellationToken);
 
     /// <summary>
-    /// Whether somebody has enabled a downgrade of the cluster: asks whether one could be, which changes nothing. False before 3.5, which
-    /// has none.
+    /// Whether a downgrade of the cluster is enabled. Sends a Validate request, which changes nothing. Always false before etcd 3.5, which
+    /// does not support downgrades.
     /// </summary>
-    /// <param name="to">The release before the cluster's, "3.5.0": etcd answers for that one only.</param>
-    /// <param name="cancellationToken">Ends it.</param>
+    /// <param name="to">The minor release before the cluster's, such as "3.5.0"; etcd validates no other target.</param>
     public async Task<bool> IsDowngradeEnabledAsync(string to, CancellationToken cancellationToken)
     {
         var request = new DowngradeRequest { Action = DowngradeRequest.Types.DowngradeAction.Validate, Version = to };
@@ -100,7 +99,7 @@ public sealed partial class EtcdMember
         await CallAsync(o => _maintenance.DowngradeAsync(request, o), _timeouts.Change, cancellationToken);
     }
 
-    /// <summary>Ends a downgrade: the data is written for the oldest member's release again.</summary>
+    /// <summary>Cancels a downgrade: the storage version returns to the oldest member's release.</summary>
     public async Task CancelDowngradeAsync(CancellationToken cancellationToken)
     {
         var request = new DowngradeRequest { Action = DowngradeRequest.Types.DowngradeAction.Cancel };

@@ -5,9 +5,8 @@ namespace Cpctl.Etcd.Client;
 public sealed partial class EtcdMember
 {
     /// <summary>
-    /// The members as a quorum knows them. From 3.5 on the request itself is linearizable. 3.4 ignores that field and answers from what
-    /// this member has applied, so a linearizable read goes first on every version: once it has returned, this member has applied every
-    /// change committed before the call.
+    /// Lists the members linearizably. etcd 3.4 ignores the Linearizable field and answers from local state, so a linearizable read goes
+    /// first on every version: once it has returned, this member has applied every change committed before the call.
     /// </summary>
     public async Task<MemberList> MembersAsync(CancellationToken cancellationToken)
     {
@@ -20,7 +19,7 @@ public sealed partial class EtcdMember
         return ToList(Sent(answer.Header), answer.Members);
     }
 
-    /// <summary>The members as this member remembers them: for display when there is no quorum, never for a decision.</summary>
+    /// <summary>Lists the members from this member's local state. Use it for display without a quorum, never for a decision.</summary>
     public async Task<MemberList> RememberedMembersAsync(CancellationToken cancellationToken)
     {
         var answer = await CallAsync(
@@ -43,7 +42,9 @@ public sealed partial class EtcdMember
         return ToInfo(Sent(answer.Member));
     }
 
-    /// <summary>Gives a learner its vote; etcd refuses it below 90 % of the leader's index, which is no measure at a high index.</summary>
+    /// <summary>
+    /// Promotes a learner. etcd only requires 90 % of the leader's index, which allows a large lag when the index is high.
+    /// </summary>
     public async Task PromoteAsync(ulong memberId, CancellationToken cancellationToken) =>
         await CallAsync(
             o => _cluster.MemberPromoteAsync(new MemberPromoteRequest { ID = memberId }, o),
@@ -51,12 +52,12 @@ public sealed partial class EtcdMember
             cancellationToken
         );
 
-    /// <summary>Removes a member for good: its id never returns and its process ends by itself.</summary>
+    /// <summary>Removes a member permanently: its id is never reused and its process exits by itself.</summary>
     public async Task RemoveAsync(ulong memberId, CancellationToken cancellationToken) =>
         await CallAsync(o => _cluster.MemberRemoveAsync(new MemberRemoveRequest { ID = memberId }, o), _timeouts.Change, cancellationToken);
 
     /// <summary>
-    /// Changes where a voter is reached. A learner is refused here: before 3.5.31 and 3.6.12 etcd promotes it silently when it is updated.
+    /// Changes a voter's peer URL. Rejects a learner, because etcd before 3.5.31 and 3.6.12 silently promotes an updated learner.
     /// </summary>
     public async Task UpdatePeerAsync(ulong memberId, string peerUrl, CancellationToken cancellationToken)
     {

@@ -7,10 +7,9 @@ public sealed partial class EtcdMember
 {
     /// <summary>Reads a page of the keys under a prefix through a quorum.</summary>
     /// <param name="prefix">Not empty.</param>
-    /// <param name="after">The last key of the page before; null for the first page.</param>
-    /// <param name="limit">Keys of a page.</param>
-    /// <param name="revision">The revision that the first page was of, so that all are of one moment; 0 for the newest.</param>
-    /// <param name="cancellationToken">Ends it.</param>
+    /// <param name="after">The last key of the previous page; null for the first page.</param>
+    /// <param name="limit">The maximum number of keys in a page.</param>
+    /// <param name="revision">The revision of the first page, so that all pages are consistent; 0 for the newest.</param>
     public async Task<EtcdPage> RangeAsync(string prefix, string? after, int limit, long revision, CancellationToken cancellationToken)
     {
         var request = new RangeRequest
@@ -24,7 +23,7 @@ public sealed partial class EtcdMember
         return new EtcdPage([.. answer.Kvs.Select(ToValue)], revision == 0 ? Sent(answer.Header).Revision : revision, answer.More);
     }
 
-    /// <summary>How many keys there are, through a quorum.</summary>
+    /// <summary>Counts all keys with a linearizable read.</summary>
     public async Task<long> CountAsync(CancellationToken cancellationToken)
     {
         var every = ByteString.CopyFrom(0);

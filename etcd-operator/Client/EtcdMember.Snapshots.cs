@@ -6,8 +6,8 @@ namespace Cpctl.Etcd.Client;
 public sealed partial class EtcdMember
 {
     /// <summary>
-    /// Has this member send its whole database, with the SHA-256 behind it, and writes it as it comes: memory does not depend on its size.
-    /// A snapshot that was cut off on its way fails here; whether it is what was sent, the SHA-256 tells.
+    /// Streams this member's whole database, followed by its SHA-256, to the output in constant memory. An interrupted transfer throws; the
+    /// caller verifies the content with the SHA-256.
     /// </summary>
     /// <exception cref="IOException">The output can't be written.</exception>
     public async Task SnapshotAsync(Stream output, CancellationToken cancellationToken)

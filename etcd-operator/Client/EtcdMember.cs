@@ -19,7 +19,7 @@ public sealed partial class EtcdMember : IDisposable
 
     /// <summary>Connects at the first call, not here.</summary>
     /// <param name="endpoint">https://host:port; the host must be in the member's certificate.</param>
-    /// <param name="credentials">Stays the caller's: dispose it after this.</param>
+    /// <param name="credentials">Owned by the caller, who must dispose it after this object.</param>
     public EtcdMember(Uri endpoint, EtcdCredentials credentials, EtcdTimeouts? timeouts = null)
         : this(
             endpoint,
@@ -27,9 +27,10 @@ public sealed partial class EtcdMember : IDisposable
             timeouts ?? EtcdTimeouts.Default
         ) { }
 
-    /// <param name="endpoint">Named in errors.</param>
-    /// <param name="channel">Makes a channel to that endpoint, as <see cref="EtcdChannel.Create"/> does; this disposes it.</param>
-    /// <param name="timeouts">Of each call.</param>
+    /// <param name="channel">
+    /// Creates a channel to the endpoint, as <see cref="EtcdChannel.Create"/> does. This object disposes the channel.
+    /// </param>
+    /// <param name="timeouts">The deadlines of calls.</param>
     internal EtcdMember(Uri endpoint, Func<bool, GrpcChannel> channel, EtcdTimeouts timeouts)
     {
         Endpoint = endpoint;
@@ -43,7 +44,7 @@ public sealed partial class EtcdMember : IDisposable
 
     public Uri Endpoint { get; }
 
-    /// <summary>Answers also without a leader and on a learner: it says nothing about the cluster's health.</summary>
+    /// <summary>Gets the member's status. Learners and members without a leader also answer, so success does not prove health.</summary>
     public async Task<MemberStatus> StatusAsync(CancellationToken cancellationToken)
     {
         var answer = await CallAsync(o => _maintenance.StatusAsync(new StatusRequest(), o), _timeouts.Read, cancellationToken);
@@ -68,7 +69,7 @@ public sealed partial class EtcdMember : IDisposable
     }
 
     /// <summary>
-    /// A read through a quorum: it succeeds only when this member has a leader and a majority behind it. A learner refuses it.
+    /// Performs a linearizable read, which succeeds only when this member has a leader with a quorum. A learner rejects it.
     /// </summary>
     public async Task ProbeAsync(CancellationToken cancellationToken) =>
         await CallAsync(
@@ -79,13 +80,13 @@ public sealed partial class EtcdMember : IDisposable
 
     public void Dispose() => _channel.Dispose();
 
-    /// <summary>A part of an answer that etcd never leaves out.</summary>
-    /// <exception cref="EtcdException">It is missing: something else answers there.</exception>
+    /// <summary>Returns a response field that etcd always sets.</summary>
+    /// <exception cref="EtcdException">The field is missing, so the server is not etcd.</exception>
     private T Sent<T>(T? part)
         where T : class =>
         part ?? throw new EtcdException(EtcdFailure.Unreachable, Endpoint, "the server is not etcd: a part of its answer is missing");
 
-    /// <summary>For a call that reads the whole database.</summary>
+    /// <summary>Runs a call that reads the whole database, on its own channel with keep-alive pings.</summary>
     private async Task<T> LongCallAsync<T>(Func<GrpcChannel, CallOptions, AsyncUnaryCall<T>> call, CancellationToken cancellationToken)
     {
         using var channel = _channelForLongCall();
@@ -96,7 +97,7 @@ public sealed partial class EtcdMember : IDisposable
     {
         cancellationToken.ThrowIfCancellationRequested();
 
-        // gRPC measures deadlines with the system clock: no other would do.
+        // gRPC compares deadlines with the system clock, so an injected clock cannot be used.
         var deadline = TimeProvider.System.GetUtcNow().UtcDateTime + timeout;
         try
         {

@@ -17,12 +17,14 @@ public sealed record EtcdTimeouts
     /// <summary>Defragmentation and hashing read the whole database: measured about 10 s per GiB.</summary>
     public TimeSpan WholeDatabase { get; init; } = TimeSpan.FromMinutes(5);
 
-    /// <summary>How long a snapshot on its way may stand still. The whole of it has no deadline: databases have any size.</summary>
+    /// <summary>
+    /// How long a snapshot transfer may stall. The transfer has no overall deadline, because a database can be of any size.
+    /// </summary>
     public TimeSpan Silence { get; init; } = TimeSpan.FromSeconds(30);
 
     /// <summary>
-    /// A connection ends when the member's machine is silent for about so long, or, in a call that reads the whole database, the member
-    /// itself. Whole seconds, at least three.
+    /// A connection is closed when the member's machine is silent for about this long. A call that reads the whole database also fails when
+    /// the etcd process is. Whole seconds, at least three.
     /// </summary>
     public TimeSpan Lost { get; init; } = TimeSpan.FromSeconds(15);
 }

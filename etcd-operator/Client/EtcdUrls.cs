@@ -5,7 +5,7 @@ namespace Cpctl.Etcd.Client;
 /// <summary>Where the members of a control plane listen.</summary>
 public static class EtcdUrls
 {
-    /// <summary>The node's own member, asked on the node.</summary>
+    /// <summary>The client URL of the node's own member, on the loopback address.</summary>
     public static string Local { get; } = Client("127.0.0.1");
 
     public static string Client(string ip) => Of(ip, ComponentPorts.EtcdClients);

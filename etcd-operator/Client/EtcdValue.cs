@@ -1,11 +1,11 @@
 namespace Cpctl.Etcd.Client;
 
-/// <summary>One key's value and where it stands in the store's history.</summary>
+/// <summary>One key with its value and revisions.</summary>
 public sealed record EtcdValue(string Key, ReadOnlyMemory<byte> Value, long CreateRevision, long ModRevision, long Version);
 
 /// <summary>A part of a range of keys.</summary>
 /// <param name="Values">In the order of their keys.</param>
-/// <param name="Revision">Of the database as it was read: the next page is to be read at the same.</param>
+/// <param name="Revision">The revision that was read; the next page must be read at the same revision.</param>
 /// <param name="HasMore">Whether keys follow.</param>
 public sealed record EtcdPage(IReadOnlyList<EtcdValue> Values, long Revision, bool HasMore);
 
@@ -17,5 +17,5 @@ public sealed record EtcdWrite(bool Succeeded, long Revision);
 /// <summary>A hash over all keys; equal on two members when revision and compact revision are equal and the data is.</summary>
 /// <param name="Hash">CRC-32C of the key space.</param>
 /// <param name="Revision">The revision hashed.</param>
-/// <param name="CompactRevision">What was compacted when it was hashed.</param>
+/// <param name="CompactRevision">The compaction revision at the time of hashing.</param>
 public sealed record EtcdHash(uint Hash, long Revision, long CompactRevision);

@@ -5,16 +5,14 @@ using Cpctl.Api.Node;
 namespace Cpctl.Etcd.Client;
 
 /// <summary>
-/// Connects to a member whenever a call needs it. gRPC's own way fails calls for up to two minutes after the member is back, because it
-/// backs off between attempts.
+/// Connects to a member on demand. gRPC's own connection management backs off between attempts, and so fails calls for up to two minutes
+/// after the member is back.
 /// </summary>
-/// <param name="timeout">Of one attempt.</param>
+/// <param name="timeout">The timeout of one connection attempt.</param>
 /// <param name="lostAfter">See <see cref="EtcdTimeouts.Lost"/>.</param>
 internal sealed class MemberConnector(TimeSpan timeout, TimeSpan lostAfter)
 {
-    /// <summary>
-    /// How long a call waits for a machine that did not answer last time: one that is off must not slow every observation.
-    /// </summary>
+    /// <summary>The wait for a machine that did not answer last time. A powered-off machine must not slow every observation.</summary>
     private static readonly TimeSpan ShortWait = TimeSpan.FromMilliseconds(100);
 
     private volatile SocketError _last;
@@ -30,7 +28,7 @@ internal sealed class MemberConnector(TimeSpan timeout, TimeSpan lostAfter)
         }
         catch (Exception e) when (e is TimeoutException or OperationCanceledException)
         {
-            // The attempt goes on: a distant machine answers later than the short wait, and the next call then waits for it.
+            // The attempt continues in the background: if a distant machine answers late, the next call waits for it in full.
             _ = DiscardAsync(attempt);
             throw new SocketException((int)SocketError.TimedOut);
         }

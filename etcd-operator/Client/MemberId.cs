@@ -2,7 +2,7 @@ using System.Globalization;
 
 namespace Cpctl.Etcd.Client;
 
-/// <summary>Cluster and member ids in text: 16 hexadecimal digits. etcd's own tools leave leading zeros out; both are read.</summary>
+/// <summary>Formats cluster and member ids as 16 hexadecimal digits. Parsing also accepts etcd's form without leading zeros.</summary>
 public static class MemberId
 {
     public static string ToText(ulong id) => id.ToString("x16", CultureInfo.InvariantCulture);

@@ -1,18 +1,16 @@
 namespace Cpctl.Etcd.Client;
 
-/// <summary>What one member says about itself.</summary>
-/// <param name="ClusterId">The cluster it belongs to.</param>
-/// <param name="MemberId">Itself.</param>
+/// <summary>The status that one member reports about itself.</summary>
 /// <param name="Version">Its server version, "3.5.30".</param>
 /// <param name="DbSize">Size of the database file in bytes.</param>
-/// <param name="DbSizeInUse">Bytes of it that hold data; the rest is won back by defragmenting.</param>
+/// <param name="DbSizeInUse">Bytes of the file that hold data; defragmentation reclaims the rest.</param>
 /// <param name="Leader">The leader it knows; 0 for none.</param>
 /// <param name="RaftTerm">Its raft term.</param>
 /// <param name="RaftIndex">Index of the last committed entry it knows.</param>
 /// <param name="RaftAppliedIndex">Index of the last entry in its database.</param>
 /// <param name="IsLearner">It has no vote.</param>
 /// <param name="Revision">Its key-value revision.</param>
-/// <param name="Errors">etcd's words for alarms and a missing leader; empty when all is well.</param>
+/// <param name="Errors">etcd's messages about alarms and a missing leader; empty when the member is healthy.</param>
 public sealed record MemberStatus(
     ulong ClusterId,
     ulong MemberId,

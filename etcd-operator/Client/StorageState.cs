@@ -15,7 +15,7 @@ public sealed record StorageState(ReleaseVersion Version, ReleaseVersion? Downgr
     private const uint EnabledTag = (1 << 3) | (uint)WireFormat.WireType.Varint;
     private const uint TargetVersionTag = (2 << 3) | (uint)WireFormat.WireType.LengthDelimited;
 
-    /// <returns>Null when the answer does not tell.</returns>
+    /// <returns>Null when the response has no storage version.</returns>
     internal static StorageState? Of(StatusResponse answer)
     {
         ReleaseVersion? version = null;

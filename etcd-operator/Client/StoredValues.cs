@@ -4,11 +4,11 @@ using Cpctl.Pki.Rotation.Hooks;
 namespace Cpctl.Etcd.Client;
 
 /// <inheritdoc cref="IStoredValues"/>
-/// <param name="files">A client's credentials, taken up anew for each reading.</param>
-/// <param name="endpoints">Where members may answer; the first that does is read.</param>
+/// <param name="files">The client's credential files, reloaded for each read.</param>
+/// <param name="endpoints">Candidate client URLs; the first member that responds is read.</param>
 public sealed class StoredValues(EtcdCredentialFiles files, Func<IReadOnlyCollection<string>> endpoints) : IStoredValues
 {
-    /// <summary>A value may be of one and a half megabytes, and a page is held in memory.</summary>
+    /// <summary>Keys per page. A value can be 1.5 MB, and a whole page is held in memory.</summary>
     private const int Page = 64;
 
     public async IAsyncEnumerable<StoredValue> ReadAsync(string prefix, [EnumeratorCancellation] CancellationToken cancellationToken)

@@ -4,8 +4,9 @@ using System.Text;
 namespace Cpctl.Etcd.Database;
 
 /// <summary>
-/// Reads one value out of a bbolt file, etcd's database, without a lock: pages are never changed in place, and those that a root leads to
-/// stay as they are until the second transaction after it. Format: go.etcd.io/bbolt, version 2 (page.go, bucket.go, meta in db.go).
+/// Reads one value from a bbolt file, etcd's database, without a lock. This is safe because bbolt never changes pages in place, and pages
+/// reachable from a root are not reused before the second transaction after it. Format: go.etcd.io/bbolt, version 2 (page.go, bucket.go,
+/// meta in db.go).
 /// </summary>
 internal sealed class BoltFile(IByteSource file)
 {
@@ -52,7 +53,7 @@ internal sealed class BoltFile(IByteSource file)
             return null;
         }
 
-        // A small bucket stands in its parent's page, behind its own header.
+        // A small bucket is stored inline in its parent's page, after the bucket header.
         var id = BinaryPrimitives.ReadUInt64LittleEndian(header);
         return Lookup(pages, ref buffer, id != 0 ? pages.Read(id, ref buffer) : new BoltPage(header.AsSpan(BucketHeader)), key);
     }
@@ -87,7 +88,7 @@ internal sealed class BoltFile(IByteSource file)
         return null;
     }
 
-    /// <summary>The child whose first key is the last one that is not beyond the wanted key.</summary>
+    /// <summary>Returns the last child whose first key is not greater than the wanted key.</summary>
     private static ulong Child(BoltPage page, ReadOnlySpan<byte> key)
     {
         var chosen = 0;

@@ -2,15 +2,15 @@ using System.Buffers.Binary;
 
 namespace Cpctl.Etcd.Database;
 
-/// <summary>The beginning of a bbolt file: two meta pages, written in turns, of which the newest intact one counts.</summary>
+/// <summary>The header of a bbolt file. bbolt writes two meta pages alternately; the newest intact one is current.</summary>
 /// <param name="PageSize">In bytes.</param>
 /// <param name="Root">Page of the root bucket.</param>
 /// <param name="FreeList">Page of the list of free pages; <see cref="NoFreeList"/> when none is stored.</param>
-/// <param name="Pages">How many pages the database has: none at or beyond this is in use.</param>
-/// <param name="Transaction">Counts writes.</param>
+/// <param name="Pages">The number of pages; no page with this or a higher id is in use.</param>
+/// <param name="Transaction">The id of the last write transaction.</param>
 internal sealed record BoltMeta(int PageSize, ulong Root, ulong FreeList, ulong Pages, ulong Transaction)
 {
-    /// <summary>etcd does not store the list: whatever no bucket leads to is free.</summary>
+    /// <summary>Marks a file without a stored freelist, as etcd writes it: every page that no bucket reaches is free.</summary>
     public const ulong NoFreeList = ulong.MaxValue;
 
     private const uint Magic = 0xED0CDAED;
@@ -21,10 +21,10 @@ internal sealed record BoltMeta(int PageSize, ulong Root, ulong FreeList, ulong 
     private const int SmallestPage = 1024;
     private const int LargestPage = 64 * 1024;
 
-    /// <summary>The other of the two is broken: the last write before a crash, or damage.</summary>
+    /// <summary>The other meta page is invalid, because of a crash during the last write or because of damage.</summary>
     public bool IsAlone { get; private init; }
 
-    /// <exception cref="InvalidDataException">Neither is intact.</exception>
+    /// <exception cref="InvalidDataException">Neither meta page is intact.</exception>
     public static BoltMeta Read(IByteSource file)
     {
         if (At(file, 0) is { } first)
@@ -34,7 +34,7 @@ internal sealed record BoltMeta(int PageSize, ulong Root, ulong FreeList, ulong 
                 : first;
         }
 
-        // Where the second begins depends on the page size that the broken first one would tell.
+        // The first meta page is invalid, so the page size is unknown: try each size to find the second.
         for (var size = SmallestPage; size <= LargestPage; size *= 2)
         {
             if (At(file, size) is { } second && second.PageSize == size)

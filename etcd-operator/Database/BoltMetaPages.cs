@@ -20,7 +20,7 @@ internal static class BoltMetaPages
             BinaryPrimitives.WriteUInt64LittleEndian(page, (ulong)i);
             BinaryPrimitives.WriteUInt16LittleEndian(page[8..], Kind);
 
-            // Both lead to the same: bbolt takes the one of the later transaction.
+            // Both meta pages point to the same root; bbolt uses the one with the higher transaction id.
             BoltMeta.Write(page, new BoltMeta(pageSize, root, BoltMeta.NoFreeList, pages, (ulong)i));
         }
 

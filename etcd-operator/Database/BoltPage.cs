@@ -2,10 +2,7 @@ using System.Buffers.Binary;
 
 namespace Cpctl.Etcd.Database;
 
-/// <summary>
-/// One page of a bbolt file with the pages that continue it: keys and values, or keys and child pages. Every read is checked against its
-/// end.
-/// </summary>
+/// <summary>One bbolt page with its overflow pages: keys and values, or keys and child pages. Every read is bounds-checked.</summary>
 internal readonly ref struct BoltPage(ReadOnlySpan<byte> bytes)
 {
     public const int Branch = 1;
@@ -24,7 +21,7 @@ internal readonly ref struct BoltPage(ReadOnlySpan<byte> bytes)
 
     public int Count => BinaryPrimitives.ReadUInt16LittleEndian(Slice(10, sizeof(ushort)));
 
-    /// <summary>How many pages continue this one.</summary>
+    /// <summary>The number of overflow pages that follow this one.</summary>
     public uint Overflow => BinaryPrimitives.ReadUInt32LittleEndian(Slice(12, sizeof(uint)));
 
     public ReadOnlySpan<byte> LeafKey(int index) => Slice(LeafStart(index), Number(Element(index) + 8));
@@ -41,7 +38,7 @@ internal readonly ref struct BoltPage(ReadOnlySpan<byte> bytes)
 
     public ulong Child(int index) => BinaryPrimitives.ReadUInt64LittleEndian(Slice(Element(index) + 8, sizeof(ulong)));
 
-    /// <summary>The ids that a page of the list of free pages holds.</summary>
+    /// <summary>The offset and the number of the page ids in a freelist page.</summary>
     public (int First, long Count) FreeIds =>
         Count == CountIsInside
             ? (Header + sizeof(ulong), (long)Math.Min(BinaryPrimitives.ReadUInt64LittleEndian(Slice(Header, sizeof(ulong))), long.MaxValue))

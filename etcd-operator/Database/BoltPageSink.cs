@@ -2,7 +2,7 @@ using System.Buffers.Binary;
 
 namespace Cpctl.Etcd.Database;
 
-/// <summary>Writes pages one after the other; each gets the next number.</summary>
+/// <summary>Writes pages sequentially and numbers them.</summary>
 /// <param name="pageSize">In bytes.</param>
 internal sealed class BoltPageSink(Stream output, int pageSize)
 {
@@ -13,7 +13,7 @@ internal sealed class BoltPageSink(Stream output, int pageSize)
     /// <summary>The number that the next page gets. The first two are the meta pages.</summary>
     public ulong Next { get; private set; } = BoltMetaPages.Count;
 
-    /// <summary>The size of a page that holds so much.</summary>
+    /// <summary>The bytes that a page needs for this many elements and content bytes.</summary>
     public static long SizeOf(int elements, long content) => BoltPage.Header + ((long)elements * BoltPage.ElementSize) + content;
 
     /// <param name="content">Every element's key and value, in their order.</param>
@@ -31,7 +31,7 @@ internal sealed class BoltPageSink(Stream output, int pageSize)
         content.CopyTo(page[at..]);
         for (var i = 0; i < elements.Length; i++)
         {
-            // Where a key is, is told from where its own element begins.
+            // A key's position is stored relative to the start of its element.
             var start = BoltPage.Header + (i * BoltPage.ElementSize);
             Write(page.Slice(start, BoltPage.ElementSize), kind, elements[i], at - start);
             at += elements[i].KeySize + elements[i].ValueSize;

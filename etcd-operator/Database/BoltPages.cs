@@ -1,16 +1,16 @@
 namespace Cpctl.Etcd.Database;
 
 /// <summary>
-/// Reads pages by number. Reads ahead while pages follow each other, as they do in key order for most of a database; memory is the window
-/// and one run of pages.
+/// Reads pages by id, and reads ahead while access is sequential, as most of a walk in key order is. Holds only the read-ahead window and
+/// one page with its overflow pages in memory.
 /// </summary>
 internal sealed class BoltPages(IByteSource file, BoltMeta meta)
 {
     private const int LargestWindow = 256 * 1024;
 
     /// <summary>
-    /// Of one page and those that continue it, in bytes. etcd refuses requests above 1.5 MiB unless it is told otherwise; a damaged length
-    /// must not fill memory.
+    /// The size limit of a page with its overflow pages, so that a damaged length cannot exhaust memory. By default etcd rejects requests
+    /// above 1.5 MiB.
     /// </summary>
     private const long LargestRun = 64 * 1024 * 1024;
 
@@ -20,13 +20,11 @@ internal sealed class BoltPages(IByteSource file, BoltMeta meta)
     private int _reach = meta.PageSize;
 
     /// <param name="buffer">Holds the page; replaced by a larger one when needed.</param>
-    /// <exception cref="InvalidDataException">There is no such page, or another one in its place.</exception>
+    /// <exception cref="InvalidDataException">The page does not exist, or its header has another id.</exception>
     public BoltPage Read(ulong id, scoped ref byte[] buffer) => Read(id, ref buffer, isBrief: false);
 
-    /// <summary>
-    /// The same for a page that is done with before the next one is read, if it is a leaf: nearly all pages are, and need not be copied.
-    /// </summary>
-    /// <exception cref="InvalidDataException">There is no such page, or another one in its place.</exception>
+    /// <summary>Reads a page without copying it if it is a leaf, as nearly all are. A leaf is valid only until the next read.</summary>
+    /// <exception cref="InvalidDataException">The page does not exist, or its header has another id.</exception>
     public BoltPage ReadBriefly(ulong id, scoped ref byte[] buffer) => Read(id, ref buffer, isBrief: true);
 
     private BoltPage Read(ulong id, scoped ref byte[] buffer, bool isBrief)

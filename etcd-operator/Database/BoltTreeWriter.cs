@@ -3,22 +3,23 @@ using System.Runtime.InteropServices;
 
 namespace Cpctl.Etcd.Database;
 
-/// <summary>
-/// Builds one bucket's tree from entries in the order of their keys: full leaves, and between them the branches that have become full.
-/// </summary>
+/// <summary>Builds one bucket's B+ tree from entries in key order, writing leaves and branches as they fill.</summary>
 internal sealed class BoltTreeWriter(BoltPageSink sink)
 {
-    /// <summary>A branch has at least two children, or bbolt panics when it merges them; evenly filled pages for four have.</summary>
+    /// <summary>
+    /// The minimum capacity of a branch. bbolt panics when it merges a branch with fewer than two children; with a capacity of four, evenly
+    /// filled branches always have two.
+    /// </summary>
     private const int FewestPlaces = 4;
 
     private readonly List<BoltElement> _elements = [];
     private readonly ArrayBufferWriter<byte> _content = new();
     private readonly ArrayBufferWriter<byte> _last = new();
 
-    /// <summary>The leaves first.</summary>
+    /// <summary>The levels of the tree, starting with the leaves.</summary>
     private readonly List<Level> _levels = [];
 
-    /// <exception cref="InvalidDataException">The key is not after the one before.</exception>
+    /// <exception cref="InvalidDataException">The key is not greater than the previous key.</exception>
     /// <exception cref="IOException">A page can't be written.</exception>
     public void Add(ReadOnlySpan<byte> key, ReadOnlySpan<byte> value, bool isBucket = false)
     {
@@ -73,7 +74,7 @@ internal sealed class BoltTreeWriter(BoltPageSink sink)
         level.Keys.AddRange(firstKey);
         level.LongestKey = Math.Max(level.LongestKey, firstKey.Length);
 
-        // As many stay behind as are written, so that the last branch has enough children whenever the entries end.
+        // Hold back a full branch of children, so that the last branch has enough of them whenever the input ends.
         var places = PlacesFor(level);
         if (level.Pages.Count >= 2 * places)
             EndBranch(height, places);
@@ -96,12 +97,12 @@ internal sealed class BoltTreeWriter(BoltPageSink sink)
     private int PlacesFor(Level level) =>
         Math.Max(FewestPlaces, (sink.PageSize - BoltPage.Header) / (BoltPage.ElementSize + level.LongestKey));
 
-    /// <summary>Pages of one height that no branch leads to yet.</summary>
+    /// <summary>The pages of one tree level that have no parent branch yet.</summary>
     private sealed class Level
     {
         public List<BoltElement> Pages { get; } = [];
 
-        /// <summary>The first key of each, one after the other.</summary>
+        /// <summary>The first key of each page, concatenated.</summary>
         public List<byte> Keys { get; } = [];
 
         public int LongestKey { get; set; }
@@ -111,6 +112,6 @@ internal sealed class BoltTreeWriter(BoltPageSink sink)
 /// <summary>An entry of a page that is written: in a leaf a key with its value, in a branch a key with its page.</summary>
 /// <param name="KeySize">In bytes; keys and values follow each other in the page's content.</param>
 /// <param name="ValueSize">In bytes; 0 in a branch.</param>
-/// <param name="Child">Of a branch.</param>
+/// <param name="Child">The child page of a branch element.</param>
 /// <param name="IsBucket">The value is a bucket's header.</param>
 internal readonly record struct BoltElement(int KeySize, int ValueSize, ulong Child = 0, bool IsBucket = false);

@@ -3,9 +3,8 @@ using System.Buffers.Binary;
 namespace Cpctl.Etcd.Database;
 
 /// <summary>
-/// Goes through a whole bbolt file once, in key order, and checks what bbolt's own check does: every page is where it should be, belongs to
-/// one owner, holds what its parent says, in order; and that the list of free pages names the rest. What is damaged is recorded and left
-/// out.
+/// Walks a whole bbolt file once, in key order, with the checks of bbolt's own tool: every page has the right id and one owner, its keys
+/// are ordered and within its parent's bounds, and the freelist names all other pages. Damaged pages are recorded and skipped.
 /// </summary>
 internal sealed class BoltWalk
 {
@@ -30,7 +29,7 @@ internal sealed class BoltWalk
         Array.Fill(_buffers, []);
     }
 
-    /// <summary>Pages that hold something, the two meta pages and the list of free ones among them.</summary>
+    /// <summary>The number of pages in use, including the two meta pages and the freelist.</summary>
     public ulong PagesInUse => _met.Count;
 
     public void Run(CancellationToken cancellationToken)
@@ -91,8 +90,8 @@ internal sealed class BoltWalk
         Entries(holder, inline, [], []);
     }
 
-    /// <param name="low">No key may be before it.</param>
-    /// <param name="high">Every key must be before it; empty for no end.</param>
+    /// <param name="low">The inclusive lower bound of the keys.</param>
+    /// <param name="high">The exclusive upper bound of the keys; empty for none.</param>
     private void Tree(ulong id, ReadOnlySpan<byte> low, ReadOnlySpan<byte> high, int depth, CancellationToken cancellationToken)
     {
         cancellationToken.ThrowIfCancellationRequested();
@@ -149,7 +148,7 @@ internal sealed class BoltWalk
         if (depth >= _buffers.Length)
             throw new InvalidDataException("it lies deeper than any tree grows");
 
-        // Claimed before it is read: its own length may be what is damaged.
+        // Claim the page before reading it, because its overflow count may be damaged.
         Claim(id, 1);
         var page = isBrief ? _pages.ReadBriefly(id, ref _buffers[depth]) : _pages.Read(id, ref _buffers[depth]);
         Claim(id + 1, page.Overflow);

@@ -3,8 +3,8 @@ using System.Buffers.Binary;
 namespace Cpctl.Etcd.Database;
 
 /// <summary>
-/// Writes a new bbolt file from beginning to end, without holes: what <see cref="BoltWalk"/> reads and any etcd opens. Memory is a few
-/// pages for each level of a tree. Format: go.etcd.io/bbolt, version 2; no list of free pages, as etcd leaves it out too.
+/// Writes a new, compact bbolt file sequentially, which <see cref="BoltWalk"/> and any etcd can read. Holds a few pages per tree level in
+/// memory. Format: go.etcd.io/bbolt, version 2, without a freelist, as etcd writes it.
 /// </summary>
 internal sealed class BoltWriter
 {
@@ -14,7 +14,7 @@ internal sealed class BoltWriter
     private BoltTreeWriter? _tree;
     private byte[] _name = [];
 
-    /// <param name="output">Empty, and able to go back to its beginning.</param>
+    /// <param name="output">An empty, seekable stream.</param>
     public BoltWriter(Stream output, int pageSize)
     {
         _output = output;
@@ -22,7 +22,7 @@ internal sealed class BoltWriter
         output.Write(new byte[BoltMetaPages.Count * pageSize]);
     }
 
-    /// <summary>What is added from here on goes into this bucket. Buckets may come in any order.</summary>
+    /// <summary>Starts a bucket, which receives all following entries. Buckets may come in any order.</summary>
     public void Bucket(ReadOnlySpan<byte> name)
     {
         EndBucket();
@@ -30,11 +30,11 @@ internal sealed class BoltWriter
         _tree = new BoltTreeWriter(_pages);
     }
 
-    /// <exception cref="InvalidDataException">The key is not after the one before.</exception>
+    /// <exception cref="InvalidDataException">The key is not greater than the previous key.</exception>
     public void Add(ReadOnlySpan<byte> key, ReadOnlySpan<byte> value) =>
         (_tree ?? throw new InvalidOperationException("no bucket has begun")).Add(key, value);
 
-    /// <summary>The meta pages come last: until then nothing opens the file.</summary>
+    /// <summary>Completes the file. The meta pages are written last, so an unfinished file cannot be opened.</summary>
     /// <exception cref="IOException">It can't be written.</exception>
     public void Finish()
     {

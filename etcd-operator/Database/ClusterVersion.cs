@@ -11,9 +11,7 @@ namespace Cpctl.Etcd.Database;
 /// </summary>
 public static class ClusterVersion
 {
-    /// <summary>
-    /// What is on disk, whether etcd runs or not; null before the first election, and when it cannot be read at the moment.
-    /// </summary>
+    /// <summary>Reads the version from disk, whether or not etcd runs. Null before the first election or when the read fails.</summary>
     /// <param name="dataDirectory">etcd's --data-dir.</param>
     public static ReleaseVersion? TryRead(string dataDirectory)
     {

@@ -12,10 +12,10 @@ internal struct Crc32C
 
     public readonly uint Value => ~State;
 
-    /// <summary>Goes on from a value that was told, as each record of etcd's log does from the one before.</summary>
+    /// <summary>Continues from a known checksum, as each record of etcd's WAL continues from the previous record.</summary>
     public static Crc32C From(uint value) => new() { _inverted = value };
 
-    // A new one begins with all bits set; kept inverted so that default is a new one.
+    // The initial CRC state has all bits set. It is stored inverted so that the struct's default value is the initial state.
     private uint State
     {
         readonly get => ~_inverted;

@@ -1,6 +1,6 @@
 namespace Cpctl.Etcd.Database;
 
-/// <summary>Collects what is wrong: the first of it in words, the rest as a number, so that a ruined file does not fill memory.</summary>
+/// <summary>Collects damage reports. Keeps only the first ones and counts the rest, so that a ruined file cannot exhaust memory.</summary>
 internal sealed class DamageList(int pageSize)
 {
     private const int Told = 50;

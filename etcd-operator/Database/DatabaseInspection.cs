@@ -5,9 +5,7 @@ using Cpctl.Etcd.Client;
 
 namespace Cpctl.Etcd.Database;
 
-/// <summary>
-/// Reads a whole etcd database, stopped or a snapshot, once; checks it and tells what is in it. Etcd itself is not needed.
-/// </summary>
+/// <summary>Checks and summarizes a snapshot or a stopped member's database in one pass, without running etcd.</summary>
 internal sealed class DatabaseInspection : IBoltVisitor
 {
     internal const string KeyBucket = "key";
@@ -27,13 +25,13 @@ internal sealed class DatabaseInspection : IBoltVisitor
 
     private DatabaseInspection(bool followsKeys) => _followsKeys = followsKeys;
 
-    /// <summary>Damage is part of the report. Memory is some 45 bytes for each present key and a megabyte or two beside it.</summary>
-    /// <exception cref="InvalidDataException">It is no bbolt database at all: both meta pages are broken.</exception>
-    /// <exception cref="IOException">Its beginning can't be read.</exception>
+    /// <summary>Inspects the database; damage is reported, not thrown. Uses about 45 bytes per live key plus 1 to 2 MB.</summary>
+    /// <exception cref="InvalidDataException">The file is not a bbolt database: both meta pages are invalid.</exception>
+    /// <exception cref="IOException">The meta pages cannot be read.</exception>
     public static DatabaseReport Run(IByteSource file, CancellationToken cancellationToken) =>
         Run(file, followsKeys: true, cancellationToken);
 
-    /// <summary>The same checks in memory that does not grow with the keys: the report counts no present keys and names none.</summary>
+    /// <summary>Runs the same checks in constant memory. The report has no statistics about live keys.</summary>
     /// <inheritdoc cref="Run(IByteSource, CancellationToken)" path="/exception"/>
     public static DatabaseReport RunWithoutKeyStatistics(IByteSource file, CancellationToken cancellationToken) =>
         Run(file, followsKeys: false, cancellationToken);
@@ -151,7 +149,7 @@ internal sealed class DatabaseInspection : IBoltVisitor
         }
         catch (Exception e) when (e is InvalidDataException or IOException)
         {
-            // What is damaged was told already.
+            // The walk has already reported the damage.
             return [];
         }
     }

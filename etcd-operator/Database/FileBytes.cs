@@ -3,7 +3,7 @@ using Microsoft.Win32.SafeHandles;
 
 namespace Cpctl.Etcd.Database;
 
-/// <summary>A file, opened without the advisory lock that etcd holds on its own. May be read by several threads.</summary>
+/// <summary>A file opened without an advisory lock, because etcd holds that lock on its files. Safe for concurrent reads.</summary>
 public sealed class FileBytes : IByteSource, IDisposable
 {
     private readonly SafeFileHandle _file;

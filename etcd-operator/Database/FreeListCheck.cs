@@ -1,11 +1,11 @@
 namespace Cpctl.Etcd.Database;
 
-/// <summary>Compares a stored list of free pages with the pages that were met: each page is one or the other.</summary>
+/// <summary>Checks a stored freelist against the pages in use: each page must be in exactly one of the two sets.</summary>
 /// <param name="met">Pages in use.</param>
 /// <param name="last">How many pages there are.</param>
 internal sealed class FreeListCheck(PageSet met, ulong last, DamageList damage)
 {
-    /// <exception cref="InvalidDataException">The page is no such list, or is cut off.</exception>
+    /// <exception cref="InvalidDataException">The page is not a freelist, or is truncated.</exception>
     public void Run(BoltPage page)
     {
         if (page.Kind != BoltPage.FreeList)

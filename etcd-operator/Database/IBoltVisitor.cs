@@ -1,10 +1,10 @@
 namespace Cpctl.Etcd.Database;
 
-/// <summary>Is told what a <see cref="BoltWalk"/> finds, in the order of the keys. The bytes are good only during the call.</summary>
+/// <summary>Receives the buckets and entries of a <see cref="BoltWalk"/> in key order. Spans are valid only during the call.</summary>
 internal interface IBoltVisitor
 {
     void Bucket(ReadOnlySpan<byte> name);
 
-    /// <exception cref="InvalidDataException">The entry is none that etcd writes; the walk records that and goes on.</exception>
+    /// <exception cref="InvalidDataException">The entry is not in etcd's format; the walk records the damage and continues.</exception>
     void Entry(ReadOnlySpan<byte> key, ReadOnlySpan<byte> value);
 }

@@ -1,6 +1,6 @@
 namespace Cpctl.Etcd.Database;
 
-/// <summary>Bytes that can be read at any place: a database's file, or a database inside something else.</summary>
+/// <summary>Random-access bytes: a database file, or a database embedded in another file.</summary>
 public interface IByteSource
 {
     /// <summary>In bytes.</summary>

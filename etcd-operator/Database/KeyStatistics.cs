@@ -4,9 +4,8 @@ using System.Text;
 namespace Cpctl.Etcd.Database;
 
 /// <summary>
-/// Follows the writes of the bucket "key" to the keys that are present at the end. A key is remembered by a hash and its last revision
-/// only: some 45 bytes each, a fraction of what etcd itself needs for it. Two keys of one hash (one chance in a million for ten million
-/// keys) would be counted as one.
+/// Replays the writes in the bucket "key" to find the live keys. Stores only a hash and the last revision of each key, about 45 bytes and
+/// far less than etcd needs. Keys with the same hash (one chance in a million for ten million keys) count as one.
 /// </summary>
 internal sealed class KeyStatistics
 {
@@ -39,7 +38,7 @@ internal sealed class KeyStatistics
 
     public IReadOnlyList<KeyUse> Namespaces() => Sum(_namespaces, present => present.Namespace);
 
-    /// <summary>Largest first; their names are read from the file again.</summary>
+    /// <summary>Returns the largest keys, largest first. Their names are read from the file again.</summary>
     public IReadOnlyList<LargeKey> Largest(BoltFile file)
     {
         var largest = new PriorityQueue<Present, int>();
@@ -62,7 +61,7 @@ internal sealed class KeyStatistics
         return [.. keys.OrderByDescending(key => key.Bytes).ThenBy(key => key.Key, StringComparer.Ordinal)];
     }
 
-    // Most keys are of a type and namespace that was met before: remembered by a hash, too.
+    // Most keys share their type and namespace with an earlier key, so the result is cached by a hash of the parent path.
     private (int Type, int Namespace) GroupOf(ReadOnlySpan<byte> key)
     {
         if (!ResourceKey.IsDecidedByParent(key))

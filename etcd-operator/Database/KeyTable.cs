@@ -3,8 +3,8 @@ using System.Runtime.InteropServices;
 namespace Cpctl.Etcd.Database;
 
 /// <summary>
-/// Something for each key of a database, by the key's hash. It grows by parts that are never copied: a Dictionary doubles, and with the
-/// arrays that it has outgrown takes up to four times what it holds.
+/// A hash table with a value for each key of a database. It grows in chunks that are never copied; a Dictionary doubles, and with its
+/// discarded arrays uses up to four times the size of its content.
 /// </summary>
 internal sealed class KeyTable<TKey, TValue>
     where TKey : struct, IEquatable<TKey>
@@ -12,7 +12,7 @@ internal sealed class KeyTable<TKey, TValue>
 {
     private const int PartSize = 1024;
 
-    /// <summary>Places count from 1, so that a new array leads nowhere.</summary>
+    /// <summary>The null link. Entries are numbered from 1, so that a zeroed array holds only null links.</summary>
     private const int Nowhere = 0;
 
     private readonly List<Entry[]> _parts = [];
@@ -41,7 +41,7 @@ internal sealed class KeyTable<TKey, TValue>
         return place != Nowhere;
     }
 
-    /// <summary>A new key begins with the default value.</summary>
+    /// <summary>Returns a reference to the key's value; a new key starts with the default value.</summary>
     public ref TValue GetOrAdd(TKey key, out bool exists)
     {
         if (Count > _chains.Length * 2L)
@@ -76,7 +76,7 @@ internal sealed class KeyTable<TKey, TValue>
 
     private ref int ChainOf(TKey key) => ref _chains[HashCode.Combine(key) & (_chains.Length - 1)];
 
-    /// <summary>What leads to the key's place; the end of its chain when it has none.</summary>
+    /// <summary>Returns the link that points to the key's entry, or the null link at the end of its chain when the key is absent.</summary>
     private ref int LinkTo(TKey key)
     {
         ref var link = ref ChainOf(key);

@@ -3,7 +3,7 @@ using System.Buffers.Binary;
 namespace Cpctl.Etcd.Database;
 
 /// <summary>
-/// What a member's write-ahead log says about whose it is: the database itself does not name its cluster. Format: etcd's wal/encoder.go
+/// The member and cluster ids in a member's write-ahead log; the database does not store the cluster id. Format: etcd's wal/encoder.go
 /// (eight bytes of length, then a walpb.Record) and raft's metadata in etcdserverpb.
 /// </summary>
 /// <param name="MemberId">The member that wrote it.</param>
@@ -15,7 +15,7 @@ public sealed record LogMetadata(ulong MemberId, ulong ClusterId)
     private const ulong LengthMask = (1UL << 56) - 1;
 
     /// <param name="dataDirectory">etcd's --data-dir.</param>
-    /// <returns>Null when there is no log, or none that says it.</returns>
+    /// <returns>Null when there is no log, or it has no metadata record.</returns>
     public static LogMetadata? TryRead(string dataDirectory)
     {
         try
@@ -51,13 +51,13 @@ public sealed record LogMetadata(ulong MemberId, ulong ClusterId)
                 if (OfRecord(buffer.AsSpan(0, (int)length)) is { } found)
                     return found;
 
-                // Records are filled up to eight bytes; by how much stands in the length's last byte.
+                // Records are padded to a multiple of eight bytes; the top byte of the length field holds the padding size.
                 at += head.Length + (long)length + (frame >> 63 != 0 ? (long)((frame >> 56) & 7) : 0);
             }
         }
         catch (InvalidDataException)
         {
-            // A torn or foreign file says nothing.
+            // A torn or foreign file has no usable metadata.
         }
 
         return null;

@@ -1,23 +1,22 @@
 namespace Cpctl.Etcd.Database;
 
 /// <summary>
-/// How far a stopped member's write-ahead log goes. Entries behind the recorded commit may have been acknowledged to clients all the same:
-/// the commit is recorded later than it happens. Of several members, the one with the highest last term, then the highest last index, has
-/// lost the least.
+/// The end of a stopped member's write-ahead log. Entries after the recorded commit index may have been acknowledged to clients, because
+/// the index is recorded after the commit. The member with the highest last term, then the highest last index, has lost the least.
 /// </summary>
 /// <param name="Term">raft's current term.</param>
-/// <param name="Vote">Whom the member voted for in it; zero for nobody.</param>
-/// <param name="RecordedCommit">Up to which entry the member had noted that a majority has them.</param>
+/// <param name="Vote">The member that this one voted for in the current term; zero for none.</param>
+/// <param name="RecordedCommit">The last commit index that the member recorded.</param>
 /// <param name="LastTerm">The term of the last entry.</param>
-/// <param name="LastIndex">The last entry.</param>
+/// <param name="LastIndex">The index of the last entry.</param>
 public sealed record LogTail(ulong Term, ulong Vote, ulong RecordedCommit, ulong LastTerm, ulong LastIndex)
 {
-    /// <summary>The log's last file, where its good records end in it, and the checksum there.</summary>
+    /// <summary>The log's last file, the offset at which its valid records end, and the checksum at that offset.</summary>
     internal (string File, long Offset, uint Checksum) End { get; init; }
 
     /// <param name="dataDirectory">etcd's --data-dir, of a member that does not run.</param>
-    /// <exception cref="InvalidDataException">The log is damaged, or says nothing.</exception>
-    /// <exception cref="IOException">There is none, or it can't be read.</exception>
+    /// <exception cref="InvalidDataException">The log is damaged or has no entries.</exception>
+    /// <exception cref="IOException">The log is missing or unreadable.</exception>
     public static LogTail Read(string dataDirectory)
     {
         var files = Directory.GetFiles(Path.Combine(dataDirectory, "member", "wal"), "*.wal");
@@ -54,7 +53,7 @@ public sealed record LogTail(ulong Term, ulong Vote, ulong RecordedCommit, ulong
         {
             RaftRecordKind.State => this with { Term = numbers[1], Vote = numbers[2], RecordedCommit = numbers[3] },
 
-            // An entry takes the place of all from its index on: they were of a leader that lost.
+            // An entry replaces all entries from its index on, which came from a deposed leader.
             RaftRecordKind.Entry => this with { LastTerm = numbers[2], LastIndex = numbers[3] },
             _ when numbers[1] > LastIndex => this with { LastTerm = numbers[2], LastIndex = numbers[1] },
             _ => this,

@@ -1,13 +1,13 @@
 namespace Cpctl.Etcd.Database;
 
-/// <summary>Which pages were met, a bit for each.</summary>
+/// <summary>A set of page ids, with one bit per page.</summary>
 internal sealed class PageSet(ulong pages)
 {
     private readonly ulong[] _bits = new ulong[(pages / 64) + 1];
 
     public ulong Count { get; private set; }
 
-    /// <returns>False when it was there already.</returns>
+    /// <returns>False when the page was already in the set.</returns>
     public bool Add(ulong page)
     {
         ref var word = ref _bits[page / 64];

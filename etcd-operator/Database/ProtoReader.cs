@@ -1,6 +1,6 @@
 namespace Cpctl.Etcd.Database;
 
-/// <summary>Reads the fields of a protobuf message in place: a database has millions, of which nothing is kept.</summary>
+/// <summary>Reads the fields of a protobuf message in place, without allocating: a database holds millions of messages.</summary>
 public ref struct ProtoReader(ReadOnlySpan<byte> message)
 {
     private const int Varint = 0;
@@ -9,14 +9,14 @@ public ref struct ProtoReader(ReadOnlySpan<byte> message)
 
     public int Field { get; private set; }
 
-    /// <summary>Of a field that is a number.</summary>
+    /// <summary>The value of the current field if it is a varint.</summary>
     public ulong Number { get; private set; }
 
-    /// <summary>Of a field that is bytes, text or a message.</summary>
+    /// <summary>The value of the current field if it is bytes, a string or a message.</summary>
     public ReadOnlySpan<byte> Bytes { get; private set; }
 
     /// <returns>False at the end.</returns>
-    /// <exception cref="InvalidDataException">It is no protobuf message, or has fields that etcd does not use.</exception>
+    /// <exception cref="InvalidDataException">The bytes are not a protobuf message, or use a wire type that etcd does not.</exception>
     public bool Next()
     {
         if (_rest.IsEmpty)

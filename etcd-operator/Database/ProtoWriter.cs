@@ -2,9 +2,7 @@ using System.Buffers;
 
 namespace Cpctl.Etcd.Database;
 
-/// <summary>
-/// Writes the fields of a protobuf message, in the order it is told, zeros too: etcd's own messages have required fields.
-/// </summary>
+/// <summary>Writes protobuf fields in call order. Zero values are written too, because etcd's messages have required fields.</summary>
 internal sealed class ProtoWriter
 {
     private const int LengthDelimited = 2;

@@ -3,12 +3,11 @@ using System.Buffers.Binary;
 namespace Cpctl.Etcd.Database;
 
 /// <summary>
-/// Reads the records of one file of a member's write-ahead log, and checks each by its checksum. A record that was being written when the
-/// machine failed ends the log's last file; anywhere else it is damage. Source: etcd's wal/decoder.go.
+/// Reads the records of one write-ahead log file and verifies their checksums. A torn record marks the end of the log in the last file and
+/// is damage in any other file. Source: etcd's wal/decoder.go.
 /// </summary>
-/// <param name="source">The file.</param>
 /// <param name="isLast">Whether no file follows.</param>
-/// <param name="checksum">Of the last record of the file before; zero for the first.</param>
+/// <param name="checksum">The checksum of the previous file's last record; zero for the first file.</param>
 internal sealed class RaftLogReader(IByteSource source, bool isLast, uint checksum)
 {
     private const int SectorSize = 512;
@@ -21,7 +20,7 @@ internal sealed class RaftLogReader(IByteSource source, bool isLast, uint checks
 
     public ReadOnlySpan<byte> Data => _record.AsSpan(_data.At, _data.Length);
 
-    /// <summary>Where the good records end so far, in bytes.</summary>
+    /// <summary>The byte offset after the last valid record read.</summary>
     public long End { get; private set; }
 
     public uint Checksum { get; private set; } = checksum;
@@ -74,7 +73,7 @@ internal sealed class RaftLogReader(IByteSource source, bool isLast, uint checks
             return false;
         }
 
-        // A file's first record says what the checksum of the file before was.
+        // The first record of a file carries the final checksum of the previous file.
         var expected = Crc32C.From(Checksum);
         expected.Add(Data);
         if (told != expected.Value && (kind != RaftRecordKind.Checksum || Checksum != 0))
@@ -86,7 +85,9 @@ internal sealed class RaftLogReader(IByteSource source, bool isLast, uint checks
     private bool Torn(bool isTorn) =>
         isTorn && isLast ? false : throw new InvalidDataException($"the log is damaged at byte {End} of a file");
 
-    /// <summary>Disks write whole sectors, in any order: one that is still empty is of a write that never ended.</summary>
+    /// <summary>
+    /// Detects a torn write: disks write whole sectors in any order, so an all-zero sector means the write never finished.
+    /// </summary>
     private static bool HasEmptySector(ReadOnlySpan<byte> bytes, long start)
     {
         while (!bytes.IsEmpty)

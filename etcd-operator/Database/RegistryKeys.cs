@@ -5,8 +5,8 @@ using Cpctl.Pki.Joining;
 namespace Cpctl.Etcd.Database;
 
 /// <summary>
-/// Where API servers keep objects in etcd, under the default of --etcd-prefix. What ends in a slash, a dash or a colon is the beginning of
-/// many keys, whose rest is [NAMESPACE/]NAME. <see cref="ResourceKey"/> tells the type of any key. Source: kube-apiserver's
+/// The etcd keys under which API servers store objects, with the default --etcd-prefix. A constant that ends in a slash, a dash or a colon
+/// is a prefix, followed by [NAMESPACE/]NAME. <see cref="ResourceKey"/> parses any key. Source: kube-apiserver's
 /// default_storage_factory_builder.go.
 /// </summary>
 public static class RegistryKeys
@@ -27,21 +27,21 @@ public static class RegistryKeys
     /// <summary>Addresses of API servers, each under a lease of etcd.</summary>
     public const string ApiServerAddresses = Root + "masterleases/";
 
-    /// <summary>Who leads among kube-controller-managers and kube-schedulers.</summary>
+    /// <summary>The leader-election Leases of kube-controller-manager and kube-scheduler.</summary>
     public const string ComponentLeases = Root + "leases/kube-system/";
 
-    /// <summary>Who leads among operators.</summary>
+    /// <summary>The leader-election Leases of cpctl's operators.</summary>
     public const string OperatorLeases = Root + $"leases/{ClusterNames.SystemNamespace}/";
 
-    /// <summary>Signs of life of kubelets.</summary>
+    /// <summary>The heartbeat Leases of kubelets.</summary>
     public const string NodeLeases = Root + "leases/kube-node-lease/";
 
-    /// <summary>How pods reach the API: Service default/kubernetes and what stands behind it.</summary>
+    /// <summary>The Service default/kubernetes, through which pods reach the API server. Its endpoints follow below.</summary>
     public const string KubernetesService = Root + "services/specs/default/kubernetes";
     public const string KubernetesEndpoints = Root + "services/endpoints/default/kubernetes";
     public const string KubernetesEndpointSlice = Root + "endpointslices/default/kubernetes";
 
-    /// <summary>Objects of cpctl's own definitions are stored as JSON.</summary>
+    /// <summary>cpctl's custom resources, which are stored as JSON.</summary>
     public const string ControlPlane = Root + "cpctl.dev/controlplanes/cluster";
     public const string ControlPlaneNodes = Root + "cpctl.dev/controlplanenodes/";
     public const string EtcdBackups = Root + "cpctl.dev/etcdbackups/";

@@ -1,7 +1,7 @@
 namespace Cpctl.Etcd.Database;
 
 /// <summary>
-/// Buckets that every etcd makes when it first starts, and without which a file is none of its databases, or lost a part. Source:
+/// The buckets that etcd creates at its first start. A file without them is damaged or is not an etcd database. Source:
 /// server/storage/schema/schema.go.
 /// </summary>
 internal static class RequiredBuckets

@@ -3,21 +3,21 @@ using System.Text;
 namespace Cpctl.Etcd.Database;
 
 /// <summary>
-/// What an API server means by a key: /registry/TYPE[/NAMESPACE]/NAME, with the API group before the type where the type was added to the
-/// API.
+/// The resource type and namespace of an API server's key, /registry/[GROUP/]TYPE[/NAMESPACE]/NAME. The group is present for types that
+/// extend the API.
 /// </summary>
 /// <param name="Type">The resource as the API calls it, "pods" or "widgets.example.com"; "(other)" for keys of anything else.</param>
-/// <param name="Namespace">Null for what has none.</param>
+/// <param name="Namespace">Null for a cluster-scoped object.</param>
 internal readonly record struct ResourceKey(string Type, string? Namespace)
 {
     public const string Other = "(other)";
 
-    /// <summary>Longer keys are none of an API server: names and namespaces have at most 253 characters each.</summary>
+    /// <summary>An API server writes no longer keys: names and namespaces have at most 253 characters each.</summary>
     private const int LongestKey = 1024;
 
     /// <summary>
-    /// Whether keys that differ only behind their last slash are of one type and namespace: so deep, the name alone stands there.
-    /// Only below "services" the third part can be a type.
+    /// Whether the path before the last slash determines the key's type and namespace, because the last segment is only the name. That
+    /// holds from the third segment on, except under "services", where the third segment can be a type.
     /// </summary>
     public static bool IsDecidedByParent(ReadOnlySpan<byte> key) =>
         key.Length <= LongestKey

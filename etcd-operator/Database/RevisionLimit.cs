@@ -3,19 +3,19 @@ using System.Globalization;
 namespace Cpctl.Etcd.Database;
 
 /// <summary>
-/// etcd counts revisions with 63 bits and does not look whether there is one left: a restored store needs room to go up, and room to be
-/// written to.
+/// Guards against revision overflow. etcd counts revisions in 63 bits without checking for overflow, and a restored store needs room for
+/// the revision bump and for later writes.
 /// </summary>
 public static class RevisionLimit
 {
-    /// <summary>More than what any cluster writes in its life, twice a restore's bump.</summary>
+    /// <summary>More revisions than a cluster writes in its lifetime; twice a restore's bump.</summary>
     private const long Room = 1L << 40;
 
     public static bool IsNear(long revision) => revision > long.MaxValue - Room;
 
-    /// <param name="revision">Of the last write, or of the last compaction when that is later.</param>
-    /// <param name="bump">How far it is to go up.</param>
-    /// <exception cref="InvalidDataException">There is no room for it.</exception>
+    /// <param name="revision">The revision of the last write or the last compaction, whichever is later.</param>
+    /// <param name="bump">The amount to add.</param>
+    /// <exception cref="InvalidDataException">The result would be too close to the limit.</exception>
     public static long Raise(long revision, long bump) =>
         IsNear(revision) || bump > Room
             ? throw new InvalidDataException(

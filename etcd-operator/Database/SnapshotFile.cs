@@ -11,7 +11,7 @@ public static class SnapshotFile
         if (!SnapshotHasher.HasTrailer(file))
             return new SnapshotReport(DatabaseInspection.Run(file, cancellationToken), null);
 
-        // Hashing takes as long as all the rest: beside it, not after it.
+        // Hashing takes as long as the inspection, so the two run in parallel.
         var digest = Task.Run(() => SnapshotHasher.Hash(file, cancellationToken), cancellationToken);
         try
         {
@@ -29,15 +29,15 @@ public static class SnapshotFile
         }
     }
 
-    /// <summary>The database alone of a snapshot inside of something else: the SHA-256 behind it is not looked at.</summary>
+    /// <summary>Inspects the database of a snapshot that is embedded in another file. Does not verify the trailing SHA-256.</summary>
     /// <exception cref="InvalidDataException">It is no etcd database.</exception>
     /// <exception cref="IOException">It can't be read.</exception>
     public static DatabaseReport ReadDatabase(IByteSource snapshot, CancellationToken cancellationToken) =>
         DatabaseInspection.Run(snapshot, cancellationToken);
 }
 
-/// <summary>A snapshot or a database file that nobody writes to.</summary>
-/// <param name="TrailerMatches">Whether the content is what etcd sent, by the SHA-256 behind it; null when there is none behind it.</param>
+/// <summary>The result of inspecting a snapshot or a database file.</summary>
+/// <param name="TrailerMatches">Whether the content matches the SHA-256 that etcd appended; null when the file has no such trailer.</param>
 public sealed record SnapshotReport(DatabaseReport Database, bool? TrailerMatches)
 {
     public bool IsIntact => Database.IsIntact && TrailerMatches != false;
@@ -45,17 +45,15 @@ public sealed record SnapshotReport(DatabaseReport Database, bool? TrailerMatche
     /// <inheritdoc cref="DatabaseReport.Notes"/>
     public IReadOnlyList<string> Notes => Database.Notes;
 
-    /// <summary>Everything that is wrong, in one list.</summary>
+    /// <summary>All damage, including a trailer mismatch.</summary>
     public IEnumerable<DatabaseDamage> Damage =>
         TrailerMatches == false
             ? [new DatabaseDamage(null, "the content does not match the SHA-256 at its end"), .. Database.Damage]
             : Database.Damage;
 }
 
-/// <summary>What the bytes of a snapshot amount to.</summary>
-/// <param name="Length">In bytes, with the SHA-256 behind them.</param>
-/// <param name="Sha256">Of all of them; hexadecimal, lower case.</param>
-/// <param name="TrailerMatches">
-/// Whether what stands before the SHA-256 that etcd appends still is what etcd sent; null when there is none.
-/// </param>
+/// <summary>The size and hashes of a snapshot.</summary>
+/// <param name="Length">In bytes, including the trailer.</param>
+/// <param name="Sha256">The hash of the whole file, in lower-case hexadecimal.</param>
+/// <param name="TrailerMatches">Whether the content matches the SHA-256 that etcd appended; null when the file has no such trailer.</param>
 public sealed record SnapshotDigest(long Length, string Sha256, bool? TrailerMatches);

@@ -4,8 +4,8 @@ using System.Security.Cryptography;
 namespace Cpctl.Etcd.Database;
 
 /// <summary>
-/// Follows a snapshot's bytes once: its own SHA-256, and the one that etcd appends while it sends it. A database is a whole number of
-/// pages, so that the latter's presence shows in the size. Source: etcdutl's restore, "snapshot missing hash but --skip-hash-check=false".
+/// Computes a snapshot's SHA-256 and verifies the trailer (the SHA-256 that etcd appends) in one pass. A database is a whole number of
+/// pages, so the size shows whether there is a trailer. Source: etcdutl's restore, "snapshot missing hash but --skip-hash-check=false".
 /// </summary>
 public sealed class SnapshotHasher : IDisposable
 {
@@ -16,15 +16,15 @@ public sealed class SnapshotHasher : IDisposable
 
     private readonly IncrementalHash _hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
 
-    // The last bytes so far: they may be etcd's hash, which does not count itself.
+    // The last bytes seen are held back: they may be the trailer, which is not part of the content that it hashes.
     private readonly byte[] _held = new byte[SHA256.HashSizeInBytes];
     private int _heldLength;
     private long _length;
 
-    /// <summary>A copied database file has no hash behind it, a snapshot that etcd sent has one.</summary>
+    /// <summary>Whether the file ends in a SHA-256. A snapshot sent by etcd does; a copied database file does not.</summary>
     public static bool HasTrailer(IByteSource file) => IsWithTrailer(file.Length);
 
-    /// <summary>Of a whole file.</summary>
+    /// <summary>Hashes a whole file.</summary>
     /// <exception cref="IOException">It can't be read.</exception>
     public static SnapshotDigest Hash(IByteSource file, CancellationToken cancellationToken)
     {
@@ -65,7 +65,7 @@ public sealed class SnapshotHasher : IDisposable
         _heldLength += bytes.Length - surplus;
     }
 
-    /// <summary>Nothing may be added after it.</summary>
+    /// <summary>Returns the digest. No bytes may be added afterwards.</summary>
     public SnapshotDigest Finish()
     {
         bool? matches = IsWithTrailer(_length) ? _hash.GetCurrentHash().AsSpan().SequenceEqual(_held) : null;

@@ -5,13 +5,13 @@ namespace Cpctl.Etcd.Database;
 /// <summary>A key of the bucket "key": the revision of one write. Source: etcd's mvcc/revision.go.</summary>
 /// <param name="Main">Revision of the transaction.</param>
 /// <param name="Sub">Its place in the transaction.</param>
-/// <param name="IsDeletion">The write took the key away.</param>
+/// <param name="IsDeletion">The write is a tombstone.</param>
 internal readonly record struct StoredKey(long Main, long Sub, bool IsDeletion)
 {
-    /// <summary>Of a key that is no deletion.</summary>
+    /// <summary>The length of a key without the tombstone marker.</summary>
     public const int Size = 17;
 
-    /// <exception cref="InvalidDataException">It is none.</exception>
+    /// <exception cref="InvalidDataException">The bytes are not a revision key.</exception>
     public static StoredKey Parse(ReadOnlySpan<byte> bytes) =>
         bytes.Length is Size or Size + 1
         && bytes[0] < 0x80

@@ -7,7 +7,7 @@ namespace Cpctl.Etcd.Database;
 /// <summary>An entry of the bucket "members": JSON, as etcd's membership store writes it.</summary>
 internal static class StoredMember
 {
-    /// <exception cref="InvalidDataException">It is none.</exception>
+    /// <exception cref="InvalidDataException">The entry does not describe a member.</exception>
     public static MemberInfo Parse(ReadOnlySpan<byte> key, ReadOnlySpan<byte> value)
     {
         try

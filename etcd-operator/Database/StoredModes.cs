@@ -4,12 +4,10 @@ using Cpctl.Api.Contract.Resources;
 
 namespace Cpctl.Etcd.Database;
 
-/// <summary>
-/// Entries of a database that switch something on in etcd which a control plane does not use, and which a restore leaves out.
-/// </summary>
+/// <summary>Recognizes database entries that enable an etcd feature which a control plane does not use. A restore drops them.</summary>
 internal static class StoredModes
 {
-    /// <returns>A clause for people; null when the entry switches nothing on.</returns>
+    /// <returns>A description for messages; null when the entry enables no such feature.</returns>
     public static string? Of(string bucket, ReadOnlySpan<byte> key, ReadOnlySpan<byte> value) =>
         bucket switch
         {

@@ -1,6 +1,6 @@
 namespace Cpctl.Etcd.Database;
 
-/// <summary>What a stored mvccpb.KeyValue says.</summary>
+/// <summary>The fields of a stored mvccpb.KeyValue.</summary>
 internal readonly ref struct StoredPair
 {
     private const int KeyField = 1;
@@ -25,7 +25,7 @@ internal readonly ref struct StoredPair
 
     private ulong Version { get; init; }
 
-    /// <exception cref="InvalidDataException">It is no such message.</exception>
+    /// <exception cref="InvalidDataException">The bytes are not a valid KeyValue message.</exception>
     public static StoredPair Parse(ReadOnlySpan<byte> message)
     {
         ReadOnlySpan<byte> key = [];
@@ -54,10 +54,10 @@ internal readonly ref struct StoredPair
         };
     }
 
-    /// <summary>The same write with another value.</summary>
+    /// <summary>Serializes this pair with another value.</summary>
     public byte[] With(ReadOnlySpan<byte> value) => With(value, ModRevision);
 
-    /// <summary>The same key as if it had been written with another value at another revision.</summary>
+    /// <summary>Serializes this pair with another value and modification revision.</summary>
     public byte[] With(ReadOnlySpan<byte> value, long revision) => With(value, (ulong)revision);
 
     private byte[] With(ReadOnlySpan<byte> value, ulong revision)

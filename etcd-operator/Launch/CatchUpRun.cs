@@ -11,20 +11,21 @@ namespace Cpctl.Etcd.Launch;
 internal static class CatchUpRun
 {
     /// <summary>
-    /// The last of a flag counts. No client finds this run, so nobody promotes a member that is about to stop; and its log can be read.
+    /// The last occurrence of a flag wins. These hide the run from clients, so that a member about to stop is not promoted, and send its
+    /// log to stderr.
     /// </summary>
     private static readonly string[] Overrides = ["--listen-client-urls=https://127.0.0.1:0", "--log-level=info", "--log-outputs=stderr"];
 
     /// <summary>
-    /// Of etcd 3.4 to 3.7 (etcdserver/server.go). The snapshot is on the disk, and etcd begins the index that the next run builds anyway;
-    /// or the member needed no snapshot.
+    /// Log messages that end the run (etcd 3.4 to 3.7, etcdserver/server.go). The first means that the snapshot is on disk and etcd starts
+    /// to build the index, which the next run rebuilds anyway; the second, that the member needed no snapshot.
     /// </summary>
     private static readonly string[] LastMessages = ["restoring mvcc store", "published local member to cluster through raft"];
 
     /// <summary>Runs etcd until it has the data, and kills it: etcd recovers from that, and the member has no vote yet.</summary>
     /// <param name="command">etcd and its arguments.</param>
     /// <param name="log">Gets etcd's log.</param>
-    /// <returns>Null when the data is there; etcd's exit code when it ended before.</returns>
+    /// <returns>Null when the data has arrived; etcd's exit code when it exited earlier.</returns>
     /// <exception cref="System.ComponentModel.Win32Exception">etcd can't be executed.</exception>
     public static async Task<int?> RunAsync(IReadOnlyList<string> command, TextWriter log)
     {
@@ -45,7 +46,7 @@ internal static class CatchUpRun
         return hasData ? null : etcd.ExitCode;
     }
 
-    /// <summary>etcd refuses to rotate a log that is no file.</summary>
+    /// <summary>Drops --enable-log-rotation, which etcd rejects when the log is not a file.</summary>
     private static IEnumerable<string> Arguments(IReadOnlyList<string> command) =>
         command.Skip(1).Where(argument => !argument.StartsWith("--enable-log-rotation", StringComparison.Ordinal)).Concat(Overrides);
 }

@@ -15,13 +15,11 @@ public sealed class DataDirectory(string path)
 
     public string Database => Path.Combine(path, "member", "snap", "db");
 
-    /// <summary>An etcd runs on it: it holds its database's lock.</summary>
-    /// <exception cref="IOException">Who may not write the database can't tell.</exception>
+    /// <summary>Whether an etcd process holds the database's lock.</summary>
+    /// <exception cref="IOException">The database cannot be opened for writing, which the check requires.</exception>
     public bool IsInUse => LaunchLibC.IsLocked(Database);
 
-    /// <summary>
-    /// Bytes of the database and of snapshots on their way; 0 when there are none. Never throws for files that come and go.
-    /// </summary>
+    /// <summary>The size of the database and of incoming snapshots; 0 when there are none. Does not throw when files disappear.</summary>
     public long ReceivedBytes()
     {
         try
@@ -36,10 +34,10 @@ public sealed class DataDirectory(string path)
 
     private string Wal => Path.Combine(path, "member", "wal");
 
-    /// <summary>The raft log is what makes data: etcd without one has acknowledged nothing.</summary>
+    /// <summary>Whether the directory has a raft log. A member without one has acknowledged no writes.</summary>
     public bool HasLog => Directory.Exists(Wal) && Directory.EnumerateFiles(Wal, "*.wal").Any();
 
-    /// <summary>What the directory says about itself; null when it says nothing, or nothing readable.</summary>
+    /// <summary>Reads the directory's stamp file; null when it is missing or invalid.</summary>
     public DataDirectoryStamp? TryReadStamp()
     {
         try
@@ -82,7 +80,7 @@ public sealed class DataDirectory(string path)
         return CheckContent(identity.HasStarted || stamp.HasData);
     }
 
-    /// <summary>Writes who the directory belongs to; called right before etcd starts in it.</summary>
+    /// <summary>Records which member owns the directory. Called right before etcd starts in it.</summary>
     public void Stamp(MemberIdentity identity)
     {
         var stamp = new DataDirectoryStamp(

@@ -1,14 +1,12 @@
 namespace Cpctl.Etcd.Launch;
 
-/// <summary>
-/// What a data directory remembers about itself (cpctl-member.json in it, written before etcd starts in it for the first time).
-/// </summary>
+/// <summary>The owner of a data directory, stored in its cpctl-member.json before etcd first starts there.</summary>
 /// <param name="Name">The member's name.</param>
-/// <param name="ClusterId">Hexadecimal; null while the very first member has not told it yet.</param>
-/// <param name="MemberId">Hexadecimal; null while the very first member has not told it yet.</param>
-/// <param name="Epoch">The epoch it was made in.</param>
-/// <param name="InitialClusterToken">The token it was made with: tells first members of two bootstraps apart before they have ids.</param>
-/// <param name="HasData">A raft log was seen here: from then on its absence is a loss.</param>
+/// <param name="ClusterId">Hexadecimal; null until the cluster's first member has reported it.</param>
+/// <param name="MemberId">Hexadecimal; null until the cluster's first member has reported it.</param>
+/// <param name="Epoch">The epoch in which the directory was created.</param>
+/// <param name="InitialClusterToken">Distinguishes the first members of two bootstraps before they have ids.</param>
+/// <param name="HasData">The directory has had a raft log, so a missing log means data loss.</param>
 public sealed record DataDirectoryStamp(
     string Name,
     string? ClusterId,

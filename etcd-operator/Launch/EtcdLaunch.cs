@@ -4,16 +4,17 @@ using Cpctl.Etcd.Versions;
 namespace Cpctl.Etcd.Launch;
 
 /// <summary>
-/// <c>cpctl etcd-launch</c>: waits for the predecessor, checks that the data directory is this member's, then becomes etcd. It never
-/// deletes or moves anything: what to do about a refusal is the agent's decision. It needs libc only (no TLS, no ICU), as it runs in etcd's
-/// container.
+/// <c>cpctl etcd-launch</c>: waits for the previous etcd to stop, checks that the data directory is this member's, then execs etcd. It
+/// never deletes or moves anything; the agent handles a refusal. It needs only libc (no TLS, no ICU), because it runs in etcd's container.
 /// </summary>
 public static class EtcdLaunch
 {
     /// <param name="arguments">What follows "etcd-launch".</param>
     /// <param name="log">Standard error; becomes the container's log.</param>
     /// <param name="time">For the bounded wait.</param>
-    /// <returns>Only when it did not become etcd: a <see cref="LaunchExit"/>, or the exit code of a <see cref="CatchUpRun"/>.</returns>
+    /// <returns>
+    /// Returns only when etcd was not exec'd: a <see cref="LaunchExit"/>, or the exit code of a <see cref="CatchUpRun"/>.
+    /// </returns>
     public static async Task<int> RunAsync(IReadOnlyList<string> arguments, TextWriter log, TimeProvider time)
     {
         LaunchOptions options;
@@ -69,7 +70,7 @@ public static class EtcdLaunch
                 if (await CatchUpRun.RunAsync(CommandFor(options, identity), log) is { } exitCode)
                     return exitCode;
 
-                // etcd does not compare a new member's data with its peers' either: it has just come from them.
+                // Skip the initial corruption check, as etcd does for a new member: the data has just come from the peers.
                 identity = identity with { SkipsContentCheck = true };
                 log.WriteLine("cpctl etcd-launch: the member has the cluster's data; starting etcd again to serve it");
             }
@@ -101,7 +102,7 @@ public static class EtcdLaunch
             $"--initial-cluster-token={identity.InitialClusterToken}",
         ];
 
-    /// <summary>A first node starts its container before the cluster has a member for it.</summary>
+    /// <summary>Waits for the identity file: a first node starts its container before the cluster has a member for it.</summary>
     private static async Task WaitForIdentityAsync(LaunchOptions options, TextWriter log, TimeProvider time)
     {
         log.WriteLine($"cpctl etcd-launch: waiting up to {options.WaitTimeout.TotalSeconds:0} s for {options.IdentityFile}");

@@ -1,6 +1,6 @@
 namespace Cpctl.Etcd.Launch;
 
-/// <summary>Exit codes of <c>cpctl etcd-launch</c> when it does not become etcd. etcd itself uses 1 and 2.</summary>
+/// <summary>Exit codes of <c>cpctl etcd-launch</c> when it does not exec etcd. etcd itself uses 1 and 2.</summary>
 public enum LaunchExit
 {
     /// <summary>Bad arguments.</summary>
@@ -18,7 +18,7 @@ public enum LaunchExit
     /// </summary>
     LostData = 67,
 
-    /// <summary>The predecessor did not let go of its ports or its data in time; worth another try.</summary>
+    /// <summary>The previous etcd did not release its ports or its database in time. A retry may succeed.</summary>
     Busy = 68,
 
     /// <summary>etcd could not be executed.</summary>

@@ -37,9 +37,7 @@ internal static unsafe partial class LaunchLibC
         }
     }
 
-    /// <summary>
-    /// For reading, and without the advisory lock that .NET's own streams take: etcd holds it, and must not find it taken either.
-    /// </summary>
+    /// <summary>Opens a file for reading without the advisory lock that .NET streams take, which would conflict with etcd's lock.</summary>
     internal static SafeFileHandle OpenWithoutLock(string path)
     {
         var descriptor = Open(path, CloseOnExec);
@@ -59,14 +57,14 @@ internal static unsafe partial class LaunchLibC
     }
 
     /// <summary>
-    /// Becomes another program: same process id, so that signals and the exit code are its own. Returns only on failure, with the reason.
+    /// Replaces this process with the command, which keeps the process id and so receives the signals. Returns only on failure.
     /// </summary>
     /// <exception cref="Win32Exception">The program is not in PATH.</exception>
     internal static Win32Exception Execute(IReadOnlyList<string> command)
     {
         var program = Programs.Resolve(command[0]);
 
-        // .NET ignores SIGPIPE, and what is ignored stays so across exec; blocked signals too.
+        // Reset the signals: .NET ignores SIGPIPE, and ignored and blocked signals stay so across exec.
         var none = stackalloc byte[128];
         new Span<byte>(none, 128).Clear();
         _ = Signal(BrokenPipe, 0);

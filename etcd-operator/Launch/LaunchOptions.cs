@@ -19,10 +19,10 @@ public sealed record LaunchOptions(
     public const string Usage =
         "cpctl etcd-launch --data-dir DIR --identity FILE [--wait-ports P,P…] [--wait-timeout SECONDS] -- ETCD [ARGUMENT…]";
 
-    /// <summary>A successor may be started long before its predecessor is told to stop.</summary>
+    /// <summary>The default is long because a new etcd container may start well before the old one is stopped.</summary>
     public static readonly TimeSpan DefaultWait = TimeSpan.FromMinutes(5);
 
-    /// <summary>Own parsing: this runs before anything else of cpctl is loaded, while etcd is down.</summary>
+    /// <summary>Parses the arguments by hand, because this runs while etcd is down and before the rest of cpctl is loaded.</summary>
     /// <exception cref="FormatException">With a message for users.</exception>
     public static LaunchOptions Parse(IReadOnlyList<string> arguments)
     {

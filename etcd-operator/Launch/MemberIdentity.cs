@@ -10,18 +10,20 @@ namespace Cpctl.Etcd.Launch;
 /// cluster and read by <c>cpctl etcd-launch</c> at every start.
 /// </summary>
 /// <param name="Name">The member's name: the node's, or "bootstrap".</param>
-/// <param name="ClusterId">etcd's cluster id in hexadecimal; null for the very first member, which makes it.</param>
+/// <param name="ClusterId">etcd's cluster id in hexadecimal; null for the cluster's first member, which generates it.</param>
 /// <param name="MemberId">etcd's member id in hexadecimal; null for the very first member.</param>
 /// <param name="Epoch">Counts bootstraps, restores and recoveries of this control plane: data of a lower epoch is never started.</param>
-/// <param name="InitialCluster">name=peerURL of every member as the live list had them, itself included, joined by commas.</param>
-/// <param name="InitialClusterState">"new" for the first member, "existing" for everybody else.</param>
+/// <param name="InitialCluster">Comma-separated name=peerURL pairs of all members, this one included, from the live member list.</param>
+/// <param name="InitialClusterState">"new" for the first member, "existing" for all others.</param>
 /// <param name="InitialClusterToken">Random for each epoch, so that ids never repeat.</param>
-/// <param name="PeerUrl">https://ip:port, what others reach it by.</param>
+/// <param name="PeerUrl">The URL at which peers reach the member, https://ip:port.</param>
 /// <param name="HasStarted">
 /// Set by the agent once it has seen this member run: from then on an empty data directory is a loss, not a first start.
 /// </param>
-/// <param name="SkipsContentCheck">Set by the agent while a majority holds what this member holds and a peer differs: etcd, which compares
-/// itself with each peer before it serves, would not start beside that one.</param>
+/// <param name="SkipsContentCheck">
+/// Set by the agent while this member agrees with the majority and a peer differs. etcd's initial corruption check compares the member with
+/// every peer and would refuse to start.
+/// </param>
 public sealed record MemberIdentity(
     string Name,
     string? ClusterId,
@@ -43,8 +45,8 @@ public sealed record MemberIdentity(
         new(name, ClusterId: null, MemberId: null, epoch, $"{name}={peerUrl}", StateNew, token, peerUrl);
 
     /// <summary>
-    /// A member that was added to a live cluster. etcd compares the initial cluster with the live list by peer URL; a member that has never
-    /// started has no name there: this one gets its own, any other its id.
+    /// The identity of a member that was added to a live cluster. etcd matches the initial cluster to the live list by peer URL. Members
+    /// that have never started have no name in that list, so this member gets its own name and any other gets its id.
     /// </summary>
     /// <returns>Null while no member of the list has the peer URL.</returns>
     public static MemberIdentity? Joining(MemberList list, string name, string peerUrl, long epoch)
@@ -81,8 +83,8 @@ public sealed record MemberIdentity(
         };
 
     /// <summary>
-    /// Where clients reach the members that were there when this one joined: the first that answers knows all. The bootstrap member listens
-    /// on other ports and is not among them.
+    /// The client URLs of the members that existed when this one joined; any that answers can list the current members. Omits the bootstrap
+    /// member, which listens on other ports.
     /// </summary>
     public IEnumerable<string> ClientUrlsOfInitialCluster() =>
         InitialCluster
@@ -92,7 +94,7 @@ public sealed record MemberIdentity(
             .Where(peer => peer.Port == ComponentPorts.EtcdPeers)
             .Select(peer => EtcdUrls.Client(peer.IdnHost));
 
-    /// <exception cref="InvalidDataException">The file holds something else.</exception>
+    /// <exception cref="InvalidDataException">The file is not a member identity.</exception>
     /// <exception cref="IOException">The file is missing or cannot be read.</exception>
     public static MemberIdentity Load(string path)
     {

@@ -3,15 +3,15 @@ using System.Net.Sockets;
 
 namespace Cpctl.Etcd.Launch;
 
-/// <summary>Waits for the etcd that ran before to let go of its ports and its data.</summary>
+/// <summary>Waits for the previous etcd process to release its ports and its database.</summary>
 internal sealed class Predecessor(TimeProvider time, TextWriter log)
 {
-    /// <summary>The node is without etcd while this is polled: measured, a look costs 30 µs.</summary>
+    /// <summary>The interval is short because the node has no etcd during the wait. One poll costs 30 µs.</summary>
     internal static readonly TimeSpan Poll = TimeSpan.FromMilliseconds(10);
 
     private static readonly TimeSpan LogEvery = TimeSpan.FromSeconds(10);
 
-    /// <returns>Null when all is free, else what was still held when the time was up.</returns>
+    /// <returns>Null when everything is free; otherwise a description of what was still held at the timeout.</returns>
     internal async Task<string?> WaitAsync(IReadOnlyList<int> ports, string database, TimeSpan timeout)
     {
         var start = time.GetTimestamp();
@@ -49,7 +49,8 @@ internal sealed class Predecessor(TimeProvider time, TextWriter log)
     }
 
     /// <summary>
-    /// Binding (without listening) to all addresses fails while anybody listens on any; sockets in TIME_WAIT do not matter, nor to etcd.
+    /// Tests the port by binding to all addresses, which fails while any process listens on it. Sockets in TIME_WAIT block neither this
+    /// test nor etcd.
     /// </summary>
     private static bool IsTaken(int port)
     {

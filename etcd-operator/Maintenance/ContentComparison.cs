@@ -1,24 +1,21 @@
 namespace Cpctl.Etcd.Maintenance;
 
-/// <summary>What a comparison of the members' content says.</summary>
+/// <summary>The result of comparing the members' content hashes.</summary>
 /// <param name="Revision">All keys up to this one were hashed.</param>
 /// <param name="Differing">
-/// Members that differ from the majority, or all that were asked when there is none; empty when those that were asked are equal.
+/// The members that differ from the majority, or all hashed members when there is no majority; empty when all hashes are equal.
 /// </param>
 internal sealed record ContentComparison(long Revision, IReadOnlyList<string> Differing)
 {
     /// <summary>Names of the voters that were hashed.</summary>
     public IReadOnlyList<string> Compared { get; init; } = [];
 
-    /// <summary>Names of the voters that hold what a majority of all voters holds; empty when no majority is known.</summary>
+    /// <summary>Names of the voters whose content a majority of all voters shares; empty when no majority is known.</summary>
     public IReadOnlyList<string> Majority { get; init; } = [];
 
-    /// <summary>
-    /// Null when nothing can be said: a member compacted its history while another was hashed, so that they were asked for different
-    /// things.
-    /// </summary>
-    /// <param name="revision">What was asked for.</param>
-    /// <param name="hashes">Of the voters that answered.</param>
+    /// <summary>Compares the hashes. Returns null when there are none, or when a compaction in between made them incomparable.</summary>
+    /// <param name="revision">The revision that was hashed.</param>
+    /// <param name="hashes">The hashes of the voters that answered.</param>
     /// <param name="voters">How many voters there are.</param>
     public static ContentComparison? Of(long revision, IReadOnlyCollection<ContentHash> hashes, int voters)
     {
@@ -34,11 +31,8 @@ internal sealed record ContentComparison(long Revision, IReadOnlyList<string> Di
         };
     }
 
-    /// <summary>
-    /// Adds what was known before of voters that could not be asked now: a difference lasts until its member has been found to hold what a
-    /// majority holds.
-    /// </summary>
-    /// <param name="before">Members that differed by the comparison before this one.</param>
+    /// <summary>Carries over earlier differences: a member counts as differing until it is found to agree with a majority.</summary>
+    /// <param name="before">The members that differed in the previous comparison.</param>
     public ContentComparison After(IEnumerable<string> before) =>
         this with
         {

@@ -5,15 +5,15 @@ namespace Cpctl.Etcd.Maintenance;
 /// <summary>One member's hash of all keys up to a revision that all members were asked for.</summary>
 internal sealed record ContentHash(string Member, EtcdHash Hash);
 
-/// <summary>Where a member stands that differs from another.</summary>
+/// <summary>Whether a member that differs from a peer agrees with the majority of voters.</summary>
 public enum ContentSide
 {
-    /// <summary>No majority is known: nothing may be restarted or put aside.</summary>
+    /// <summary>No majority is known, so no member may be restarted or have its data archived.</summary>
     Unknown,
 
-    /// <summary>It holds what the majority of voters holds.</summary>
+    /// <summary>The member has the same content as a majority of voters.</summary>
     Majority,
 
-    /// <summary>A majority of voters holds something else.</summary>
+    /// <summary>A majority of voters has other content.</summary>
     Minority,
 }

@@ -7,9 +7,9 @@ namespace Cpctl.Etcd.Maintenance;
 /// <summary>Has voters hash their keys up to the same revision, so that they can be compared while writes go on.</summary>
 public sealed class ContentHasher(EtcdMemberPool pool)
 {
-    /// <summary>Compares the voters that answer; what a majority of all voters holds is right, whoever of them answers.</summary>
-    /// <returns>Null when nobody answers, or history was compacted in between every time.</returns>
-    /// <exception cref="EtcdException">A member that answered a moment ago did not.</exception>
+    /// <summary>Compares the voters that answer. Content counts as correct only when a majority of all voters has it.</summary>
+    /// <returns>Null when no voter answers, or a compaction interfered with every attempt.</returns>
+    /// <exception cref="EtcdException">A member that was healthy in the view did not answer.</exception>
     internal async Task<ContentComparison?> CompareAsync(ClusterView view, CancellationToken cancellationToken)
     {
         var answering = view.Voters.Where(m => m.IsHealthy).ToList();
@@ -18,7 +18,7 @@ public sealed class ContentHasher(EtcdMemberPool pool)
             : await RetryPipeline.ContentComparison.RunAsync(
                 async token =>
                 {
-                    // Applied by everybody by now, as every one of them has just served a read through a quorum.
+                    // Every member has applied this revision, because each has just served a linearizable read.
                     var revision = answering.Min(m => m.Status!.Revision);
                     var hashes = await Task.WhenAll(answering.Select(m => HashAsync(m, revision, token)));
                     return ContentComparison.Of(revision, hashes, view.Voters.Count());
@@ -30,11 +30,10 @@ public sealed class ContentHasher(EtcdMemberPool pool)
             );
     }
 
-    /// <summary>Judges a member that found that it differs from a peer and ended for it, by what the other voters hold.</summary>
-    /// <param name="view">A view of a quorum.</param>
-    /// <param name="own">The member.</param>
-    /// <param name="told">The hash that it gave itself, and the revision it is of; null when it gave none.</param>
-    /// <param name="cancellationToken">Ends it.</param>
+    /// <summary>Decides from the other voters' hashes whether a member that exited on a content mismatch is right or wrong.</summary>
+    /// <param name="view">A linearizable view of the cluster.</param>
+    /// <param name="own">The id of the member that exited.</param>
+    /// <param name="told">The hash that the member logged for itself, with its revision; null when it logged none.</param>
     public async Task<ContentVerdict> JudgeAsync(ClusterView view, ulong own, EtcdHash? told, CancellationToken cancellationToken)
     {
         var others = view.Voters.Where(m => m.Id != own && m.IsHealthy).ToList();
@@ -58,7 +57,7 @@ public sealed class ContentHasher(EtcdMemberPool pool)
                 }
                 catch (EtcdException)
                 {
-                    // Out of reach, or it has compacted that revision: it says nothing.
+                    // The member is unreachable or has compacted that revision, so it contributes no hash.
                     return null;
                 }
             })

@@ -4,8 +4,7 @@ using Cpctl.Etcd.Membership;
 namespace Cpctl.Etcd.Maintenance;
 
 /// <summary>
-/// Has members that hold different keys hold the same again, a step at a time; safe to repeat. Needs no write, which the alarm would
-/// refuse.
+/// Repairs members whose content differs, one repeatable step at a time. Writes no keys, because the CORRUPT alarm blocks writes.
 /// </summary>
 public sealed class ContentRepair(EtcdMemberPool pool)
 {
@@ -13,14 +12,13 @@ public sealed class ContentRepair(EtcdMemberPool pool)
 
     /// <summary>Compares the members and decides; changes nothing.</summary>
     /// <param name="view">A view of all members, just taken.</param>
-    /// <param name="given">The member that a person says is wrong, by name or id; null for nobody.</param>
-    /// <param name="cancellationToken">Ends it.</param>
+    /// <param name="given">The name or id of the member that the user declared wrong; null for none.</param>
     /// <exception cref="EtcdException">A member did not answer.</exception>
     public async Task<RepairStep> DecideAsync(ClusterView view, string? given, CancellationToken cancellationToken) =>
         RepairPlan.Next(view, await _hasher.CompareAsync(view, cancellationToken), given);
 
-    /// <summary>Does the step that was decided from <paramref name="view"/>; nothing for one that changes nothing.</summary>
-    /// <exception cref="EtcdException">It was refused, or it is not known whether it was done: decide anew.</exception>
+    /// <summary>Executes the step that was decided from <paramref name="view"/>. Steps that change nothing are ignored.</summary>
+    /// <exception cref="EtcdException">The step was rejected or its outcome is unknown; decide again.</exception>
     public async Task DoAsync(ClusterView view, RepairStep step, CancellationToken cancellationToken)
     {
         var leader = pool.At(view.Leader!.Info.ClientUrl!);

@@ -5,15 +5,15 @@ using Cpctl.Etcd.Membership;
 namespace Cpctl.Etcd.Maintenance;
 
 /// <summary>
-/// Which side of a difference a member is on that found, before it served, that its content differs from a peer's. It cannot know that
-/// itself: the peer may be the one that is wrong. What a majority of all voters holds is right. Pure.
+/// Decides whether a member that failed etcd's initial corruption check is wrong, or its peer is. The member cannot know that itself; the
+/// content of a majority of all voters counts as correct. Pure.
 /// </summary>
-/// <param name="Side">Where the member stands.</param>
-/// <param name="Reason">A clause for people.</param>
+/// <param name="Side">Whether the member agrees with the majority.</param>
+/// <param name="Reason">An explanation for messages.</param>
 public sealed record ContentVerdict(ContentSide Side, string Reason)
 {
-    /// <param name="voters">How many there are, the member included.</param>
-    /// <param name="told">The hash that the member itself gave, and the revision it is of; null when it gave none.</param>
+    /// <param name="voters">The number of voters, the member included.</param>
+    /// <param name="told">The hash that the member logged for itself, with its revision; null when it logged none.</param>
     /// <param name="then">The other voters' hashes of that revision; those that have compacted it since give none.</param>
     /// <param name="now">The other voters' hashes of one present revision; those that do not answer give none.</param>
     internal static ContentVerdict Of(
@@ -25,7 +25,7 @@ public sealed record ContentVerdict(ContentSide Side, string Reason)
     {
         var quorum = ClusterView.QuorumOf(voters);
 
-        // It differs from at least one of them, so from all when they are equal.
+        // The member differs from at least one peer, so it differs from all of them when they agree with each other.
         if (now.Count == voters - 1 && now.Count >= quorum && now.Select(Content).Distinct().Count() == 1)
         {
             return new(

@@ -3,18 +3,18 @@ using Cpctl.Etcd.Membership;
 namespace Cpctl.Etcd.Maintenance;
 
 /// <summary>
-/// In which order members are defragmented: a member serves nothing meanwhile, so followers first, and the leader when it leads no more.
+/// Orders defragmentation. A member serves nothing meanwhile, so followers go first, and the leader after a leadership transfer.
 /// </summary>
 public static class Defragmentation
 {
-    /// <summary>Bytes that a rewrite would win back.</summary>
+    /// <summary>The bytes that defragmentation would reclaim.</summary>
     public static long Holes(ObservedMember member) => member.Status is { } status ? Math.Max(0, status.DbSize - status.DbSizeInUse) : 0;
 
     /// <summary>Share of the database that holds no data, in percent.</summary>
     public static int Percent(ObservedMember member) =>
         member.Status is { DbSize: > 0 } status ? (int)(Holes(member) * 100 / status.DbSize) : 0;
 
-    /// <summary>Why nobody may be defragmented now; null when one may.</summary>
+    /// <summary>Why no member may be defragmented now; null when one may.</summary>
     public static string? Obstacle(ClusterView view)
     {
         if (!view.IsLinearizable)
@@ -34,7 +34,7 @@ public static class Defragmentation
             : null;
     }
 
-    /// <summary>The next step towards members that are due; null when <paramref name="due"/> is empty.</summary>
+    /// <summary>The next step for the members that need defragmentation; null when <paramref name="due"/> is empty.</summary>
     public static MaintenanceStep? Next(ClusterView view, IReadOnlyCollection<ObservedMember> due, Func<ObservedMember, string> reason)
     {
         var leader = view.Leader;

@@ -5,19 +5,17 @@ using Cpctl.Etcd.Client;
 namespace Cpctl.Etcd.Maintenance;
 
 /// <summary>
-/// What etcd says when it ends because its content differs from a peer's: no damage that it knows of, for the peer may be the one that is
-/// wrong. Source: etcd 3.4 to 3.6, etcdserver/corrupt.go, InitialCheck.
+/// Recognizes the log of an etcd that exited because its content differs from a peer's. That does not prove damage, because the peer may be
+/// the wrong one. Source: etcd 3.4 to 3.6, etcdserver/corrupt.go, InitialCheck.
 /// </summary>
 public static partial class InconsistencyMessages
 {
     private const string Sign = "found data inconsistency with peers";
 
-    /// <summary>etcd ended for this reason.</summary>
+    /// <summary>Whether the log lines show that etcd exited on a content mismatch.</summary>
     public static bool Are(IEnumerable<string> lines) => lines.Any(line => line.Contains(Sign, StringComparison.Ordinal));
 
-    /// <summary>
-    /// The hash that the member gave of its own content, for each peer that differed the same; null when there is none in its log.
-    /// </summary>
+    /// <summary>The member's own hash, which etcd logs once for each differing peer; null when the log has none.</summary>
     public static EtcdHash? OwnHash(IEnumerable<string> lines)
     {
         foreach (

@@ -7,8 +7,8 @@ using Cpctl.Etcd.Membership;
 namespace Cpctl.Etcd.Maintenance;
 
 /// <summary>
-/// Looks after the members' databases. Runs in every operator and works in the one on the node of etcd's leader: a full database takes no
-/// writes, so nobody could hold the operators' lease while it has to be emptied. Leadership of etcd is one and needs no write.
+/// Maintains the members' databases. Runs in every operator but acts only on the node of etcd's leader. The operators' Lease cannot be
+/// used, because a full database rejects its renewal; etcd's leadership is unique and needs no write.
 /// </summary>
 public sealed class MaintenanceController(
     Informer<ControlPlane> controlPlanes,

@@ -3,10 +3,10 @@ using Cpctl.Etcd.Membership;
 
 namespace Cpctl.Etcd.Maintenance;
 
-/// <summary>Does one step.</summary>
+/// <summary>Executes one maintenance step.</summary>
 public sealed class MaintenanceExecutor(EtcdMemberPool pool)
 {
-    /// <exception cref="EtcdException">The step was refused, or it is not known whether it was done: look again.</exception>
+    /// <exception cref="EtcdException">The step was rejected or its outcome is unknown; observe the cluster again.</exception>
     public async Task ExecuteAsync(ClusterView view, MaintenanceStep step, CancellationToken cancellationToken)
     {
         switch (step)

@@ -1,27 +1,30 @@
 namespace Cpctl.Etcd.Maintenance;
 
-/// <summary>What was done lately: kept by whoever does it, and lost without harm.</summary>
+/// <summary>Recent maintenance actions. Kept only in memory; losing them is harmless.</summary>
 /// <param name="Now">The time of the decision.</param>
-/// <param name="CompactedAt">When the history was given up last to win back space.</param>
-/// <param name="DefragmentedAt">When each member was rewritten last.</param>
+/// <param name="CompactedAt">When the history was last compacted to reclaim space.</param>
+/// <param name="DefragmentedAt">When each member was last defragmented.</param>
 internal sealed record MaintenanceMemory(
     DateTimeOffset Now,
     DateTimeOffset? CompactedAt,
     IReadOnlyDictionary<ulong, DateTimeOffset> DefragmentedAt
 )
 {
-    /// <summary>Up to which revisions history was given up under the present alarm, first and last; null before.</summary>
+    /// <summary>The first and the last revision compacted under the current alarm; null before the first compaction.</summary>
     internal (long First, long Last)? Compacted { get; init; }
 
-    /// <summary>The last of these when each member was rewritten.</summary>
+    /// <summary>For each member, the last compacted revision at the time of its defragmentation.</summary>
     internal IReadOnlyDictionary<ulong, long> DefragmentedTo { get; init; } = new Dictionary<ulong, long>();
 
     /// <summary>
-    /// etcd counts what a compaction has freed as holes only with the next write, and under the alarm there is none (seen with 3.5.30: 26
-    /// of 60 MB, none of it counted). Nothing but deletions moves the revision then, so where it has moved a rewrite is worth a try.
+    /// Whether defragmentation may reclaim space that etcd does not report as free. etcd counts compacted pages as free only after the next
+    /// write, which the alarm blocks (3.5.30 reported none of 26 MB freed in 60 MB). Under the alarm only deletions advance the revision,
+    /// so an advance makes defragmentation worth trying.
     /// </summary>
-    /// <param name="member">Whose database.</param>
-    /// <param name="costsLeadership">Not tried without a deletion that was seen: leadership would go round and round.</param>
+    /// <param name="member">The member's id.</param>
+    /// <param name="costsLeadership">
+    /// Defragmenting the member needs a leadership transfer. A deletion must then have been observed, or leadership would rotate endlessly.
+    /// </param>
     internal bool MayHaveUncountedHoles(ulong member, bool costsLeadership) =>
         Compacted is { } compacted
         && compacted.Last

@@ -5,18 +5,18 @@ public sealed record MaintenanceOptions
 {
     public static MaintenanceOptions Default { get; } = new();
 
-    /// <summary>Between looks: with a full database nobody writes for this long before anything is done.</summary>
+    /// <summary>The poll interval. A full database can block writes for this long before maintenance starts.</summary>
     public TimeSpan Look { get; init; } = TimeSpan.FromSeconds(5);
 
-    /// <summary>While something is being done about it.</summary>
+    /// <summary>The poll interval while maintenance is in progress.</summary>
     public TimeSpan Busy { get; init; } = TimeSpan.FromMilliseconds(500);
 
-    /// <summary>Between comparisons of the members' content; each reads every database once.</summary>
+    /// <summary>The interval between comparisons of the members' content; each reads every database once.</summary>
     public TimeSpan Compare { get; init; } = TimeSpan.FromMinutes(10);
 
     /// <summary>
-    /// While members differ (no etcd is restarted until they are found equal again), and when other voters answer than at the last
-    /// comparison.
+    /// The shorter comparison interval, used while members differ (which blocks etcd restarts) and when the set of healthy voters has
+    /// changed.
     /// </summary>
     public TimeSpan CompareAgain { get; init; } = TimeSpan.FromSeconds(30);
 }

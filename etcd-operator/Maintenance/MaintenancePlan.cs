@@ -5,8 +5,9 @@ using Cpctl.Etcd.Membership;
 namespace Cpctl.Etcd.Maintenance;
 
 /// <summary>
-/// Decides what the members' databases need. Invariants, tested as properties: one member at a time; by rule only while every voter is
-/// healthy and caught up; never the leader while another could lead; an alarm is taken back only when every member that answers has room.
+/// Decides the next maintenance step. Invariants, tested as properties: one member at a time; routine defragmentation only while every
+/// voter is healthy and caught up; never the leader while another member could lead; an alarm is disarmed only when every member that
+/// answers has free space.
 /// </summary>
 internal static class MaintenancePlan
 {
@@ -21,7 +22,8 @@ internal static class MaintenancePlan
     }
 
     /// <summary>
-    /// Nobody can write: this waits for no unhealthy member (its turn comes when it is back), and history is the first to go.
+    /// Handles a NOSPACE alarm, starting with a compaction. Writes are blocked, so this does not wait for unhealthy members; they are
+    /// defragmented when they return.
     /// </summary>
     private static MaintenanceStep WinSpaceBack(ClusterView view, EtcdAlarm alarm, MaintenanceRules rules, MaintenanceMemory memory)
     {
@@ -90,10 +92,10 @@ public abstract record MaintenanceStep
 {
     private MaintenanceStep() { }
 
-    /// <summary>What logs, Events and users are told.</summary>
+    /// <summary>The description for logs, Events and users.</summary>
     public abstract string Text { get; }
 
-    /// <summary>It changes something.</summary>
+    /// <summary>Whether the step changes the cluster.</summary>
     public bool IsAction => this is not (Nothing or Wait);
 
     public sealed record Nothing : MaintenanceStep
@@ -107,7 +109,7 @@ public abstract record MaintenanceStep
         public override string Text => Reason;
     }
 
-    /// <summary>Rewrites a member's database without holes.</summary>
+    /// <summary>Rewrites a member's database without free pages.</summary>
     public sealed record Defragment(ulong MemberId, string Name, string Reason) : MaintenanceStep
     {
         public override string Text => $"defragment {Name}: {Reason}";
@@ -119,13 +121,13 @@ public abstract record MaintenanceStep
         public override string Text => $"move leadership to {Name}: the current leader will be defragmented";
     }
 
-    /// <summary>Gives up the history up to a revision, to win back space.</summary>
+    /// <summary>Compacts the history up to a revision, to reclaim space.</summary>
     public sealed record Compact(long Revision) : MaintenanceStep
     {
         public override string Text => $"compact the history up to revision {Revision}: the database has reached its quota";
     }
 
-    /// <summary>Takes an alarm back.</summary>
+    /// <summary>Disarms an alarm.</summary>
     public sealed record Disarm(EtcdAlarm Alarm) : MaintenanceStep
     {
         public override string Text =>

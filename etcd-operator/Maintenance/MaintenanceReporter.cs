@@ -9,8 +9,8 @@ using Microsoft.Extensions.Logging;
 namespace Cpctl.Etcd.Maintenance;
 
 /// <summary>
-/// Tells what maintenance does, in the log, as Events, and in status.etcd. With a full database only the log hears of it: telling never
-/// stops the doing.
+/// Reports maintenance in the log, as Events and in status.etcd. With a full database only the log works; a failed report never stops
+/// maintenance.
 /// </summary>
 public sealed partial class MaintenanceReporter(IKubernetesClient client, EventRecorder events, ILogger<MaintenanceReporter> logger)
 {

@@ -4,7 +4,7 @@ using Cpctl.Etcd.Membership;
 
 namespace Cpctl.Etcd.Maintenance;
 
-/// <summary>Look, decide, do one step, report; and compare the members' content now and then.</summary>
+/// <summary>One maintenance round: observe, decide, execute one step and report. Also compares the members' content periodically.</summary>
 internal sealed class MaintenanceRound(
     EtcdMemberPool pool,
     string ownEndpoint,
@@ -24,7 +24,7 @@ internal sealed class MaintenanceRound(
     private HashSet<ulong> _comparedMembers = [];
     private bool _differed;
 
-    /// <returns>Whether to look again soon.</returns>
+    /// <returns>Whether the next round should run soon.</returns>
     internal async Task<bool> RunAsync(
         ControlPlane controlPlane,
         IReadOnlyList<ControlPlaneNode> nodes,
@@ -36,7 +36,7 @@ internal sealed class MaintenanceRound(
             pool.Refresh();
             if (!await LeadsAsync(cancellationToken))
             {
-                // Whoever leads next compares anew.
+                // If this member becomes leader again, it compares at once.
                 _compared = null;
                 return false;
             }
@@ -88,7 +88,7 @@ internal sealed class MaintenanceRound(
     {
         var started = time.GetTimestamp();
 
-        // Noted first: a step that fails half-way is not repeated at once.
+        // Record the step before executing it, so that a step that fails halfway is not retried at once.
         switch (step)
         {
             case MaintenanceStep.Defragment defragment:
@@ -113,7 +113,7 @@ internal sealed class MaintenanceRound(
     {
         var now = time.GetUtcNow();
 
-        // A member that is down or has come back changes what is known, and the others may differ while it is away.
+        // Compare sooner when a member has gone down or come back: the others may diverge while it is away.
         var answering = view.Voters.Where(voter => voter.IsHealthy).Select(voter => voter.Id).ToHashSet();
         var soon = _differed || !answering.SetEquals(_comparedMembers);
         if (_compared is { } last && now - last < (soon ? options.CompareAgain : options.Compare))

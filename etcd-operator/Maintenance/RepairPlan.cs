@@ -5,10 +5,10 @@ using Cpctl.Etcd.Membership;
 namespace Cpctl.Etcd.Maintenance;
 
 /// <summary>
-/// Decides how members that hold different keys come to hold the same again. Invariants, tested as properties: a member is removed only
-/// when a majority of all voters holds something else, or when a person names it where there is no majority; the rest keeps a quorum; the
-/// alarm is taken back only while a majority of voters is known to hold the same and nobody who answers differs. Who is down compares
-/// itself with the others before it serves again. Pure.
+/// Decides how to repair members whose content differs. Invariants, tested as properties: a member is removed only when a majority of all
+/// voters has other content, or when the user names it and there is no majority; the rest keeps a quorum; the alarm is disarmed only while
+/// a majority of voters is known to agree and no answering member differs. A member that is down runs etcd's own comparison before it
+/// serves again. Pure.
 /// </summary>
 internal static class RepairPlan
 {
@@ -19,8 +19,8 @@ internal static class RepairPlan
     private const string Retry = "Check the members with `cpctl etcd status`, and try again in a moment.";
 
     /// <param name="view">A view of all members.</param>
-    /// <param name="comparison">Of the voters that answer, by a majority of all voters; null when history was compacted meanwhile.</param>
-    /// <param name="given">The member that a person says is wrong, by name or id; null for nobody.</param>
+    /// <param name="comparison">The comparison of the voters that answer; null when a compaction prevented it.</param>
+    /// <param name="given">The name or id of the member that the user declared wrong; null for none.</param>
     public static RepairStep Next(ClusterView view, ContentComparison? comparison, string? given)
     {
         if (!view.IsLinearizable || view.Leader is not { } leader)
@@ -135,44 +135,42 @@ internal static class RepairPlan
     private static string Text(FormattableString text) => text.ToString(CultureInfo.InvariantCulture);
 }
 
-/// <summary>
-/// The one thing to do next for members that hold different keys. Every step can be repeated: it is decided anew from a fresh comparison.
-/// </summary>
+/// <summary>The next step of a content repair. Every step is safe to repeat, because it is decided from a fresh comparison.</summary>
 public abstract record RepairStep
 {
     private RepairStep() { }
 
-    /// <summary>What logs and users are told.</summary>
+    /// <summary>The description for logs and users.</summary>
     public abstract string Text { get; }
 
-    /// <summary>Those that answer hold the same, they are a majority, and no alarm says otherwise.</summary>
+    /// <summary>The members that answer agree and form a majority, and there is no CORRUPT alarm.</summary>
     public sealed record Nothing(int Members, long Revision) : RepairStep
     {
         public override string Text =>
             FormattableString.Invariant($"{Members} members hold the same keys at revision {Revision}, and there is no Corrupt alarm");
     }
 
-    /// <summary>Nothing can be done as it is.</summary>
+    /// <summary>The repair cannot proceed.</summary>
     /// <param name="Why">What stands in the way.</param>
-    /// <param name="Remedy">What a person can do.</param>
+    /// <param name="Remedy">What the user can do.</param>
     public sealed record Refuse(string Why, string Remedy) : RepairStep
     {
         public override string Text => Why;
     }
 
-    /// <summary>Hands leadership to a member that is right, before the present leader is removed.</summary>
+    /// <summary>Transfers leadership to a correct member before the current leader is removed.</summary>
     public sealed record MoveLeader(ulong From, ulong To, string Name, string Reason) : RepairStep
     {
         public override string Text => $"move leadership to {Name}: {Reason}";
     }
 
-    /// <summary>Takes a member out whose content is wrong; etcd refuses no change of members while the alarm is raised.</summary>
+    /// <summary>Removes a member whose content is wrong. etcd allows membership changes while the alarm is raised.</summary>
     public sealed record Remove(ulong MemberId, string Name, string Reason) : RepairStep
     {
         public override string Text => $"remove {Name} ({Client.MemberId.ToText(MemberId)}): {Reason}";
     }
 
-    /// <summary>Takes an alarm back: all that is left holds the same.</summary>
+    /// <summary>Disarms the alarm, because the remaining members agree.</summary>
     public sealed record Disarm(EtcdAlarm Alarm, string Reason) : RepairStep
     {
         public override string Text => $"disarm the alarm {Alarm.Kind} of member {MemberId.ToText(Alarm.MemberId)}: {Reason}";

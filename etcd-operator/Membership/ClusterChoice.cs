@@ -1,26 +1,23 @@
 namespace Cpctl.Etcd.Membership;
 
 /// <summary>
-/// The cluster that counts, when members of more than one answer at a control plane's addresses. After a recovery or a restore the nodes of
-/// before may boot with their old etcd, and a majority of them would serve again: the cluster of the highest epoch is the control plane's,
-/// all others yield. Pure.
+/// Selects the authoritative etcd cluster when members of several answer at a control plane's addresses. After a recovery or a restore, old
+/// nodes may boot with their old etcd and regain a quorum. The cluster with the highest epoch wins; all others yield. Pure.
 /// </summary>
-/// <param name="ClusterId">Null while nothing tells clusters apart.</param>
-/// <param name="Epoch">Of that cluster.</param>
-/// <param name="Endpoints">Its members', and those that did not answer.</param>
+/// <param name="ClusterId">The chosen cluster; null while none can be chosen.</param>
+/// <param name="Epoch">The chosen cluster's epoch.</param>
+/// <param name="Endpoints">The endpoints of the chosen cluster's members, and those that did not answer.</param>
 public sealed record ClusterChoice(ulong? ClusterId, long Epoch, IReadOnlyList<string> Endpoints)
 {
-    /// <summary>
-    /// Of a cluster that was never restored nor recovered. While it is being installed it has no epoch that could be asked.
-    /// </summary>
+    /// <summary>The epoch of a cluster that was never restored or recovered. During installation it is not yet stored in etcd.</summary>
     private const long FirstEpoch = 1;
 
-    /// <param name="answers">Of all endpoints.</param>
-    /// <param name="own">The cluster that the asking one belongs to; null when it belongs to none.</param>
-    /// <param name="epoch">Of the own cluster, or the highest that was ever heard of.</param>
+    /// <param name="answers">The answers of all endpoints.</param>
+    /// <param name="own">The caller's cluster; null when it belongs to none.</param>
+    /// <param name="epoch">The epoch of the caller's cluster, or the highest epoch that the caller knows.</param>
     internal static ClusterChoice Of(IReadOnlyCollection<EndpointAnswer> answers, ulong? own, long epoch)
     {
-        // Without a quorum a cluster has no word in this: its epoch is not known then.
+        // A cluster without a quorum cannot be chosen, because its epoch cannot be read.
         EndpointAnswer? other = answers
             .Where(answer => answer.ClusterId != own && answer.Epoch is not null)
             .OrderByDescending(answer => answer.Epoch)
@@ -29,8 +26,8 @@ public sealed record ClusterChoice(ulong? ClusterId, long Epoch, IReadOnlyList<s
         var isOther = other is { Epoch: { } told } && (own is null ? told >= epoch : told > epoch);
         var chosen = isOther ? other!.Value.ClusterId : own;
 
-        // Told of a later epoch, one that belongs to no cluster asks nobody of an older one, nor of one that can't tell its epoch: it would
-        // be stamped as new.
+        // A caller that knows of a later epoch and belongs to no cluster must not use a cluster of an older or unknown epoch: that
+        // cluster's data would be stamped with the new epoch.
         var isAwaited = chosen is null && epoch > FirstEpoch;
         return new ClusterChoice(
             chosen,
@@ -44,10 +41,10 @@ public sealed record ClusterChoice(ulong? ClusterId, long Epoch, IReadOnlyList<s
     }
 
     /// <summary>
-    /// What was observed afterwards at <see cref="Endpoints"/>: a node that did not answer then may have booted since, with the etcd of
-    /// before.
+    /// Checks a view that was taken afterwards at <see cref="Endpoints"/>: a node that did not answer during the choice may since have
+    /// booted with its old etcd.
     /// </summary>
-    /// <returns>The view, or that nothing is known when it is another cluster's.</returns>
+    /// <returns>The view, or an unknown view when it belongs to another cluster.</returns>
     public ClusterView Of(ClusterView view) =>
         view.Members.Count == 0 || (ClusterId is { } chosen ? view.ClusterId == chosen : Epoch <= FirstEpoch)
             ? view

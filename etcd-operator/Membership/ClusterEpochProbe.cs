@@ -5,9 +5,9 @@ using Cpctl.Etcd.Database;
 namespace Cpctl.Etcd.Membership;
 
 /// <summary>
-/// Asks at every known address which cluster is there, and, where it is another one, for its epoch. The answer is kept for some seconds.
+/// Queries every known endpoint for its cluster id, and other clusters for their epoch. Caches the result for a few seconds.
 /// </summary>
-/// <param name="pool">Its time limits are what an address without a machine costs.</param>
+/// <param name="pool">The connections; their timeouts bound the delay that an unreachable address causes.</param>
 public sealed class ClusterEpochProbe(EtcdMemberPool pool, TimeProvider time)
 {
     private static readonly TimeSpan Fresh = TimeSpan.FromSeconds(3);
@@ -16,8 +16,8 @@ public sealed class ClusterEpochProbe(EtcdMemberPool pool, TimeProvider time)
     private bool _wasAlone;
 
     /// <summary>
-    /// Observes the cluster that counts. While members of the own cluster answer at all addresses there is no other, and nobody is asked
-    /// twice. Parameters and exceptions are those of <see cref="LookAsync"/>.
+    /// Observes the authoritative cluster. Skips the probe while members of the caller's cluster answer at all endpoints, since no other
+    /// cluster can exist then. Parameters and exceptions are those of <see cref="LookAsync"/>.
     /// </summary>
     public async Task<(ClusterChoice Choice, ClusterView View)> ObserveAsync(
         ClusterObserver observer,
@@ -36,7 +36,9 @@ public sealed class ClusterEpochProbe(EtcdMemberPool pool, TimeProvider time)
         return (choice, view);
     }
 
-    /// <summary>At each endpoint a member of the own cluster has answered under its id. Loopback only repeats one of them.</summary>
+    /// <summary>
+    /// Whether a member of the caller's cluster answered at every endpoint. Loopback is ignored: it duplicates one of them.
+    /// </summary>
     internal static bool IsAlone(ClusterView view, IEnumerable<string> endpoints, ulong? own) =>
         view.IsLinearizable
         && view.ClusterId == own
@@ -47,12 +49,12 @@ public sealed class ClusterEpochProbe(EtcdMemberPool pool, TimeProvider time)
             )
         );
 
-    /// <summary>Never throws for a member that does not answer.</summary>
+    /// <summary>Probes the endpoints and chooses a cluster. Does not throw when a member does not answer.</summary>
     /// <param name="endpoints">https://host:port.</param>
     /// <param name="own">The cluster that the caller belongs to; null when it belongs to none.</param>
-    /// <param name="epoch">Of the own cluster, or the highest that was ever heard of.</param>
+    /// <param name="epoch">The epoch of the caller's cluster, or the highest epoch that the caller knows.</param>
     /// <exception cref="IOException">The client certificate can't be read.</exception>
-    /// <exception cref="InvalidDataException">The client certificate is none.</exception>
+    /// <exception cref="InvalidDataException">The client certificate is invalid.</exception>
     public async Task<ClusterChoice> LookAsync(
         IReadOnlyCollection<string> endpoints,
         ulong? own,

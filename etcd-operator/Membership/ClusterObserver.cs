@@ -3,21 +3,20 @@ using Cpctl.Etcd.Client;
 namespace Cpctl.Etcd.Membership;
 
 /// <summary>
-/// Takes a <see cref="ClusterView"/> from the members themselves: the operator's and the agents' eyes, and those of <c>cpctl status</c>.
+/// Builds a <see cref="ClusterView"/> by querying the members directly. Used by the operator, agents and <c>cpctl status</c>.
 /// </summary>
 public sealed class ClusterObserver(EtcdMemberPool pool)
 {
-    /// <summary>A member that works gives its list in milliseconds.</summary>
+    /// <summary>How long the last responsive endpoint is queried alone. A healthy member returns its list in milliseconds.</summary>
     private static readonly TimeSpan HeadStart = TimeSpan.FromMilliseconds(100);
 
     /// <summary>The endpoint that gave the last list.</summary>
     private volatile string? _lastSource;
 
-    /// <summary>Never throws for a member that does not answer: that is what the view tells.</summary>
+    /// <summary>Observes the cluster. A member that does not answer is recorded in the view and causes no exception.</summary>
     /// <param name="endpoints">
-    /// https://host:port of members that may exist; the first that answers gives the list, the list gives the rest.
+    /// Candidate client URLs. The first that answers supplies the member list, which names the other members.
     /// </param>
-    /// <param name="cancellationToken">Cancels the observation.</param>
     public async Task<ClusterView> ObserveAsync(IReadOnlyCollection<string> endpoints, CancellationToken cancellationToken)
     {
         pool.Refresh();
@@ -30,7 +29,7 @@ public sealed class ClusterObserver(EtcdMemberPool pool)
 
         var members = await Task.WhenAll(list.Members.Select(m => ObserveAsync(m, cancellationToken)));
 
-        // The question for alarms is a write to every member's log, and a member's status says whether there are any.
+        // Listing alarms writes to every member's raft log, so skip it when no member's status reports one.
         var hasNoAlarm = members.All(m => m.Status is not { Errors.Count: > 0 }) && members.Any(m => m.ServesQuorumReads);
         return new ClusterView
         {
@@ -55,7 +54,7 @@ public sealed class ClusterObserver(EtcdMemberPool pool)
         {
             asked.Add(AskAsync(endpoint));
 
-            // Agents and operators look all the time: while one member answers at once, the others are not asked.
+            // Agents and operators poll constantly, so the other endpoints are not queried while this one answers promptly.
             if (endpoint == last && await SucceedsSoonAsync(asked[0]))
                 break;
         }
@@ -75,7 +74,7 @@ public sealed class ClusterObserver(EtcdMemberPool pool)
             }
             catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
             {
-                // Another one was faster.
+                // Another endpoint answered first.
             }
         }
 
@@ -85,7 +84,7 @@ public sealed class ClusterObserver(EtcdMemberPool pool)
         async Task<(string, MemberList)> AskAsync(string endpoint) => (endpoint, await ask(pool.At(endpoint), enough.Token));
     }
 
-    /// <summary>By the system's clock, as the deadlines of the calls.</summary>
+    /// <summary>Whether the call succeeds within the head start. Uses the system clock, as the calls' deadlines do.</summary>
     private static async Task<bool> SucceedsSoonAsync(Task call)
     {
         await call.WaitAsync(HeadStart, TimeProvider.System).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
@@ -131,7 +130,7 @@ public sealed class ClusterObserver(EtcdMemberPool pool)
         }
         catch (EtcdException)
         {
-            // It answered a moment ago; its alarms also show as errors in its status.
+            // The member answered a moment ago, and alarms also appear as errors in its status.
             return [];
         }
     }

@@ -12,7 +12,9 @@ public sealed record ClusterView
     /// <summary>0 when no member answered.</summary>
     public ulong ClusterId { get; init; }
 
-    /// <summary>The list came through a quorum. When false it is what one member remembers, or empty: good for display only.</summary>
+    /// <summary>
+    /// Whether a quorum confirmed the member list. If not, the list is one member's local state, or empty: use it only for display.
+    /// </summary>
     public bool IsLinearizable { get; init; }
 
     public IReadOnlyList<ObservedMember> Members { get; init; } = [];
@@ -23,20 +25,18 @@ public sealed record ClusterView
     public string? Problem { get; init; }
 
     /// <summary>
-    /// Names of members that hold other keys than the majority, or of all when there is no majority: by the operator's newest comparison,
-    /// not by this observation. See <see cref="Knowing"/>.
+    /// Names of members whose content differs from the majority's, or of all when there is no majority. Comes from the operator's latest
+    /// comparison, not from this observation. See <see cref="Knowing"/>.
     /// </summary>
     public IReadOnlyList<string> Differing { get; init; } = [];
 
-    /// <summary>
-    /// What somebody has set in etcd by hand and cpctl does not use, as clauses for people; see <see cref="ManualEtcdChangesRule"/>.
-    /// </summary>
+    /// <summary>Descriptions of manual changes to etcd that cpctl does not support; see <see cref="ManualEtcdChangesRule"/>.</summary>
     public IReadOnlyList<string> SetByHand { get; init; } = [];
 
     /// <summary>Members hold different keys.</summary>
     public bool ContentDiffers => Voters.Any(IsDiffering);
 
-    /// <summary>Members hold different keys, and no majority is left that could hold the same: nobody knows who is right.</summary>
+    /// <summary>The members' content differs and no majority agrees, so the correct content is unknown.</summary>
     public bool HasNoMajority => ContentDiffers && Voters.Count(voter => !IsDiffering(voter)) < Quorum;
 
     public IEnumerable<ObservedMember> Voters => Members.Where(m => m.IsVoter);
@@ -64,17 +64,17 @@ public sealed record ClusterView
         }
     }
 
-    /// <summary>The minor release to which a downgrade is enabled, by the members of 3.6 or later; null when none is.</summary>
+    /// <summary>The target of an enabled downgrade, as members of 3.6 or later report it; null when none is enabled.</summary>
     public ReleaseVersion? DowngradeTo =>
         Voters
             .Where(voter => voter is { IsHealthy: true, Status.Storage: not null })
             .MaxBy(voter => voter.Status!.RaftAppliedIndex)
             ?.Status!.Storage!.DowngradeTo;
 
-    /// <summary>No member says that its data is written for a later minor release. Members before 3.6 do not say.</summary>
+    /// <summary>Whether no member reports a storage version newer than the release. Members before 3.6 report none.</summary>
     public bool IsReadableBy(ReleaseVersion release) => !Members.Any(m => m.Status?.Storage?.Version.IsNewerMinorThan(release) == true);
 
-    /// <summary>The same view with what the operator has found out and published.</summary>
+    /// <summary>Returns this view with the findings that the operator published in the ControlPlane's status.</summary>
     public ClusterView Knowing(EtcdClusterStatus? published) =>
         this with
         {
@@ -82,7 +82,7 @@ public sealed record ClusterView
             SetByHand = published?.SetByHand ?? [],
         };
 
-    /// <summary>It is one of <see cref="Differing"/>.</summary>
+    /// <summary>Whether the member is in <see cref="Differing"/>.</summary>
     public bool IsDiffering(ObservedMember member) => Differing.Contains(member.Info.Display, StringComparer.Ordinal);
 
     public static int QuorumOf(int voters) => (voters / 2) + 1;
@@ -92,7 +92,7 @@ public sealed record ClusterView
     public ObservedMember? FindByPeerUrl(string peerUrl) => Members.FirstOrDefault(m => m.Info.HasPeerUrl(peerUrl));
 
     /// <summary>
-    /// Whom leadership should go to when <paramref name="memberId"/> gives it up: the healthy voter with the newest data, never one of
+    /// Picks the next leader when <paramref name="memberId"/> steps down: the healthy voter with the newest data that is not in
     /// <paramref name="notThese"/>.
     /// </summary>
     public ObservedMember? SuccessorOf(ulong memberId, params ReadOnlySpan<ulong> notThese)
@@ -119,12 +119,12 @@ public sealed record ObservedMember(MemberInfo Info, MemberStatus? Status, bool 
     public ulong Id => Info.Id;
 
     /// <summary>
-    /// It runs, and says no: nothing is known of its state, but it is not down. With authentication enabled etcd 3.5 refuses its status,
-    /// too.
+    /// The member is running but rejects requests, so its state is unknown. With authentication enabled, etcd 3.5 rejects even the status
+    /// request.
     /// </summary>
     public bool IsRefusing { get; init; }
 
-    /// <summary>Nothing answers for it.</summary>
+    /// <summary>The member does not answer at all.</summary>
     public bool IsDown => Status is null && !IsRefusing;
 
     public bool IsLearner => Info.IsLearner;

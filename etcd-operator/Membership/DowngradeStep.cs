@@ -3,13 +3,13 @@ using Cpctl.Api.Contract.Resources;
 namespace Cpctl.Etcd.Membership;
 
 /// <summary>
-/// Enables a downgrade when the nodes are to run an older minor release than the one that the data is written for, and cancels one that is
-/// in the way. Source: etcd's downgrade guides. Pure.
+/// Enables a downgrade when the nodes should run an older minor release than the storage version, and cancels a downgrade that blocks
+/// progress. Source: etcd's downgrade guides. Pure.
 /// </summary>
 internal static class DowngradeStep
 {
     /// <param name="view">Linearizable, with a leader.</param>
-    /// <param name="wanted">The etcd that every node is to run; null while that is not known.</param>
+    /// <param name="wanted">The etcd release that every node should run; null while that is unknown.</param>
     /// <returns>Null when there is nothing to do.</returns>
     public static MembershipStep? Next(ClusterView view, ReleaseVersion? wanted)
     {
@@ -18,8 +18,8 @@ internal static class DowngradeStep
 
         if (view.DowngradeTo is { } enabled)
         {
-            // No new member starts while one is enabled (allowedVersionRange in etcd's cluster_util.go). Without it, the data stays as it
-            // is for as long as a member does not answer or runs the older release; after that it is enabled again.
+            // No new member can start during a downgrade (allowedVersionRange in etcd's cluster_util.go). After a cancellation the storage
+            // version stays as it is while a member is down or runs the older release; then the downgrade is enabled again.
             return wanted.IsNewerMinorThan(enabled) ? new MembershipStep.CancelDowngrade(enabled, $"the nodes are to run {wanted}")
                 : view.Learners.Any(learner => learner.IsDown)
                     ? new MembershipStep.CancelDowngrade(enabled, "a new member has to start first")
@@ -35,7 +35,7 @@ internal static class DowngradeStep
             : new MembershipStep.EnableDowngrade(wanted);
     }
 
-    /// <summary>A node may join with the older release, which the cluster refuses until its data is prepared for it.</summary>
+    /// <summary>Delays a join until the members' data is prepared for the older release, which the new node may run.</summary>
     /// <returns><paramref name="add"/>, or why it waits.</returns>
     public static MembershipStep Before(MembershipStep.AddLearner add, ClusterView view, ReleaseVersion? wanted) =>
         wanted is null || view.IsReadableBy(wanted)

@@ -5,8 +5,8 @@ using Cpctl.Etcd.Client;
 namespace Cpctl.Etcd.Membership;
 
 /// <summary>
-/// Asks now and then whether somebody has enabled a downgrade of a cluster of 3.5, whose members would not start again: a read through a
-/// quorum. Later releases tell it in their status, and <see cref="DowngradeStep"/> decides.
+/// Periodically checks, with a linearizable request, whether a downgrade was enabled on an etcd 3.5 cluster, whose members would then fail
+/// to restart. Later releases report a downgrade in their status, and <see cref="DowngradeStep"/> handles it.
 /// </summary>
 internal sealed class DowngradeWatch(EtcdMemberPool pool, TimeProvider time)
 {
@@ -14,12 +14,10 @@ internal sealed class DowngradeWatch(EtcdMemberPool pool, TimeProvider time)
 
     private (string? Target, long At)? _last;
 
-    /// <returns>
-    /// The minor release before the cluster's, when a downgrade to it is enabled; what was known last while nobody can be asked.
-    /// </returns>
+    /// <returns>The target of an enabled downgrade, or null; the last known result while the cluster cannot be queried.</returns>
     public async Task<string?> LookAsync(ClusterView view, CancellationToken cancellationToken)
     {
-        // Counts as a look: when the last member has gone back to 3.5, the leader needs some seconds to end the downgrade.
+        // Delay the next check: after the last member has returned to 3.5, the leader needs a few seconds to end the downgrade.
         if (view.Voters.Any(voter => voter.Status?.Storage is not null))
             _last = (null, time.GetTimestamp());
 
@@ -41,7 +39,7 @@ internal sealed class DowngradeWatch(EtcdMemberPool pool, TimeProvider time)
         }
         catch (EtcdException)
         {
-            // Asked again in the next round.
+            // The next round retries.
         }
 
         return _last?.Target;

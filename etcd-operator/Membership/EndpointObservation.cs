@@ -5,10 +5,10 @@ namespace Cpctl.Etcd.Membership;
 /// <summary>What was found at an address where a member of etcd may be.</summary>
 /// <param name="Url">https://host:port, for clients or for peers.</param>
 /// <param name="Connects">Its port takes connections.</param>
-/// <param name="Status">What the member there says of itself; null when it can't be asked.</param>
-/// <param name="Members">The members as it remembers them; null when it does not tell.</param>
-/// <param name="ServesQuorumReads">A majority answered through it.</param>
-/// <param name="Problem">Why it can't be asked; null when it can.</param>
+/// <param name="Status">The status that the member reports; null when it cannot be queried.</param>
+/// <param name="Members">The member's local member list; null when it returned none.</param>
+/// <param name="ServesQuorumReads">A linearizable read through the member succeeded.</param>
+/// <param name="Problem">Why the member cannot be queried; null when it can.</param>
 public sealed record EndpointObservation(
     string Url,
     bool Connects,
@@ -21,8 +21,10 @@ public sealed record EndpointObservation(
     public string Host => new Uri(Url).IdnHost;
 }
 
-/// <summary>What an endpoint said of the cluster behind it.</summary>
+/// <summary>The cluster id and epoch that one endpoint reported.</summary>
 /// <param name="Endpoint">https://host:port.</param>
 /// <param name="ClusterId">Null when it did not answer.</param>
-/// <param name="Epoch">What its quorum says; null when it has none, was not asked, or holds no control plane.</param>
+/// <param name="Epoch">
+/// The epoch, read linearizably; null when the cluster has no quorum, was not queried, or stores no ControlPlane.
+/// </param>
 internal readonly record struct EndpointAnswer(string Endpoint, ulong? ClusterId, long? Epoch);

@@ -4,20 +4,17 @@ using Cpctl.Etcd.Client;
 namespace Cpctl.Etcd.Membership;
 
 /// <summary>
-/// Looks at every address where a member may be, for decisions that would make a second cluster: a member that can't be asked (its
-/// certificate is not trusted, or ours is not) may serve others all the same. So it is told apart from one that is not there.
+/// Probes every address where a member may run, before decisions that could create a second cluster. Distinguishes an absent member from
+/// one that cannot be queried, for example over an untrusted certificate, because the latter may still serve other clients.
 /// </summary>
 public sealed class EndpointSurvey(EtcdMemberPool pool)
 {
-    /// <summary>Three attempts of TCP to begin a connection: nobody is to count as gone for one lost packet.</summary>
+    /// <summary>Allows three TCP connection attempts, so that one lost packet does not make a member look absent.</summary>
     private static readonly TimeSpan ConnectLimit = TimeSpan.FromSeconds(4);
 
-    /// <summary>
-    /// All are asked at once. Never throws for an address that does not answer, nor for a client certificate that can't be used.
-    /// </summary>
+    /// <summary>Probes all addresses in parallel. Does not throw for an unreachable address or an unusable client certificate.</summary>
     /// <param name="clientUrls">https://host:port where members serve clients.</param>
-    /// <param name="peerUrls">Where they talk to each other: these are only connected to.</param>
-    /// <param name="cancellationToken">Ends it.</param>
+    /// <param name="peerUrls">Peer URLs, which are only tested with a TCP connection.</param>
     public async Task<IReadOnlyList<EndpointObservation>> AskAsync(
         IEnumerable<string> clientUrls,
         IEnumerable<string> peerUrls,

@@ -78,11 +78,11 @@ public sealed class EtcdMetrics
         );
     }
 
-    /// <summary>For the reference.</summary>
+    /// <summary>All definitions, for the generated metrics reference.</summary>
     public static IReadOnlyList<MetricDefinition> All { get; } =
     [Healthy, Voter, Leader, Size, SizeInUse, Lag, Quorum, Alarms, LeaderChanges];
 
-    /// <summary>Takes note of a look at the members.</summary>
+    /// <summary>Records the latest observation of the members.</summary>
     public void Seen(ClusterView view)
     {
         _view = view;

@@ -1,13 +1,11 @@
 namespace Cpctl.Etcd.Membership;
 
 /// <summary>
-/// The next step towards a cluster whose only member is this node's: then no majority can be without it, and when it stops nobody
-/// acknowledges a write any more. Raft itself sees to that: each removal is agreed upon by a majority of those that were members before it.
-/// Pure.
+/// The next step in fencing a cluster: removing every member except this node's. After that no quorum exists without this member, and
+/// stopping it stops all writes. Raft guarantees this, because a majority of the previous members commits each removal. Pure.
 /// </summary>
 public abstract record FenceStep
 {
-    /// <param name="view">What the members say.</param>
     /// <param name="own">This node's member.</param>
     public static FenceStep Next(ClusterView view, ulong own)
     {
@@ -23,7 +21,7 @@ public abstract record FenceStep
         if (leader.Id != own)
             return new Lead(leader.Info.ClientUrl!, leader.Info.Display);
 
-        // What does not answer first: while others vote they are needed to agree.
+        // Remove learners and unhealthy voters first: the healthy voters are needed to commit the removals.
         var next = others
             .OrderByDescending(member => member.IsLearner)
             .ThenBy(member => member.IsHealthy)
@@ -32,17 +30,17 @@ public abstract record FenceStep
         return new Remove(next.Id, next.Info.Display);
     }
 
-    /// <summary>Leadership comes to this node's member.</summary>
-    /// <param name="From">Where the leader is asked.</param>
+    /// <summary>Transfers leadership to this node's member.</summary>
+    /// <param name="From">The current leader's client URL.</param>
     public sealed record Lead(string From, string Name) : FenceStep;
 
     public sealed record Remove(ulong MemberId, string Name) : FenceStep;
 
     public sealed record Wait(string Reason) : FenceStep;
 
-    /// <summary>This node's member was taken out itself.</summary>
+    /// <summary>This node's member is not a voter of the cluster any more.</summary>
     public sealed record Lost : FenceStep;
 
-    /// <summary>Nobody else is a member.</summary>
+    /// <summary>This node's member is the only one left.</summary>
     public sealed record Closed : FenceStep;
 }

@@ -1,15 +1,15 @@
 namespace Cpctl.Etcd.Membership;
 
-/// <summary>Why a gate refuses, in one word. The names are values of a metric's label: they stay.</summary>
+/// <summary>Why a gate refuses. The names are values of a metric label and must not change.</summary>
 public enum GateRule
 {
     /// <summary>It does not refuse.</summary>
     None,
 
-    /// <summary>A reason that has no word of its own.</summary>
+    /// <summary>Any other reason.</summary>
     Other,
 
-    /// <summary>No quorum answers that could be asked.</summary>
+    /// <summary>No quorum answers.</summary>
     NoQuorum,
 
     /// <summary>Another voter is down or does not serve.</summary>
@@ -28,11 +28,11 @@ public enum GateRule
     AlarmRaised,
 
     /// <summary>
-    /// Members hold different keys: whoever restarts compares itself with the others first, and does not start while one of them differs.
+    /// The members' content differs. A restarted member compares itself with its peers and does not start while one differs.
     /// </summary>
     ContentDiffers,
 
-    /// <summary>Somebody has set something in etcd that cpctl does not use, so that what comes of a restart is not known.</summary>
+    /// <summary>etcd has manual changes that cpctl does not support, so the effect of a restart is unknown.</summary>
     SetByHand,
 
     /// <summary>There are too few voters to spare one.</summary>

@@ -1,6 +1,6 @@
 namespace Cpctl.Etcd.Membership;
 
-/// <summary>Who may join next.</summary>
+/// <summary>Decides which node joins next.</summary>
 internal static class JoiningStep
 {
     internal static MembershipStep? Next(ClusterView view, MembershipRequests requests, MembershipClock clock, MembershipLimits limits)
@@ -33,8 +33,8 @@ internal static class JoiningStep
     }
 
     /// <summary>
-    /// A learner gets its content from the leader: from one that differs it would make a majority of what is wrong. Null while the leader
-    /// is right.
+    /// Keeps a learner from copying a leader whose content differs, which could give the wrong content a majority. Null when the leader's
+    /// content is correct.
     /// </summary>
     private static MembershipStep? Source(ClusterView view, string joining)
     {
@@ -54,7 +54,7 @@ internal static class JoiningStep
             );
     }
 
-    /// <summary>A node that lost its data has its old member in the way for a while; say so.</summary>
+    /// <summary>Reports a node that lost its data and waits for its old member to be removed.</summary>
     private static MembershipStep.Wait? Returning(ClusterView view, MembershipRequests requests)
     {
         var returning = requests.Nodes.FirstOrDefault(w =>

@@ -3,12 +3,12 @@ using Cpctl.Etcd.Client;
 
 namespace Cpctl.Etcd.Membership;
 
-/// <summary>Where members may answer, as the API knows.</summary>
+/// <summary>Derives candidate etcd endpoints from API objects.</summary>
 public static class KnownEndpoints
 {
     /// <summary>
-    /// Those of known members, every node's own, of the cluster that has taken over, if one has, and, until real members are known, the
-    /// temporary one's.
+    /// Returns the client URLs of the known members, of every control-plane node, of a cluster that has taken over, and of the temporary
+    /// bootstrap member while it may exist.
     /// </summary>
     public static IReadOnlyCollection<string> Of(IEnumerable<ControlPlaneNode> nodes, ControlPlane? controlPlane)
     {

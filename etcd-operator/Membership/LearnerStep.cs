@@ -2,7 +2,7 @@ using Cpctl.Etcd.Client;
 
 namespace Cpctl.Etcd.Membership;
 
-/// <summary>What to do about a learner: promote it, wait for it, or take it out.</summary>
+/// <summary>Decides whether to promote a learner, wait for it or remove it.</summary>
 internal static class LearnerStep
 {
     internal static MembershipStep? Next(ClusterView view, MembershipRequests requests, MembershipClock clock, MembershipLimits limits)
@@ -16,7 +16,7 @@ internal static class LearnerStep
 
         if (request is null)
         {
-            // One that runs and never was a node's, as far as is known, was added by hand: somebody wants it.
+            // A running learner that is not known to have belonged to a node was added by hand, so it stays.
             var isLeftBehind =
                 clock.WasOfANode(learner.Id)
                 || (learner.Status is null && (!learner.Info.HasStarted || clock.UnhealthyFor(learner.Id) >= limits.Gone));
@@ -56,7 +56,7 @@ internal static class LearnerStep
     {
         var lag = learner.LagBehind(view.Leader);
 
-        // In a young cluster a learner that has got nothing yet would pass for one that is nearly there.
+        // In a young cluster, a learner that has applied nothing would otherwise be within the lag limit.
         if (lag is null || lag > limits.MaxLearnerLag || learner.Status!.RaftAppliedIndex == 0)
         {
             return clock.StalledFor(learner.Id) >= limits.LearnerCatchUp || clock.LearnerFor(learner.Id) >= limits.LearnerLongest

@@ -1,6 +1,6 @@
 namespace Cpctl.Etcd.Membership;
 
-/// <summary>Who has to leave: the temporary member, members of leaving nodes, members whose node or data is gone.</summary>
+/// <summary>Decides which voter to remove: the temporary member, the member of a leaving node, or one whose node or data is gone.</summary>
 internal static class LeavingStep
 {
     internal static MembershipStep? Next(ClusterView view, MembershipRequests requests, MembershipClock clock, MembershipLimits limits)
@@ -25,8 +25,9 @@ internal static class LeavingStep
     }
 
     /// <summary>
-    /// The temporary member gives up leadership as soon as another can lead, while the API server still stores in it. During a transfer the
-    /// leader refuses a write at once, but one that a follower forwards is lost, and its client waits seven seconds for the error.
+    /// Moves leadership off the temporary member as soon as another can lead, while the API server still writes to it directly. During a
+    /// transfer the leader rejects a write at once, but a write that a follower forwards is lost and its client waits seven seconds for the
+    /// error.
     /// </summary>
     private static MembershipStep.MoveLeader? FromBootstrap(ClusterView view) =>
         view.Leader is { } leader && IsBootstrap(leader) && view.SuccessorOf(leader.Id) is { } successor
@@ -54,7 +55,7 @@ internal static class LeavingStep
         var unhealthy = clock.UnhealthyFor(member.Id);
         return request switch
         {
-            // When no node is known at all, their objects are gone and not the machines.
+            // If no node is known at all, their API objects are gone, not the machines.
             null when unhealthy >= limits.Gone && requests is { Nodes.Count: > 0, MayLackNodes: false } => "its node no longer exists",
             { WantsToJoin: true } when request.MemberId != member.Id && unhealthy >= limits.Returned =>
                 $"{request.NodeName} came back without its data and joins again",
@@ -63,8 +64,8 @@ internal static class LeavingStep
     }
 
     /// <summary>
-    /// An API server whose member is taken away answers nothing more and is not stopped by that: its clients wait for their timeouts. So it
-    /// goes first, as long as somebody is there to stop it.
+    /// Waits a limited time for the node's API server to stop. If its member were removed first, the API server would keep running without
+    /// answering, and its clients would hang until they time out.
     /// </summary>
     private static MembershipStep.Wait? Drains(
         ObservedMember member,
@@ -95,7 +96,7 @@ internal static class LeavingStep
         if (view.Leader?.Id != member.Id)
             return new MembershipStep.RemoveVoter(member.Id, member.Info.Display, reason);
 
-        // Not to somebody who leaves next, if there is a choice.
+        // Prefer a successor that is not about to leave too.
         var leaving = view.Voters.Where(m => IsBootstrap(m) || requests.Of(m, view) is { WantsToLeave: true }).Select(m => m.Id).ToArray();
         var successor = view.SuccessorOf(member.Id, leaving) ?? view.SuccessorOf(member.Id);
         return successor is null

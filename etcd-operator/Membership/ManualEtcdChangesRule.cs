@@ -3,17 +3,16 @@ using Cpctl.Etcd.Client;
 namespace Cpctl.Etcd.Membership;
 
 /// <summary>
-/// What somebody has set in etcd by hand and cpctl does not use: named with the way back, and no etcd is restarted meanwhile; nothing is
-/// removed or archived for it. Enabled authentication is not here: with it nobody is answered, and every member's problem says so. Pure.
+/// Finds manual changes to etcd that cpctl does not support, and says how to undo each. They block etcd restarts but never cause a removal
+/// or archiving. Enabled authentication is not listed, because it already shows as every member's problem. Pure.
 /// </summary>
 internal static class ManualEtcdChangesRule
 {
-    /// <param name="view">What the members say.</param>
-    /// <param name="requests">Of all control-plane nodes.</param>
+    /// <param name="requests">The requests of all control-plane nodes.</param>
     /// <param name="downgradeTo">The release that the cluster is to go back to; null when no downgrade is enabled.</param>
     public static IReadOnlyList<string> Of(ClusterView view, MembershipRequests requests, string? downgradeTo)
     {
-        // What one member remembers may be long past, and before any node is known every member is a stranger.
+        // A list without a quorum may be stale, and before any node is known every member would look foreign.
         if (!view.IsLinearizable || requests.Nodes.Count == 0)
             return [];
 

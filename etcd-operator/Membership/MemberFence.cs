@@ -2,15 +2,15 @@ using Cpctl.Etcd.Client;
 
 namespace Cpctl.Etcd.Membership;
 
-/// <summary>Makes one member the only one of its cluster, a step at a time; safe to repeat.</summary>
-/// <param name="clientUrl">Where the member that stays is asked.</param>
-/// <param name="peerUrl">By which it is known in the list.</param>
+/// <summary>Removes all members of a cluster but one, a step at a time; safe to repeat.</summary>
+/// <param name="clientUrl">The client URL of the member that stays.</param>
+/// <param name="peerUrl">The peer URL that identifies that member in the member list.</param>
 public sealed class MemberFence(EtcdMemberPool pool, string clientUrl, string peerUrl)
 {
     private readonly ClusterObserver _observer = new(pool);
 
     /// <returns>What was done, or why nothing could be.</returns>
-    /// <exception cref="EtcdException">The step was refused, or it is not known whether it was done: look again.</exception>
+    /// <exception cref="EtcdException">The step was rejected or its outcome is unknown; observe the cluster again.</exception>
     public async Task<FenceStep> TakeAsync(CancellationToken cancellationToken)
     {
         var view = await _observer.ObserveAsync([clientUrl], cancellationToken);

@@ -1,7 +1,7 @@
 namespace Cpctl.Etcd.Membership;
 
 /// <summary>
-/// Remembers since when members are learners, unhealthy, or about to go. A new operator starts from zero: that only lengthens a wait.
+/// Tracks how long members have been learners, unhealthy or draining. A new operator starts from zero, which only lengthens waits.
 /// </summary>
 public sealed class MemberHistory(TimeProvider time)
 {
@@ -32,7 +32,7 @@ public sealed class MemberHistory(TimeProvider time)
         foreach (var gone in _progress.Keys.Where(id => !_learners.ContainsKey(id)).ToList())
             _progress.Remove(gone);
 
-        // Without a quorum nobody counts as healthy; that is no reason to throw single members out later.
+        // Without a quorum every member looks unhealthy; that time must not count towards removing one.
         Update(_unhealthy, view.IsLinearizable ? view.Members.Where(m => !m.IsHealthy).Select(m => m.Id) : [], now);
         var serving = requests?.Nodes.Where(w => w.StillServes).Select(w => view.FindByPeerUrl(w.PeerUrl)?.Id).OfType<ulong>() ?? [];
         Update(_draining, serving, now);
@@ -52,7 +52,7 @@ public sealed class MemberHistory(TimeProvider time)
         };
     }
 
-    /// <summary>A learner was given up: its node must not keep the others from joining.</summary>
+    /// <summary>Records that a learner was removed, so that its node does not keep other nodes from joining.</summary>
     public void JoinFailed(IEnumerable<string> peerUrls)
     {
         foreach (var peerUrl in peerUrls)
@@ -70,12 +70,12 @@ public sealed class MemberHistory(TimeProvider time)
     }
 }
 
-/// <summary>The furthest that a learner was ever seen.</summary>
+/// <summary>The best progress observed for a learner.</summary>
 /// <param name="ReceivedBytes">
-/// The most that it had on its disk; less later, as after a restart that begins anew, is no progress until it has more again.
+/// The most bytes seen on its disk. After a restart from scratch, only exceeding this counts as progress.
 /// </param>
-/// <param name="Lag">The fewest entries that it was behind the leader; null while it has not answered.</param>
-/// <param name="At">When one of the two was last reached.</param>
+/// <param name="Lag">The smallest lag behind the leader, in entries; null until the learner answers.</param>
+/// <param name="At">When either value last improved.</param>
 internal sealed record LearnerProgress(long ReceivedBytes, ulong? Lag, DateTimeOffset At)
 {
     public static LearnerProgress After(LearnerProgress? before, long receivedBytes, ulong? lag, DateTimeOffset now)

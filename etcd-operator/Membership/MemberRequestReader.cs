@@ -32,8 +32,8 @@ internal static class MemberRequestReader
     }
 
     /// <summary>
-    /// The first API server stores in the temporary member. Once the node that hosts both has committed a revision, it stores in the node's
-    /// own member.
+    /// Whether the temporary member can be removed. The first API server uses it until its node has committed a revision, and uses the
+    /// node's own member after that.
     /// </summary>
     private static bool BootstrapMayGo(List<ControlPlaneNode> nodes, ClusterView view)
     {

@@ -1,9 +1,8 @@
 namespace Cpctl.Etcd.Membership;
 
 /// <summary>
-/// Members whose node has got another address. No vote changes by that and no quorum is at risk: who has moved is not where the list says
-/// anyway. etcd's runtime reconfiguration guide wants the list changed before the member is started at its new address; it finds the others
-/// either way.
+/// Updates the peer URL of a member whose node has a new address. This risks no quorum: the member is already unreachable at its listed
+/// URL. etcd's runtime reconfiguration guide updates the list before the member restarts, but either order works.
 /// </summary>
 internal static class MemberUpdateStep
 {
@@ -12,7 +11,7 @@ internal static class MemberUpdateStep
         MembershipStep? wait = null;
         foreach (var request in requests.Nodes.OrderBy(request => request.NodeName, StringComparer.Ordinal))
         {
-            // A learner is promoted first, or given up and added anew: etcd before 3.5.31 would promote it by the update.
+            // A learner must first be promoted, or removed and added again: etcd before 3.5.31 would promote it on update.
             if (
                 request is not { WantsToJoin: false, MemberId: { } id }
                 || view.Find(id) is not { IsVoter: true } member
@@ -22,7 +21,7 @@ internal static class MemberUpdateStep
                 continue;
             }
 
-            // etcd refuses a URL that is taken, and rightly: it is another's until that one has gone.
+            // etcd rejects a peer URL that another member has, so wait until that member is removed.
             if (view.FindByPeerUrl(request.PeerUrl) is null)
                 return new MembershipStep.UpdatePeerUrl(id, request.NodeName, request.PeerUrl);
 

@@ -1,10 +1,10 @@
 namespace Cpctl.Etcd.Membership;
 
-/// <summary>The time, and since when members are what they are: kept by <see cref="MemberHistory"/>.</summary>
+/// <summary>The current time and how long members have been in their states, as <see cref="MemberHistory"/> tracks them.</summary>
 /// <param name="Now">The time of the view.</param>
 /// <param name="LearnerSince">When each learner was first seen.</param>
-/// <param name="UnhealthySince">When each unhealthy member was first seen so, without a healthy sighting since.</param>
-/// <param name="JoinFailedAt">When a learner with that peer URL was last given up.</param>
+/// <param name="UnhealthySince">When each unhealthy member's current unhealthy period was first observed.</param>
+/// <param name="JoinFailedAt">When a learner with each peer URL was last removed as stale.</param>
 public sealed record MembershipClock(
     DateTimeOffset Now,
     IReadOnlyDictionary<ulong, DateTimeOffset> LearnerSince,
@@ -12,20 +12,20 @@ public sealed record MembershipClock(
     IReadOnlyDictionary<string, DateTimeOffset> JoinFailedAt
 )
 {
-    /// <summary>When each member whose node leaves, and still serves the API, was first seen so.</summary>
+    /// <summary>When each member was first observed with a leaving node whose API server still runs.</summary>
     public IReadOnlyDictionary<ulong, DateTimeOffset> DrainingSince { get; init; } = new Dictionary<ulong, DateTimeOffset>();
 
-    /// <summary>When each learner was last seen to have more than ever before, on its disk or of the log.</summary>
+    /// <summary>When each learner last made progress, in bytes on disk or in its lag behind the leader.</summary>
     public IReadOnlyDictionary<ulong, DateTimeOffset> ProgressAt { get; init; } = new Dictionary<ulong, DateTimeOffset>();
 
-    /// <summary>Learners that a node had the peer URL of at any time.</summary>
+    /// <summary>Learners whose peer URL has belonged to a node at some time.</summary>
     public IReadOnlySet<ulong> OfNodes { get; init; } = new HashSet<ulong>();
 
     internal bool WasOfANode(ulong id) => OfNodes.Contains(id);
 
     internal TimeSpan StalledFor(ulong id) => ProgressAt.TryGetValue(id, out var at) ? Now - at : LearnerFor(id);
 
-    /// <summary>A very long time for a peer URL that never failed.</summary>
+    /// <summary>The time since the peer URL's last failed join; the maximum value if it never failed.</summary>
     internal TimeSpan SinceFailedJoin(string peerUrl) => JoinFailedAt.TryGetValue(peerUrl, out var at) ? Now - at : TimeSpan.MaxValue;
 
     internal TimeSpan LearnerFor(ulong id) => LearnerSince.TryGetValue(id, out var since) ? Now - since : TimeSpan.Zero;

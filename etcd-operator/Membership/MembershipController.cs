@@ -7,10 +7,7 @@ using Microsoft.Extensions.Logging;
 
 namespace Cpctl.Etcd.Membership;
 
-/// <summary>
-/// Brings the member list to what the nodes want, one step at a time, each decided from a fresh look at the members. Runs in the operator
-/// that leads.
-/// </summary>
+/// <summary>Reconciles etcd's member list with the nodes' requests, one step per fresh observation. Runs in the leading operator.</summary>
 public sealed class MembershipController : IController
 {
     private readonly IKubernetesClient _client;
@@ -26,8 +23,8 @@ public sealed class MembershipController : IController
         new BoundedChannelOptions(1) { FullMode = BoundedChannelFullMode.DropWrite }
     );
 
-    /// <summary>The informers are run by whoever composes the operator, also while it does not lead.</summary>
-    /// <remarks><paramref name="release"/> gives the etcd that every node is to run; null while that is not known.</remarks>
+    /// <summary>Creates the controller. The caller runs the informers, even while this operator does not lead.</summary>
+    /// <remarks><paramref name="release"/> returns the etcd release that every node should run; null while that is unknown.</remarks>
     public MembershipController(
         IKubernetesClient client,
         EventRecorder events,
@@ -50,7 +47,7 @@ public sealed class MembershipController : IController
         _time = time;
         _logger = logger;
 
-        // At most one wake-up is kept: a round looks at everything. It asks every member, so workers cause none.
+        // One pending wake-up is enough, because a round handles everything. A round queries every member, so workers trigger none.
         nodes.Subscribe(change =>
         {
             if (change.Object.Spec.Role != NodeRoles.Worker)

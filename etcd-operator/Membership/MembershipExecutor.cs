@@ -2,12 +2,12 @@ using Cpctl.Etcd.Client;
 
 namespace Cpctl.Etcd.Membership;
 
-/// <summary>Does one step. A failure changes nothing that the next decision would not see.</summary>
+/// <summary>Executes one membership step. After a failure, the next observation shows whatever took effect.</summary>
 internal sealed class MembershipExecutor(EtcdMemberPool pool, TimeProvider time)
 {
     private readonly ReplicationProbe _proof = new(pool, time);
 
-    /// <exception cref="EtcdException">The step was refused, or it is not known whether it was done: look again.</exception>
+    /// <exception cref="EtcdException">The step was rejected or its outcome is unknown; observe the cluster again.</exception>
     internal async Task ExecuteAsync(ClusterView view, MembershipStep step, CancellationToken cancellationToken)
     {
         switch (step)
@@ -47,8 +47,8 @@ internal sealed class MembershipExecutor(EtcdMemberPool pool, TimeProvider time)
     private EtcdMember At(ObservedMember member) => pool.At(member.Info.ClientUrl!);
 
     /// <summary>
-    /// Every change is decided only with a leader in view. Followers would forward most, but not a promotion before 3.5.28 with
-    /// authentication.
+    /// The leader's client; steps are only decided when a leader is known. Followers would forward most requests, but before 3.5.28 not a
+    /// promotion when authentication is enabled.
     /// </summary>
     private EtcdMember Leader(ClusterView view) =>
         At(view.Leader ?? throw new InvalidOperationException("a step was decided without a leader"));

@@ -12,35 +12,36 @@ public sealed record MembershipLimits
     public ulong MaxLearnerLag { get; init; } = 1_000;
 
     /// <summary>
-    /// A learner that does not answer is removed when nothing of it has grown for this time: it blocks every other join. etcd 3.4 answers
-    /// only when it has the whole snapshot.
+    /// A learner that neither answers nor receives data for this long is removed, because it blocks every other join. etcd 3.4 answers only
+    /// when it has the whole snapshot.
     /// </summary>
     public TimeSpan LearnerStart { get; init; } = TimeSpan.FromMinutes(2);
 
     /// <summary>
-    /// Longer for a learner that has got much: etcd 3.4 reads all of it without a sign of life. This many bytes a second are a slow disk's.
+    /// A slow disk's read rate in bytes per second. It extends the start timeout by the time needed to read the received data, during which
+    /// etcd 3.4 shows no progress.
     /// </summary>
     public long LearnerReads { get; init; } = 10_000_000;
 
-    /// <summary>A learner that runs but has come no nearer for this time is removed.</summary>
+    /// <summary>A running learner whose lag has not shrunk for this long is removed.</summary>
     public TimeSpan LearnerCatchUp { get; init; } = TimeSpan.FromMinutes(15);
 
     /// <summary>
-    /// A learner without a vote after this time is removed, whatever it has got: one that restarts on and on gets something each time.
+    /// A learner that is not promoted within this time is removed despite any progress, which a crash-looping learner also shows.
     /// </summary>
     public TimeSpan LearnerLongest { get; init; } = TimeSpan.FromHours(1);
 
     /// <summary>How long a node whose learner was removed waits for its next attempt; others go first.</summary>
     public TimeSpan JoinRetry { get; init; } = TimeSpan.FromSeconds(15);
 
-    /// <summary>A member whose node has put its data aside, as the node itself says, is removed after being unhealthy this long.</summary>
+    /// <summary>A member whose node reports that it archived its data is removed after being unhealthy this long.</summary>
     public TimeSpan Returned { get; init; } = TimeSpan.FromSeconds(10);
 
     /// <summary>A member whose node no longer exists is removed after being unhealthy this long.</summary>
     public TimeSpan Gone { get; init; } = TimeSpan.FromMinutes(1);
 
     /// <summary>
-    /// How long a member that is to go stays for the API server that stores in it: an agent that is dead never says that it has stopped.
+    /// How long a leaving member waits for its API server to stop. The limit is needed because a dead agent never reports the stop.
     /// </summary>
     public TimeSpan Drain { get; init; } = TimeSpan.FromMinutes(1);
 }

@@ -7,9 +7,9 @@ public sealed record MembershipOptions
 
     public MembershipLimits Limits { get; init; } = MembershipLimits.Default;
 
-    /// <summary>Between looks while something is pending: every join waits for this, so it is short.</summary>
+    /// <summary>The poll interval while a change is pending. It is short because it delays every join.</summary>
     public TimeSpan Busy { get; init; } = TimeSpan.FromMilliseconds(250);
 
-    /// <summary>Between looks when all is as wanted; changes of a ControlPlaneNode are seen at once.</summary>
+    /// <summary>The poll interval when nothing is pending. A change to a ControlPlaneNode triggers a round at once.</summary>
     public TimeSpan Idle { get; init; } = TimeSpan.FromSeconds(10);
 }

@@ -19,13 +19,13 @@ public static class MembershipPlan
         if (view.Leader is null)
             return new MembershipStep.Wait("the cluster has no leader at the moment");
 
-        // Learners first: they block joins and rollouts. Who leaves is not held up by a learner that takes its time, nor a join by somebody
-        // who cannot leave.
+        // Learners come first, because they block joins and rollouts. A slow learner does not delay a removal, and a blocked removal does
+        // not delay a join.
         var learner = LearnerStep.Next(view, requests, clock, limits);
         if (learner is not (null or MembershipStep.Wait))
             return learner;
 
-        // A member that is not found where the list says counts as down: nobody leaves or joins before that is put right.
+        // A member with an outdated peer URL counts as down, so fix the URL before any removal or join.
         var moved = MemberUpdateStep.Next(view, requests);
         if (moved is not (null or MembershipStep.Wait))
             return moved;

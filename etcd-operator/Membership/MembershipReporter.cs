@@ -8,11 +8,13 @@ using Microsoft.Extensions.Logging;
 namespace Cpctl.Etcd.Membership;
 
 /// <summary>
-/// Tells what the controller does: in the log, as Events of the ControlPlane, and in its status. Trouble in telling never stops the doing.
+/// Reports the controller's actions in the log, as Events and in the ControlPlane's status. A failed report never stops them.
 /// </summary>
 internal sealed partial class MembershipReporter(IKubernetesClient client, EventRecorder events, TimeProvider time, ILogger logger)
 {
-    /// <summary>What waits for a shorter time is no news for people, and reasons with numbers in them change all the time.</summary>
+    /// <summary>
+    /// A wait is published only after this long: shorter ones do not interest users, and reasons with numbers change constantly.
+    /// </summary>
     private static readonly TimeSpan Lasting = TimeSpan.FromSeconds(3);
 
     private string? _lastWait;
@@ -28,7 +30,7 @@ internal sealed partial class MembershipReporter(IKubernetesClient client, Event
     {
         var pending = Pending(next);
 
-        // Without a quorum nothing can be written, and what one member remembers is no news.
+        // Without a quorum the status cannot be written, and the member list may be stale.
         if (!view.IsLinearizable)
             return;
 
@@ -97,9 +99,7 @@ internal sealed partial class MembershipReporter(IKubernetesClient client, Event
         return time.GetElapsedTime(_pending.Value.Since) >= Lasting ? _pending.Value.Reason : null;
     }
 
-    /// <summary>
-    /// A reason without what stands in brackets: why a machine that is off does not answer is told in other words each time.
-    /// </summary>
+    /// <summary>Strips parenthesized details from a reason, because the error for a powered-off machine differs on each attempt.</summary>
     private static string Essence(string reason) => Brackets().Replace(reason, "");
 
     [GeneratedRegex(@" \([^)]*\)", RegexOptions.NonBacktracking)]

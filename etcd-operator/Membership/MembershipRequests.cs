@@ -7,18 +7,18 @@ namespace Cpctl.Etcd.Membership;
 /// <param name="BootstrapMayGo">The first node runs its revision on its own etcd: nothing depends on the temporary member any more.</param>
 public sealed record MembershipRequests(IReadOnlyList<MemberRequest> Nodes, bool BootstrapMayGo)
 {
-    /// <summary>Objects of nodes may be missing whose machines are there: see <see cref="NodeDefinition"/>.</summary>
+    /// <summary>Machines may exist whose ControlPlaneNode objects are missing; see <see cref="NodeDefinition"/>.</summary>
     public bool MayLackNodes { get; init; }
 
-    /// <summary>The etcd that every node is to run; null while that is not known.</summary>
+    /// <summary>The etcd release that every node should run; null while that is unknown.</summary>
     public ReleaseVersion? Release { get; init; }
 
     /// <summary>The name the temporary member of a first install has.</summary>
     public const string BootstrapName = "bootstrap";
 
     /// <summary>
-    /// Whose member it is: of the node whose data is this member's, wherever that is now; else of the node at its peer URL, unless that one
-    /// has another member of the list.
+    /// Finds a member's node: the one that reports this member id, or else the one at the member's peer URL unless that node reports
+    /// another listed member.
     /// </summary>
     internal MemberRequest? Of(ObservedMember member, ClusterView view) =>
         Nodes.FirstOrDefault(request => request.MemberId == member.Id)

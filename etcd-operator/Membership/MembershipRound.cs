@@ -7,10 +7,12 @@ using Microsoft.Extensions.Logging;
 
 namespace Cpctl.Etcd.Membership;
 
-/// <summary>Look, decide, do one step, report. Holds what must last between rounds of one leadership.</summary>
+/// <summary>
+/// One membership round: observe, decide, execute one step and report. Keeps state between rounds while the operator leads.
+/// </summary>
 internal sealed class MembershipRound
 {
-    /// <summary>A node without power costs a round no more than this.</summary>
+    /// <summary>Short timeouts, which bound how long a powered-off node delays a round.</summary>
     internal static readonly EtcdTimeouts Timeouts = new() { Connect = TimeSpan.FromSeconds(1), Read = TimeSpan.FromSeconds(2) };
 
     private readonly IKubernetesClient _client;
@@ -69,7 +71,7 @@ internal sealed class MembershipRound
             );
             if (own is not null && choice.ClusterId != own)
             {
-                // This operator's API stores in the etcd of before a recovery: what it knows of nodes is of no use to the other one.
+                // This operator's API server uses the etcd from before a recovery, so its node objects do not apply to the new cluster.
                 _reporter.Waiting($"a cluster of a later epoch, {choice.Epoch}, has taken over: this node yields to it");
                 return RoundOutcome.Pending;
             }
@@ -117,16 +119,15 @@ internal sealed class MembershipRound
         }
         catch (Exception e) when (e is KubernetesApiException or KubernetesTransportException)
         {
-            // Nobody is removed on a guess.
+            // Assume that objects are missing, so that no member is removed on a guess.
             return true;
         }
     }
 
     /// <summary>
-    /// A learner copies the leader: whether that holds what the others hold is asked right before, for the published comparison is minutes
-    /// old.
+    /// Compares the members' content right before a join: a learner copies the leader, and the published comparison is minutes old.
     /// </summary>
-    /// <returns>Null when it cannot be told: a member that does not hash in time keeps nobody out.</returns>
+    /// <returns>Null when the comparison fails; a member that hashes too slowly must not block a join.</returns>
     private async Task<IReadOnlyList<string>?> DifferingAsync(ClusterView view, CancellationToken cancellationToken)
     {
         try
@@ -168,12 +169,12 @@ internal sealed class MembershipRound
 /// <summary>How soon the next round is due.</summary>
 internal enum RoundOutcome
 {
-    /// <summary>Everything is as wanted.</summary>
+    /// <summary>The members match the nodes' requests.</summary>
     Settled,
 
-    /// <summary>Something waits for a condition: look again soon.</summary>
+    /// <summary>A step is waiting for a condition; run again soon.</summary>
     Pending,
 
-    /// <summary>A step was done: look again at once.</summary>
+    /// <summary>A step was executed; run again at once.</summary>
     Changed,
 }

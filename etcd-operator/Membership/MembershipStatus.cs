@@ -5,13 +5,13 @@ using Cpctl.Etcd.Client;
 
 namespace Cpctl.Etcd.Membership;
 
-/// <summary>ControlPlane.status.etcd: for users, and for agents that look for members to ask.</summary>
+/// <summary>Builds ControlPlane.status.etcd, which users read and agents use to find members.</summary>
 public static class MembershipStatus
 {
-    /// <param name="view">As the members answer.</param>
-    /// <param name="nodes">Give a name to members that have not started; none when only the members are known.</param>
-    /// <param name="knownEpoch">Of whoever asks.</param>
-    /// <param name="pending">What is next for the members; null for nothing.</param>
+    /// <param name="view">The observed cluster.</param>
+    /// <param name="nodes">Supplies names for members that have not started; empty when the nodes are unknown.</param>
+    /// <param name="knownEpoch">The epoch that the caller knows.</param>
+    /// <param name="pending">The reason why a membership change is waiting; null for none.</param>
     public static EtcdClusterStatus Of(ClusterView view, IReadOnlyList<ControlPlaneNode> nodes, long? knownEpoch, string? pending = null) =>
         new()
         {
@@ -19,7 +19,7 @@ public static class MembershipStatus
             SetByHand = view.SetByHand,
             ClusterId = MemberId.ToText(view.ClusterId),
 
-            // Never back: an agent that has yet to hear of a restore reports the epoch before it.
+            // The epoch never decreases, although an agent that has not yet learned of a restore reports the previous one.
             Epoch = nodes.Select(n => n.Status?.Etcd?.Epoch).Append(knownEpoch).Max(),
             Alarms =
             [
@@ -36,10 +36,10 @@ public static class MembershipStatus
             ],
         };
 
-    /// <summary>Equal content gives equal text: decides whether anything has to be written.</summary>
+    /// <summary>Builds the merge patch. Equal statuses give equal JSON, so the caller can compare them to skip a write.</summary>
     internal static JsonObject ToPatch(EtcdClusterStatus status)
     {
-        // The comparison is maintenance's to write. What is gone is written as null, or a merge would keep it.
+        // The maintenance controller owns the comparison. A cleared field is written as null, or the merge would keep it.
         var etcd = JsonSerializer.SerializeToNode(status with { Comparison = null }, ApiJson.Default.EtcdClusterStatus)!.AsObject();
         etcd.TryAdd("pending", null);
         return new JsonObject { ["status"] = new JsonObject { ["etcd"] = etcd } };

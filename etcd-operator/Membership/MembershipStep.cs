@@ -7,16 +7,16 @@ public abstract record MembershipStep
 {
     private MembershipStep() { }
 
-    /// <summary>Members are what the nodes want.</summary>
+    /// <summary>The members match the nodes' requests.</summary>
     public sealed record Nothing : MembershipStep;
 
-    /// <summary>Something is wanted that cannot be done yet.</summary>
+    /// <summary>A requested change cannot be made yet.</summary>
     public sealed record Wait(string Reason) : MembershipStep;
 
     /// <summary>Adds the node's member without a vote.</summary>
     public sealed record AddLearner(string NodeName, string PeerUrl) : MembershipStep;
 
-    /// <summary>Tells the members where a node's member is found since its address changed.</summary>
+    /// <summary>Updates a member's peer URL after its node's address changed.</summary>
     public sealed record UpdatePeerUrl(ulong MemberId, string Name, string PeerUrl) : MembershipStep;
 
     /// <summary>Gives the learner its vote.</summary>
@@ -28,12 +28,12 @@ public abstract record MembershipStep
     /// <summary>Takes out a learner that did not start or catch up.</summary>
     public sealed record RemoveStaleLearner(ulong MemberId, string Reason) : MembershipStep;
 
-    /// <summary>Takes out a voter, after a write through the others proved that they have everything and serve.</summary>
+    /// <summary>Removes a voter, after a test write has shown that the other voters are up to date and serving.</summary>
     public sealed record RemoveVoter(ulong MemberId, string Name, string Reason) : MembershipStep;
 
     /// <summary>Has the members prepare their data for an older minor release.</summary>
     internal sealed record EnableDowngrade(ReleaseVersion To) : MembershipStep;
 
-    /// <summary>Ends a downgrade that the nodes are not to follow, or that keeps a new member from starting.</summary>
+    /// <summary>Cancels a downgrade that the spec does not ask for, or that keeps a new member from starting.</summary>
     internal sealed record CancelDowngrade(ReleaseVersion To, string Reason) : MembershipStep;
 }

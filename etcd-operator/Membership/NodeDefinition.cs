@@ -4,22 +4,22 @@ using Cpctl.Api.Kubernetes;
 namespace Cpctl.Etcd.Membership;
 
 /// <summary>
-/// Whoever deletes the definition of ControlPlaneNodes deletes all of them. The operator makes the definition again, each agent the object
-/// of its node, and the operator those of machines that are off. Until then a missing object does not mean that its machine is gone.
+/// Deleting the ControlPlaneNode CRD deletes all its objects. The operator then recreates the CRD, each agent its node's object, and the
+/// operator the objects of machines that are off. Until then a missing object does not mean that its machine is gone.
 /// </summary>
 public static class NodeDefinition
 {
     /// <summary>
-    /// From then on the operator makes what is missing. An agent looks twice a minute, and only its disk knows which revision the node was
-    /// told to run.
+    /// The CRD age at which the operator recreates missing objects. Agents go first (they check twice a minute), because only a node's disk
+    /// records its target revision.
     /// </summary>
     public static readonly TimeSpan AgentsFirst = TimeSpan.FromMinutes(1);
 
-    /// <summary>From then on a missing object is one that somebody deleted by itself.</summary>
+    /// <summary>The CRD age after which a missing object counts as deliberately deleted.</summary>
     public static readonly TimeSpan Complete = TimeSpan.FromMinutes(5);
 
-    /// <summary>How long ago it was made; zero while there is none, and when the API server's clock is ahead.</summary>
-    /// <exception cref="KubernetesApiException">The API server refused to tell.</exception>
+    /// <summary>The age of the CRD; zero when it does not exist or the API server's clock is ahead.</summary>
+    /// <exception cref="KubernetesApiException">The API server rejected the request.</exception>
     /// <exception cref="KubernetesTransportException">No API server answers.</exception>
     public static async Task<TimeSpan> AgeAsync(IKubernetesClient client, TimeProvider time, CancellationToken cancellationToken) =>
         await client.DefinedAtAsync(ResourceTypes.ControlPlaneNodes, cancellationToken) is { } made

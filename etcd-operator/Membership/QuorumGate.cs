@@ -5,7 +5,7 @@ namespace Cpctl.Etcd.Membership;
 /// <summary>Whether one etcd member may be stopped or restarted without the cluster losing writes.</summary>
 public static class QuorumGate
 {
-    /// <summary>A voter further behind than this is not counted on: it would have to catch up while another is down.</summary>
+    /// <summary>The maximum lag of a voter that counts as available. A slower one would have to catch up while another is down.</summary>
     public const ulong MaxLag = 1_000;
 
     /// <summary>
@@ -13,14 +13,14 @@ public static class QuorumGate
     /// leads, the caller moves leadership first (<see cref="ClusterView.SuccessorOf"/>).
     /// </summary>
     /// <param name="view">Taken from the members, not from the API.</param>
-    /// <param name="memberId">Who is to be restarted.</param>
+    /// <param name="memberId">The member to restart.</param>
     /// <param name="allowOutage">spec.rollout.allowOutage: with two voters a restart stops writes; the user accepts that.</param>
     public static GateDecision MayRestart(ClusterView view, ulong memberId, bool allowOutage = false)
     {
         var member = view.Find(memberId);
         if (!view.IsLinearizable)
         {
-            // Repairing what is down already needs no gate; whoever still answers may hold the last votes.
+            // A member that is already down may always restart; any member that still answers may hold one of the last votes.
             return view.Members.Count > 0 && member is { IsDown: true }
                 ? GateDecision.Allow($"{member.Info.Display} is already down")
                 : GateDecision.Refuse($"the cluster has no quorum: {view.Problem ?? "no member answered"}", GateRule.NoQuorum);
@@ -72,7 +72,7 @@ public static class QuorumGate
         if (view.Alarms.Count > 0)
             return GateDecision.Refuse($"alarm {view.Alarms[0].Kind} is raised", GateRule.AlarmRaised);
 
-        // etcd compares itself with every peer before it serves: with one that differs, a good member would not come back.
+        // etcd compares itself with every peer before it serves, so a correct member would not come back while a peer differs.
         if (view.ContentDiffers)
         {
             return GateDecision.Refuse(
@@ -82,7 +82,7 @@ public static class QuorumGate
             );
         }
 
-        // Two voters cannot spare one. From three on the others are a quorum by themselves.
+        // With two voters both are needed. With three or more, the others form a quorum by themselves.
         return others.Count >= view.Quorum ? GateDecision.Allow($"the other {others.Count} voters are healthy and up to date")
             : allowOutage
                 ? GateDecision.Allow($"{voters} voters need all members for a quorum; spec.rollout.allowOutage accepts the outage")
@@ -96,7 +96,7 @@ public static class QuorumGate
 
 /// <summary>Whether something may be done now, and why (not); the reason is shown to users.</summary>
 /// <param name="IsAllowed">It may be done.</param>
-/// <param name="Reason">A clause for people.</param>
+/// <param name="Reason">An explanation for users.</param>
 /// <param name="Rule">Which rule refused, for metrics and events.</param>
 public sealed record GateDecision(bool IsAllowed, string Reason, GateRule Rule = GateRule.None)
 {

@@ -5,8 +5,8 @@ using Cpctl.Etcd.Client;
 namespace Cpctl.Etcd.Membership;
 
 /// <summary>
-/// Proves, before a voter is removed, that the others have everything and serve: a new value is written through one of them and must be
-/// found, by a read that asks nobody else, on every healthy one.
+/// Verifies, before a voter is removed, that the others are up to date and serving: writes a new value through one of them and waits until
+/// a serializable read finds it on every healthy one.
 /// </summary>
 internal sealed class ReplicationProbe(EtcdMemberPool pool, TimeProvider time)
 {

@@ -5,12 +5,12 @@ using Cpctl.Api.Contract.Resources;
 namespace Cpctl.Etcd.Membership;
 
 /// <summary>
-/// A restored cluster that has taken the place of one which still runs. The one that yields is told in its own API: its nodes look for the
-/// other's members at an address that nothing else names, and the later epoch does the rest, see <see cref="ClusterChoice"/>.
+/// A restored cluster that has replaced one which is still running. It is recorded in the old cluster's API, so that the old nodes find the
+/// new members' address and yield to the later epoch; see <see cref="ClusterChoice"/>.
 /// </summary>
-/// <param name="Epoch">Of its etcd.</param>
+/// <param name="Epoch">The epoch of the new cluster's etcd.</param>
 /// <param name="EtcdEndpoint">Where its first member answers, https://host:port.</param>
-/// <param name="ApiEndpoint">host:port of its first API server: the cluster's endpoint may still lead to those that yield.</param>
+/// <param name="ApiEndpoint">host:port of its first API server; the cluster's endpoint may still lead to the old nodes.</param>
 public sealed record Successor(long Epoch, string EtcdEndpoint, string ApiEndpoint)
 {
     /// <summary>On ControlPlane/cluster.</summary>

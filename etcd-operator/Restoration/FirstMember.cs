@@ -7,19 +7,17 @@ using System.Text;
 namespace Cpctl.Etcd.Restoration;
 
 /// <summary>
-/// The only member of a new cluster. Its ids are what etcd itself would make of name, address and token, so that a restored directory can't
-/// be told from one that etcd's own tool restored. Source: etcd's membership/member.go (computeMemberId) and cluster.go (genID).
+/// The only member of a new cluster. Its ids are derived from the peer URL and the token as etcd does it, so that a restored directory
+/// matches what etcd's own tool produces. Source: etcd's membership/member.go (computeMemberId) and cluster.go (genID).
 /// </summary>
 /// <param name="Name">etcd's --name.</param>
 /// <param name="PeerUrl">etcd's --initial-advertise-peer-urls.</param>
-/// <param name="Token">etcd's --initial-cluster-token: random, or ids of another cluster repeat.</param>
+/// <param name="Token">etcd's --initial-cluster-token. It must be random, or the ids would repeat those of another cluster.</param>
 public sealed record FirstMember(string Name, string PeerUrl, string Token)
 {
     public ulong MemberId { get; } = IdOf(Encoding.UTF8.GetBytes(PeerUrl + Token));
 
-    /// <summary>
-    /// What etcd calls the member in its stores: hexadecimal, without leading zeros. By another name it would not find it there.
-    /// </summary>
+    /// <summary>The member's key in etcd's stores: its id in hexadecimal, without leading zeros, exactly as etcd looks it up.</summary>
     internal string StoreName => MemberId.ToString("x", CultureInfo.InvariantCulture);
 
     public ulong ClusterId

@@ -5,15 +5,15 @@ using Cpctl.Etcd.Launch;
 namespace Cpctl.Etcd.Restoration;
 
 /// <summary>
-/// A copy of a survivor's data directory, whose log counts as committed up to its last entry. etcd's --force-new-cluster throws away what
-/// lies behind the recorded commit (server/etcdserver/raft.go, restartAsStandaloneNode), and acknowledged writes with it; on such a copy it
-/// keeps them. Entries that no majority had are kept as well: nobody was told that they failed, either.
+/// Copies a surviving member's data directory and marks its whole log as committed. etcd's --force-new-cluster discards entries after the
+/// recorded commit index (server/etcdserver/raft.go, restartAsStandaloneNode), which can include acknowledged writes; on this copy it keeps
+/// them. Entries that never reached a majority are kept too, which is safe because no client saw them fail.
 /// </summary>
 public static class FullWalCopy
 {
     /// <param name="dataDirectory">etcd's --data-dir, of a member that does not run; only read.</param>
-    /// <param name="copy">Must not be there. Made beside and renamed when it is whole.</param>
-    /// <returns>How far the survivor's own log went.</returns>
+    /// <param name="copy">The target path, which must not exist. The copy is built next to it and renamed when complete.</param>
+    /// <returns>The end of the original log.</returns>
     /// <exception cref="InvalidDataException">The log is damaged.</exception>
     /// <exception cref="IOException">Something can't be read or written, or an etcd runs on the directory.</exception>
     public static LogTail Make(string dataDirectory, string copy, CancellationToken cancellationToken)
@@ -49,7 +49,7 @@ public static class FullWalCopy
         return tail;
     }
 
-    // What etcd had not made whole yet ("*.tmp") is not needed.
+    // etcd's unfinished files ("*.tmp") are not needed.
     private static bool IsData(string path) => !path.EndsWith(".tmp", StringComparison.Ordinal);
 
     private static void CommitAll(LogTail tail)
@@ -59,7 +59,7 @@ public static class FullWalCopy
         using var file = new FileStream(tail.End.File, FileMode.Open, FileAccess.Write);
         var length = file.Length;
 
-        // A torn record behind the good ones would be read as one that follows.
+        // Truncate first: the remains of a torn record would be read as the next record.
         file.SetLength(tail.End.Offset);
         file.Position = tail.End.Offset;
         file.Write(log.ToArray());

@@ -3,10 +3,10 @@ using Cpctl.Etcd.Database;
 namespace Cpctl.Etcd.Restoration;
 
 /// <summary>
-/// A snapshot that remembers which of its keys are present. Finding that out reads, and decrypts, all of it: once is enough for all that is
-/// read from it and built of it. For one thread.
+/// A snapshot that caches its index of live keys. Building the index reads and decrypts the whole snapshot, so all readers share one. Not
+/// thread-safe.
 /// </summary>
-/// <param name="snapshot">Nobody writes to it.</param>
+/// <param name="snapshot">The snapshot, which must not change.</param>
 public sealed class IndexedSnapshot(IByteSource snapshot) : IByteSource
 {
     public long Length => snapshot.Length;

@@ -12,5 +12,5 @@ public readonly record struct KeyEdit(bool IsDropped, byte[]? Value)
     public static KeyEdit Replace(byte[] value) => new(IsDropped: false, value);
 }
 
-/// <summary>Decides what becomes of a present key. The bytes are good only during the call.</summary>
+/// <summary>Decides whether a restore keeps, changes or drops a live key. The spans are valid only during the call.</summary>
 public delegate KeyEdit KeyEditor(ReadOnlySpan<byte> key, ReadOnlySpan<byte> value);

@@ -14,6 +14,6 @@ internal static class MetaKeys
 
     public static ReadOnlySpan<byte> ScheduledCompaction => "scheduledCompactRev"u8;
 
-    /// <summary>The release that the layout of the database is of, from 3.6.</summary>
+    /// <summary>The etcd release whose schema the database has; written from 3.6 on.</summary>
     public static ReadOnlySpan<byte> StorageVersion => "storageVersion"u8;
 }

@@ -5,8 +5,8 @@ using Cpctl.Etcd.Database;
 namespace Cpctl.Etcd.Restoration;
 
 /// <summary>
-/// Which write of each key is the one that counts: the first of two passes over a database. A key is remembered by half of its SHA-256:
-/// some 45 bytes each, a fraction of what etcd itself needs for it.
+/// Finds the latest write of each live key, as the first of two passes over a database. Identifies a key by half of its SHA-256 and uses
+/// about 45 bytes per key, far less than etcd needs.
 /// </summary>
 internal sealed class PresentKeys : IBoltVisitor
 {
@@ -14,12 +14,12 @@ internal sealed class PresentKeys : IBoltVisitor
     private bool _isKeys;
     private bool _isMeta;
 
-    /// <summary>Of the last write, or of the last compaction when that is later.</summary>
+    /// <summary>The revision of the last write or the last compaction, whichever is later.</summary>
     public long Revision { get; private set; }
 
     public int Count => _last.Count;
 
-    /// <summary>Makes the pass, unless an <see cref="IndexedSnapshot"/> has it behind it.</summary>
+    /// <summary>Runs the pass, unless an <see cref="IndexedSnapshot"/> has cached its result.</summary>
     /// <exception cref="InvalidDataException">The database is damaged.</exception>
     /// <exception cref="IOException">It can't be read.</exception>
     public static PresentKeys Of(IByteSource source, BoltMeta meta, CancellationToken cancellationToken)
@@ -34,7 +34,7 @@ internal sealed class PresentKeys : IBoltVisitor
         return present;
     }
 
-    /// <summary>Whether a key is present with this very write.</summary>
+    /// <summary>Whether this write is the latest one of a live key.</summary>
     public bool IsLast(StoredKey revision, ReadOnlySpan<byte> key) =>
         !revision.IsDeletion && _last.TryGetValue(Digest(key), out var last) && last == (revision.Main, revision.Sub);
 

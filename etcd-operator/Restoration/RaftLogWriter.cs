@@ -5,10 +5,10 @@ using Cpctl.Etcd.Database;
 namespace Cpctl.Etcd.Restoration;
 
 /// <summary>
-/// Frames the records of a write-ahead log: eight bytes of length, the record, zeros up to a multiple of eight. Each record's checksum goes
-/// on from the one before. Source: etcd's wal/encoder.go.
+/// Frames the records of a write-ahead log: eight bytes of length, the record, and zero padding to a multiple of eight. Each record's
+/// checksum continues from the previous one. Source: etcd's wal/encoder.go.
 /// </summary>
-/// <param name="checksum">Of the record before: zero at a log's beginning.</param>
+/// <param name="checksum">The previous record's checksum; zero at the start of a log.</param>
 internal sealed class RaftLogWriter(uint checksum = 0)
 {
     private const int Alignment = 8;
@@ -23,7 +23,7 @@ internal sealed class RaftLogWriter(uint checksum = 0)
         var record = (data is null ? fields : fields.Bytes(3, data)).ToArray();
         var padding = (Alignment - (record.Length % Alignment)) % Alignment;
 
-        // By how much a record was filled up stands in the length's last byte.
+        // The top byte of the length field holds the padding size.
         var length = (uint)record.Length | (padding == 0 ? 0UL : (0x80UL | (uint)padding) << 56);
         BinaryPrimitives.WriteUInt64LittleEndian(_log.GetSpan(sizeof(ulong)), length);
         _log.Advance(sizeof(ulong));

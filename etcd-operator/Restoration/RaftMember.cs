@@ -3,10 +3,10 @@ using System.Text.Json;
 
 namespace Cpctl.Etcd.Restoration;
 
-/// <summary>A member as etcd keeps it in its log, its database and its old store: JSON.</summary>
+/// <summary>Writes a member as the JSON that etcd keeps in its log, its database and its v2 store.</summary>
 internal static class RaftMember
 {
-    /// <summary>etcd's own tools write no escapes where none are needed; so that ours can be compared with theirs.</summary>
+    /// <summary>Escapes only what is necessary, as etcd's tools do, so that the outputs can be compared.</summary>
     private static readonly JsonWriterOptions AsEtcd = new() { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
 
     /// <summary>A membership.Member.</summary>

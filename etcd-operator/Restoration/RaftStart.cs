@@ -4,8 +4,8 @@ namespace Cpctl.Etcd.Restoration;
 
 /// <summary>
 /// The raft files that a restored member starts from, as etcd's own tool writes them: a log with one committed entry, which adds the
-/// member, and a snapshot at that entry. Because of the snapshot the log begins behind it, so that whoever joins is sent the whole
-/// database. Source: etcdutl's snapshot/v3_snapshot.go (saveWALAndSnap), wal/encoder.go, snap/snapshotter.go, raftpb and walpb.
+/// member, and a snapshot at that entry. The log thus starts after the snapshot, so a joining member receives the whole database. Source:
+/// etcdutl's snapshot/v3_snapshot.go (saveWALAndSnap), wal/encoder.go, snap/snapshotter.go, raftpb and walpb.
 /// </summary>
 internal static class RaftStart
 {

@@ -6,16 +6,17 @@ using Cpctl.Etcd.Database;
 namespace Cpctl.Etcd.Restoration;
 
 /// <summary>
-/// Writes the database of a new cluster's first member from another database: the second of two passes. What it leaves is what etcd has
-/// after it has compacted at the new revision: the last write of each present key, and nothing else of the past. Leases, alarms and members
-/// are gone.
+/// Writes the database of a new cluster's first member from another database, as the second of two passes. The result equals a database
+/// compacted at the new revision: the latest write of each live key and no history. Leases, alarms and old members are dropped.
 /// </summary>
 internal sealed class RestoredDatabase : IBoltVisitor
 {
-    /// <summary>What these hold is of the old cluster alone.</summary>
+    /// <summary>Buckets whose entries apply only to the old cluster.</summary>
     private static readonly string[] Emptied = ["alarm", "lease", "members_removed"];
 
-    /// <summary>Users of the old etcd: what reads and writes here has none. etcd makes these buckets empty when it starts.</summary>
+    /// <summary>
+    /// The authentication buckets, dropped because the control plane's clients have no etcd users. etcd recreates them empty.
+    /// </summary>
     private static readonly string[] Auth = ["auth", "authRoles", "authUsers"];
 
     private readonly BoltWriter _writer;
@@ -45,7 +46,7 @@ internal sealed class RestoredDatabase : IBoltVisitor
     private long Changed { get; set; }
 
     /// <exception cref="InvalidDataException">The database is damaged.</exception>
-    /// <exception cref="IOException">It can't be read, or the other not be written.</exception>
+    /// <exception cref="IOException">The source cannot be read, or the output cannot be written.</exception>
     public static RestoredContent Write(
         IByteSource source,
         Stream output,
@@ -87,8 +88,8 @@ internal sealed class RestoredDatabase : IBoltVisitor
     }
 
     /// <summary>
-    /// Databases of 3.5 to 3.7 differ only in this key, which etcd sets by itself (schemaChanges in its storage/schema). Without it, a
-    /// backup from the beginning of a downgrade is read by the older etcd that its spec names.
+    /// Whether the storageVersion key must be kept. Databases of 3.5 to 3.7 differ only in this key, which etcd sets itself (schemaChanges
+    /// in its storage/schema). Dropping it lets the older etcd in the spec read a backup taken early in a downgrade.
     /// </summary>
     private static bool HasOwnLayout(ReadOnlySpan<byte> storageVersion) =>
         ReleaseVersion.TryParse(Text(storageVersion)) is not { Major: 3, Minor: <= 7 };
@@ -103,7 +104,7 @@ internal sealed class RestoredDatabase : IBoltVisitor
         if (!_present.IsLast(revision, pair.Key))
             return;
 
-        // Without its lease it would stay for ever: it goes with it, as when the lease runs out.
+        // Leases are dropped, so this key would never expire. Drop it as if its lease had run out.
         if (pair.Lease != 0)
         {
             Leased++;
@@ -136,7 +137,7 @@ internal sealed class RestoredDatabase : IBoltVisitor
         _writer.Bucket("members"u8);
         _writer.Add(Encoding.UTF8.GetBytes(member.StoreName), RaftMember.Json(member));
 
-        // A store that was compacted at its revision knows it even without a write of that revision.
+        // The compaction markers make etcd start at this revision even though no write has it.
         var compacted = new StoredKey(_revision, 0, IsDeletion: false).ToBytes();
         _meta[Text(MetaKeys.ConsistentIndex)] = BigEndian(RaftStart.Index);
         _meta[Text(MetaKeys.Term)] = BigEndian(RaftStart.Term);
@@ -159,15 +160,15 @@ internal sealed class RestoredDatabase : IBoltVisitor
     }
 }
 
-/// <summary>What a restore made of a database.</summary>
-/// <param name="OldRevision">Of the last write before.</param>
-/// <param name="Revision">Where the restored cluster begins; its history before is compacted.</param>
-/// <param name="Keys">Present keys that were taken over.</param>
-/// <param name="DroppedKeys">Present keys that were left out by rule.</param>
-/// <param name="LeasedKeys">Present keys that went with their lease.</param>
-/// <param name="ChangedKeys">Keys among those taken over that got another value.</param>
+/// <summary>The revisions and key counts of a restored database.</summary>
+/// <param name="OldRevision">The last revision of the source database.</param>
+/// <param name="Revision">The restored cluster's first revision; all earlier history is compacted.</param>
+/// <param name="Keys">Live keys that were restored.</param>
+/// <param name="DroppedKeys">Live keys that the editor dropped.</param>
+/// <param name="LeasedKeys">Live keys that were dropped because they had a lease.</param>
+/// <param name="ChangedKeys">Restored keys whose value the editor replaced.</param>
 public sealed record RestoredContent(long OldRevision, long Revision, long Keys, long DroppedKeys, long LeasedKeys, long ChangedKeys)
 {
-    /// <summary>What was switched on in the old etcd and is not in the new one, for people; null when nothing was.</summary>
+    /// <summary>Describes features of the old etcd that the restore disabled; null when there were none.</summary>
     public string? LeftOut { get; init; }
 }

@@ -5,24 +5,24 @@ using Cpctl.Etcd.Launch;
 namespace Cpctl.Etcd.Restoration;
 
 /// <summary>
-/// Makes the data directory of a new cluster's first member from a snapshot, or from a stopped member's database. It is made beside and
-/// renamed when it is whole and was read back: whatever happens on the way, the directory is there and good, or it is not there.
+/// Builds the data directory of a new cluster's first member from a snapshot or a stopped member's database. The directory is written under
+/// another name, verified and then renamed, so it is either complete or absent.
 /// </summary>
 public static class RestoredDirectory
 {
-    /// <summary>As etcd's guide to recovery has it: more than what any cluster writes between a backup and its loss.</summary>
+    /// <summary>The revision bump from etcd's recovery guide: more revisions than a cluster writes between a backup and its loss.</summary>
     public const long Bump = 1_000_000_000;
 
-    /// <summary>What etcd sets aside for a log file.</summary>
+    /// <summary>The size that etcd preallocates for a WAL file.</summary>
     private const long LogFileSize = 64 * 1000 * 1000;
 
     /// <param name="source">A snapshot; only read.</param>
     /// <param name="path">etcd's --data-dir. Must not be there, or be empty.</param>
-    /// <param name="member">Whose it is to be.</param>
+    /// <param name="member">The member that will own the directory.</param>
     /// <param name="revisions">Where the restored store begins.</param>
-    /// <param name="edit">Decides about each present key.</param>
+    /// <param name="edit">Decides whether each live key is kept, changed or dropped.</param>
     /// <exception cref="InvalidDataException">The snapshot is damaged.</exception>
-    /// <exception cref="IOException">It can't be read, the directory can't be written, or there is something in it.</exception>
+    /// <exception cref="IOException">The snapshot cannot be read, or the directory is not writable or not empty.</exception>
     public static RestoredContent Build(
         IByteSource source,
         string path,
@@ -39,7 +39,7 @@ public static class RestoredDirectory
         var beside = path + ".restoring";
         if (Directory.Exists(beside))
         {
-            // Ours, of a run that was killed: nothing has ever started on it.
+            // This is left over from an interrupted restore; etcd has never run on it.
             Directory.Delete(beside, recursive: true);
         }
 

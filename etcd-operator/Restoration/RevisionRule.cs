@@ -1,9 +1,9 @@
 namespace Cpctl.Etcd.Restoration;
 
 /// <summary>What revisions a restored database begins with.</summary>
-/// <param name="Bump">How far it goes up, above every revision that any client has seen.</param>
+/// <param name="Bump">The amount added to the revision, so that it exceeds every revision that a client has seen.</param>
 /// <param name="RenewsKeys">
-/// Each key counts as written anew at the new revision. Needed where clients have seen later states of the same keys: whoever compares
-/// versions of an object must never find the restored one to be the older.
+/// Rewrites every key at the new revision. Needed when clients have seen later states of the keys: a restored object must never compare as
+/// older than those.
 /// </param>
 public readonly record struct RevisionRule(long Bump, bool RenewsKeys = false);

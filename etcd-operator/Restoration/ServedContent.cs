@@ -3,18 +3,17 @@ using Cpctl.Etcd.Database;
 namespace Cpctl.Etcd.Restoration;
 
 /// <summary>
-/// What an etcd has to serve that was restored from a snapshot without a change: computed from the snapshot alone, so that it can be held
-/// against what a restored etcd says. Source of the hash: etcd's mvcc/hash.go (HashByRev).
+/// The content that an etcd restored from a snapshot without edits must serve. Computed from the snapshot alone, for comparison with the
+/// restored etcd. Source of the hash: etcd's mvcc/hash.go (HashByRev).
 /// </summary>
-/// <param name="Keys">Present keys without a lease: the others go with theirs.</param>
-/// <param name="LeasedKeys">Those that go.</param>
-/// <param name="Hash">What HashKV answers.</param>
+/// <param name="Keys">Live keys without a lease.</param>
+/// <param name="LeasedKeys">Live keys with a lease, which a restore drops.</param>
+/// <param name="Hash">The expected result of HashKV.</param>
 public sealed record ServedContent(long Keys, long LeasedKeys, uint Hash)
 {
     /// <param name="snapshot">Only read.</param>
-    /// <param name="visit">Told of each key that is served, in the order of the last writes.</param>
-    /// <param name="cancellationToken">Ends it.</param>
-    /// <exception cref="InvalidDataException">It is damaged, or no snapshot.</exception>
+    /// <param name="visit">Called for each served key, in the order of their last writes.</param>
+    /// <exception cref="InvalidDataException">The snapshot is damaged or is not an etcd database.</exception>
     /// <exception cref="IOException">It can't be read.</exception>
     public static ServedContent Read(IByteSource snapshot, KeptKeyVisitor visit, CancellationToken cancellationToken)
     {
@@ -67,8 +66,7 @@ public sealed record ServedContent(long Keys, long LeasedKeys, uint Hash)
     }
 }
 
-/// <summary>Told of a key that a restored etcd serves. The bytes are good only during the call.</summary>
-/// <param name="key">Its name.</param>
-/// <param name="revision">Of its last write.</param>
-/// <param name="value">As it is stored.</param>
+/// <summary>Receives a key that a restored etcd serves. The spans are valid only during the call.</summary>
+/// <param name="revision">The revision of the key's last write.</param>
+/// <param name="value">The value as stored.</param>
 public delegate void KeptKeyVisitor(ReadOnlySpan<byte> key, long revision, ReadOnlySpan<byte> value);

@@ -2,11 +2,11 @@ using Cpctl.Etcd.Database;
 
 namespace Cpctl.Etcd.Restoration;
 
-/// <summary>Reads the present keys of a snapshot, without any etcd.</summary>
+/// <summary>Reads the live keys of a snapshot without running etcd.</summary>
 public static class SnapshotKeys
 {
-    /// <param name="visit">Told of each, in the order of the last writes.</param>
-    /// <exception cref="InvalidDataException">It is damaged, or no snapshot.</exception>
+    /// <param name="visit">Called for each live key, in the order of their last writes.</param>
+    /// <exception cref="InvalidDataException">The snapshot is damaged or is not an etcd database.</exception>
     /// <exception cref="IOException">It can't be read.</exception>
     public static void Visit(IByteSource source, KeyVisitor visit, CancellationToken cancellationToken)
     {
@@ -33,5 +33,5 @@ public static class SnapshotKeys
     }
 }
 
-/// <summary>Is told of a present key. The bytes are good only during the call.</summary>
+/// <summary>Receives a live key. The spans are valid only during the call.</summary>
 public delegate void KeyVisitor(ReadOnlySpan<byte> key, ReadOnlySpan<byte> value);

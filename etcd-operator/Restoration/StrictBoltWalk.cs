@@ -3,7 +3,7 @@ using Cpctl.Etcd.Database;
 
 namespace Cpctl.Etcd.Restoration;
 
-/// <summary>Goes through a database from which something is made: what is damaged is not left out but ends it.</summary>
+/// <summary>Walks a database and throws if any part is damaged, for callers that must not work from partial data.</summary>
 internal static class StrictBoltWalk
 {
     /// <exception cref="InvalidDataException">The database is damaged.</exception>

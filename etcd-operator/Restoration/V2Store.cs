@@ -4,8 +4,8 @@ using System.Text.Json;
 namespace Cpctl.Etcd.Restoration;
 
 /// <summary>
-/// etcd's first store, of which a raft snapshot still is an image: releases before 3.5 read the members out of it. Only what such an image
-/// must have is written; the rest etcd has from its own defaults. Source: etcd's v2store/store.go and node.go.
+/// Writes the image of etcd's v2 store that a raft snapshot contains; releases before 3.5 read the members from it. Only the required
+/// fields are written, and etcd defaults the rest. Source: etcd's v2store/store.go and node.go.
 /// </summary>
 internal static class V2Store
 {

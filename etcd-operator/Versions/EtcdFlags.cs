@@ -32,7 +32,7 @@ public static class EtcdFlags
     ];
 
     /// <summary>In a fixed order, so that equal settings render equal manifests.</summary>
-    /// <exception cref="FormatException">A duration of the spec is none (the schema forbids that).</exception>
+    /// <exception cref="FormatException">A duration in the spec is invalid, which the schema prevents.</exception>
     public static IReadOnlyList<string> For(ReleaseVersion version, EtcdSpec spec)
     {
         List<string> arguments =
@@ -52,9 +52,7 @@ public static class EtcdFlags
         return arguments;
     }
 
-    /// <summary>
-    /// A command line that <see cref="For"/> made, with the comparison before serving switched off; as it was when it has none.
-    /// </summary>
+    /// <summary>Disables the initial corruption check in a command line from <see cref="For"/>, if the command line has it.</summary>
     public static IEnumerable<string> WithoutContentCheck(IEnumerable<string> command) =>
         command.Select(argument =>
             argument.StartsWith("--experimental-initial-corrupt-check=", StringComparison.Ordinal)

@@ -76,7 +76,7 @@ public static class EtcdVersionTable
     public static EtcdHealthPaths HealthPaths(ReleaseVersion version) =>
         Array.Find(Health, h => h.Range.Contains(version)).Paths ?? throw new NotSupportedException($"etcd {version} is older than 3.4");
 
-    /// <summary>Known faults of a release, those to refuse first; empty for a good one.</summary>
+    /// <summary>The known faults of a release, blocking ones first; empty when there are none.</summary>
     public static IReadOnlyList<EtcdVersionProblem> KnownProblems(ReleaseVersion version) =>
         [.. Problems.Where(p => p.Range.Contains(version)).Select(p => p.Problem).OrderByDescending(p => p.MustRefuse)];
 
@@ -111,8 +111,8 @@ public static class EtcdVersionTable
 }
 
 /// <summary>A known fault of a range of etcd releases.</summary>
-/// <param name="MustRefuse">It loses data: cpctl does not run it. Otherwise a warning.</param>
-/// <param name="Text">What it does and where to go, for users.</param>
+/// <param name="MustRefuse">The fault is severe, so cpctl refuses the release. Otherwise cpctl only warns.</param>
+/// <param name="Text">Describes the fault and the release to use instead, for users.</param>
 public sealed record EtcdVersionProblem(bool MustRefuse, string Text);
 
 /// <summary>Paths of etcd's plain-HTTP metrics listener that answer for its health.</summary>
