@@ -14,14 +14,14 @@ namespace Cpctl.Pki;
 /// </code>
 /// </summary>
 /// <param name="directory">On the node.</param>
-/// <param name="user">Who alone can read it, besides root.</param>
+/// <param name="user">The only user besides root that can read the directory.</param>
 internal sealed class ComponentDirectory(string directory, int user)
 {
     private const string Current = "..data";
 
     /// <param name="files">Paths below the directory, each with the file to copy.</param>
-    /// <returns>False when everything was so already and nothing was touched.</returns>
-    /// <exception cref="IOException">A file could not be read or written; what the component sees is as it was.</exception>
+    /// <returns>False when the files were already up to date.</returns>
+    /// <exception cref="IOException">A file could not be read or written; the component still sees the previous files.</exception>
     public bool Publish(IReadOnlyDictionary<string, string> files)
     {
         var wanted = files.ToDictionary(file => file.Key, file => File.ReadAllBytes(file.Value), StringComparer.Ordinal);
@@ -48,7 +48,9 @@ internal sealed class ComponentDirectory(string directory, int user)
 
     private static UnixFileMode ModeOf(string name) => Path.GetExtension(name) is ".crt" or ".pub" ? FileModes.Public : FileModes.Secret;
 
-    /// <summary>A file too many counts as a difference: a component is not to see what it no longer needs.</summary>
+    /// <summary>
+    /// Whether the published files match. An extra file counts as a difference: a component must not see what it no longer needs.
+    /// </summary>
     private bool IsSame(Dictionary<string, byte[]> wanted)
     {
         var current = Path.Combine(directory, Current);

@@ -2,13 +2,13 @@ using Cpctl.Api.Node;
 
 namespace Cpctl.Pki;
 
-/// <summary>What one component reads of keys and certificates, and nothing else.</summary>
-/// <param name="Component">As its static pod is labelled.</param>
-/// <param name="User">Who reads them.</param>
+/// <summary>The keys and certificates that one component may read.</summary>
+/// <param name="Component">The component label of its static pod.</param>
+/// <param name="User">The user id that the component runs as.</param>
 /// <param name="Files">Paths below /etc/kubernetes as the component sees them, each with the file that it is a copy of.</param>
 internal sealed record ComponentFiles(string Component, int User, IReadOnlyDictionary<string, string> Files)
 {
-    /// <summary>Of every component but the agent, which installs these files and reads all of them.</summary>
+    /// <summary>The files of every component except the agent, which installs them and reads the originals.</summary>
     public static IReadOnlyList<ComponentFiles> All(NodePaths paths) =>
         [
             Of(paths, "etcd", ComponentUsers.Root, ["pki/etcd/ca.crt", .. Pair("pki/etcd/server"), .. Pair("pki/etcd/peer")]),

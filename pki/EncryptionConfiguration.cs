@@ -5,12 +5,12 @@ using Cpctl.Pki.Signers;
 namespace Cpctl.Pki;
 
 /// <summary>
-/// The API server's EncryptionConfiguration: of the providers of a resource the first writes, and all read. The first is the active key, or
-/// identity where that encrypts no longer, or not yet.
+/// Renders the API server's EncryptionConfiguration. The first provider of a resource encrypts, and all decrypt. The first is the active
+/// key, or identity when the active key does not cover the resource.
 /// </summary>
 public static class EncryptionConfiguration
 {
-    /// <summary>What every value begins with in etcd that is encrypted.</summary>
+    /// <summary>The prefix of every encrypted value in etcd.</summary>
     public const string EncryptedPrefix = "k8s:enc:";
 
     private const string Plain = "  - identity: {}\n";
@@ -31,11 +31,11 @@ public static class EncryptionConfiguration
         return yaml.ToString();
     }
 
-    /// <summary>What every value begins with in etcd that was encrypted with this key.</summary>
+    /// <summary>The prefix of every value in etcd that is encrypted with this key.</summary>
     public static string ValuePrefix(EncryptionKey key) =>
         key.Kms is null ? $"{EncryptedPrefix}{ProviderName(key)}:v1:{key.Name}:" : $"{EncryptedPrefix}kms:v2:{key.Name}.";
 
-    /// <summary>One provider entry a key keeps the order exact, whatever mixture of providers a change of spec left behind.</summary>
+    /// <summary>Writes one provider entry per key, which preserves the key order even when spec changes have mixed providers.</summary>
     private static string Providers(EncryptionKeys keys, string resource)
     {
         var encrypting = string.Concat(keys.All.Where(key => key.Encrypts(resource)).Select(key => Provider(key, resource)));
@@ -43,8 +43,8 @@ public static class EncryptionConfiguration
     }
 
     /// <summary>
-    /// API servers refuse a file in which a KMS has one name twice, and resources whose providers differ are in different lists: so each
-    /// resource has a provider of its own.
+    /// A KMS provider's name includes the resource: API servers reject duplicate KMS names, and resources with different providers are in
+    /// separate lists.
     /// </summary>
     private static string Provider(EncryptionKey key, string resource) =>
         key.Kms is { } kms

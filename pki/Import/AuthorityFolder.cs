@@ -5,9 +5,9 @@ using Cpctl.Pki.Signers;
 namespace Cpctl.Pki.Import;
 
 /// <summary>
-/// Reads authorities that somebody brings for a new cluster, from a directory in kubeadm's layout: <c>ca.crt</c> and <c>ca.key</c>,
-/// <c>etcd/ca.crt</c> and <c>etcd/ca.key</c>, <c>front-proxy-ca.crt</c> and <c>front-proxy-ca.key</c>. After the certificate of an
-/// intermediate come those of its issuers, up to the root. Those that are not there are left to cpctl.
+/// Reads user-supplied CAs for a new cluster from a directory in kubeadm's layout: <c>ca.crt</c> and <c>ca.key</c>, <c>etcd/ca.crt</c> and
+/// <c>etcd/ca.key</c>, <c>front-proxy-ca.crt</c> and <c>front-proxy-ca.key</c>. An intermediate's certificate is followed by those of its
+/// issuers, up to the root. cpctl generates the CAs that are absent.
 /// </summary>
 public static class AuthorityFolder
 {
@@ -20,14 +20,12 @@ public static class AuthorityFolder
         (AuthorityKind.FrontProxy, "front-proxy-ca"),
     ];
 
-    /// <param name="directory">Its path.</param>
-    /// <param name="now">Clock.</param>
-    /// <param name="areInUse">A cluster runs under them already.</param>
-    /// <returns>Every problem at once; with none, at least one authority.</returns>
+    /// <param name="areInUse">An existing cluster already uses these CAs.</param>
+    /// <returns>All problems found; if there are none, at least one CA.</returns>
     public static AuthorityImport Read(string directory, DateTimeOffset now, bool areInUse = false) =>
         Read(directory, Pairs, now, areInUse);
 
-    /// <summary>As the other, of one authority alone; what else is there is not looked at.</summary>
+    /// <summary>Reads one CA and ignores the other files in the directory.</summary>
     public static AuthorityImport Read(string directory, AuthorityKind kind, DateTimeOffset now) =>
         Read(directory, [.. Pairs.Where(pair => pair.Kind == kind)], now, areInUse: false);
 
@@ -61,8 +59,8 @@ public static class AuthorityFolder
             );
         }
 
-        // The Kubernetes documentation warns of this: whom the cluster knows as a client could then speak for others (kube-apiserver,
-        // authenticating proxy).
+        // With a shared key, any client of the cluster could impersonate other users. The Kubernetes documentation warns of this
+        // (kube-apiserver, authenticating proxy).
         problems.AddRange(
             found
                 .GroupBy(pair => Convert.ToHexString(pair.Value.Key.PublicKeyInfo))
@@ -103,7 +101,7 @@ public static class AuthorityFolder
         }
     }
 
-    /// <returns>Why the file can't be the key of anything here; none when it can.</returns>
+    /// <returns>The reasons why the key file is unusable; empty when it is usable.</returns>
     internal static IEnumerable<string> KeyProblems(string file, string pem)
     {
         if ((File.GetUnixFileMode(file) & Others) != UnixFileMode.None)
@@ -119,7 +117,7 @@ public static class AuthorityFolder
             yield return $"{file}: not a PEM private key of a supported type (ECDSA P-256 or P-384, RSA with 2048 or 4096 bits)";
     }
 
-    // In PKCS#8 the label says so, in older forms a header below it. Before the first label stands what anybody likes.
+    // PKCS#8 marks encryption in the PEM label, older formats in a header below it. Arbitrary text may precede the first label.
     private static bool IsEncrypted(string pem) =>
         pem.Split('\n')
             .Select(line => line.Trim())
@@ -139,7 +137,7 @@ public static class AuthorityFolder
             : [$"{file}: it contains no PEM certificate"];
     }
 
-    /// <returns>What is wrong; null when nothing is.</returns>
+    /// <returns>The error message; null on success.</returns>
     private static string? Try(Action read)
     {
         try
@@ -155,10 +153,10 @@ public static class AuthorityFolder
 }
 
 /// <summary>What <see cref="AuthorityFolder"/> found.</summary>
-/// <param name="Authorities">Those that can be used.</param>
-/// <param name="Problems">Why others can't, a sentence each with the file's name; nothing may be done unless it is empty.</param>
+/// <param name="Authorities">The usable CAs.</param>
+/// <param name="Problems">One sentence per problem, with the file's name. The import must not proceed unless this is empty.</param>
 public sealed record AuthorityImport(IReadOnlyDictionary<AuthorityKind, Authority> Authorities, IReadOnlyList<string> Problems)
 {
-    /// <summary>Nobody brought any.</summary>
+    /// <summary>No CAs were supplied.</summary>
     public static AuthorityImport None { get; } = new(new Dictionary<AuthorityKind, Authority>(), []);
 }

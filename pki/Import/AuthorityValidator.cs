@@ -7,19 +7,17 @@ using Cpctl.Pki.Signers;
 namespace Cpctl.Pki.Import;
 
 /// <summary>
-/// Whether a certificate that somebody brings can be an authority of the cluster: everything that signs or verifies here must take it for
-/// one. Pure.
+/// Checks that every component which signs or verifies certificates will accept a user-supplied certificate as a CA. Pure.
 /// </summary>
 internal static class AuthorityValidator
 {
     private const string NameConstraints = "2.5.29.30";
     private const string AnyUse = "2.5.29.37.0";
 
-    /// <param name="certificates">As brought: the one that signs, then its issuers.</param>
-    /// <param name="place">What messages call the file.</param>
-    /// <param name="now">Clock.</param>
-    /// <param name="isInUse">A cluster runs under it already.</param>
-    /// <returns>A sentence for each reason why not; none when it can.</returns>
+    /// <param name="certificates">The signing CA, followed by its issuers.</param>
+    /// <param name="place">The file's name in messages.</param>
+    /// <param name="isInUse">An existing cluster already uses this CA.</param>
+    /// <returns>One sentence per problem; empty when the CA is usable.</returns>
     internal static IEnumerable<string> Problems(
         X509Certificate2Collection certificates,
         string place,
@@ -36,7 +34,7 @@ internal static class AuthorityValidator
             yield return problem;
         }
 
-        // Old releases of kubeadm made such authorities, and clusters run under them: leaves name the signing key all the same.
+        // Old kubeadm releases made CAs without a subject key identifier. Accept one that is in use: leaves still identify its key.
         if (!isInUse && certificates[0].Extensions.OfType<X509SubjectKeyIdentifierExtension>().FirstOrDefault() is null)
             yield return $"{place}: it has no subject key identifier, which is needed to tell two CAs with the same name apart";
 
@@ -44,7 +42,7 @@ internal static class AuthorityValidator
             yield return problem;
     }
 
-    /// <summary>Of each of them: who trusts the root alone judges all.</summary>
+    /// <summary>Checks one certificate of the chain. A client that trusts only the root validates all of them.</summary>
     private static IEnumerable<string> Own(X509Certificate2 certificate, string place, DateTimeOffset now)
     {
         foreach (var defect in CertificateDefects.Of(certificate, place, now))
@@ -60,7 +58,7 @@ internal static class AuthorityValidator
             yield return $"{place}: its extended key usage does not allow both server and client certificates";
     }
 
-    /// <summary>Go takes an authority's extended key usage for a limit on what it signs.</summary>
+    /// <summary>Go treats a CA's extended key usage as a limit on the certificates that it signs.</summary>
     private static bool IsRestricted(X509Certificate2 certificate) =>
         certificate.Extensions.OfType<X509EnhancedKeyUsageExtension>().FirstOrDefault() is { } extension
         && extension.EnhancedKeyUsages.Cast<Oid>().All(use => use.Value != AnyUse);

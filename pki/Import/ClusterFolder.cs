@@ -4,16 +4,14 @@ using Cpctl.Pki.Signers;
 namespace Cpctl.Pki.Import;
 
 /// <summary>
-/// Reads the keys of a cluster that cpctl did not make, from its PKI directory in kubeadm's layout: what <see cref="AuthorityFolder"/>
-/// reads, here all of it, and <c>sa.key</c>, the key of service-account tokens, with <c>sa.pub</c>.
+/// Reads the keys of a cluster that cpctl did not create, from its PKI directory in kubeadm's layout: all three CAs that
+/// <see cref="AuthorityFolder"/> reads, and the service-account key pair <c>sa.key</c> and <c>sa.pub</c>.
 /// </summary>
 public static class ClusterFolder
 {
     private static readonly string[] Authorities = ["ca", "etcd/ca", "front-proxy-ca"];
 
-    /// <param name="directory">Its path.</param>
-    /// <param name="now">Clock.</param>
-    /// <returns>Every problem at once.</returns>
+    /// <returns>The keys, and all problems found.</returns>
     public static ClusterImport Read(string directory, DateTimeOffset now)
     {
         if (!Directory.Exists(directory))
@@ -47,7 +45,7 @@ public static class ClusterFolder
                 return null;
             var active = PrivateKey.FromPem(pem);
 
-            // Whoever rotates the key by hand keeps the old public one in the same file.
+            // After a manual key rotation, the file also contains the old public keys.
             var others = File.Exists(published) ? Others(published, active, problems) : [];
             return problems.Count > before ? null : new ServiceAccountKeys { Active = active, RetiredPublicKeys = others };
         }
@@ -86,17 +84,13 @@ public static class ClusterFolder
 }
 
 /// <summary>What <see cref="ClusterFolder"/> found.</summary>
-/// <param name="Authorities">Its authorities.</param>
 /// <param name="ServiceAccounts">Its keys of service-account tokens; null when they can't be used.</param>
-/// <param name="Problems">
-/// Why something can't be used, a sentence each with the file's name; nothing may be done unless it is empty.
-/// </param>
+/// <param name="Problems">One sentence per problem, with the file's name. The import must not proceed unless this is empty.</param>
 public sealed record ClusterImport(AuthorityImport Authorities, ServiceAccountKeys? ServiceAccounts, IReadOnlyList<string> Problems)
 {
     /// <summary>The cluster's signers under cpctl, with a new cluster id.</summary>
-    /// <param name="read">Keys of encryption at rest that Secrets were written with: they are read, and written with a new key.</param>
-    /// <param name="settings">For what is new.</param>
-    /// <param name="time">Clock.</param>
+    /// <param name="read">The existing encryption keys. They are kept for decryption; a new key encrypts.</param>
+    /// <param name="settings">The settings for the new encryption key.</param>
     public SignerSet ToSigners(IReadOnlyList<EncryptionKey> read, PkiSettings settings, TimeProvider time)
     {
         AuthorityKeyRing Ring(AuthorityKind kind) => new() { Active = Authorities.Authorities[kind] };

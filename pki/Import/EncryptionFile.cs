@@ -18,8 +18,8 @@ public static class EncryptionFile
     /// <param name="file">Its path, for messages.</param>
     /// <param name="text">YAML, or JSON.</param>
     /// <returns>
-    /// Keys in the file's order, each once. Providers whose keys are not in the file (kms) are passed over: what they encrypted stays
-    /// unreadable.
+    /// The distinct keys in file order. KMS providers are skipped because their keys are not in the file; the data that they encrypted
+    /// stays unreadable.
     /// </returns>
     public static EncryptionImport Parse(string file, string text)
     {
@@ -35,7 +35,7 @@ public static class EncryptionFile
         }
         catch (InvalidOperationException)
         {
-            // Its message may hold what stands there.
+            // Omit the exception's message, which may quote a secret from the file.
             return new EncryptionImport([], [$"{file}: a field has the wrong type for an EncryptionConfiguration"]);
         }
     }
@@ -83,7 +83,7 @@ public static class EncryptionFile
 
 /// <summary>What <see cref="EncryptionFile"/> found.</summary>
 /// <param name="Keys">In the file's order.</param>
-/// <param name="Problems">What can't be used, a sentence each; nothing may be done unless it is empty.</param>
+/// <param name="Problems">One sentence per problem. The import must not proceed unless this is empty.</param>
 public sealed record EncryptionImport(IReadOnlyList<EncryptionKey> Keys, IReadOnlyList<string> Problems)
 {
     /// <summary>No file was given.</summary>

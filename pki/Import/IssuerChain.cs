@@ -3,11 +3,11 @@ using Cpctl.Pki.Inspection;
 
 namespace Cpctl.Pki.Import;
 
-/// <summary>Whether an authority and those after it are what leads from it to a root, each signed by the next. Pure.</summary>
+/// <summary>Checks that a list of CAs is a chain up to a root, each signed by the next. Pure.</summary>
 internal static class IssuerChain
 {
-    /// <param name="certificates">The one that signs first.</param>
-    /// <param name="place">What messages call the file.</param>
+    /// <param name="certificates">The signing CA, followed by its issuers.</param>
+    /// <param name="place">The file's name in messages.</param>
     internal static IEnumerable<string> Problems(X509Certificate2Collection certificates, string place)
     {
         var root = certificates.ToList().FindIndex(CertificateDefects.IsSelfSigned);
@@ -34,7 +34,7 @@ internal static class IssuerChain
                 + "add the issuers of the intermediate, up to the root";
         }
 
-        // One that has its issuer's name does not count (RFC 5280, 4.2.1.9).
+        // A self-issued certificate does not count towards the path length (RFC 5280, 4.2.1.9).
         for (var index = 0; index < certificates.Count; index++)
         {
             var below = certificates

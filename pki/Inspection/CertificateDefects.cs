@@ -6,15 +6,15 @@ using Cpctl.Pki.Signers;
 
 namespace Cpctl.Pki.Inspection;
 
-/// <summary>What a certificate lacks to be of use, whoever made it. Pure.</summary>
+/// <summary>Finds the defects that make a certificate unusable, regardless of its origin. Pure.</summary>
 internal static class CertificateDefects
 {
-    /// <summary>Go's TLS, and with it every component of Kubernetes, takes less for RSA no more.</summary>
+    /// <summary>The smallest RSA key size that is accepted for Kubernetes components.</summary>
     private const int LeastRsaBits = 2048;
 
     /// <summary>
-    /// By name, and where it says which key signed it, by that: a successor of one name may be signed by its predecessor. Roots' own
-    /// signatures are checked by nobody.
+    /// Compares subject and issuer, and the key identifiers if present, because a CA may be signed by a predecessor with the same name.
+    /// Does not verify the signature; no client verifies a root's.
     /// </summary>
     internal static bool IsSelfSigned(X509Certificate2 certificate)
     {
@@ -33,9 +33,7 @@ internal static class CertificateDefects
             : certificate.PublicKey.Oid.FriendlyName ?? "unknown";
     }
 
-    /// <param name="certificate">The certificate.</param>
-    /// <param name="place">What messages call it.</param>
-    /// <param name="now">Clock.</param>
+    /// <param name="place">The certificate's name in messages.</param>
     internal static IEnumerable<string> Of(X509Certificate2 certificate, string place, DateTimeOffset now)
     {
         var (from, to) = RenewalRule.Validity(certificate);
@@ -52,7 +50,7 @@ internal static class CertificateDefects
         if (rsa is { KeySize: < LeastRsaBits })
             yield return $"{place}: its RSA key has {rsa.KeySize} bits; fewer than {LeastRsaBits} are rejected";
 
-        // A root's own signature is checked by nobody.
+        // Clients do not verify a root's own signature, so its algorithm does not matter.
         if (
             !IsSelfSigned(certificate)
             && certificate.SignatureAlgorithm.FriendlyName is { } algorithm
@@ -84,7 +82,7 @@ internal static class CertificateDefects
         }
     }
 
-    /// <returns>False when a key in it is none that can be read.</returns>
+    /// <returns>False when a key in the chain cannot be read.</returns>
     private static bool TryBuild(X509Chain chain, X509Certificate2 certificate)
     {
         try
@@ -98,7 +96,9 @@ internal static class CertificateDefects
         }
     }
 
-    /// <summary>Whether <paramref name="issuer"/>'s key signed it, root or not; times are judged elsewhere.</summary>
+    /// <summary>
+    /// Whether <paramref name="issuer"/>'s key signed the certificate. Ignores validity periods; the issuer need not be a root.
+    /// </summary>
     internal static bool IsSignedBy(X509Certificate2 certificate, X509Certificate2 issuer)
     {
         using var chain = new X509Chain();

@@ -7,7 +7,7 @@ using Cpctl.Pki.Signers;
 
 namespace Cpctl.Pki.Inspection;
 
-/// <summary>Tells what a file of certificates or keys is. Reads, and shows nothing secret.</summary>
+/// <summary>Identifies and checks a file of certificates or keys. Changes nothing and reveals no secrets.</summary>
 public sealed partial class FileInspector(DateTimeOffset now, X509Certificate2Collection? authorities = null)
 {
     private const UnixFileMode Others = ~FileModes.Secret;
@@ -120,7 +120,7 @@ public sealed partial class FileInspector(DateTimeOffset now, X509Certificate2Co
         }
     }
 
-    // On a line of its own: comments of YAML may speak of it.
+    // The label must be on a line of its own, because a YAML comment may mention it.
     [GeneratedRegex(
         @"^[ \t]*-----BEGIN [A-Z0-9 ]+-----[ \t]*\r?$",
         RegexOptions.CultureInvariant | RegexOptions.Multiline,
