@@ -35,15 +35,17 @@ using Microsoft.Extensions.Logging;
 namespace Cpctl.StaticPods.Agent;
 
 /// <summary>
-/// Everything an agent needs while it has a node; put together here and nowhere else. A worker's agent is the same loop with less:
-/// no etcd, no API server, certificates on request instead of from signers.
+/// Composes and runs the parts of the active agent. A worker runs the same loop without etcd and API server, and requests its certificates
+/// instead of signing them.
 /// </summary>
 internal sealed class ActiveAgent : IDisposable
 {
-    /// <summary>An API server whose etcd has gone accepts requests and answers none: the others are asked once this has passed.</summary>
+    /// <summary>
+    /// An API server that has lost its etcd accepts requests but never answers. After this timeout the client tries another.
+    /// </summary>
     private static readonly KubernetesClientOptions Requests = new() { RequestTimeout = TimeSpan.FromSeconds(10) };
 
-    /// <summary>Some seven thousand steps, and as many before.</summary>
+    /// <summary>The journal rotates at 1 MiB (about 7,000 steps); one old file is kept.</summary>
     private const long JournalLimit = 1 << 20;
 
     private readonly Stack<IDisposable> _owned = new();
@@ -59,9 +61,7 @@ internal sealed class ActiveAgent : IDisposable
     private readonly ServiceRouteWatch? _serviceRoute;
     private readonly AddressHolder? _virtualIP;
 
-    /// <param name="options">As the process has them.</param>
-    /// <param name="node">Whom it looks after.</param>
-    /// <param name="endpoint">The process's: it goes on when this agent ends.</param>
+    /// <param name="endpoint">Owned by the process: it outlives this agent.</param>
     public ActiveAgent(AgentOptions options, NodeIdentity node, LocalEndpoint endpoint)
     {
         var (paths, time) = (options.Paths, options.Time);
@@ -215,7 +215,7 @@ internal sealed class ActiveAgent : IDisposable
             Own(duty);
         _duties = new ControllerHost(duties, time, logger);
 
-        // Not on workers, which can't sign a certificate to serve with: operators serve what matters of them.
+        // Workers can't sign a serving certificate, so they have no metrics port. The operators export their key metrics.
         ScrapeServer NodeMetrics() =>
             new(
                 new IPEndPoint(IPAddress.Parse(node.Ip), ComponentPorts.NodeMetrics),
@@ -282,7 +282,7 @@ internal sealed class ActiveAgent : IDisposable
     }
 
     /// <summary>
-    /// Returns when another agent or another cluster takes over, or this node has become another: then all of this is to be made anew.
+    /// Returns when another agent or cluster takes over, or the node's identity changes. The caller must then create a new instance.
     /// </summary>
     public async Task RunAsync(CancellationToken cancellationToken)
     {
@@ -299,8 +299,7 @@ internal sealed class ActiveAgent : IDisposable
         ];
         try
         {
-            // Only the loop and the watch over the address end by themselves. If another one does, a new beginning is better than half an
-            // agent.
+            // Only the loop and the address watch end normally. If any other task ends, restart the whole agent rather than run without it.
             await await Task.WhenAny(all);
         }
         finally
@@ -308,7 +307,7 @@ internal sealed class ActiveAgent : IDisposable
             await stop.CancelAsync();
             await Task.WhenAll(all).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
 
-            // An agent that takes over on this node goes on with the address. One that is stopped may have no successor.
+            // After a hand-over the next agent on this node keeps the virtual address. A stopped agent may have no successor.
             if (_virtualIP is not null && cancellationToken.IsCancellationRequested)
                 await _virtualIP.LetGoAsync();
         }

@@ -10,7 +10,7 @@ using Microsoft.Extensions.Logging;
 
 namespace Cpctl.StaticPods.Agent;
 
-/// <summary>The API as a control-plane node's agent sees it: its own object and the control plane, watched.</summary>
+/// <summary>The API access of a control-plane node's agent. Watches the node's ControlPlaneNode and the ControlPlane.</summary>
 internal sealed class AgentApi : IAgentApi
 {
     private readonly IKubernetesClient _client;

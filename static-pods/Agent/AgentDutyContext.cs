@@ -4,10 +4,10 @@ using Cpctl.Api.Node;
 
 namespace Cpctl.StaticPods.Agent;
 
-/// <summary>What an agent lends to a duty of another feature.</summary>
-/// <param name="client">With the agent's rights; stays the agent's.</param>
-/// <param name="node">Whom it looks after.</param>
-/// <param name="controlPlane">The control plane as last seen; null before the first time.</param>
+/// <summary>What the agent provides to controllers of other features that run inside it.</summary>
+/// <param name="client">Has the agent's permissions. The agent owns and disposes it.</param>
+/// <param name="node">The node that the agent manages.</param>
+/// <param name="controlPlane">The last observed ControlPlane; null until one has been read.</param>
 public sealed class AgentDutyContext(IKubernetesClient client, NodeIdentity node, Func<ControlPlane?> controlPlane)
 {
     public IKubernetesClient Client => client;

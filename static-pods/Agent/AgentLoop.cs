@@ -14,7 +14,8 @@ using Microsoft.Extensions.Logging;
 namespace Cpctl.StaticPods.Agent;
 
 /// <summary>
-/// Look, decide, tell, do one thing; again. Ends when another agent takes over, and to begin anew when another cluster has taken over.
+/// The agent's main loop: observes the node, plans one step, reports it and executes it. Ends when another agent or another cluster takes
+/// over.
 /// </summary>
 internal sealed class AgentLoop(
     NodeParts parts,
@@ -28,19 +29,19 @@ internal sealed class AgentLoop(
     ILogger logger
 )
 {
-    /// <summary>While something is awaited: nothing that the kubelet does takes less.</summary>
+    /// <summary>The poll interval while a step is awaited. No action of the kubelet is faster.</summary>
     private static readonly TimeSpan Busy = TimeSpan.FromMilliseconds(200);
 
-    /// <summary>While a committed node is not as it should be, or others have to act.</summary>
+    /// <summary>The poll interval while a committed node is degraded or images are missing.</summary>
     private static readonly TimeSpan Uneasy = TimeSpan.FromSeconds(1);
 
-    /// <summary>While the node is as it should be.</summary>
+    /// <summary>The poll interval while there is nothing to do.</summary>
     private static readonly TimeSpan Quiet = TimeSpan.FromSeconds(5);
 
     private static readonly TimeSpan FirstRetry = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan LastRetry = TimeSpan.FromSeconds(10);
 
-    /// <summary>A registry that limits requests counts those that it refuses, too.</summary>
+    /// <summary>The pause after a registry has rate-limited a pull. Rejected requests also count against its limit.</summary>
     private static readonly TimeSpan RateLimited = TimeSpan.FromMinutes(1);
 
     private readonly WaitClock _clock = new(time);
@@ -63,8 +64,8 @@ internal sealed class AgentLoop(
         }
     }
 
-    /// <summary>One turn.</summary>
-    /// <returns>What came of it, and how long to pause before the next.</returns>
+    /// <summary>Runs one iteration.</summary>
+    /// <returns>The outcome, and the pause before the next iteration.</returns>
     internal async Task<(StepOutcome Outcome, TimeSpan Pause)> TurnAsync(CancellationToken cancellationToken)
     {
         _step = null;
@@ -85,7 +86,7 @@ internal sealed class AgentLoop(
         }
         catch (Exception e) when (!cancellationToken.IsCancellationRequested)
         {
-            // Whatever it is, the node is looked at again: an agent that gives up helps nobody.
+            // No error may end the agent: report it and retry.
             return (StepOutcome.Waiting, Failed(e));
         }
     }
@@ -142,7 +143,7 @@ internal sealed class AgentLoop(
         );
     }
 
-    /// <summary>Takes up what the API says, and keeps it for when it says nothing.</summary>
+    /// <summary>Stores the desired state from the API on disk, so that it is available while the API is not.</summary>
     private void Listen()
     {
         var spec = api.Node?.Spec;
@@ -164,7 +165,9 @@ internal sealed class AgentLoop(
         );
     }
 
-    /// <summary>The clients of the API that this agent has know nothing of the other cluster's address.</summary>
+    /// <summary>
+    /// Whether a new successor cluster was announced. The agent must then restart, because its API clients lack that cluster's address.
+    /// </summary>
     private bool HearsOfSuccessor()
     {
         var before = parts.Memory.State.Successor;
@@ -177,8 +180,8 @@ internal sealed class AgentLoop(
     }
 
     /// <summary>
-    /// A node that was removed while it was off, and boots again: neither the API nor a quorum of etcd knows it. One that has never
-    /// committed anything is being installed and not known yet.
+    /// Detects a node that was removed while it was off: neither the API nor an etcd quorum lists it. A node that has never committed a
+    /// revision is still being installed and does not count.
     /// </summary>
     private bool IsRemoved(NodeObservation node) => api.IsForgotten && node is { LastGood: not null, Etcd.State: MemberState.NotListed };
 
@@ -224,12 +227,12 @@ internal sealed class AgentLoop(
         }
         catch (Exception e) when (!cancellationToken.IsCancellationRequested)
         {
-            // Certificates last longer than most reasons why they cannot be renewed at the moment; the node's other work goes on.
+            // The current certificates usually outlast the failure, so the agent continues with its other work.
             AgentLog.CertificatesFailed(logger, e.Message);
         }
     }
 
-    /// <summary>Names the keys that the operator has published and this node has yet to take up.</summary>
+    /// <summary>Names the key generation that the operator has published; null if this node already has it.</summary>
     private string? PublishedKeys =>
         api.ControlPlane?.Status?.Keys?.Generation is { } published && published > (parts.Preparation.Keys?.Generation ?? 0)
             ? $"keys of generation {published}"
@@ -244,7 +247,7 @@ internal sealed class AgentLoop(
         }
         catch (Exception e) when (e is not OutOfMemoryException)
         {
-            // Whatever telling fails of, the next turn is worth more: an agent that ends here begins again and ends again.
+            // A failed status report must not end the agent, which would restart and fail in the same way.
             AgentLog.StepFailed(logger, "tell what failed", $"{error.Message}; {e.Message}");
         }
 
@@ -252,7 +255,7 @@ internal sealed class AgentLoop(
         _retry = TimeSpan.FromTicks(Math.Min(LastRetry.Ticks, _retry.Ticks * 2));
         if (error is ImagePullException or ImageContentException && parts.Memory.ImageProblem is { } problem)
         {
-            // The plan waits from now on, and counts it.
+            // The plan waits until RetryAt and keeps track of the time waited.
             parts.Memory.ImageProblem = problem with { RetryAt = time.GetUtcNow() + (problem.IsRateLimited ? RateLimited : LastRetry) };
             return Busy;
         }

@@ -4,7 +4,7 @@ using Microsoft.Extensions.Logging;
 
 namespace Cpctl.StaticPods.Agent;
 
-/// <summary>What the process that runs an agent gives it.</summary>
+/// <summary>The agent's settings and dependencies from its host process.</summary>
 public sealed record AgentOptions
 {
     public required NodePaths Paths { get; init; }
@@ -23,8 +23,8 @@ public sealed record AgentOptions
     public string? PodName { get; init; }
 
     /// <summary>
-    /// What else the agent of a control-plane node does, of features that this one does not know. Run beside its own work while it is the
-    /// one that works, and begun again when they fail: nothing here ever ends the agent. Those that can be disposed are.
+    /// Creates the controllers of other features that run in the active agent of a control-plane node. A controller that fails is restarted
+    /// and never ends the agent. The agent disposes those that are disposable.
     /// </summary>
     public Func<AgentDutyContext, IReadOnlyList<IController>> Duties { get; init; } = static _ => [];
 }

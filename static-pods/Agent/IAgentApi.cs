@@ -5,31 +5,31 @@ using Cpctl.StaticPods.Revisions;
 
 namespace Cpctl.StaticPods.Agent;
 
-/// <summary>What an agent reads from the API and writes to it. What was read last stays when the API is down.</summary>
+/// <summary>The agent's access to the API. The last observed objects remain available while the API is down.</summary>
 internal interface IAgentApi
 {
-    /// <summary>This node's object as last seen; null before the first time.</summary>
+    /// <summary>This node's last observed object; null until one has been read.</summary>
     ControlPlaneNode? Node { get; }
 
-    /// <summary>The spec that the operator has written for this node, also for a worker; null before the API has said it.</summary>
+    /// <summary>The spec that the operator has written for this node, also for a worker; null until it has been read.</summary>
     ControlPlaneNodeSpec? Assigned => Node?.Spec;
 
-    /// <summary>The API has answered, and knows no object of this node.</summary>
+    /// <summary>Whether the API has answered and has no object for this node.</summary>
     bool IsForgotten => false;
 
-    /// <summary>The control plane as last seen; null before the first time.</summary>
+    /// <summary>The last observed ControlPlane; null until one has been read.</summary>
     ControlPlane? ControlPlane { get; }
 
-    /// <summary>What the node's container runtime is to know of registries; null before the API has said it.</summary>
+    /// <summary>The registry settings for the node's container runtime; null until they have been read.</summary>
     NodeRegistries? Registries =>
         ControlPlane is { } cluster && Node is { } node ? new(cluster.Spec.Registries, node.Spec.PoolRegistries) : null;
 
-    /// <summary>Keeps both up to date until cancelled.</summary>
+    /// <summary>Keeps the node and the ControlPlane up to date until cancelled.</summary>
     Task RunAsync(CancellationToken cancellationToken);
 
     /// <exception cref="Cpctl.Api.Kubernetes.KubernetesApiException">The server refused, or there is no such revision.</exception>
     /// <exception cref="Cpctl.Api.Kubernetes.KubernetesTransportException">No server answered.</exception>
-    /// <exception cref="InvalidDataException">The Secret holds no revision, or none that an operator of this cluster made.</exception>
+    /// <exception cref="InvalidDataException">The Secret holds no revision, or one that no operator of this cluster created.</exception>
     Task<Revision> GetRevisionAsync(long number, CancellationToken cancellationToken);
 
     /// <summary>Merges into this node's object, if it has one; the patch starts at the object: <c>{"status": {…}}</c>.</summary>

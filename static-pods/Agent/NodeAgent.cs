@@ -8,14 +8,12 @@ using Microsoft.Extensions.Logging;
 
 namespace Cpctl.StaticPods.Agent;
 
-/// <summary>
-/// <c>cpctl agent</c>: looks after one node, for as long as it runs. Of two agents on a node one works and the other stands by.
-/// </summary>
+/// <summary><c>cpctl agent</c>: manages one node. If two agents run on a node, one is active and the other stands by.</summary>
 public static class NodeAgent
 {
     private static readonly TimeSpan IdentityPoll = TimeSpan.FromSeconds(1);
 
-    /// <summary>Long enough for the successor to take the lock, short enough to be there again when it dies.</summary>
+    /// <summary>Long enough for the successor to take the lock, and short enough to take it back soon if the successor dies.</summary>
     private static readonly TimeSpan AfterHandOver = TimeSpan.FromSeconds(5);
 
     /// <summary>Runs until cancelled (then it throws <see cref="OperationCanceledException"/>).</summary>
@@ -28,7 +26,7 @@ public static class NodeAgent
         using var probe = new ApiServerProbe(Path.Combine(options.Paths.PkiDirectory, "ca.crt"), LocalEndpoint.ProbeTimeout);
         var servers = new ServersFile(options.Paths);
         var discovery = new ServerDiscovery(ComponentPorts.ServerAnnouncements, probe.IsReadyAsync, options.Time, logger);
-        // Not asked again: a kubelet that runs must hear that its pods are gone.
+        // Read only at startup: after the node leaves, a running kubelet still needs the API to learn that its pods are gone.
         var hasLeft = RememberedNode.HasLeft(options.Paths);
         using var endpoint = new LocalEndpoint(
             ComponentPorts.LocalEndpoint,
@@ -38,7 +36,7 @@ public static class NodeAgent
             logger
         );
 
-        // Before anything that tells others whether it is there.
+        // Open it before anything reports whether it is available.
         endpoint.Open();
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         Task[] all =
@@ -71,7 +69,7 @@ public static class NodeAgent
             {
                 try
                 {
-                    // Read again: its address may have changed since.
+                    // Reload the identity: the node's address may have changed.
                     var node = await IdentityAsync(options, cancellationToken);
                     AgentLog.Active(logger);
                     using var active = new ActiveAgent(options, node, endpoint);
@@ -79,7 +77,7 @@ public static class NodeAgent
                 }
                 catch (Exception e) when (!cancellationToken.IsCancellationRequested)
                 {
-                    // The process stays, for the kubelet's connections go through it.
+                    // Keep the process alive, because the kubelet's connections pass through it.
                     AgentLog.BeginsAgain(logger, e.Message);
                 }
             }
@@ -90,7 +88,7 @@ public static class NodeAgent
 
     private static async Task<NodeIdentity> IdentityAsync(AgentOptions options, CancellationToken cancellationToken)
     {
-        // Bootstrap and join start this agent while they still write.
+        // Bootstrap and join may start this agent before they have written node.json.
         while (true)
         {
             if (NodeIdentity.TryLoad(options.Paths) is { } node)
@@ -100,13 +98,13 @@ public static class NodeAgent
         }
     }
 
-    /// <summary>Returns with the lock of the node.</summary>
+    /// <summary>Waits for the node's lock and returns it.</summary>
     private static async Task<FileLock> StandByAsync(AgentOptions options, ILogger logger, CancellationToken cancellationToken)
     {
         if (FileLock.TryAcquire(options.Paths.AgentLock) is { } free)
             return free;
 
-        // What the one that works goes by: this one has started and could read what it would go on from.
+        // The marker tells the active agent that this one has started and can read the stored state, so load that state first.
         _ = AgentState.Load(options.Paths);
         _ = Journal.Read(options.Paths.AgentJournal);
         if (options.PodName is { } pod)

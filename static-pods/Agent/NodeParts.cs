@@ -12,7 +12,7 @@ using Cpctl.StaticPods.Agent.State;
 
 namespace Cpctl.StaticPods.Agent;
 
-/// <summary>What an agent looks at and changes on its node: one of each, for whoever observes, executes and reports.</summary>
+/// <summary>The parts of a node that the agent's observer, executor and reporter share.</summary>
 internal sealed record NodeParts
 {
     public required NodePaths Paths { get; init; }

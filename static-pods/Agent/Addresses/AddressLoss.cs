@@ -2,12 +2,12 @@ using System.Net;
 
 namespace Cpctl.StaticPods.Agent.Addresses;
 
-/// <summary>Remembers since when the machine lacks an address.</summary>
+/// <summary>Tracks how long an address has been missing from the machine.</summary>
 internal sealed class AddressLoss(TimeProvider time)
 {
     private long? _since;
 
-    /// <returns>True once the address has been away for as long as <see cref="AddressRule"/> wants.</returns>
+    /// <returns>True once the address has been missing for the limit of <see cref="AddressRule"/>.</returns>
     public bool Lasts(IPAddress address, IReadOnlyCollection<IPAddress> present)
     {
         _since = present.Contains(address) ? null : _since ?? time.GetTimestamp();

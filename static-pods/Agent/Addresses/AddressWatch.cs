@@ -6,13 +6,11 @@ using Microsoft.Extensions.Logging;
 namespace Cpctl.StaticPods.Agent.Addresses;
 
 /// <summary>
-/// Notices that this node's address has changed and writes down the new one: node.json is all that is changed here, and everything the
-/// agent makes follows from it. The members hear of it from the operator, see <c>MemberUpdateStep</c>.
+/// Detects a change of this node's address and records it in node.json, from which the agent derives everything else. The operator updates
+/// the etcd member, see <c>MemberUpdateStep</c>.
 /// </summary>
-/// <param name="paths">Where node.json is.</param>
-/// <param name="node">Who the node is.</param>
-/// <param name="others">Where the other members answered last, https://host:port.</param>
-/// <param name="journal">Says when and why.</param>
+/// <param name="others">The last known client URLs of the other members, https://host:port.</param>
+/// <param name="journal">Records each change of address.</param>
 internal sealed class AddressWatch(
     NodePaths paths,
     NodeIdentity node,
@@ -29,7 +27,7 @@ internal sealed class AddressWatch(
     private readonly AddressLoss _second = new(time);
     private bool _said;
 
-    /// <summary>Returns when the node is another's address from now on: nothing that was made for the old one may go on.</summary>
+    /// <summary>Returns after the address has changed. The caller must stop everything that was created for the old address.</summary>
     public async Task RunAsync(CancellationToken cancellationToken)
     {
         if (!IPAddress.TryParse(node.Ip, out var own))
@@ -42,7 +40,7 @@ internal sealed class AddressWatch(
             await Task.Delay(Interval, time, cancellationToken);
     }
 
-    /// <summary>The node as it is from now on; null while nothing is certain to have changed.</summary>
+    /// <summary>The node's identity with its new addresses; null while no change is certain.</summary>
     private async Task<NodeIdentity?> MovedAsync(IPAddress own, CancellationToken cancellationToken)
     {
         var present = HostAddresses.All;
@@ -67,7 +65,7 @@ internal sealed class AddressWatch(
     }
 
     /// <summary>
-    /// Nobody else knows the second address: whichever the interface has now is right. While it has none, the node keeps the one it had.
+    /// No other node depends on the second address, so the interface's current one is adopted. While it has none, the old one is kept.
     /// </summary>
     private NodeIdentity? WithOtherSecond(IPAddress own, IReadOnlyCollection<IPAddress> present) =>
         IPAddress.TryParse(node.SecondIp, out var second) && _second.Lasts(second, present) && SecondAddress.Of(own) is { } other
@@ -77,7 +75,7 @@ internal sealed class AddressWatch(
             }
             : null;
 
-    /// <summary>A cluster of one has nobody else to reach: its endpoint has to do, if that is not the address that is gone.</summary>
+    /// <summary>A single-node cluster has no other member, so its endpoint is probed instead, unless that is the missing address.</summary>
     private async Task<IReadOnlyList<IPAddress>> TowardsClusterAsync(IPAddress own, CancellationToken cancellationToken)
     {
         var members = others()
@@ -98,7 +96,7 @@ internal sealed class AddressWatch(
 
     private bool TakeOver(NodeIdentity moved)
     {
-        // Whoever runs now works for the old address; a reset or a join that has changed the file meanwhile knows better.
+        // A reset or join may have rewritten node.json since this agent read it; do not overwrite that.
         if (NodeIdentity.TryLoad(paths) is not { } stored || !stored.IsSameNode(node))
             return false;
 

@@ -3,12 +3,12 @@ using System.Net.Sockets;
 
 namespace Cpctl.StaticPods.Agent.Addresses;
 
-/// <summary>Finds the address by which this machine reaches others: that of its end of a connection to them.</summary>
+/// <summary>Finds this machine's source address for other hosts by connecting to them.</summary>
 internal static class ClusterRoute
 {
     private static readonly TimeSpan Limit = TimeSpan.FromSeconds(2);
 
-    /// <summary>This machine's address towards each of <paramref name="others"/> that takes a connection.</summary>
+    /// <summary>The source address for each of <paramref name="others"/> that accepts a connection.</summary>
     public static async Task<IReadOnlyList<IPAddress>> TowardsAsync(
         IEnumerable<DnsEndPoint> others,
         TimeProvider time,

@@ -4,11 +4,11 @@ using Microsoft.Extensions.Logging;
 
 namespace Cpctl.StaticPods.Agent.Certificates;
 
-/// <summary>Tells which certificates were issued anew, and how each one is.</summary>
+/// <summary>Logs newly issued certificates and builds the status of each certificate.</summary>
 internal static class CertificateReport
 {
-    /// <param name="leaves">What was found and done.</param>
-    /// <param name="authorities">What the node trusts.</param>
+    /// <param name="leaves">The result of checking and renewing each leaf.</param>
+    /// <param name="authorities">The authorities that the node trusts.</param>
     /// <param name="renewedBy">Who signs this node's leaves, one of <see cref="CertificateRenewers"/>.</param>
     public static IReadOnlyList<CertificateStatus> Of(
         IReadOnlyList<LeafOutcome> leaves,

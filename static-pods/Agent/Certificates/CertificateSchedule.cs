@@ -3,8 +3,8 @@ using Cpctl.Api.Contract.Resources;
 namespace Cpctl.StaticPods.Agent.Certificates;
 
 /// <summary>
-/// When the node's certificates are looked at: every minute, and at once when one has become due since or somebody asks. What fails is
-/// tried again a minute later, not in every turn.
+/// Schedules certificate checks: every minute, and at once when a certificate becomes due or a renewal is requested. A failed check is
+/// retried after a minute.
 /// </summary>
 internal sealed class CertificateSchedule(TimeProvider time)
 {
@@ -14,9 +14,9 @@ internal sealed class CertificateSchedule(TimeProvider time)
     private long _timestamp;
     private string? _lastAsked;
 
-    /// <summary>Whether to look now; the answer yes is taken at its word.</summary>
-    /// <param name="known">The certificates as found last.</param>
-    /// <param name="asked">Id of the request that has yet to be carried out; null for none.</param>
+    /// <summary>Whether a check is due. Returning true records the check as done.</summary>
+    /// <param name="known">The certificates found by the last check.</param>
+    /// <param name="asked">The id of the pending renewal request; null for none.</param>
     public bool IsTime(IReadOnlyList<CertificateStatus> known, string? asked)
     {
         var now = time.GetUtcNow();

@@ -10,15 +10,15 @@ using Microsoft.Extensions.Logging;
 namespace Cpctl.StaticPods.Agent.Certificates;
 
 /// <summary>
-/// Restarts clients whose certificate had expired before it was issued anew: a node was off for long. Everything they ask is refused, and
-/// client-go reads their file again only after five minutes (its CertCallbackRefreshDuration). Who reads it with each connection is left
-/// alone.
+/// Restarts clients whose certificate had expired before it was renewed, as after a long power-off. All their requests are rejected, and
+/// client-go reloads the file only after five minutes (CertCallbackRefreshDuration). Clients that read the file for each connection are not
+/// restarted.
 /// </summary>
 internal sealed class ExpiredClients(PodObserver pods, ICri cri, NodePaths paths, ILogger logger)
 {
     private const string KubeletLeaf = "kubelet-client";
 
-    /// <summary>They did no work, so there is none to be finished.</summary>
+    /// <summary>Short, because a client with an expired certificate has no work in progress.</summary>
     private static readonly TimeSpan Grace = TimeSpan.FromSeconds(2);
 
     private static readonly Dictionary<string, string> ComponentOfLeaf = new(StringComparer.Ordinal)
@@ -27,9 +27,9 @@ internal sealed class ExpiredClients(PodObserver pods, ICri cri, NodePaths paths
         ["scheduler"] = ComponentNames.Scheduler,
     };
 
-    /// <param name="leaves">As just issued, with what was found before.</param>
-    /// <param name="cancellationToken">Ends it between two clients.</param>
-    /// <exception cref="IOException">The kubelet's restart could not be asked for.</exception>
+    /// <param name="leaves">The leaves just issued, each with the defect of its predecessor.</param>
+    /// <param name="cancellationToken">Checked between two clients.</param>
+    /// <exception cref="IOException">The kubelet's restart could not be requested.</exception>
     public async Task RestartAsync(IReadOnlyList<LeafOutcome> leaves, CancellationToken cancellationToken)
     {
         var expired = leaves.Where(leaf => leaf.Found == LeafDefect.Expired).Select(leaf => leaf.Name).ToHashSet(StringComparer.Ordinal);
@@ -63,7 +63,7 @@ internal sealed class ExpiredClients(PodObserver pods, ICri cri, NodePaths paths
         }
         catch (CriException e)
         {
-            // It reads its file by itself in five minutes.
+            // The client reloads its certificate by itself within five minutes.
             AgentLog.CertificatesFailed(logger, e.Message);
         }
     }

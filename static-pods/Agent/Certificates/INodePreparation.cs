@@ -4,26 +4,26 @@ using Cpctl.StaticPods.Agent.Planning;
 namespace Cpctl.StaticPods.Agent.Certificates;
 
 /// <summary>
-/// What a node needs besides its pods, from files alone: certificates, trust, encryption configuration, the launcher's programs.
+/// Maintains the files that a node's pods need: certificates, trust bundles, encryption configuration and the launcher's programs.
 /// </summary>
 internal interface INodePreparation
 {
-    /// <summary>Brings all of it up to date for <paramref name="target"/>. Idempotent.</summary>
+    /// <summary>Updates all these files for <paramref name="target"/>. Idempotent.</summary>
     /// <exception cref="IOException">A file could not be read or written.</exception>
     Task PrepareAsync(TargetRevision target, CancellationToken cancellationToken);
 
-    /// <summary>Certificates alone, by the settings on disk; does nothing before there are any.</summary>
-    /// <param name="asked">What to renew before its day; null for nothing. A worker's are renewed on their day only.</param>
-    /// <param name="cancellationToken">Ends it between two certificates.</param>
+    /// <summary>Renews only the certificates, using the settings on disk. Does nothing until those settings exist.</summary>
+    /// <param name="asked">A request to renew early; null for none. Workers renew only on schedule.</param>
+    /// <param name="cancellationToken">Checked between two certificates.</param>
     /// <exception cref="IOException">A file could not be read or written.</exception>
     Task RenewCertificatesAsync(CertificateRenewal? asked, CancellationToken cancellationToken);
 
-    /// <summary>The keys that certificates were issued with last; null on a worker, and while none was ever rotated.</summary>
+    /// <summary>The keys with which certificates were last issued; null on a worker, and before the first rotation.</summary>
     KeysStatus? Keys => null;
 
-    /// <summary>What lies on the disk now; null on a worker, which has no signers.</summary>
+    /// <summary>The signers currently on disk; null on a worker, which has none.</summary>
     NodeSignersStatus? Signers => null;
 
-    /// <summary>Every certificate of the node, as found last.</summary>
+    /// <summary>The node's certificates as of the last check.</summary>
     IReadOnlyList<CertificateStatus> Certificates { get; }
 }

@@ -33,7 +33,7 @@ internal sealed class NodePreparation(
     {
         SettingsFile.Write(target, paths);
 
-        // The kubelet makes it for everybody to read when it starts this agent. etcd keeps a mode that is there.
+        // The kubelet creates this directory world-readable when it starts the agent, and etcd keeps an existing mode.
         NodeDirectory.Ensure(paths.EtcdDataDirectory, FileModes.SecretDirectory);
         await RenewAsync(asked: null, RevisionKeys.Of(target)?.Generation ?? 0, cancellationToken);
         _programs.Publish(LaunchPrograms.OfThisProcess());

@@ -6,12 +6,12 @@ using Cpctl.Api.Contract.Configuration;
 
 namespace Cpctl.StaticPods.Agent.Certificates;
 
-/// <summary>Connects and reads what is served: a file says only what a server could serve.</summary>
+/// <summary>Reads the certificate that a server presents, which may differ from the one in its file.</summary>
 internal sealed class ServedCertificates(string address, Func<string, int?> portOf, TimeProvider time)
 {
     private static readonly TimeSpan Limit = TimeSpan.FromSeconds(3);
 
-    /// <summary>Where a node's servers listen.</summary>
+    /// <summary>The port on which the named certificate is served; null if it is not a serving certificate.</summary>
     public static int? PortOf(string name) =>
         name switch
         {
@@ -42,7 +42,7 @@ internal sealed class ServedCertificates(string address, Func<string, int?> port
                 {
                     TargetHost = address,
 
-                    // It is compared with the file, and nothing is sent: trust is not the question.
+                    // The certificate is only compared with the file and no data is sent, so it need not be trusted.
                     RemoteCertificateValidationCallback = (_, served, _, _) =>
                     {
                         fingerprint = served is null ? null : Convert.ToHexStringLower(SHA256.HashData(served.GetRawCertData()));
@@ -57,7 +57,7 @@ internal sealed class ServedCertificates(string address, Func<string, int?> port
                 && !cancellationToken.IsCancellationRequested
             )
         {
-            // etcd breaks off when no client certificate comes; it has shown its own by then.
+            // etcd aborts a handshake without a client certificate, but has presented its own by then.
         }
 
         return fingerprint;

@@ -9,8 +9,8 @@ using Microsoft.Extensions.Logging;
 namespace Cpctl.StaticPods.Agent.Certificates;
 
 /// <summary>
-/// Adds to what is on disk what is served. Servers read their files again by themselves: etcd for each connection, the API server and
-/// kubelets since 1.31 within a minute. An older kubelet never does: it is restarted, which no pod notices.
+/// Checks that servers present the certificates that are on disk. etcd reloads them for each connection, the API server and kubelets since
+/// 1.31 within a minute. An older kubelet never does, so it is restarted, which does not affect pods.
 /// </summary>
 internal sealed class ServedPreparation(
     INodePreparation files,
@@ -22,7 +22,7 @@ internal sealed class ServedPreparation(
 {
     private const string Kubelet = "kubelet";
 
-    /// <summary>What reads its files again has done so by then.</summary>
+    /// <summary>A server that reloads its certificate does so within this time.</summary>
     private static readonly TimeSpan Limit = TimeSpan.FromSeconds(90);
 
     private (string Fingerprint, long Since)? _unread;
@@ -71,7 +71,7 @@ internal sealed class ServedPreparation(
 
     private async Task CompareAsync(CancellationToken cancellationToken)
     {
-        // In a first install the servers are just starting, and would let the agent wait for seconds.
+        // During a first install the servers are still starting, and probing them would block the agent for seconds.
         var seen = File.Exists(paths.BootstrapEtcdEndpointFile)
             ? new string?[files.Certificates.Count]
             : await Task.WhenAll(files.Certificates.Select(certificate => served(certificate.Name, cancellationToken)));
@@ -103,8 +103,9 @@ internal sealed class ServedPreparation(
     }
 }
 
-/// <summary>What one of this node's servers shows to whoever connects.</summary>
+/// <summary>Fetches the fingerprint of the certificate that one of this node's servers presents.</summary>
 /// <param name="name">A certificate's name as in status.</param>
-/// <param name="cancellationToken">Ends the attempt.</param>
-/// <returns>SHA-256 of the served certificate, hexadecimal; null when it is no server's, or the server does not answer.</returns>
+/// <returns>
+/// SHA-256 of the served certificate, hexadecimal; null if it is not a serving certificate or the server does not answer.
+/// </returns>
 internal delegate Task<string?> ServedFingerprint(string name, CancellationToken cancellationToken);

@@ -10,11 +10,11 @@ using Microsoft.Extensions.Logging;
 namespace Cpctl.StaticPods.Agent.Certificates;
 
 /// <summary>
-/// Takes up the signers that the operator publishes: what is sealed to this node goes to its disk, never an older generation, and nothing
-/// that was not sealed by who held what is on its disk.
+/// Fetches the signers that the operator has sealed to this node and stores them on disk. Rejects older generations, and signers whose
+/// sender did not hold the ones on disk.
 /// </summary>
-/// <param name="published">The generation that the ControlPlane names, as last seen; null while there was none.</param>
-/// <param name="archive">Where a file goes that is damaged.</param>
+/// <param name="published">The generation that the ControlPlane last reported; null if there is none.</param>
+/// <param name="archive">Receives a damaged signers file.</param>
 internal sealed class SignersFollower(
     IKubernetesClient client,
     NodePaths paths,
@@ -24,10 +24,9 @@ internal sealed class SignersFollower(
     ILogger logger
 )
 {
-    /// <summary>The signers to work with now; null when this node has none, and none can be restored.</summary>
-    /// <param name="atLeast">The generation without which the work must not begin.</param>
-    /// <param name="cancellationToken">Ends the reading.</param>
-    /// <exception cref="IOException">The generation is not to be had.</exception>
+    /// <summary>Returns the current signers; null when this node has none and none can be restored.</summary>
+    /// <param name="atLeast">The minimum generation that the caller needs.</param>
+    /// <exception cref="IOException">That generation is not available.</exception>
     public async Task<SignerSet?> TakeUpAsync(long atLeast, CancellationToken cancellationToken)
     {
         var own = OnDisk() ?? await RestoreAsync(cancellationToken);
@@ -50,7 +49,7 @@ internal sealed class SignersFollower(
         }
         catch (Exception e) when (own.Generation >= atLeast && e is (KubernetesApiException or KubernetesTransportException))
         {
-            // Certificates are renewed with what is here; the next look asks again.
+            // Renew certificates with the local signers; the next check retries.
             AgentLog.SignersNotRead(logger, e.Message);
         }
         catch (CryptographicException e)
@@ -65,7 +64,7 @@ internal sealed class SignersFollower(
             );
     }
 
-    /// <summary>A damaged file is put aside: it is no use to anybody, and looked at as one that is missing.</summary>
+    /// <summary>Loads the signers. A damaged file is archived and treated as missing.</summary>
     private SignerSet? OnDisk()
     {
         try
@@ -81,8 +80,7 @@ internal sealed class SignersFollower(
     }
 
     /// <summary>
-    /// Every control-plane node has signers since it joined: without them it lost them. What is sealed to it is taken as when it joined, by
-    /// the authority on its disk.
+    /// Restores lost signers from the copy that is sealed to this node. As during a join, the copy is verified with the CA on disk.
     /// </summary>
     private async Task<SignerSet?> RestoreAsync(CancellationToken cancellationToken)
     {
@@ -126,7 +124,10 @@ internal sealed class SignersFollower(
         }
     }
 
-    /// <summary>Also the same generation, when that is signed by now: from then on nothing else is taken.</summary>
+    /// <summary>
+    /// An authenticated copy also replaces an unauthenticated one of the same generation. After that, only authenticated copies are
+    /// accepted.
+    /// </summary>
     private static bool IsNewer(SignerSet offered, SignerSet own) =>
         offered.Generation > own.Generation || (offered.Generation == own.Generation && offered.IsAuthenticated && !own.IsAuthenticated);
 }

@@ -3,7 +3,7 @@ using Cpctl.Api.Kubernetes.Metrics;
 
 namespace Cpctl.StaticPods.Agent.Endpoint;
 
-/// <summary>Where the node's local endpoint leads.</summary>
+/// <summary>Metrics about the API servers behind the node's local endpoint.</summary>
 internal static class EndpointMetrics
 {
     private static readonly MetricDefinition Ready = new(
@@ -20,7 +20,7 @@ internal static class EndpointMetrics
         "server"
     );
 
-    /// <summary>For the reference.</summary>
+    /// <summary>All definitions, for the generated metrics reference.</summary>
     public static IReadOnlyList<MetricDefinition> All { get; } = [Ready, Connections];
 
     public static void Observe(Meter meter, LocalEndpoint endpoint)

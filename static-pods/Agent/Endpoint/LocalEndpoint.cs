@@ -6,14 +6,13 @@ using Microsoft.Extensions.Logging;
 namespace Cpctl.StaticPods.Agent.Endpoint;
 
 /// <summary>
-/// A port of the loopback address that leads to a ready API server, for as long as the process runs. Of two agents on a node both have it,
-/// so that the one that goes leaves no gap.
+/// A loopback port that forwards connections to a ready API server for the life of the process. Two agents on one node share the port, so a
+/// hand-over leaves no gap.
 /// </summary>
 /// <param name="port">Where to listen; any free one when 0.</param>
-/// <param name="servers">Who there is, preferred ones first.</param>
-/// <param name="isReady">Asks a server; answers in less than a second, whatever happens.</param>
-/// <param name="time">Clock.</param>
-/// <param name="logger">Told which servers are left out.</param>
+/// <param name="servers">The known API servers, preferred ones first.</param>
+/// <param name="isReady">Probes a server. Must always return within a second.</param>
+/// <param name="logger">Logs servers that are excluded or return.</param>
 internal sealed class LocalEndpoint(
     int port,
     Func<IEnumerable<Uri>> servers,
@@ -22,10 +21,10 @@ internal sealed class LocalEndpoint(
     ILogger logger
 ) : IDisposable
 {
-    /// <summary>With <see cref="ProbeTimeout"/> less than two seconds from a server's last good answer to its first bad one.</summary>
+    /// <summary>Together with <see cref="ProbeTimeout"/>, detects a failure within two seconds of the last successful probe.</summary>
     internal static readonly TimeSpan BetweenRounds = TimeSpan.FromSeconds(1);
 
-    /// <summary>For a server's answer.</summary>
+    /// <summary>The timeout for probing or connecting to a server.</summary>
     public static readonly TimeSpan ProbeTimeout = TimeSpan.FromMilliseconds(800);
 
     private static readonly TimeSpan AfterFailedAccept = TimeSpan.FromMilliseconds(100);
@@ -47,13 +46,13 @@ internal sealed class LocalEndpoint(
     /// <summary>Null while it is not open.</summary>
     public int? Port { get; private set; }
 
-    /// <summary>Every server, whether new connections are led to it, and how many lead to it now.</summary>
+    /// <summary>Every server, whether it receives new connections, and its number of open connections.</summary>
     public IReadOnlyList<(Uri Server, bool IsIn, int Connections)> Servers =>
         [.. _pool.Servers.Select(known => (known.Server, known.IsIn, _connections.Keys.Count(open => open.Server == known.Server)))];
 
     private TimeSpan Now => time.GetElapsedTime(_start);
 
-    /// <summary>Listens. What stands in the way is logged, and tried again by <see cref="RunAsync"/>.</summary>
+    /// <summary>Starts listening. A failure is logged and retried by <see cref="RunAsync"/>.</summary>
     public void Open()
     {
         _pool.Follow(servers());
@@ -76,11 +75,11 @@ internal sealed class LocalEndpoint(
         }
         catch (SocketException)
         {
-            // A machine without IPv6; what cpctl writes names the other address.
+            // The machine has no IPv6. The files that cpctl writes use the IPv4 address.
         }
     }
 
-    /// <summary>Asks the servers until cancelled.</summary>
+    /// <summary>Probes the servers until cancelled.</summary>
     public async Task RunAsync(CancellationToken cancellationToken)
     {
         using var timer = new PeriodicTimer(BetweenRounds, time);
@@ -92,7 +91,7 @@ internal sealed class LocalEndpoint(
         } while (await timer.WaitForNextTickAsync(cancellationToken));
     }
 
-    /// <summary>Asks those whose turn it is, and ends connections to servers that are lost.</summary>
+    /// <summary>Probes the servers that are due, and closes connections to lost servers.</summary>
     internal async Task LookAsync(CancellationToken cancellationToken)
     {
         _pool.Follow(servers());
@@ -113,7 +112,6 @@ internal sealed class LocalEndpoint(
             connection.Dispose();
     }
 
-    /// <returns>The port.</returns>
     private int Listen(IPEndPoint address)
     {
         var listener = new Socket(address.AddressFamily, SocketType.Stream, ProtocolType.Tcp);
@@ -144,7 +142,7 @@ internal sealed class LocalEndpoint(
             }
             catch (SocketException) when (!_end.IsCancellationRequested)
             {
-                // Too many open files, for example: that passes, and without this port the node is cut off.
+                // Errors such as too many open files are transient. Keep accepting: without this port the node can't reach the API.
                 await Task.Delay(AfterFailedAccept, time, CancellationToken.None);
             }
             catch (Exception e) when (e is SocketException or ObjectDisposedException or OperationCanceledException)
@@ -156,7 +154,7 @@ internal sealed class LocalEndpoint(
 
     private async Task ServeAsync(Socket client)
     {
-        // When no server takes it, the client sees a closed connection and tries again.
+        // If no server accepts the connection, the client sees it closed and retries.
         using var accepted = client;
         client.NoDelay = true;
         if (await ConnectAsync() is not var (socket, server))

@@ -2,10 +2,10 @@ using System.Net.Sockets;
 
 namespace Cpctl.StaticPods.Agent.Endpoint;
 
-/// <summary>One client's connection to an API server. Bytes pass as they are: TLS is between the two.</summary>
+/// <summary>Forwards one client's connection to an API server unchanged. TLS is end to end.</summary>
 internal sealed class ServerConnection(Socket client, Socket socket, Uri server) : IDisposable
 {
-    /// <summary>Two for each connection, most of which wait for the next event of a watch.</summary>
+    /// <summary>Small, because each connection has two buffers and most connections are idle watches.</summary>
     private const int BufferSize = 16 * 1024;
 
     public Uri Server => server;
@@ -34,7 +34,7 @@ internal sealed class ServerConnection(Socket client, Socket socket, Uri server)
         }
         catch (Exception e) when (e is IOException or SocketException or ObjectDisposedException)
         {
-            // Neither side may go on waiting for the other.
+            // Close both sides, so that neither keeps waiting for the other.
             Dispose();
         }
     }

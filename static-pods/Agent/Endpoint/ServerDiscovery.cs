@@ -6,23 +6,22 @@ using Microsoft.Extensions.Logging;
 namespace Cpctl.StaticPods.Agent.Endpoint;
 
 /// <summary>
-/// Finds an API server when none that a worker knows answers: it listens for <see cref="ServerAnnouncer"/>, and only then. Anybody can send
-/// an announcement, so the sender counts only if it has the certificate of an API server of this cluster.
+/// Listens for <see cref="ServerAnnouncer"/>, but only while none of a worker's known API servers answers. Announcements are not
+/// authenticated, so a sender is used only if it presents the certificate of one of this cluster's API servers.
 /// </summary>
-/// <param name="port">UDP.</param>
-/// <param name="isReady">Asks a server, and checks its certificate.</param>
-/// <param name="time">Clock.</param>
-/// <param name="logger">Told what was found.</param>
+/// <param name="port">The UDP port on which announcements arrive.</param>
+/// <param name="isReady">Probes a server and verifies its certificate.</param>
+/// <param name="logger">Logs the discovered server.</param>
 internal sealed class ServerDiscovery(int port, Func<Uri, CancellationToken, Task<bool>> isReady, TimeProvider time, ILogger logger)
 {
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(5);
 
-    /// <summary>Then the port closes, unless there still is no server.</summary>
+    /// <summary>The port closes after this time, and reopens if there is still no server.</summary>
     private static readonly TimeSpan ListeningLimit = TimeSpan.FromSeconds(30);
 
     private Uri? _found;
 
-    /// <summary>The listed servers, and the one that was found until it is among them.</summary>
+    /// <summary>Appends the discovered server to the list, until the list itself contains it.</summary>
     public IReadOnlyList<Uri> AddTo(IReadOnlyList<Uri> listed)
     {
         if (_found is not { } found)
@@ -34,8 +33,7 @@ internal sealed class ServerDiscovery(int port, Func<Uri, CancellationToken, Tas
         return listed;
     }
 
-    /// <param name="isNeeded">No known server is ready.</param>
-    /// <param name="cancellationToken">Ends it.</param>
+    /// <param name="isNeeded">Returns true while no known server is ready.</param>
     public async Task RunAsync(Func<bool> isNeeded, CancellationToken cancellationToken)
     {
         using var timer = new PeriodicTimer(Interval, time);
@@ -69,7 +67,7 @@ internal sealed class ServerDiscovery(int port, Func<Uri, CancellationToken, Tas
 
     private async Task<Uri> ReceiveAsync(CancellationToken cancellationToken)
     {
-        // Of both families where the machine has IPv6.
+        // A dual-stack socket if the machine has IPv6.
         using var socket = new Socket(SocketType.Dgram, ProtocolType.Udp);
         var any = new IPEndPoint(socket.AddressFamily == AddressFamily.InterNetworkV6 ? IPAddress.IPv6Any : IPAddress.Any, port);
         socket.Bind(any);

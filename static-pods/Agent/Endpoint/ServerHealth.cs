@@ -1,21 +1,24 @@
 namespace Cpctl.StaticPods.Agent.Endpoint;
 
 /// <summary>
-/// What is known of one API server, and so whether connections are led to it. One bad answer leaves it out: that costs new connections
-/// nothing, for there are others, and established ones stay for a while. It returns once it has been ready for a moment.
+/// The health of one API server. A single failed probe excludes it from new connections, which is cheap because other servers take them;
+/// established connections stay for a while. It is included again once it has been ready for a few seconds.
 /// </summary>
 internal sealed record ServerHealth
 {
-    /// <summary>One that has just started may end again.</summary>
+    /// <summary>A server that has just started may crash again.</summary>
     internal static readonly TimeSpan ReadyBeforeReturn = TimeSpan.FromSeconds(3);
 
-    /// <summary>Then connections to it end, so that their clients find another. Kubelets have 40 s to renew their leases.</summary>
+    /// <summary>
+    /// After this time connections to an excluded server are closed, so that clients reconnect to another. Kubelets have 40 s to renew
+    /// their leases.
+    /// </summary>
     internal static readonly TimeSpan LostAfter = TimeSpan.FromSeconds(5);
 
-    /// <summary>How often one is asked that nobody uses: every node asks.</summary>
+    /// <summary>The probe interval for a server without connections. It is long because every node probes.</summary>
     internal static readonly TimeSpan BetweenIdleQuestions = TimeSpan.FromSeconds(10);
 
-    /// <summary>Nothing is known: whoever connects finds out.</summary>
+    /// <summary>A server that has not been probed yet. It receives connections until one fails.</summary>
     public static ServerHealth Unknown { get; } = new();
 
     public bool IsIn => OutSince is null;
@@ -26,8 +29,8 @@ internal sealed record ServerHealth
 
     private TimeSpan? AskedAt { get; init; }
 
-    /// <param name="isReady">The server's answer; false, too, when it gave none or took no connection.</param>
-    /// <param name="now">On a clock that nobody sets.</param>
+    /// <param name="isReady">The probe's result; also false after a timeout or a failed connection.</param>
+    /// <param name="now">Monotonic time.</param>
     public ServerHealth After(bool isReady, TimeSpan now)
     {
         if (!isReady)
@@ -43,11 +46,11 @@ internal sealed record ServerHealth
             };
     }
 
-    /// <summary>Whether it is time to ask it again.</summary>
+    /// <summary>Whether the next probe is due.</summary>
     public bool IsDue(bool isUsed, TimeSpan now) => isUsed || !IsIn || AskedAt is not { } at || now - at >= BetweenIdleQuestions;
 
     /// <summary>
-    /// Whether it has been left out for so long that nobody should wait for it any more. One that is about to return is not.
+    /// Whether the server has been excluded for so long that its connections should be closed. False while it is recovering.
     /// </summary>
     public bool IsLost(TimeSpan now) => ReadySince is null && OutSince is { } since && now - since >= LostAfter;
 }

@@ -7,19 +7,19 @@ using Cpctl.StaticPods.ClusterService;
 
 namespace Cpctl.StaticPods.Agent.Endpoint;
 
-/// <summary>Where API servers are, as a node's agent learns it, writes it down, and completes it.</summary>
+/// <summary>Builds, serializes and parses the list of API servers for the local endpoint.</summary>
 internal static class ServerList
 {
     private const string Header = "# Written by cpctl's agent: where the local endpoint finds API servers.\n";
 
-    /// <summary>The node's own, whichever slot it runs on.</summary>
+    /// <summary>The node's own API server, whichever slot it runs on.</summary>
     private static readonly Uri Own = new($"https://127.0.0.1:{ComponentPorts.ApiServer}");
 
     /// <summary>
-    /// The control-plane nodes that the cluster has, and the endpoint that all share. Every API server has an etcd member on its node, so
-    /// the list of members names them, and workers may read it. Each node prefers another one, always the same.
+    /// The cluster's API servers, followed by the shared endpoint. They are derived from the etcd members, because each control-plane node
+    /// has one and workers may read that list. The order is stable for a node and differs between nodes.
     /// </summary>
-    /// <returns>Empty while the cluster names no member.</returns>
+    /// <returns>Empty while the status lists no member.</returns>
     public static IReadOnlyList<Uri> Of(ControlPlane controlPlane, NodeIdentity node)
     {
         var servers = (controlPlane.Status?.Etcd?.Members ?? [])
@@ -32,9 +32,8 @@ internal static class ServerList
         return servers.Count == 0 ? [] : [.. servers.Append(Shared(controlPlane.Endpoint ?? node.Endpoint)).Distinct()];
     }
 
-    /// <summary>The node's own API server first, where there is one; last the endpoint by which the node joined.</summary>
-    /// <param name="listed">What was written down; empty while nothing was.</param>
-    /// <param name="node">Who asks.</param>
+    /// <summary>Puts the node's own API server first, if it has one, and appends the endpoint through which the node joined.</summary>
+    /// <param name="listed">The list on disk; empty if there is none.</param>
     public static IReadOnlyList<Uri> Complete(IReadOnlyList<Uri> listed, NodeIdentity node)
     {
         var all = listed.Append(Shared(node.Endpoint)).Distinct();
@@ -45,11 +44,11 @@ internal static class ServerList
         return [Own, .. all.Where(server => !IsAt(server, addresses))];
     }
 
-    /// <summary>One server a line.</summary>
+    /// <summary>Formats the list with one server per line.</summary>
     public static string Write(IEnumerable<Uri> servers) =>
         Header + string.Concat(servers.Select(server => $"{server.GetLeftPart(UriPartial.Authority)}\n"));
 
-    /// <returns>Null for a text that was cut off, is empty, or is something else.</returns>
+    /// <returns>Null if the text is truncated, empty or malformed.</returns>
     public static IReadOnlyList<Uri>? TryRead(string text)
     {
         if (!text.EndsWith('\n'))
@@ -67,7 +66,9 @@ internal static class ServerList
     private static bool IsAt(Uri server, string[] addresses) =>
         server.Port == ComponentPorts.ApiServer && addresses.Contains(server.DnsSafeHost, StringComparer.Ordinal);
 
-    /// <summary>Spreads nodes over servers; a server that comes or goes moves only its own share of them.</summary>
+    /// <summary>
+    /// Rendezvous hashing: spreads nodes over servers, and adding or removing a server moves only that server's share of nodes.
+    /// </summary>
     private static string Rank(string node, Uri server) =>
         Convert.ToHexString(SHA256.HashData(Encoding.UTF8.GetBytes($"{node} {server.DnsSafeHost}")));
 }

@@ -1,12 +1,14 @@
 namespace Cpctl.StaticPods.Agent.Endpoint;
 
-/// <summary>The API servers that a node knows, and how each is: decides who is asked, in which order, and whose connections end.</summary>
+/// <summary>
+/// Tracks the health of the known API servers. Decides which to probe, in which order to connect, and which connections to close.
+/// </summary>
 internal sealed class ServerPool
 {
     private readonly Lock _gate = new();
     private IReadOnlyList<(Uri Server, ServerHealth Health)> _servers = [];
 
-    /// <summary>Every server and whether connections are led to it.</summary>
+    /// <summary>Every server and whether it receives new connections.</summary>
     public IReadOnlyList<(Uri Server, bool IsIn)> Servers
     {
         get
@@ -16,7 +18,7 @@ internal sealed class ServerPool
         }
     }
 
-    /// <summary>In which order a new connection tries them: those that are left out come last, for nobody else may be there.</summary>
+    /// <summary>The order in which a new connection tries the servers. Excluded servers come last, as a last resort.</summary>
     public IReadOnlyList<Uri> Order
     {
         get
@@ -26,15 +28,15 @@ internal sealed class ServerPool
         }
     }
 
-    /// <summary>Takes up who there is, preferred ones first, and keeps what it knows of them.</summary>
+    /// <summary>Replaces the list of servers (preferred ones first) and keeps the health of those already known.</summary>
     public void Follow(IEnumerable<Uri> servers)
     {
         lock (_gate)
             _servers = [.. servers.Select(server => (server, HealthOf(server) ?? ServerHealth.Unknown))];
     }
 
-    /// <summary>Takes a server's answer, or that it took no connection.</summary>
-    /// <returns>Whether it is led to now and was not before, or the other way round.</returns>
+    /// <summary>Records the result of a probe or of a failed connection.</summary>
+    /// <returns>Whether the server changed between included and excluded.</returns>
     public bool Note(Uri server, bool isReady, TimeSpan now)
     {
         lock (_gate)
@@ -49,9 +51,10 @@ internal sealed class ServerPool
     }
 
     /// <summary>
-    /// Whom to ask now. All of them while connections lead to one that is left out: whether these end depends on how the others are now.
+    /// The servers to probe now. While an excluded server has connections all are probed, because closing those connections depends on the
+    /// health of the others.
     /// </summary>
-    /// <param name="used">Those that connections lead to.</param>
+    /// <param name="used">The servers that have open connections.</param>
     /// <param name="now">As in <see cref="ServerHealth.After"/>.</param>
     public IReadOnlyList<Uri> Due(IReadOnlySet<Uri> used, TimeSpan now)
     {
@@ -66,10 +69,10 @@ internal sealed class ServerPool
     }
 
     /// <summary>
-    /// Whose connections end: those of servers that have failed, and of those that the cluster has no longer. None while no other server
-    /// would take them: when all are ill, this node may be what is.
+    /// The failed or removed servers whose connections should be closed. Empty while no server is healthy, because the fault may then be
+    /// this node's.
     /// </summary>
-    /// <param name="used">Those that connections lead to.</param>
+    /// <param name="used">The servers that have open connections.</param>
     /// <param name="now">As in <see cref="ServerHealth.After"/>.</param>
     public IReadOnlyList<Uri> Lost(IReadOnlySet<Uri> used, TimeSpan now)
     {

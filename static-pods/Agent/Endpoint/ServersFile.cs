@@ -3,8 +3,8 @@ using Cpctl.Api.Node;
 namespace Cpctl.StaticPods.Agent.Endpoint;
 
 /// <summary>
-/// The list of API servers on disk: the agent that works writes it, and every agent's local endpoint goes by it, also after a boot without
-/// any API. A file that is damaged or gone changes nothing for those that have read it before.
+/// The list of API servers on disk. The active agent writes it and every agent's local endpoint reads it, also after a boot without an API.
+/// If the file is damaged or missing, a reader keeps the last valid list.
 /// </summary>
 internal sealed class ServersFile(NodePaths paths)
 {
@@ -14,7 +14,7 @@ internal sealed class ServersFile(NodePaths paths)
     public static void Write(NodePaths paths, IEnumerable<Uri> servers) =>
         AtomicFile.Write(paths.ApiServersFile, ServerList.Write(servers), FileModes.Public);
 
-    /// <summary>Empty while there never was a good one.</summary>
+    /// <summary>The last valid list; empty if none was ever read.</summary>
     public IReadOnlyList<Uri> Read()
     {
         try
@@ -24,7 +24,7 @@ internal sealed class ServersFile(NodePaths paths)
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
-            // What was read before still leads somewhere.
+            // Keep the last valid list.
         }
 
         return _good;

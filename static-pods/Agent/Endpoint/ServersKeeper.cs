@@ -4,11 +4,8 @@ using Cpctl.Api.Node;
 
 namespace Cpctl.StaticPods.Agent.Endpoint;
 
-/// <summary>Writes down where the cluster's API servers are, as often as that changes.</summary>
-/// <param name="paths">The node.</param>
-/// <param name="node">Who it is.</param>
-/// <param name="controlPlane">As last seen; null before the first time.</param>
-/// <param name="time">Between two looks.</param>
+/// <summary>Keeps the file of API servers up to date.</summary>
+/// <param name="controlPlane">The last observed ControlPlane; null until one has been read.</param>
 internal sealed class ServersKeeper(NodePaths paths, NodeIdentity node, Func<ControlPlane?> controlPlane, TimeProvider time) : IController
 {
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(5);
@@ -24,7 +21,7 @@ internal sealed class ServersKeeper(NodePaths paths, NodeIdentity node, Func<Con
         }
     }
 
-    /// <summary>A cluster that names no server says nothing about where they are.</summary>
+    /// <summary>Writes the file. Leaves it unchanged if the status lists no server.</summary>
     internal void Keep()
     {
         if (controlPlane() is { } seen && ServerList.Of(seen, node) is { Count: > 0 } servers)

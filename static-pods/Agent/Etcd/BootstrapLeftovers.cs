@@ -8,25 +8,24 @@ using Cpctl.StaticPods.Agent.Planning;
 namespace Cpctl.StaticPods.Agent.Etcd;
 
 /// <summary>
-/// Takes away what is left of a first install's temporary etcd, once it is no member any more. Done by bootstrap, or by the agent when
-/// bootstrap died.
+/// Cleans up the temporary etcd of a first install once it is no longer a member. Bootstrap does this, or the agent if bootstrap died.
 /// </summary>
 public sealed class BootstrapLeftovers(NodePaths paths, NodeIdentity node, ICri cri, TimeProvider time)
 {
     private static readonly TimeSpan Poll = TimeSpan.FromMilliseconds(100);
 
-    /// <summary>The kubelet has been asked to stop it and has had its time: after this the runtime is.</summary>
+    /// <summary>How long the kubelet gets to stop the pod before the container is stopped through the runtime.</summary>
     private static readonly TimeSpan StopTimeout = TimeSpan.FromSeconds(30);
 
     private static readonly TimeSpan StopGrace = TimeSpan.FromSeconds(2);
 
-    /// <summary>Anything of it is on this node: its recorded address, its manifest or its data.</summary>
+    /// <summary>Whether the temporary etcd's endpoint file, manifest or data is on this node.</summary>
     public bool Exist =>
         File.Exists(paths.BootstrapEtcdEndpointFile) || File.Exists(paths.Manifest(ManifestFile.BootstrapEtcd)) || HaveData;
 
     internal bool HaveData => Directory.Exists(paths.BootstrapEtcdDataDirectory);
 
-    /// <summary>Something is left and no bootstrap process is at work that would see to it.</summary>
+    /// <summary>Whether leftovers exist and no bootstrap process is running to remove them.</summary>
     internal bool AreAbandoned
     {
         get
@@ -37,12 +36,12 @@ public sealed class BootstrapLeftovers(NodePaths paths, NodeIdentity node, ICri 
     }
 
     /// <summary>
-    /// Asks this node's own member for the list of a quorum; if the temporary member is in it, nothing is touched. Otherwise: the recorded
-    /// address goes, the manifest goes, the container stops, the data is archived. Can be repeated after any interruption.
+    /// Removes the endpoint file and the manifest, stops the container and archives the data. Does nothing unless a linearizable member
+    /// list confirms that the temporary member is gone. Can be repeated after any interruption.
     /// </summary>
-    /// <returns>False when the temporary member is still listed, or no quorum says that it is not.</returns>
+    /// <returns>False when the temporary member is still listed, or there is no quorum.</returns>
     /// <exception cref="CriException">The runtime does not answer.</exception>
-    /// <exception cref="IOException">The data could not be archived; it is where it was.</exception>
+    /// <exception cref="IOException">The data could not be archived and is unchanged.</exception>
     public async Task<bool> RemoveAsync(CancellationToken cancellationToken)
     {
         using var pool = new EtcdMemberPool(EtcdCredentialFiles.Agent(paths));
@@ -55,15 +54,15 @@ public sealed class BootstrapLeftovers(NodePaths paths, NodeIdentity node, ICri 
         return true;
     }
 
-    /// <summary>A quorum says that the temporary member of <paramref name="node"/> is not in the list.</summary>
+    /// <summary>Whether a quorum confirms that the temporary member of <paramref name="node"/> is not in the member list.</summary>
     internal static bool IsGone(ClusterView view, NodeIdentity node) =>
         view.IsLinearizable
         && !view.Members.Any(member => member.Info.Name == MembershipRequests.BootstrapName)
         && view.FindByPeerUrl(EtcdUrls.BootstrapPeer(node.Ip)) is null;
 
     /// <summary>
-    /// The first half: its address first, for from then on a continued bootstrap starts nothing temporary; then the manifest, upon which
-    /// the kubelet stops it.
+    /// Deletes the endpoint file first, so that a resumed bootstrap starts no temporary etcd. Then deletes the manifest, which makes the
+    /// kubelet stop the pod.
     /// </summary>
     internal void Forget()
     {
@@ -71,7 +70,7 @@ public sealed class BootstrapLeftovers(NodePaths paths, NodeIdentity node, ICri 
         File.Delete(paths.Manifest(ManifestFile.BootstrapEtcd));
     }
 
-    /// <summary>The second half, once nothing runs on the data any more.</summary>
+    /// <summary>Archives the data. Call it only after the temporary etcd has stopped.</summary>
     internal void ArchiveData() => new Archive(paths, time).Move(paths.BootstrapEtcdDataDirectory);
 
     private async Task StopAsync(CancellationToken cancellationToken)

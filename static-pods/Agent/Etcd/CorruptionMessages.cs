@@ -1,9 +1,8 @@
 namespace Cpctl.StaticPods.Agent.Etcd;
 
 /// <summary>
-/// What etcd says when it ends because its data is damaged: it finds that before it serves, and would find it at every start.
-/// Sources: etcd 3.4 to 3.7 (wal, snap, corrupt check, backend), raft's log, bbolt's assertions; each was provoked on a copy where that was
-/// possible.
+/// The messages with which etcd exits when its data is damaged. It detects such damage before it serves, at every start. Sources: etcd 3.4
+/// to 3.7 (wal, snap, corrupt check, backend), raft's log and bbolt's assertions; each was reproduced on a copy where possible.
 /// </summary>
 internal static class CorruptionMessages
 {
@@ -35,15 +34,15 @@ internal static class CorruptionMessages
     ];
 
     /// <summary>
-    /// A damaged record of the log fails in the decoder of protocol buffers, which has dozens of messages behind this prefix (with a space
-    /// or a no-break space after it). So does a client's malformed request, which etcd survives.
+    /// A damaged WAL record fails in the protobuf decoder, whose many messages share this prefix (followed by a space or a no-break space).
+    /// A client's malformed request logs the same, but etcd survives it.
     /// </summary>
     private static readonly string[] DecoderErrors = ["\"error\":\"proto:", "\"error\": \"proto:", "unmarshal should never fail"];
 
-    /// <summary>What marks the line with which etcd ends: in its JSON log, in its console log, and in a panic of Go.</summary>
+    /// <summary>Markers of the line with which etcd exits: in its JSON log, in its console log, and in a Go panic.</summary>
     private static readonly string[] EndMarks = ["\"level\":\"fatal\"", "\tfatal\t", "panic: "];
 
-    /// <summary>The first line that tells of damage, shortened; null when none does.</summary>
+    /// <summary>The first line that indicates damage, shortened; null if there is none.</summary>
     public static string? Find(IEnumerable<string> lines)
     {
         var line = lines.FirstOrDefault(text => HasAny(text, Signs) || (HasAny(text, EndMarks) && HasAny(text, DecoderErrors)));

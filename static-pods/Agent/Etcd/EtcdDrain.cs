@@ -5,25 +5,24 @@ using Cpctl.StaticPods.Rendering.Components;
 namespace Cpctl.StaticPods.Agent.Etcd;
 
 /// <summary>
-/// Stops an etcd that no other member stands in for, as soon as its writes are done. After SIGTERM etcd takes no new request, and waits
-/// for watches, which never end, until it is killed: every request of the cluster would wait for the whole grace period.
+/// Stops an etcd that has no failover member as soon as its pending writes are done. After SIGTERM etcd accepts no new requests but waits
+/// for watches, which never end, so the cluster would otherwise stall for the whole grace period.
 /// </summary>
 /// <param name="stop">As <see cref="ICri.StopContainerAsync"/>.</param>
 /// <param name="readMetrics">The member's metrics as Prometheus text; null when it does not answer.</param>
-/// <param name="time">Clock.</param>
 internal sealed class EtcdDrain(
     Func<string, TimeSpan, CancellationToken, Task> stop,
     Func<CancellationToken, Task<string?>> readMetrics,
     TimeProvider time
 )
 {
-    /// <summary>For clients to hear that they must send nothing more, and for the last answers to reach them.</summary>
+    /// <summary>Time for clients to learn that they must stop sending, and for the last responses to reach them.</summary>
     internal static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(100);
 
     /// <summary>Writes that take longer than this fail, as they do when the kubelet stops the pod.</summary>
     private static readonly TimeSpan Grace = TimeSpan.FromSeconds(EtcdManifest.GracePeriodSeconds);
 
-    /// <summary>Of this node's member, which serves its metrics until it ends.</summary>
+    /// <summary>Creates a drain for this node's member, which serves its metrics until it exits.</summary>
     public static EtcdDrain OfNode(ICri cri, TimeProvider time) => new(cri.StopContainerAsync, ReadLocalMetricsAsync, time);
 
     /// <summary>Returns when the container has stopped.</summary>
@@ -32,7 +31,7 @@ internal sealed class EtcdDrain(
     {
         var stopping = stop(containerId, Grace, cancellationToken);
 
-        // Twice in a row: a write that arrived just before the first look may not have been counted yet.
+        // Require two quiet polls in a row: a write that arrived just before the first may not have been counted yet.
         var quietLooks = 0;
         while (quietLooks < 2 && await Task.WhenAny(stopping, Task.Delay(Pause, time, cancellationToken)) != stopping)
         {

@@ -3,11 +3,11 @@ using Cpctl.StaticPods.Agent.Planning;
 
 namespace Cpctl.StaticPods.Agent.Etcd;
 
-/// <summary>How this node's etcd ended last, as far as that tells something about its data.</summary>
-/// <param name="Refusal">Why it did not start, or gave up before it served.</param>
-/// <param name="Damage">etcd's own words when its data is damaged.</param>
-/// <param name="ContainerId">The container that ended so.</param>
-/// <param name="OwnHash">What it said that it holds, when it found that a peer holds something else.</param>
+/// <summary>What the last exit of this node's etcd reveals about its data.</summary>
+/// <param name="Refusal">Why etcd refused to start, or exited before it served.</param>
+/// <param name="Damage">The log line in which etcd reported damaged data.</param>
+/// <param name="ContainerId">The container that exited.</param>
+/// <param name="OwnHash">The hash of its own data that etcd logged when it differed from a peer's.</param>
 internal sealed record EtcdExit(EtcdRefusal Refusal, string? Damage = null, string? ContainerId = null, EtcdHash? OwnHash = null)
 {
     public static EtcdExit Good { get; } = new(EtcdRefusal.None);

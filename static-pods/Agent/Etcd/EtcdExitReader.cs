@@ -9,15 +9,14 @@ namespace Cpctl.StaticPods.Agent.Etcd;
 /// <summary>Reads from the exit code and the log of etcd's last container why it ended.</summary>
 internal sealed class EtcdExitReader(NodePaths paths, ICri cri, TimeProvider time)
 {
-    /// <summary>An etcd that has run for this long got over whatever its predecessor ended of.</summary>
+    /// <summary>Once etcd has run for this long, the exit of the previous container is ignored.</summary>
     private static readonly TimeSpan DamageShows = TimeSpan.FromMinutes(1);
 
     /// <param name="pods">The node's pods.</param>
-    /// <param name="lastHealthy">When the member was healthy last: what ended before has been got over.</param>
-    /// <param name="cancellationToken">Ends it.</param>
+    /// <param name="lastHealthy">When the member was last healthy. Containers created before then are ignored.</param>
     public async Task<EtcdExit> FindAsync(IReadOnlyList<PodRun> pods, DateTimeOffset lastHealthy, CancellationToken cancellationToken)
     {
-        // Words about an identity that has been replaced since are no news.
+        // Ignore containers that were created before membership.json was last written.
         var written = File.GetLastWriteTimeUtc(paths.MembershipFile);
         var run = pods.Where(pod =>
                 ManifestFile.ComponentOf(pod.PodName) == Rendering.ComponentNames.Etcd

@@ -5,10 +5,10 @@ using Cpctl.Etcd.Membership;
 
 namespace Cpctl.StaticPods.Agent.Etcd;
 
-/// <summary>What an observation says, in the words of the API.</summary>
+/// <summary>Converts an observation of etcd into the API's status.</summary>
 internal static class EtcdReport
 {
-    /// <param name="received">Bytes that the member has on its disk already.</param>
+    /// <param name="received">The bytes that the member has on its disk so far.</param>
     public static EtcdNodeStatus Node(ClusterView view, MemberIdentity? identity, string peerUrl, long epoch, Func<long> received)
     {
         var own = MemberStates.IdOf(identity) is { } id ? view.Find(id)?.Status : null;

@@ -3,33 +3,32 @@ using Cpctl.StaticPods.Agent.Planning;
 
 namespace Cpctl.StaticPods.Agent.Etcd;
 
-/// <summary>This node's etcd member: its files, its place in the cluster, and what the members say.</summary>
+/// <summary>This node's etcd member: its files, its membership, and its view of the cluster.</summary>
 internal interface INodeEtcd
 {
-    /// <summary>Looks at files and members; never throws for a member that does not answer.</summary>
+    /// <summary>Reads the files and queries the members. An unreachable member does not cause an exception.</summary>
     /// <param name="pods">The node's pods, for the launcher's exit code.</param>
-    /// <param name="hints">Where members may answer besides those on disk: from the API and from the state file.</param>
-    /// <param name="cancellationToken">Cancels the observation.</param>
+    /// <param name="hints">Endpoints and cluster state from the API and the state file, in addition to those in the member's files.</param>
     Task<EtcdFacts> ObserveAsync(IReadOnlyList<PodRun> pods, EtcdHints hints, CancellationToken cancellationToken);
 
     /// <summary>The cluster as last observed, for reports; null when no member answered.</summary>
     EtcdClusterStatus? Cluster { get; }
 
-    /// <summary>This node's part of it, for its status; null on a node that never has a member.</summary>
+    /// <summary>The status of this node's member; null on a node that never has one.</summary>
     EtcdNodeStatus? Node { get; }
 
-    /// <summary>Where the members of the last observation serve clients; empty when no quorum answered.</summary>
+    /// <summary>The members' client URLs from the last observation; empty when no quorum answered.</summary>
     IReadOnlyList<string> Endpoints { get; }
 
     /// <summary>
-    /// Writes membership.json for the member that the last observation found under this node's peer URL, or that the data remembers.
+    /// Writes membership.json for the member last observed at this node's peer URL, or the one recorded in the data directory.
     /// </summary>
-    /// <exception cref="InvalidOperationException">It found none.</exception>
+    /// <exception cref="InvalidOperationException">There is no such member.</exception>
     void WriteIdentity();
 
     void MarkStarted();
 
-    /// <summary>Notes in membership.json whether etcd starts without comparing itself with its peers.</summary>
+    /// <summary>Records in membership.json whether etcd starts without comparing its data with its peers'.</summary>
     void SkipContentCheck(bool skip);
 
     /// <summary>Archives the data directory's content, and membership.json when <paramref name="identity"/>.</summary>

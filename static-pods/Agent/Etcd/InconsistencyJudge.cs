@@ -5,7 +5,8 @@ using Cpctl.Etcd.Membership;
 namespace Cpctl.StaticPods.Agent.Etcd;
 
 /// <summary>
-/// Asks the other members who is right. A hash reads a whole database: the answer is kept for a while, and for one end of etcd only.
+/// Compares the members' data hashes to find which side is inconsistent. Hashing reads a whole database, so the verdict is cached briefly,
+/// for one exited container.
 /// </summary>
 internal sealed class InconsistencyJudge(EtcdMemberPool pool, TimeProvider time)
 {

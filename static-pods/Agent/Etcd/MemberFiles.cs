@@ -7,21 +7,21 @@ using Cpctl.Etcd.Membership;
 namespace Cpctl.StaticPods.Agent.Etcd;
 
 /// <summary>
-/// What lies on the node's disk of its etcd member: membership.json, which says whose the data is, and the data directory.
+/// The files of this node's etcd member: the data directory, and membership.json, which identifies the member that owns the data.
 /// </summary>
 internal sealed class MemberFiles(NodePaths paths, NodeIdentity node, TimeProvider time)
 {
     private readonly Archive _archive = new(paths, time);
 
-    /// <summary>As the live list must name it to be this node's.</summary>
+    /// <summary>The peer URL that identifies this node's member in the member list.</summary>
     public string PeerUrl { get; } = EtcdUrls.Peer(node.Ip);
 
     public DataDirectory Data => new(paths.EtcdDataDirectory);
 
-    /// <summary>membership.json as it is; null when there is none.</summary>
+    /// <summary>Loads membership.json; null when there is none.</summary>
     public MemberIdentity? TryLoad() => MemberIdentity.TryLoad(paths.MembershipFile);
 
-    /// <summary>The same; the node's address may have changed since it was written, and is corrected.</summary>
+    /// <summary>Loads membership.json, and corrects its peer URL if the node's address has changed.</summary>
     public MemberIdentity? Identity()
     {
         var identity = TryLoad();
@@ -34,18 +34,20 @@ internal sealed class MemberFiles(NodePaths paths, NodeIdentity node, TimeProvid
         return identity;
     }
 
-    /// <summary>What the live list makes of this node; null while it has no member for it.</summary>
+    /// <summary>The identity with which this node joins; null while the member list has no entry for it.</summary>
     public MemberIdentity? Invitation(ClusterView view, long epoch) =>
         MemberIdentity.Joining(new MemberList(view.ClusterId, [.. view.Members.Select(member => member.Info)]), node.Name, PeerUrl, epoch);
 
-    /// <summary>Writes membership.json by the data, when the cluster still knows whose that is, else by the list of members.</summary>
+    /// <summary>
+    /// Writes membership.json from the data directory's stamp if that member still exists, otherwise from the member list.
+    /// </summary>
     /// <exception cref="InvalidOperationException">The cluster has no member for this node.</exception>
     public void WriteIdentity(ClusterView view, long epoch)
     {
         var data = Data;
         if (data.HasLog && data.TryReadStamp() is { MemberId: { } member } stamp && MemberStates.Remembers(view, stamp))
         {
-            // etcd reads the list of members from its data then; this one is only for the form.
+            // With existing data etcd ignores the initial cluster, so this value is a placeholder.
             new MemberIdentity(
                 stamp.Name,
                 stamp.ClusterId,
@@ -69,10 +71,10 @@ internal sealed class MemberFiles(NodePaths paths, NodeIdentity node, TimeProvid
     public void SkipContentCheck(bool skip) =>
         (MemberIdentity.Load(paths.MembershipFile) with { SkipsContentCheck = skip }).Save(paths.MembershipFile);
 
-    /// <summary>Moves the data aside, and membership.json with it when <paramref name="identity"/>.</summary>
+    /// <summary>Archives the data, and membership.json too when <paramref name="identity"/>.</summary>
     public void Archive(bool identity)
     {
-        // The data first: with membership.json gone and the data left, nobody could tell any more whose it was.
+        // Archive the data first: data that is left without membership.json could no longer be attributed to a member.
         _archive.Move(paths.EtcdDataDirectory, "etcd", paths.EtcdArchiveDirectory);
         if (identity)
             _archive.Move(paths.MembershipFile);

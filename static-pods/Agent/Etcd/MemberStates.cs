@@ -5,13 +5,13 @@ using Cpctl.StaticPods.Agent.Planning;
 
 namespace Cpctl.StaticPods.Agent.Etcd;
 
-/// <summary>Compares what a node believes to be with the list of a quorum.</summary>
+/// <summary>Compares a node's stored identity with the member list of a quorum.</summary>
 internal static class MemberStates
 {
-    /// <param name="view">What the members say.</param>
+    /// <param name="view">The observed cluster.</param>
     /// <param name="identity">membership.json, if there is one.</param>
-    /// <param name="peerUrl">This node's.</param>
-    /// <param name="epoch">The cluster's epoch as last heard of from the API.</param>
+    /// <param name="peerUrl">This node's peer URL.</param>
+    /// <param name="epoch">The cluster's last known epoch from the API.</param>
     public static MemberState Of(ClusterView view, MemberIdentity? identity, string peerUrl, long epoch)
     {
         if (!view.IsLinearizable)
@@ -19,7 +19,7 @@ internal static class MemberStates
 
         if (identity is not null && IsOtherCluster(view, identity) && identity.Epoch >= epoch)
         {
-            // Somebody else's cluster answers at an address of ours. Only a newer epoch of our own makes that a reason to act.
+            // A different cluster answers at one of the known addresses. Act only if it is a newer epoch of this cluster.
             return MemberState.Unknown;
         }
 
@@ -35,8 +35,8 @@ internal static class MemberStates
     }
 
     /// <summary>
-    /// A node that has lost membership.json but not its data is the member that its data says, unless a quorum knows none such:
-    /// nothing else could bring a cluster of one back.
+    /// Whether a node that has lost membership.json may take its identity from its data. It may unless a quorum does not list that member;
+    /// a single-node cluster could not recover otherwise.
     /// </summary>
     public static bool Remembers(ClusterView view, DataDirectoryStamp? stamp) =>
         MemberId.TryParse(stamp?.MemberId, out var id)

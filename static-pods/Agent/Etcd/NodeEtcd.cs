@@ -9,10 +9,10 @@ using Cpctl.StaticPods.Agent.Planning;
 
 namespace Cpctl.StaticPods.Agent.Etcd;
 
-/// <summary>The real one: membership.json, the data directory, and the members over gRPC.</summary>
+/// <summary>Implements access to the member with membership.json, the data directory and gRPC.</summary>
 internal sealed class NodeEtcd : INodeEtcd, IDisposable
 {
-    /// <summary>What an address without a machine costs, once in some seconds.</summary>
+    /// <summary>Short timeouts for the epoch probe, which may try an unreachable address every few seconds.</summary>
     private static readonly EtcdTimeouts Scouting = new() { Connect = TimeSpan.FromSeconds(1), Read = TimeSpan.FromSeconds(1) };
 
     private readonly NodePaths _paths;
@@ -134,7 +134,7 @@ internal sealed class NodeEtcd : INodeEtcd, IDisposable
         _hints = hints;
         try
         {
-            // A majority of the nodes of before a recovery can boot and serve again: whoever answers first may not be who counts.
+            // A majority of the nodes from before a recovery can boot and serve again, so the first answer may be from a stale cluster.
             var (choice, view) = await _epochProbe.ObserveAsync(
                 _observer,
                 EndpointsToAsk(identity, hints),
@@ -147,7 +147,7 @@ internal sealed class NodeEtcd : INodeEtcd, IDisposable
         }
         catch (Exception e) when (e is IOException or InvalidDataException or UnauthorizedAccessException)
         {
-            // Certificates that are missing or broken are made anew within a minute; until then nothing is known.
+            // Missing or broken certificates are reissued within a minute; until then the cluster's state is unknown.
             return ClusterView.Unknown(e.Message);
         }
     }

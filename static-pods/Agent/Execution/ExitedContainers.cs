@@ -3,14 +3,14 @@ using Cpctl.Api.Node.Cri;
 namespace Cpctl.StaticPods.Agent.Execution;
 
 /// <summary>
-/// What the container runtime remembers of a static pod's earlier runs. A manifest that comes back unchanged is the same pod to the
-/// kubelet, and from an ended container it counts its back-off on: up to five minutes in which a revision that is tried again would not
-/// even start (https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle/#restart-policy). The earlier ends would also be held
-/// against the new run.
+/// Removes the runtime's records of a static pod's earlier runs. The kubelet treats an unchanged manifest as the same pod and continues its
+/// back-off, which could delay a retried revision by five minutes
+/// (https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle/#restart-policy). The earlier exits would also count as failures of
+/// the new run.
 /// </summary>
 internal sealed class ExitedContainers(ICri cri, string nodeName)
 {
-    /// <summary>Removes them; a run that goes on stays. Their logs stay in /var/log/pods until the kubelet clears them away.</summary>
+    /// <summary>Removes exited containers and stopped sandboxes. Their logs stay in /var/log/pods until the kubelet deletes them.</summary>
     public async Task ForgetAsync(string podName, CancellationToken cancellationToken)
     {
         var name = $"{podName}-{nodeName}";

@@ -5,12 +5,12 @@ using Cpctl.StaticPods.Agent.Planning;
 
 namespace Cpctl.StaticPods.Agent.Execution;
 
-/// <summary>Says why a revision failed: the component, its container's exit code and last words.</summary>
+/// <summary>Describes why a revision failed: the component, its container's exit code and last log lines.</summary>
 internal sealed class FailureReport(ICri cri, NodePaths paths)
 {
     private const int LogLines = 10;
 
-    /// <summary>Status is read by people in a table and by machines in an object of limited size.</summary>
+    /// <summary>The text is shown in tables and stored in an object of limited size.</summary>
     private const int MaxCharacters = 2048;
 
     public async Task<string> DescribeAsync(ApplyStep.FallBack failure, NodeObservation node, CancellationToken cancellationToken)
@@ -27,8 +27,7 @@ internal sealed class FailureReport(ICri cri, NodePaths paths)
 
     private async Task AppendAsync(StringBuilder text, PodRun? run, CancellationToken cancellationToken)
     {
-        // A kubelet that has just started the container once more has removed the one that ended before; the newer one ends in the same
-        // way.
+        // A kubelet that has just restarted the container may have removed the exited one. The newer one fails in the same way.
         if (
             (await FindAsync(run?.LastExit?.ContainerId, cancellationToken) ?? await FindAsync(run?.ContainerId, cancellationToken))
             is not { } status

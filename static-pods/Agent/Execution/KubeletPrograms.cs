@@ -7,19 +7,19 @@ using Cpctl.StaticPods.Rendering;
 
 namespace Cpctl.StaticPods.Agent.Execution;
 
-/// <summary>Kubelets on this node's disk that come from images. The one before stays, to go back to without a registry.</summary>
+/// <summary>Manages kubelet binaries extracted from images. The previous one is kept, so that falling back needs no registry.</summary>
 internal sealed class KubeletPrograms(NodePaths paths, ICri cri, IImageContent content, TimeProvider time)
 {
-    /// <summary>Where an image may have it. Documentation names them in this order.</summary>
+    /// <summary>The paths at which an image may contain the kubelet, in the documented order.</summary>
     private static readonly string[] Places = ["/usr/local/bin/kubelet", "/usr/bin/kubelet", "/kubelet"];
 
     public bool Has(KubeletProgram program) => File.Exists(paths.At(program.Path));
 
-    /// <summary>What the host started last; null when it does not tell.</summary>
+    /// <summary>The kubelet that the host started last; null if the host has not recorded one.</summary>
     public StartedKubelet? Started() =>
         File.Exists(paths.KubeletStartedFile) ? StartedKubelet.Read(File.ReadAllText(paths.KubeletStartedFile)) : null;
 
-    /// <summary>Takes it out of its image, which is pulled when the node does not have it.</summary>
+    /// <summary>Extracts the kubelet from its image, pulling the image if necessary.</summary>
     /// <exception cref="ImagePullException">The image can't be pulled.</exception>
     /// <exception cref="ImageContentException">The image has no kubelet for this node.</exception>
     public async Task TakeAsync(KubeletProgram program, CancellationToken cancellationToken)
@@ -31,16 +31,16 @@ internal sealed class KubeletPrograms(NodePaths paths, ICri cri, IImageContent c
         await new ImageFiles(content, MachineArchitecture.Host.Name).TakeAsync(image.Id, Places, paths.At(program.Path), cancellationToken);
     }
 
-    /// <summary>The kubelet is about to start from it.</summary>
-    /// <param name="program">Null for the machine's own.</param>
+    /// <summary>Marks the binary as recently used, just before the kubelet starts from it.</summary>
+    /// <param name="program">Null for the kubelet installed on the machine.</param>
     public void Use(KubeletProgram? program)
     {
         if (program is not null && Has(program))
             Directory.SetLastWriteTimeUtc(FolderOf(program), time.GetUtcNow().UtcDateTime);
     }
 
-    /// <summary>Removes all but the present one and the one that was used before it.</summary>
-    /// <param name="present">Null for the machine's own.</param>
+    /// <summary>Removes all binaries except the current and the previous one.</summary>
+    /// <param name="present">Null for the kubelet installed on the machine.</param>
     public void Prune(KubeletProgram? present)
     {
         if (!Directory.Exists(paths.KubeletProgramsDirectory))
@@ -48,7 +48,7 @@ internal sealed class KubeletPrograms(NodePaths paths, ICri cri, IImageContent c
         var others = new DirectoryInfo(paths.KubeletProgramsDirectory)
             .GetDirectories()
             .Where(folder => present is null || folder.FullName != FolderOf(present))
-            // One whose image had no kubelet is empty.
+            // The folder is empty if its image contained no kubelet.
             .OrderByDescending(folder => File.Exists(Path.Combine(folder.FullName, "kubelet")))
             .ThenByDescending(folder => folder.LastWriteTimeUtc);
         foreach (var folder in others.Skip(1))

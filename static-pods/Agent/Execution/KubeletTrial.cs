@@ -5,30 +5,29 @@ using Cpctl.StaticPods.Agent.Planning;
 namespace Cpctl.StaticPods.Agent.Execution;
 
 /// <summary>
-/// The kubelet's files on trial. With files that let it start no pod, an agent that ends (a reboot, a crash) is not started again and
-/// cannot go back. So the files before them are kept beside, and the host puts them back (<c>kubelet-guard</c>): at a boot before the
-/// proof, for the mark is in /run, and when the proof is overdue.
+/// Guards a change of the kubelet's files. If the new files keep the kubelet from starting pods, an agent that exits is not restarted and
+/// can't fall back. So the previous files are saved, and the host's <c>kubelet-guard</c> restores them if the proof is overdue or the
+/// machine reboots first (the trial's marker is in /run).
 /// </summary>
-/// <param name="paths">The node.</param>
-/// <param name="uptime">Of the machine: a deadline that no change of its clock moves.</param>
+/// <param name="uptime">The machine's uptime, so that a clock change does not move the deadline.</param>
 internal sealed class KubeletTrial(NodePaths paths, Func<TimeSpan> uptime)
 {
-    /// <summary>An agent that lives gives the revision up first.</summary>
+    /// <summary>Added to the host's deadline, so that a running agent falls back first.</summary>
     private static readonly TimeSpan Slack = TimeSpan.FromMinutes(2);
 
-    /// <summary>As the host's guard reads it.</summary>
-    /// <exception cref="IOException">The kernel does not tell.</exception>
+    /// <summary>Reads the uptime from the same source as the host's guard.</summary>
+    /// <exception cref="IOException">/proc/uptime can't be read.</exception>
     public static TimeSpan HostUptime() =>
         TimeSpan.FromSeconds(double.Parse(File.ReadAllText("/proc/uptime").Split(' ')[0], CultureInfo.InvariantCulture));
 
-    /// <summary>There is something that the host could put back, or has.</summary>
+    /// <summary>Whether a trial has left saved files or markers, including the marker that the host has restored the files.</summary>
     public bool IsOpen =>
         Directory.Exists(paths.KubeletProvedDirectory) || File.Exists(paths.KubeletTrialFile) || File.Exists(paths.KubeletPutBackFile);
 
-    /// <summary>The files on disk are not proved, whichever revision wrote them.</summary>
+    /// <summary>Whether the kubelet's files on disk are unproved, whichever revision wrote them.</summary>
     public bool HoldsUnprovedFiles => Directory.Exists(paths.KubeletProvedDirectory);
 
-    /// <summary>The revision whose files the host took back, because nobody had proved them in time; null when it took none back.</summary>
+    /// <summary>The revision whose files the host reverted because they were not proved in time; null if it reverted none.</summary>
     public long? PutBackFor =>
         File.Exists(paths.KubeletPutBackFile)
         && File.ReadAllText(paths.KubeletPutBackFile).Split(' ', StringSplitOptions.TrimEntries) is [_, var text]
@@ -36,7 +35,9 @@ internal sealed class KubeletTrial(NodePaths paths, Func<TimeSpan> uptime)
             ? number
             : null;
 
-    /// <summary>Before the files are written. Files that were proved and put aside before stay: those on disk now are not.</summary>
+    /// <summary>
+    /// Starts a trial; call it before writing the new files. An existing saved copy is kept, because the files on disk are then unproved.
+    /// </summary>
     public void Begin(TargetRevision target, TimeSpan verifyTimeout)
     {
         NodeDirectory.Ensure(paths.RunDirectory);
@@ -62,8 +63,8 @@ internal sealed class KubeletTrial(NodePaths paths, Func<TimeSpan> uptime)
     }
 
     /// <summary>
-    /// The files on disk are proved, or those from before are there again. The mark goes last: without it and with the copies, the next
-    /// start of the kubelet puts them back.
+    /// Ends the trial after the files were proved or reverted. The marker is deleted last: with saved copies and no marker, the next start
+    /// of the kubelet would restore the copies.
     /// </summary>
     public void End()
     {

@@ -8,19 +8,18 @@ using Cpctl.StaticPods.Rendering.Components;
 namespace Cpctl.StaticPods.Agent.Execution;
 
 /// <summary>
-/// Puts this program, its loader and its libraries on the host: for the machine service, and for etcd-launch, which must run in etcd's
-/// container, whose image has no libc. The libraries are all that this process has loaded: the loader would take a missing one from the
-/// host, and that one may need another libc.
+/// Copies this program, its loader and its libraries to the host, for the machine service and for etcd-launch, which runs in etcd's image
+/// without a libc. Every loaded library is copied: the loader would take a missing one from the host, where it may need a different libc.
 /// </summary>
 internal sealed partial class LaunchPrograms(NodePaths paths)
 {
-    /// <summary>As ld-linux-x86-64.so.2 and ld-linux-aarch64.so.1.</summary>
+    /// <summary>Matches ld-linux-x86-64.so.2 and ld-linux-aarch64.so.1.</summary>
     private const string LoaderPrefix = "ld-linux";
 
     private readonly Dictionary<(string Source, string Target), FileStamps> _published = [];
 
     /// <summary>
-    /// Name below bin/ and source of each file; empty unless this process is a program of its own (in tests it is the runtime's).
+    /// Maps each file's name under bin/ to its source. Empty unless this process is cpctl itself, rather than a test host.
     /// </summary>
     public static IReadOnlyDictionary<string, string> OfThisProcess()
     {
@@ -36,7 +35,7 @@ internal sealed partial class LaunchPrograms(NodePaths paths)
     /// <param name="maps">The process's memory map, which names every library it has loaded, and its loader.</param>
     internal static IReadOnlyDictionary<string, string> Of(string program, IEnumerable<string> maps)
     {
-        // Libraries first and the program last: whoever starts it meanwhile finds libraries at least as new.
+        // Libraries first and the program last, so that a concurrent start never finds libraries older than the program.
         var files = new Dictionary<string, string>(StringComparer.Ordinal);
         foreach (var path in maps.Select(PathOf).OfType<string>())
         {
@@ -52,8 +51,8 @@ internal sealed partial class LaunchPrograms(NodePaths paths)
     }
 
     /// <summary>
-    /// Replaces each file that differs, by rename: a running launcher keeps the file it was started from. Files that nobody has touched
-    /// since the last call are not read again, which would take each node half a second in every rollout.
+    /// Replaces each changed file by rename, so a running launcher keeps its own. Files untouched since the last call are not read again,
+    /// which would cost each node half a second per rollout.
     /// </summary>
     public void Publish(IReadOnlyDictionary<string, string> files)
     {

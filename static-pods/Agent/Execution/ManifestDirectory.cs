@@ -4,19 +4,19 @@ using Cpctl.StaticPods.Rendering.Components;
 
 namespace Cpctl.StaticPods.Agent.Execution;
 
-/// <summary>The kubelet's directory of static pods. A manifest appears and disappears whole.</summary>
+/// <summary>The kubelet's directory of static pods. Manifests are written and removed atomically.</summary>
 internal sealed class ManifestDirectory(NodePaths paths, TimeProvider time)
 {
-    /// <summary>No manifest is longer; nobody reads a gigabyte that somebody put there.</summary>
+    /// <summary>Larger than any manifest; limits how much of a foreign file is read.</summary>
     private const int MostOfAFile = 256 * 1024;
 
-    /// <summary>Ours only: others may put static pods of their own there.</summary>
+    /// <summary>Reads cpctl's manifests and ignores other static pods.</summary>
     public IReadOnlyList<ManifestFile> Read()
     {
         if (!Directory.Exists(paths.ManifestsDirectory))
             return [];
 
-        // A leading dot marks what is being written; the kubelet ignores it too.
+        // Files with a leading dot are still being written; the kubelet ignores them too.
         return
         [
             .. Directory
@@ -30,7 +30,7 @@ internal sealed class ManifestDirectory(NodePaths paths, TimeProvider time)
         ];
     }
 
-    /// <summary>Files that the kubelet runs and that should not be there, by name.</summary>
+    /// <summary>Files that the kubelet runs but that should not be there, sorted by name.</summary>
     public IReadOnlyList<StrayManifest> Strays() =>
         !Directory.Exists(paths.ManifestsDirectory)
             ? []
@@ -44,7 +44,7 @@ internal sealed class ManifestDirectory(NodePaths paths, TimeProvider time)
                     .OfType<StrayManifest>(),
             ];
 
-    /// <summary>Takes a copy out of the kubelet's observation.</summary>
+    /// <summary>Moves a stray manifest to the archive, where the kubelet does not see it.</summary>
     public void Archive(StrayManifest stray) => new Archive(paths, time).Move(Path.Combine(paths.ManifestsDirectory, stray.FileName));
 
     public void Write(TargetPod pod) => AtomicFile.Write(paths.Manifest(pod.PodName), pod.Manifest, FileModes.Secret);
@@ -59,7 +59,7 @@ internal sealed class ManifestDirectory(NodePaths paths, TimeProvider time)
         }
         catch (IOException)
         {
-            // Its owner was faster.
+            // The file's owner removed it in the meantime.
             return "";
         }
     }

@@ -6,9 +6,7 @@ using Cpctl.StaticPods.Revisions;
 
 namespace Cpctl.StaticPods.Agent.Execution;
 
-/// <summary>
-/// What this node's agent acts by, on disk, for it holds while there is no API: settings, and the keys that the revision was made for.
-/// </summary>
+/// <summary>Stores a revision's settings and key generation on disk, so that the agent has them without an API.</summary>
 internal static class SettingsFile
 {
     public static void Write(TargetRevision target, NodePaths paths)
@@ -17,26 +15,26 @@ internal static class SettingsFile
         foreach (var file in files)
             AtomicFile.Write(paths.At(file.Path), file.Text, FileModes.Secret);
 
-        // A node that falls back to a revision from before any rotation.
+        // Remove the file when the node falls back to a revision from before the first rotation.
         var keys = paths.At(RevisionKeys.FilePath);
         if (File.Exists(keys) && !files.Any(file => file.Component == ComponentNames.Keys))
             File.Delete(keys);
 
-        // Backups, and commands that work without an API, take the endpoint from there.
+        // Backups and commands that work without an API read the endpoint from node.json.
         if (NodeIdentity.TryLoad(paths) is { } node && TryRead(paths)?.ControlPlaneEndpoint is { } endpoint && endpoint != node.Endpoint)
             (node with { Endpoint = endpoint }).Save(paths);
     }
 
-    /// <summary>Null before there are any.</summary>
-    /// <exception cref="InvalidDataException">The file holds something else.</exception>
+    /// <summary>Reads the settings; null if none have been written yet.</summary>
+    /// <exception cref="InvalidDataException">The file is malformed.</exception>
     public static ControlPlaneSpec? TryRead(NodePaths paths)
     {
         var path = paths.At(NodeSettings.FilePath);
         return File.Exists(path) ? NodeSettings.Read(File.ReadAllText(path)) : null;
     }
 
-    /// <summary>Of the KMS plugins whose sockets the API server sees that the node was prepared for last.</summary>
-    /// <exception cref="InvalidDataException">The file holds something else.</exception>
+    /// <summary>The KMS plugin endpoints of the revision that the node was last prepared for.</summary>
+    /// <exception cref="InvalidDataException">The file is malformed.</exception>
     public static IReadOnlyList<string> KmsEndpoints(NodePaths paths)
     {
         var path = paths.At(RevisionKeys.FilePath);

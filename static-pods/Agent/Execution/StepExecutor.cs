@@ -9,13 +9,13 @@ using Cpctl.StaticPods.Rendering.Components;
 
 namespace Cpctl.StaticPods.Agent.Execution;
 
-/// <summary>Does one step, and records it. Every step can be repeated after any interruption.</summary>
+/// <summary>Executes one step and records it in the journal. Every step can be repeated after any interruption.</summary>
 internal sealed class StepExecutor(NodeParts parts, StagedRevisions revisions, ExitedContainers exited, FailureReport failures)
 {
     /// <summary>The phase of all steps in the journal.</summary>
     public const string Phase = "apply";
 
-    /// <summary>An API server drains first; the others need a second.</summary>
+    /// <summary>Long enough for an API server to drain; other components stop within a second.</summary>
     private static readonly TimeSpan RestartGrace = TimeSpan.FromMinutes(1);
 
     public async Task<StepOutcome> ExecuteAsync(ApplyStep step, NodeObservation node, CancellationToken cancellationToken)
@@ -30,7 +30,7 @@ internal sealed class StepExecutor(NodeParts parts, StagedRevisions revisions, E
         return step is ApplyStep.HandOver ? StepOutcome.HandedOver : StepOutcome.Done;
     }
 
-    /// <summary>A kubelet makes its Node only when it starts; pods go on running meanwhile.</summary>
+    /// <summary>Restarts the kubelet, which registers its Node only at startup. Pods keep running.</summary>
     public void RegisterNode(string request)
     {
         parts.Journal.Append("register", "restart the kubelet, so that it makes its Node again", JournalState.Started, request);
@@ -134,7 +134,7 @@ internal sealed class StepExecutor(NodeParts parts, StagedRevisions revisions, E
         }
     }
 
-    /// <summary>The kubelet is taken out of its image at once.</summary>
+    /// <summary>Pulls an image. For the kubelet's image, also extracts the binary.</summary>
     private async Task PullAsync(string image, KubeletProgram? kubelet, CancellationToken cancellationToken)
     {
         try
@@ -159,8 +159,7 @@ internal sealed class StepExecutor(NodeParts parts, StagedRevisions revisions, E
 
     private async Task RestartAsync(ApplyStep.Restart restart, CancellationToken cancellationToken)
     {
-        // Recorded first: after the agent's own restart there would be nobody to record it, and a restart that was lost is asked for again
-        // by a person.
+        // Record it first: an agent that restarts itself can't record it afterwards, and a user can request a lost restart again.
         parts.Memory.Update(state => state with { Restart = state.Restart?.Without(restart.Component) });
         if (restart.ContainerId is not { } container)
             return;
@@ -171,12 +170,12 @@ internal sealed class StepExecutor(NodeParts parts, StagedRevisions revisions, E
             await parts.Cri.StopContainerAsync(container, RestartGrace, cancellationToken);
     }
 
-    /// <summary>Configuration first: the kubelet acts on the manifest as soon as it is there.</summary>
+    /// <summary>Writes the configuration first, because the kubelet acts on the manifest as soon as it appears.</summary>
     private void Start(TargetPod pod, TargetRevision target)
     {
         foreach (var file in target.FilesOf(pod.Component))
         {
-            // It may hold secrets: of admission plugins, of webhooks.
+            // The file may contain secrets of admission plugins or webhooks.
             AtomicFile.Write(parts.Paths.At(file.Path), file.Text, FileModes.Secret);
             FileOwner.Give(parts.Paths.At(file.Path), pod.User);
         }
@@ -186,7 +185,7 @@ internal sealed class StepExecutor(NodeParts parts, StagedRevisions revisions, E
 
     private void WriteKubeletFiles(TargetRevision target)
     {
-        // First: a kubelet that never comes back from this must be held against the revision, also by an agent that was killed here.
+        // Record it first, so that a kubelet that never recovers fails the revision even if the agent is killed here.
         parts.Memory.Update(state => state with { KubeletRewrittenFor = target.Number, KubeletProvedFor = null });
         parts.Manifests.Remove(KubeletProofManifest.PodName);
         parts.KubeletPrograms.Use(target.KubeletProgram);

@@ -3,13 +3,13 @@ namespace Cpctl.StaticPods.Agent.Execution;
 /// <summary>What the loop does after a step.</summary>
 internal enum StepOutcome
 {
-    /// <summary>Something changed: look again at once.</summary>
+    /// <summary>Something changed: observe again at once.</summary>
     Done,
 
-    /// <summary>Nothing could be done: look again soon.</summary>
+    /// <summary>The node is waiting for something: observe again soon.</summary>
     Waiting,
 
-    /// <summary>Nothing is to be done: look again later.</summary>
+    /// <summary>There is nothing to do: observe again later.</summary>
     Idle,
 
     /// <summary>Another agent takes over.</summary>

@@ -3,8 +3,8 @@ using Cpctl.StaticPods.Agent.Planning;
 namespace Cpctl.StaticPods.Agent.Execution;
 
 /// <summary>
-/// Counts how long each thing has been waited for, for one target. Only time during which it was the thing waited for counts:
-/// the operator taking ten minutes to admit a member is no fault of a component.
+/// Measures how long each condition has been awaited for one target revision. Only the condition currently awaited accrues time, so that
+/// ten minutes in which the operator admits a member do not count against a component.
 /// </summary>
 internal sealed class WaitClock(TimeProvider time)
 {
@@ -15,7 +15,7 @@ internal sealed class WaitClock(TimeProvider time)
 
     public IReadOnlyDictionary<string, TimeSpan> Waited => _waited;
 
-    /// <summary>Adds the time since the last call to what was waited for then.</summary>
+    /// <summary>Adds the time since the last call to the condition that was being awaited.</summary>
     public void Advance(long target)
     {
         var now = time.GetTimestamp();
@@ -32,12 +32,12 @@ internal sealed class WaitClock(TimeProvider time)
         _since = now;
     }
 
-    /// <summary>Says what is waited for from now on; null for nothing.</summary>
+    /// <summary>Sets the condition that is awaited from now on; null for none.</summary>
     public void WaitFor(string? key)
     {
         _current = key;
 
-        // Healthy for a while means without a break.
+        // The node must be healthy without interruption, so any other wait resets this timer.
         if (key != Waits.Settled)
             _waited.Remove(Waits.Settled);
     }

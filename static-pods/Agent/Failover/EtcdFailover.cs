@@ -5,7 +5,7 @@ using Microsoft.Extensions.Logging;
 
 namespace Cpctl.StaticPods.Agent.Failover;
 
-/// <summary>An nftables rule on the loopback address, and a relay in this process behind it.</summary>
+/// <summary>Implements the failover with an nftables rule that redirects loopback traffic to a relay in this process.</summary>
 internal sealed class EtcdFailover : IEtcdFailover, IDisposable
 {
     private readonly NodePaths _paths;
@@ -29,7 +29,7 @@ internal sealed class EtcdFailover : IEtcdFailover, IDisposable
         if (_open is not null)
             return EtcdFailoverState.Open;
 
-        // While there is a temporary etcd, bootstrap may lead to it again: after a reboot.
+        // Do not cache while a temporary etcd exists: bootstrap may redirect to it again after a reboot.
         var hasTemporary = File.Exists(_paths.BootstrapEtcdEndpointFile);
         if (_found is { } found && !hasTemporary)
             return found;
@@ -66,7 +66,7 @@ internal sealed class EtcdFailover : IEtcdFailover, IDisposable
         var state = await StateAsync(cancellationToken);
         StopRenewing();
 
-        // A renewal that is under way would put the rule back.
+        // A renewal in progress would recreate the rule.
         await _renewal;
         if (state == EtcdFailoverState.Temporary)
             await _nft.ApplyAsync(EtcdFailoverScript.CloseTemporary, cancellationToken);
@@ -80,7 +80,7 @@ internal sealed class EtcdFailover : IEtcdFailover, IDisposable
         }
     }
 
-    /// <summary>What is still borrowed breaks; the rule itself is taken away by the next agent or, without one, by the kernel.</summary>
+    /// <summary>Breaks the connections that are still relayed. The next agent removes the rule, or the kernel lets it expire.</summary>
     public void Dispose()
     {
         StopRenewing();
@@ -102,11 +102,11 @@ internal sealed class EtcdFailover : IEtcdFailover, IDisposable
         }
         catch (OperationCanceledException)
         {
-            // Closed.
+            // The failover was closed.
         }
         catch (SlotException e)
         {
-            // The API server goes back to its own etcd a little early; nothing is stuck.
+            // The rule expires, and the API server returns to its own etcd a little early.
             AgentLog.FailoverNotRenewed(_logger, e.Message);
         }
     }

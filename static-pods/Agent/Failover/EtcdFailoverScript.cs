@@ -2,14 +2,12 @@ using Cpctl.Api.Contract.Configuration;
 
 namespace Cpctl.StaticPods.Agent.Failover;
 
-/// <summary>The text nft is given for the failover.</summary>
+/// <summary>The nft scripts for the etcd failover.</summary>
 internal static class EtcdFailoverScript
 {
     internal const string Table = "cpctl-etcd";
 
-    /// <summary>
-    /// The kernel forgets the failover by itself when nobody renews it: an agent that dies must not keep an API server from its etcd.
-    /// </summary>
+    /// <summary>The redirect expires unless it is renewed, so that a dead agent can't cut the API server off from its etcd.</summary>
     internal static readonly TimeSpan Lifetime = TimeSpan.FromSeconds(10);
 
     private const string Reset = "reject with tcp reset";
@@ -17,8 +15,8 @@ internal static class EtcdFailoverScript
     private static string ToTemporary => $"redirect to :{ComponentPorts.TemporaryEtcdClients}";
 
     /// <summary>
-    /// Replaces the whole table in one transaction. Only what is sent to the loopback address is led away: that is how the API server asks
-    /// for its etcd. Agents, operators and other members use the node's address and always reach the member itself.
+    /// Replaces the whole table in one transaction. Only traffic to the loopback address, which the API server uses, is redirected. Agents,
+    /// operators and other members use the node's address and always reach the member itself.
     /// </summary>
     /// <param name="port">Where the relay listens on the loopback address.</param>
     internal static string Open(int port) =>
@@ -40,8 +38,8 @@ internal static class EtcdFailoverScript
             """;
 
     /// <summary>
-    /// Until this node's own member has a vote: from before the API server starts until the agent closes it. It does not expire, for there
-    /// may be no agent yet.
+    /// Redirects the API server to the temporary etcd until this node's member is a voter. The rule does not expire, because there may be
+    /// no agent yet to renew it.
     /// </summary>
     internal static string OpenTemporary =>
         $$"""
@@ -57,8 +55,8 @@ internal static class EtcdFailoverScript
             """;
 
     /// <summary>
-    /// Leads new connections home and ends the established ones with the next packet: the temporary member leaves the cluster now, and
-    /// would keep their requests waiting. Everybody else reaches it at the node's address.
+    /// Ends the redirect, and resets established connections on their next packet: the temporary member is leaving and would let their
+    /// requests hang. Other clients use the node's address and are not affected.
     /// </summary>
     internal static string CloseTemporary =>
         $$"""
@@ -73,9 +71,9 @@ internal static class EtcdFailoverScript
 
             """;
 
-    /// <summary>What an agent that has no failover open itself finds.</summary>
+    /// <summary>Derives the state from the table, for an agent that has not opened a failover itself.</summary>
     /// <param name="listing">The table as nft prints it; null when there is none.</param>
-    /// <param name="hasTemporary">The temporary etcd is still there, and connections to it are still to be ended.</param>
+    /// <param name="hasTemporary">The temporary etcd still exists, so connections to it must still be reset.</param>
     internal static EtcdFailoverState Read(string? listing, bool hasTemporary) =>
         listing is null ? EtcdFailoverState.Closed
         : listing.Contains(ToTemporary, StringComparison.Ordinal) ? EtcdFailoverState.Temporary

@@ -1,17 +1,17 @@
 namespace Cpctl.StaticPods.Agent.Failover;
 
-/// <summary>Where this node's API server finds etcd when it connects anew.</summary>
+/// <summary>Where new etcd connections of this node's API server go.</summary>
 internal enum EtcdFailoverState
 {
-    /// <summary>At its own node's member, as always but for a few seconds.</summary>
+    /// <summary>To the node's own member; the normal state.</summary>
     Closed,
 
-    /// <summary>At another node's.</summary>
+    /// <summary>To another node's member.</summary>
     Open,
 
-    /// <summary>At the temporary etcd of a first install: this node's member has no vote yet.</summary>
+    /// <summary>To the temporary etcd of a first install, because this node's member is not a voter yet.</summary>
     Temporary,
 
-    /// <summary>Nowhere: an agent that is no more has left its rule behind. The kernel drops it within seconds.</summary>
+    /// <summary>Nowhere: an agent that has exited left its rule behind. The rule expires within seconds.</summary>
     Left,
 }

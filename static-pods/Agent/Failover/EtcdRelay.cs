@@ -5,12 +5,11 @@ using System.Security.Authentication;
 
 namespace Cpctl.StaticPods.Agent.Failover;
 
-/// <summary>Takes the API server's connections to etcd, and passes them on to another node's member.</summary>
+/// <summary>Relays the API server's etcd connections to another node's member.</summary>
 internal sealed class EtcdRelay : IDisposable
 {
     /// <summary>
-    /// What is under way when a connection is said farewell has so long to end; watches, which never do, begin anew at the node's own
-    /// member.
+    /// How long requests may continue after GOAWAY. Watches never finish; they are cut and resume at the node's own member.
     /// </summary>
     internal static readonly TimeSpan Drain = TimeSpan.FromSeconds(5);
 
@@ -36,7 +35,7 @@ internal sealed class EtcdRelay : IDisposable
     public int Connections => _connections.Count;
 
     /// <summary>Listens on a free port of the loopback address.</summary>
-    /// <exception cref="SocketException">There is none.</exception>
+    /// <exception cref="SocketException">No port is free.</exception>
     public static EtcdRelay Start(IReadOnlyList<Uri> backends, RelayTls tls, TimeProvider time)
     {
         var listener = new Socket(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);
@@ -45,7 +44,7 @@ internal sealed class EtcdRelay : IDisposable
         return new EtcdRelay(listener, backends, tls, time);
     }
 
-    /// <summary>Takes no new connections, asks everybody to go elsewhere, and ends when they have had their time.</summary>
+    /// <summary>Stops accepting, sends GOAWAY on every connection, and closes them after the drain period.</summary>
     public async Task ComeHomeAsync()
     {
         _isReturning = true;
@@ -57,7 +56,7 @@ internal sealed class EtcdRelay : IDisposable
         }
         catch (OperationCanceledException)
         {
-            // Ended before its time.
+            // The relay was disposed early.
         }
 
         Dispose();
@@ -85,13 +84,13 @@ internal sealed class EtcdRelay : IDisposable
         }
         catch (Exception e) when (IsRefusal(e))
         {
-            // No more are taken.
+            // The listener was closed.
         }
     }
 
     private async Task ServeAsync(Socket client)
     {
-        // When nobody stands in, the client sees a closed connection and tries again.
+        // If no member can be reached, the client sees a closed connection and retries.
         using var ends = client;
         if (await ConnectAsync() is not { } etcd)
             return;

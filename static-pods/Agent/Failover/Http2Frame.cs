@@ -2,8 +2,8 @@ using System.Buffers.Binary;
 
 namespace Cpctl.StaticPods.Agent.Failover;
 
-/// <summary>The header of an HTTP/2 frame, RFC 9113 section 4.1, as far as a relay has to know it.</summary>
-/// <param name="PayloadBytes">What follows the header.</param>
+/// <summary>The parts of an HTTP/2 frame header (RFC 9113 section 4.1) that the relay needs.</summary>
+/// <param name="PayloadBytes">The length of the payload after the header.</param>
 /// <param name="EndsHeaders">False when the next frame continues a block of headers.</param>
 internal readonly record struct Http2Frame(int PayloadBytes, bool EndsHeaders)
 {
@@ -14,7 +14,7 @@ internal readonly record struct Http2Frame(int PayloadBytes, bool EndsHeaders)
     private const byte Continuation = 9;
     private const byte EndHeaders = 4;
 
-    /// <summary>No error, and no stream of the client's is excluded: whatever it still begins here is served.</summary>
+    /// <summary>A GOAWAY frame with no error and the highest stream id, so that streams the client still opens are served.</summary>
     public static ReadOnlyMemory<byte> GoAway { get; } = new byte[] { 0, 0, 8, 7, 0, 0, 0, 0, 0, 0x7f, 0xff, 0xff, 0xff, 0, 0, 0, 0 };
 
     public static Http2Frame Read(ReadOnlySpan<byte> header) =>

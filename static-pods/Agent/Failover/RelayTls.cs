@@ -5,19 +5,19 @@ using Cpctl.Etcd.Client;
 namespace Cpctl.StaticPods.Agent.Failover;
 
 /// <summary>
-/// The relay is a member to the API server, and a client to the member that stands in: both sides are as well checked as without it.
+/// Mutual TLS on both sides of the relay: it acts as the member towards the API server, and as a client towards the other member. Both
+/// sides are verified as strictly as without the relay.
 /// </summary>
-/// <param name="member">What this node's member shows.</param>
-/// <param name="client">What this node's agent shows.</param>
+/// <param name="member">The credentials of this node's member.</param>
+/// <param name="client">The credentials of this node's agent.</param>
 internal sealed class RelayTls(EtcdCredentials member, EtcdCredentials client) : IDisposable
 {
-    // Made once: an API server comes with a connection for each kind of resource, some eighty at the same moment, and their chains are
-    // always the same.
+    // Built once: an API server opens about eighty connections at the same time, one per resource, all with the same chain.
     private readonly SslServerAuthenticationOptions _asMember = AsMember(member);
     private readonly SslClientAuthenticationOptions _asClient = client.ToClientOptions();
 
-    /// <exception cref="IOException">The other side went away, or has no certificate of ours.</exception>
-    /// <exception cref="System.Security.Authentication.AuthenticationException">Its certificate is not good.</exception>
+    /// <exception cref="IOException">The client disconnected, or has no certificate of this cluster.</exception>
+    /// <exception cref="System.Security.Authentication.AuthenticationException">The client's certificate is invalid.</exception>
     public async Task<Stream> AcceptAsync(Socket socket, CancellationToken cancellationToken)
     {
         var stream = new SslStream(new NetworkStream(socket, ownsSocket: true));

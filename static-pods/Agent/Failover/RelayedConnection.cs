@@ -1,8 +1,8 @@
 namespace Cpctl.StaticPods.Agent.Failover;
 
 /// <summary>
-/// One connection on the failover: what either side sends goes to the other, and when one ends both do. Frames of HTTP/2 are told apart
-/// only to find where a GOAWAY may be put between two of them.
+/// Relays one connection in both directions until either side ends. HTTP/2 frames are parsed only to find a boundary at which a GOAWAY can
+/// be inserted.
 /// </summary>
 internal sealed class RelayedConnection(Stream client, Stream etcd) : IDisposable
 {
@@ -12,7 +12,7 @@ internal sealed class RelayedConnection(Stream client, Stream etcd) : IDisposabl
     private readonly TaskCompletionSource _greeted = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private int _sentGoAways;
 
-    /// <summary>Returns when the connection has ended, however that was.</summary>
+    /// <summary>Returns when the connection has ended for any reason.</summary>
     public async Task RunAsync(CancellationToken cancellationToken)
     {
         var there = EndingAsync(client.CopyToAsync(etcd, BufferBytes, cancellationToken));
@@ -24,8 +24,8 @@ internal sealed class RelayedConnection(Stream client, Stream etcd) : IDisposabl
     }
 
     /// <summary>
-    /// Tells the client to make its next requests on another connection, as etcd itself does before it stops (GOAWAY, RFC 9113 section
-    /// 6.8). What is under way goes on here. Once: a connection that is accepted while the relay begins to return is told from two sides.
+    /// Sends GOAWAY (RFC 9113 section 6.8), as etcd does before it stops: requests in flight continue, and new ones use another connection.
+    /// Sends it only once, although two callers race for a connection accepted while the relay closes.
     /// </summary>
     public async Task SendGoAwayAsync(CancellationToken cancellationToken)
     {
@@ -46,7 +46,7 @@ internal sealed class RelayedConnection(Stream client, Stream etcd) : IDisposabl
         }
         catch (Exception e) when (IsEnd(e))
         {
-            // It has ended by itself.
+            // The connection has already ended.
         }
     }
 
@@ -67,7 +67,7 @@ internal sealed class RelayedConnection(Stream client, Stream etcd) : IDisposabl
         }
         catch (Exception e) when (IsEnd(e))
         {
-            // It has ended.
+            // The connection has ended.
         }
     }
 
@@ -94,7 +94,7 @@ internal sealed class RelayedConnection(Stream client, Stream etcd) : IDisposabl
         }
     }
 
-    /// <summary>The frame whose header is in the buffer.</summary>
+    /// <summary>Forwards the frame whose header is in the buffer.</summary>
     private async Task<Http2Frame> PassFrameAsync(byte[] buffer, CancellationToken cancellationToken)
     {
         var frame = Http2Frame.Read(buffer);

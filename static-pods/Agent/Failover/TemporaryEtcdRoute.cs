@@ -5,8 +5,8 @@ using Cpctl.StaticPods.Agent.Slots;
 namespace Cpctl.StaticPods.Agent.Failover;
 
 /// <summary>
-/// Leads the first node's API server to the temporary etcd: it asks for its node's own member, which has no vote yet. The agent ends this
-/// when it has.
+/// Redirects the first node's API server to the temporary etcd, because the node's own member is not a voter yet. The agent removes the
+/// redirect after the promotion.
 /// </summary>
 public sealed class TemporaryEtcdRoute(ICri cri, string nodeName, TimeProvider time)
 {
@@ -14,10 +14,9 @@ public sealed class TemporaryEtcdRoute(ICri cri, string nodeName, TimeProvider t
     private readonly ExitedContainers _exited = new(cri, nodeName);
 
     /// <param name="apiServer">
-    /// Its pod. After a reboot, which forgets the redirect, it has ended again and again, and the kubelet would let it wait for up to five
-    /// minutes: its ended containers are removed.
+    /// The API server's pod. A reboot drops the redirect and the pod crash-loops, so its exited containers are removed to end the kubelet's
+    /// back-off of up to five minutes.
     /// </param>
-    /// <param name="cancellationToken">Ends it.</param>
     /// <exception cref="SlotException">nft could not be run or refused.</exception>
     /// <exception cref="CriException">The container runtime does not answer.</exception>
     public async Task OpenAsync(string apiServer, CancellationToken cancellationToken)

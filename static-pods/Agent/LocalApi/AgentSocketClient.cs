@@ -6,7 +6,7 @@ using Cpctl.Api.Node;
 
 namespace Cpctl.StaticPods.Agent.LocalApi;
 
-/// <summary>Asks this node's agent, over its root-only socket: it answers whether the API is up or not.</summary>
+/// <summary>A client of the local agent's root-only socket, which works even when the API is down.</summary>
 public sealed class AgentSocketClient : IDisposable
 {
     private static readonly TimeSpan Limit = TimeSpan.FromSeconds(10);
@@ -34,17 +34,21 @@ public sealed class AgentSocketClient : IDisposable
     }
 
     /// <summary>
-    /// Asks the agent to take this node's member out of etcd. The agent goes on asking the operator until that is done;
-    /// <see cref="NodeReport.Node"/>'s <c>status.phase</c> is "Left" then.
+    /// Requests the removal of this node's member from etcd. The agent keeps requesting it from the operator; when it is done,
+    /// <see cref="NodeReport.Node"/>'s <c>status.phase</c> is "Left".
     /// </summary>
     /// <exception cref="CpctlException">As <see cref="StatusAsync"/>.</exception>
     public Task LeaveAsync(CancellationToken cancellationToken) => SendAsync(HttpMethod.Post, "/leave", cancellationToken);
 
-    /// <summary>Asks the agent to have this node go back to the revision before the one it has committed.</summary>
-    /// <exception cref="CpctlException">As <see cref="StatusAsync"/>; exit code 1 also when it may not, with the reason.</exception>
+    /// <summary>Requests that this node return to the revision before its committed one.</summary>
+    /// <exception cref="CpctlException">
+    /// As <see cref="StatusAsync"/>; also exit code 1, with the reason, when the agent refuses.
+    /// </exception>
     public Task UndoAsync(CancellationToken cancellationToken) => SendAsync(HttpMethod.Post, "/undo", cancellationToken);
 
-    /// <summary>Has the agent hand the node's work to other nodes, and waits for that. Only after the kubelet has stopped.</summary>
+    /// <summary>
+    /// Requests that the agent hand the node's work over to other nodes, and waits for it. Call it only after the kubelet has stopped.
+    /// </summary>
     /// <exception cref="CpctlException">As <see cref="StatusAsync"/>; exit code 1 also when it takes too long.</exception>
     public Task ShutDownAsync(TimeProvider time, CancellationToken cancellationToken) =>
         new Polling(time).UntilAsync(
@@ -58,7 +62,7 @@ public sealed class AgentSocketClient : IDisposable
 
     public void Dispose() => _http.Dispose();
 
-    /// <summary>An agent that is slow or has just started is asked again. One that is gone ends the wait: no kubelet restarts it.</summary>
+    /// <summary>Retries if the agent is slow or has just started. Fails if the agent is gone, because no kubelet will restart it.</summary>
     private async Task<string?> RequestShutdownAsync(CancellationToken cancellationToken)
     {
         try

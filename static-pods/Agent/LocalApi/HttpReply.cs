@@ -2,9 +2,6 @@ using System.Text;
 
 namespace Cpctl.StaticPods.Agent.LocalApi;
 
-/// <param name="Status">HTTP status code.</param>
-/// <param name="ContentType">Media type of the body.</param>
-/// <param name="Body">The whole body.</param>
 public sealed record HttpReply(int Status, string ContentType, byte[] Body)
 {
     public static HttpReply Text(int status, string text) => new(status, "text/plain; charset=utf-8", Encoding.UTF8.GetBytes(text + "\n"));
@@ -13,7 +10,7 @@ public sealed record HttpReply(int Status, string ContentType, byte[] Body)
 
     public static HttpReply NotFound { get; } = Text(404, "not found");
 
-    /// <summary>Sends it as the only answer of its connection.</summary>
+    /// <summary>Writes the reply as the only response on its connection.</summary>
     internal async Task WriteAsync(Stream stream, CancellationToken cancellationToken)
     {
         var reason = Status switch

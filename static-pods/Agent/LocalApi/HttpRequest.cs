@@ -3,15 +3,15 @@ using System.Text;
 namespace Cpctl.StaticPods.Agent.LocalApi;
 
 /// <summary>The head of a request; a body is not read.</summary>
-/// <param name="Method">As in GET.</param>
+/// <param name="Method">For example GET.</param>
 /// <param name="Path">Without a query.</param>
-/// <param name="Headers">By name, in any case; of those that come twice, the first.</param>
+/// <param name="Headers">Names are case-insensitive; the first of duplicate headers wins.</param>
 internal sealed record HttpRequest(string Method, string Path, IReadOnlyDictionary<string, string> Headers)
 {
-    /// <summary>A token that names many groups has some 8 KiB.</summary>
+    /// <summary>A token with many groups has about 8 KiB.</summary>
     private const int MaxBytes = 16 * 1024;
 
-    /// <returns>Null for what is no HTTP/1 request, or too long.</returns>
+    /// <returns>Null if the input is not an HTTP/1 request, or is too long.</returns>
     public static async Task<HttpRequest?> ReadAsync(Stream stream, CancellationToken cancellationToken)
     {
         var buffer = new byte[MaxBytes];
@@ -29,12 +29,12 @@ internal sealed record HttpRequest(string Method, string Path, IReadOnlyDictiona
         return null;
     }
 
-    /// <summary>Shows no credentials.</summary>
+    /// <summary>Omits the headers, which may contain credentials.</summary>
     public override string ToString() => $"{Method} {Path}";
 
     private static HttpRequest? Parse(string[] lines)
     {
-        // A component may take a lone line feed for the end of a line, and what follows for another request.
+        // Reject control characters: a component could treat a bare line feed as a line end, which allows request smuggling.
         if (lines.Any(line => line.Any(character => char.IsControl(character) && character != '\t')))
             return null;
 

@@ -11,8 +11,8 @@ using Microsoft.Extensions.Logging;
 namespace Cpctl.StaticPods.Agent.LocalApi;
 
 /// <summary>
-/// The root-only socket (status, leave, undo, shutdown) and, on the node's loopback, health, metrics and the kubelet's preStop hook.
-/// Both belong to the agent that has the node.
+/// Serves the root-only socket (status, leave, undo, shutdown) and a loopback port (health, metrics, the kubelet's preStop hook). Only the
+/// active agent runs it.
 /// </summary>
 internal sealed class LocalApiServer(
     NodePaths paths,
@@ -29,7 +29,7 @@ internal sealed class LocalApiServer(
     /// <summary>The preStop hook is answered after the hand-over, which includes a shutdown delay of up to five minutes.</summary>
     private static readonly TimeSpan AnswerLimit = TimeSpan.FromMinutes(6);
 
-    /// <summary>Serves until cancelled. A predecessor may need a moment to let go of the addresses.</summary>
+    /// <summary>Serves until cancelled. Retries binding, because the previous agent may still hold the addresses.</summary>
     /// <param name="port">On 127.0.0.1.</param>
     public Task RunAsync(int port, CancellationToken cancellationToken) =>
         Task.WhenAll(
@@ -116,7 +116,7 @@ internal sealed class LocalApiServer(
 
     private Socket BindSocket()
     {
-        // Whoever held this socket is gone: the lock of the node is ours.
+        // Any existing socket is stale, because this agent holds the node's lock.
         NodeDirectory.Ensure(paths.RunDirectory);
         File.Delete(paths.AgentSocket);
         var listener = new Socket(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified);

@@ -2,12 +2,12 @@ using Cpctl.StaticPods.Agent.Planning;
 
 namespace Cpctl.StaticPods.Agent.LocalApi;
 
-/// <summary>What the agent saw last, for whoever asks on this node.</summary>
+/// <summary>The agent's latest observation and report, for readers on this node.</summary>
 internal sealed class LocalView(TimeProvider time)
 {
     public const int JournalLines = 20;
 
-    /// <summary>A turn takes seconds at most, and a pause as long; an image being pulled takes minutes.</summary>
+    /// <summary>An iteration or a pause takes seconds, but an image pull can take minutes.</summary>
     private static readonly TimeSpan Stalled = TimeSpan.FromMinutes(15);
 
     private volatile NodeReport? _report;
@@ -15,13 +15,13 @@ internal sealed class LocalView(TimeProvider time)
 
     public NodeReport? Report => _report;
 
-    /// <summary>What the report was made from; null while there is nothing to run.</summary>
+    /// <summary>The observation behind the report; null while there is no revision to run.</summary>
     public NodeObservation? Observation { get; set; }
 
-    /// <summary>Of the report.</summary>
+    /// <summary>The time since the last report.</summary>
     public TimeSpan Age => time.GetElapsedTime(Interlocked.Read(ref _updated));
 
-    /// <summary>The loop turns.</summary>
+    /// <summary>Whether the agent's loop is still iterating.</summary>
     public bool IsAlive => Age < Stalled;
 
     public void Update(NodeReport report)

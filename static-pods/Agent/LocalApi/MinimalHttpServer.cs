@@ -4,8 +4,8 @@ using Microsoft.Extensions.Logging;
 namespace Cpctl.StaticPods.Agent.LocalApi;
 
 /// <summary>
-/// HTTP/1.1 in its smallest form over any stream socket: a request line, headers that are ignored, no body, one answer, closed.
-/// HttpListener knows no unix sockets; docs/decisions/written-by-hand.md compares it with ASP.NET.
+/// A minimal HTTP/1.1 server for any stream socket: it ignores headers and bodies and answers one request per connection. HttpListener does
+/// not support Unix sockets; docs/decisions/written-by-hand.md compares this class with ASP.NET.
 /// </summary>
 public sealed partial class MinimalHttpServer(
     Func<string, string, CancellationToken, Task<HttpReply>> answer,
@@ -13,7 +13,7 @@ public sealed partial class MinimalHttpServer(
     ILogger logger
 )
 {
-    /// <summary>A client that says nothing must not hold a connection.</summary>
+    /// <summary>A silent client must not hold a connection open.</summary>
     private static readonly TimeSpan RequestLimit = TimeSpan.FromSeconds(5);
 
     /// <summary>How long the answer may take once the request is read.</summary>
@@ -21,7 +21,7 @@ public sealed partial class MinimalHttpServer(
 
     /// <summary>Serves <paramref name="listener"/> (bound and listening).</summary>
     /// <exception cref="OperationCanceledException">
-    /// The only way to end: a caller that serves again after a failure must not take an end for one.
+    /// On cancellation. The method never returns normally, so a caller that retries can't mistake cancellation for a failure.
     /// </exception>
     public async Task RunAsync(Socket listener, CancellationToken cancellationToken)
     {
@@ -51,7 +51,7 @@ public sealed partial class MinimalHttpServer(
             }
             catch (Exception e) when (e is SocketException or OperationCanceledException or IOException)
             {
-                // The client went away or said nothing: its own affair.
+                // The client disconnected or timed out.
             }
             catch (Exception e)
             {

@@ -4,22 +4,22 @@ using Cpctl.StaticPods.Agent.Reporting;
 
 namespace Cpctl.StaticPods.Agent.LocalApi;
 
-/// <summary>What an agent tells about its node over the local socket, API or not.</summary>
+/// <summary>The node's state as the agent reports it over the local socket, with or without an API.</summary>
 public sealed record NodeReport
 {
-    /// <summary>When the agent last looked.</summary>
+    /// <summary>When the agent last observed the node.</summary>
     public required DateTimeOffset Time { get; init; }
 
-    /// <summary>The node as the API would show it: the target last heard of, and a status as of now.</summary>
+    /// <summary>The node as the API would show it, with the last known target and the current status.</summary>
     public required ControlPlaneNode Node { get; init; }
 
-    /// <summary>Why the agent has no API at the moment; null when it has.</summary>
+    /// <summary>Why the agent can't reach the API; null when it can.</summary>
     public string? ApiProblem { get; init; }
 
     /// <summary>What the agent waits for; null when it waits for nothing.</summary>
     public string? Waiting { get; init; }
 
-    /// <summary>etcd as the members themselves answer; null when none does.</summary>
+    /// <summary>The etcd cluster as its members report it; null when none answers.</summary>
     public EtcdClusterStatus? Etcd { get; init; }
 
     /// <summary>The end of the agent's journal, oldest first.</summary>

@@ -53,7 +53,7 @@ internal sealed class MachineKeeper(
         }
     }
 
-    /// <summary>Takes up what an earlier agent has asked for.</summary>
+    /// <summary>Loads the request that an earlier agent wrote.</summary>
     internal void Resume()
     {
         _request = MachineJson.Load(paths.MachineRequestFile, MachineJson.Default.MachineRequest);
@@ -110,7 +110,7 @@ internal sealed class MachineKeeper(
 
     private MachineRequest Follow(MachineRequest request, ControlPlaneNodeSpec spec, NodeObservation node, SealingKey key)
     {
-        // What is sealed to another key was for the machine before a restore: the operator seals it again.
+        // A configuration sealed to another key was for the machine before a restore. The operator will seal it again.
         if (
             spec.PoolMachine is { } given
             && given.Id != request.Configuration.Id
@@ -129,7 +129,7 @@ internal sealed class MachineKeeper(
         };
     }
 
-    /// <summary>When nothing is asked or left to undo, the file goes, and the service with it.</summary>
+    /// <summary>Writes the request. When nothing is requested or left to undo, deletes the file, which ends the service.</summary>
     private void Write(MachineRequest request, MachineStatus status)
     {
         var isIdle =

@@ -7,14 +7,12 @@ using Cpctl.StaticPods.Agent.Planning;
 namespace Cpctl.StaticPods.Agent.Machine;
 
 /// <summary>
-/// Whether the node works with a new configuration of its machine. What runs already proves little: the kubelet must start a new pod, and a
-/// new connection must reach the API.
+/// Verifies that the node works with a new machine configuration. Running pods prove little: the kubelet must start a new pod, and a new
+/// connection must reach the API.
 /// </summary>
-/// <param name="nodeName">This node.</param>
-/// <param name="manifests">Where the pod goes.</param>
-/// <param name="view">What the agent saw last.</param>
-/// <param name="connect">Makes a client without connections.</param>
-/// <param name="time">Clock.</param>
+/// <param name="manifests">Receives the manifest of the test pod.</param>
+/// <param name="view">The agent's latest observation.</param>
+/// <param name="connect">Creates a client that has no open connections.</param>
 internal sealed class MachineProof(
     string nodeName,
     ManifestDirectory manifests,
@@ -25,7 +23,7 @@ internal sealed class MachineProof(
 {
     public const string PodName = "cpctl-machine-proof";
 
-    /// <summary>Two looks of an agent that has nothing to do.</summary>
+    /// <summary>Two poll intervals of an idle agent.</summary>
     private static readonly TimeSpan LeastHealthy = TimeSpan.FromSeconds(10);
 
     private static readonly TimeSpan Outdated = TimeSpan.FromSeconds(20);
@@ -47,13 +45,13 @@ internal sealed class MachineProof(
         return problem is null && !node.HasStarted(PodName, trial) ? "the kubelet does not start a new pod" : unsteady;
     }
 
-    /// <summary>The same before a reboot, which pods may need to start: the node must only stay within the operator's reach.</summary>
+    /// <summary>The check before a reboot. Pods may be unable to start until after it, so the node only has to reach the API.</summary>
     public async Task<string?> ObjectionBeforeRebootAsync(NodeObservation node, long trial, CancellationToken cancellationToken) =>
         Unsteady(await ApiProblemAsync(cancellationToken), node, trial);
 
     public void End() => manifests.Remove(PodName);
 
-    /// <returns>The problem, or that there has been none for too short a time; else null.</returns>
+    /// <returns>The problem, or a note that the node has not been healthy for long enough; otherwise null.</returns>
     private string? Unsteady(string? problem, NodeObservation node, long trial)
     {
         if (problem is not null)
@@ -72,7 +70,7 @@ internal sealed class MachineProof(
     {
         try
         {
-            // Not whether the Node is Ready: it may lack a network plugin, which needs this very configuration.
+            // Do not require a Ready Node: its network plugin may need this configuration in order to start.
             var client = connect();
             using var connection = client as IDisposable;
             await client.TryGetAsync(ResourceTypes.Nodes, null, nodeName, cancellationToken);

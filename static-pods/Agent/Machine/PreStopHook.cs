@@ -11,8 +11,8 @@ using Cpctl.StaticPods.Rendering.Components;
 namespace Cpctl.StaticPods.Agent.Machine;
 
 /// <summary>
-/// Answers the hook of <see cref="GracefulShutdown"/>; the kubelet stops a pod when the answer comes. Anybody on the node can call the
-/// hook, so it acts only on what root has written: the kubelet's record of a shutdown, and the manifests.
+/// Answers the hook of <see cref="GracefulShutdown"/>; the kubelet stops a pod when the answer arrives. Any local process can call the
+/// hook, so it acts only on files that root has written: the kubelet's shutdown record and the manifests.
 /// </summary>
 internal sealed class PreStopHook(NodePaths paths, PodObserver pods, ICri cri, ShutdownRequest shutdown, LocalView view, TimeProvider time)
 {
@@ -29,7 +29,9 @@ internal sealed class PreStopHook(NodePaths paths, PodObserver pods, ICri cri, S
         await StopReplacedEtcdAsync(cancellationToken);
     }
 
-    /// <summary>A record without an end may be left from before the boot: the machine went down before the kubelet had finished.</summary>
+    /// <summary>
+    /// Ignores a record from before this agent started: the machine may have powered off before the kubelet recorded the end.
+    /// </summary>
     private bool KubeletShutsDown()
     {
         try
@@ -44,7 +46,10 @@ internal sealed class PreStopHook(NodePaths paths, PodObserver pods, ICri cri, S
         }
     }
 
-    /// <summary>The pod's grace period is long enough for a hand-over. In a rollout, etcd would spend it waiting for watches.</summary>
+    /// <summary>
+    /// Stops a replaced etcd early. The pod's grace period is sized for a hand-over, and in a rollout etcd would spend all of it waiting
+    /// for watches.
+    /// </summary>
     private async Task StopReplacedEtcdAsync(CancellationToken cancellationToken)
     {
         foreach (var run in await pods.ObserveAsync(cancellationToken))

@@ -4,15 +4,14 @@ using Cpctl.StaticPods.Agent.Slots;
 namespace Cpctl.StaticPods.Agent.Machine;
 
 /// <summary>
-/// The host's request to stop the control plane in order, because the machine shuts down. The host repeats it until that is done. It lapses
-/// when the host stops asking, so that a shutdown that does not happen leaves nothing stopped.
+/// The host's request to stop the control plane gracefully before the machine shuts down. The host repeats it until that is done. The
+/// request expires otherwise, so that a cancelled shutdown leaves nothing stopped.
 /// </summary>
 /// <param name="holdsAddress">Whether the node has the virtual address.</param>
-/// <param name="wakeup">Of the agent's loop.</param>
-/// <param name="time">Clock.</param>
+/// <param name="wakeup">Wakes the agent's loop.</param>
 internal sealed class ShutdownRequest(Func<bool> holdsAddress, Wakeup wakeup, TimeProvider time)
 {
-    /// <summary>Longer than the host waits for one answer before it asks again.</summary>
+    /// <summary>Longer than the host's timeout for one request.</summary>
     private static readonly TimeSpan Lapse = TimeSpan.FromSeconds(15);
 
     private long _asked;
@@ -32,8 +31,8 @@ internal sealed class ShutdownRequest(Func<bool> holdsAddress, Wakeup wakeup, Ti
     }
 
     /// <summary>
-    /// Until the address has moved, clients that connect get no answer instead of a refusal. Their TCP asks again after a second, and
-    /// reaches the next holder.
+    /// Drops connection attempts instead of refusing them until the address has moved. TCP retransmits after a second and then reaches the
+    /// next holder.
     /// </summary>
     private async Task DelayRefusalsAsync(CancellationToken cancellationToken)
     {
@@ -43,7 +42,7 @@ internal sealed class ShutdownRequest(Func<bool> holdsAddress, Wakeup wakeup, Ti
         }
         catch (SlotException)
         {
-            // Then a few connections are refused; the API server drains all the same.
+            // A few connections will be refused, but the API server still drains.
         }
     }
 }

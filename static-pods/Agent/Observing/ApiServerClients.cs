@@ -5,7 +5,7 @@ using Microsoft.Extensions.Logging;
 
 namespace Cpctl.StaticPods.Agent.Observing;
 
-/// <summary>Clients of the API servers of this node, one slot each: an API server is asked itself, not whoever has port 6443.</summary>
+/// <summary>Clients for this node's API servers, one per slot. They bypass the redirect of port 6443 to reach a specific server.</summary>
 internal sealed class ApiServerClients(NodePaths paths, TimeProvider time, ILogger logger) : IDisposable
 {
     private readonly KubernetesClientOptions _options = new()
@@ -16,11 +16,11 @@ internal sealed class ApiServerClients(NodePaths paths, TimeProvider time, ILogg
     };
     private readonly Dictionary<(string Kubeconfig, int Slot), KubernetesClient> _clients = [];
 
-    /// <summary>As this node's agent.</summary>
+    /// <summary>A client with the agent's identity.</summary>
     /// <exception cref="Cpctl.Api.Contract.CpctlException">Its kubeconfig is missing or unusable.</exception>
     public IKubernetesClient Agent(int slot) => Of(paths.AgentKubeconfig, slot);
 
-    /// <summary>As this node's operator; null while the node has none.</summary>
+    /// <summary>A client with the operator's identity; null while the node has no operator kubeconfig.</summary>
     /// <exception cref="Cpctl.Api.Contract.CpctlException">Its kubeconfig is unusable.</exception>
     public IKubernetesClient? Operator(int slot) => File.Exists(paths.OperatorKubeconfig) ? Of(paths.OperatorKubeconfig, slot) : null;
 

@@ -8,16 +8,14 @@ using Cpctl.StaticPods.Revisions;
 namespace Cpctl.StaticPods.Agent.Observing;
 
 /// <summary>
-/// Asks with the agent's own certificate, which is no administrator's: a fresh API server reports ready and still answers 403 to everybody
-/// without system:masters until it has read the roles, and 503 for custom resources until it has read their definitions. One that takes
-/// another's place must also be able to do whatever keeps the control plane alive, writing included, for agents and operators: once it is
-/// the only one, an API that it does not serve keeps every operator from leading, and with that from taking the change back. What the
-/// present one refuses as well is no fault of its.
+/// Verifies an API server with the agent's unprivileged certificate. A new server reports ready but answers 403 to clients outside
+/// system:masters until it has loaded the roles, and 503 for custom resources until it has loaded the CRDs. A replacement must also serve
+/// every read and write that agents and operators depend on: otherwise no operator could lead and revert the change. A request that the
+/// current server also refuses does not count against the new one.
 /// </summary>
 /// <param name="node">This node's name.</param>
-/// <param name="agentOf">The API server on a slot as the agent.</param>
-/// <param name="operatorOf">The same as the operator; null while the node has none.</param>
-/// <param name="time">For what is written.</param>
+/// <param name="agentOf">Returns a client for a slot, with the agent's identity.</param>
+/// <param name="operatorOf">Returns a client for a slot, with the operator's identity; null while the node has none.</param>
 internal sealed class ApiServerProof(
     string node,
     Func<int, IKubernetesClient> agentOf,
@@ -25,12 +23,12 @@ internal sealed class ApiServerProof(
     TimeProvider time
 )
 {
-    /// <summary>A lease of its own, one for all nodes: the operators' is not to be disturbed.</summary>
+    /// <summary>A separate lease that all nodes share, so that the proof does not disturb the operators' leader election.</summary>
     public const string LeaseName = "api-server-proof";
 
     private static readonly ListOptions One = new() { Limit = 1 };
 
-    /// <summary>What the proof does, in words, and how; most telling first.</summary>
+    /// <summary>The requests of the proof with their descriptions, most informative first.</summary>
     private IEnumerable<(string What, Func<int, CancellationToken, Task> Do)> Duties =>
         [
             ("find this node's object", (slot, cancellationToken) =>
@@ -45,7 +43,7 @@ internal sealed class ApiServerProof(
                     )
                 )
             ),
-            // Without a change: only the agent's own report says that the node is well.
+            // An empty patch: only the agent's real report may change the status.
             ("write this node's status", (slot, cancellationToken) =>
                 agentOf(slot)
                     .MergePatchStatusAsync(
@@ -75,7 +73,7 @@ internal sealed class ApiServerProof(
                 client.GetRawAsync("/apis/rbac.authorization.k8s.io/v1/clusterroles/cpctl:operators", cancellationToken)
             ),
             ("write a lease", WriteLeaseAsync),
-            // They change nothing and are authorised and admitted like those that do.
+            // Empty patches change nothing but pass through authorization and admission like real ones.
             ("write the control plane's status", (client, cancellationToken) =>
                 client.MergePatchStatusAsync(
                     ResourceTypes.ControlPlanes,
@@ -90,20 +88,19 @@ internal sealed class ApiServerProof(
             ),
         ];
 
-    /// <summary>Null when the API server on <paramref name="slot"/> does all that is asked of it, else why not.</summary>
+    /// <summary>Why the API server on <paramref name="slot"/> fails the proof; null when it passes.</summary>
     /// <param name="slot">Its port.</param>
     /// <param name="present">
-    /// The port of the one whose place it takes; null when there is none: after a boot, while a node is installed.
+    /// The port of the server that it replaces; null when there is none, as after a boot or during an install.
     /// </param>
-    /// <param name="cancellationToken">Cancels the requests.</param>
     public async Task<string?> FaultAsync(int slot, int? present, CancellationToken cancellationToken)
     {
         try
         {
-            // Authenticated, authorised by role, a custom resource served, etcd read.
+            // Exercises authentication, RBAC, custom resources and a read from etcd.
             await agentOf(slot).TryGetAsync(ResourceTypes.ControlPlaneNodes, null, node, cancellationToken);
 
-            // Decrypted: the server lists Secrets only if it can read every one of them.
+            // Exercises decryption: the server lists Secrets only if it can decrypt each of them.
             await agentOf(slot)
                 .ListAsync(
                     ResourceTypes.Secrets,
@@ -120,10 +117,10 @@ internal sealed class ApiServerProof(
         return present is { } other && other != slot ? await LostAsync(slot, other, cancellationToken) : null;
     }
 
-    /// <summary>What the present API server does and the new one does not; null when nothing.</summary>
+    /// <summary>Describes a request that the new API server fails and the current one does not refuse; null if there is none.</summary>
     private async Task<string?> LostAsync(int slot, int present, CancellationToken cancellationToken)
     {
-        // Together: a new server takes up to a second for the first request of each custom resource.
+        // In parallel, because a new server takes up to a second for the first request of each custom resource.
         var refusals = await Task.WhenAll(Duties.Select(duty => RefusalAsync(duty.Do, slot, cancellationToken)));
         foreach (var ((what, duty), refusal) in Duties.Zip(refusals))
         {

@@ -4,23 +4,24 @@ using Cpctl.StaticPods.Agent.Planning;
 namespace Cpctl.StaticPods.Agent.Observing;
 
 /// <summary>
-/// Remembers how containers ended: the kubelet keeps only the last one that did. Lost with the agent, which then takes longer to judge.
+/// Keeps a history of container exits, because the kubelet keeps only the last. The history is in memory, so a restarted agent takes longer
+/// to detect a crash loop.
 /// </summary>
 internal sealed class ContainerEnds(ICri cri)
 {
-    /// <summary>More than are ever judged.</summary>
+    /// <summary>More than the detection of crash loops needs.</summary>
     private const int Kept = 10;
 
     private readonly Dictionary<(string Pod, long Revision), List<ContainerEnd>> _ends = [];
 
-    /// <returns>By pod name, oldest first, of the target's pods that have been started.</returns>
+    /// <returns>The exits of the target's started pods, by pod name, oldest first.</returns>
     public async Task<IReadOnlyDictionary<string, IReadOnlyList<ContainerEnd>>> ObserveAsync(
         IReadOnlyList<TargetPod> started,
         IReadOnlyList<PodRun> runs,
         CancellationToken cancellationToken
     )
     {
-        // Another attempt at a revision is judged by itself.
+        // Forget pods that are no longer started, so that a retry of a revision begins with an empty history.
         foreach (var over in _ends.Keys.Where(key => !started.Any(pod => (pod.PodName, pod.Revision) == key)).ToList())
             _ends.Remove(over);
 

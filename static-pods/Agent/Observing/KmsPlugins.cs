@@ -2,23 +2,21 @@ using Cpctl.Api.Contract.Resources;
 
 namespace Cpctl.StaticPods.Agent.Observing;
 
-/// <summary>How the KMS plugins are that this node's API server needs, or is to need.</summary>
+/// <summary>Probes the KMS plugins that this node's API server needs now or will need.</summary>
 /// <param name="ask">
-/// Asks the one at an endpoint, for as long as API servers wait if that is known, and tries it unless it worked with the same key before;
-/// gives a problem when it does not answer.
+/// Probes the plugin at an endpoint, with the API server's timeout if known. Also tests the plugin's key, unless that key has worked
+/// before. A plugin that does not answer is reported as a problem.
 /// </param>
-/// <param name="time">Clock.</param>
 internal sealed class KmsPlugins(Func<string, string?, string?, CancellationToken, Task<KmsPluginStatus>> ask, TimeProvider time)
 {
-    /// <summary>Some plugins ask their KMS each time, which may be far away and count requests.</summary>
+    /// <summary>Some plugins call their KMS for each probe, and the KMS may be remote and meter requests.</summary>
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(10);
 
     private readonly Dictionary<string, (KmsPluginStatus Told, long At)> _last = new(StringComparer.Ordinal);
 
-    /// <summary>What each said last; asked anew when that is some seconds old.</summary>
-    /// <param name="endpoints">Where they listen.</param>
-    /// <param name="spec">The one that the spec names; null for none.</param>
-    /// <param name="cancellationToken">Ends the questions.</param>
+    /// <summary>The status of each plugin, cached for some seconds.</summary>
+    /// <param name="endpoints">The plugins' endpoints.</param>
+    /// <param name="spec">The plugin that the spec names; null for none.</param>
     public async Task<IReadOnlyList<KmsPluginStatus>> LookAsync(
         IReadOnlyList<string> endpoints,
         KmsSpec? spec,

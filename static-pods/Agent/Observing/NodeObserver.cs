@@ -6,7 +6,7 @@ using Cpctl.StaticPods.Rendering;
 
 namespace Cpctl.StaticPods.Agent.Observing;
 
-/// <summary>Looks at everything a plan is made from.</summary>
+/// <summary>Collects the observation of the node from which the next step is planned.</summary>
 internal sealed class NodeObserver(NodeParts parts, PodObserver pods, IPodHealth health, StandbyMarker standby, string? selfPodName)
 {
     private readonly ContainerEnds _ends = new(parts.Cri);
@@ -91,7 +91,7 @@ internal sealed class NodeObserver(NodeParts parts, PodObserver pods, IPodHealth
 
     private async Task<IReadOnlyDictionary<string, PodHealth>> AskAllAsync(NodeObservation node, CancellationToken cancellationToken)
     {
-        // An API server that starts lets a probe wait for seconds, in which a first install's etcd has to get its identity.
+        // Skip the probes: a starting API server blocks them for seconds, which would delay the identity of a first install's etcd.
         if (node.Failover == EtcdFailoverState.Temporary && !File.Exists(parts.Paths.MembershipFile))
             return new Dictionary<string, PodHealth>(StringComparer.Ordinal);
 
@@ -99,8 +99,7 @@ internal sealed class NodeObserver(NodeParts parts, PodObserver pods, IPodHealth
             .Target.Pods.Where(pod => pod.Component != ComponentNames.Etcd && node.RunOf(pod) is not null)
             .Select(async pod =>
             {
-                // One that has the port already has proved itself, but for the one that bootstrap gave it to; asking for more all the time
-                // would only cost.
+                // The server behind the redirect has already passed the proof, unless bootstrap set the redirect. Repeating it is wasteful.
                 var slot = node.Manifest(pod.PodName)?.Slot ?? node.Target.Slot;
                 var isNew = node.Redirect != slot || node.LastGood is null;
                 return (pod.PodName, Health: await health.AskAsync(pod, slot, prove: isNew, node.Redirect, cancellationToken));
@@ -108,10 +107,7 @@ internal sealed class NodeObserver(NodeParts parts, PodObserver pods, IPodHealth
         return (await Task.WhenAll(asked)).ToDictionary(answer => answer.PodName, answer => answer.Health, StringComparer.Ordinal);
     }
 
-    /// <summary>
-    /// Only of pods that have yet to be written: what runs needs no image any more. A kubelet that was taken out of its image needs none
-    /// either.
-    /// </summary>
+    /// <summary>The missing images of pods whose manifests are not written yet, and of a kubelet that is not extracted yet.</summary>
     private async Task<IReadOnlyCollection<string>> MissingImagesAsync(NodeObservation node, CancellationToken cancellationToken)
     {
         var missing = new HashSet<string>(StringComparer.Ordinal);

@@ -8,7 +8,7 @@ using Cpctl.StaticPods.Rendering;
 
 namespace Cpctl.StaticPods.Agent.Observing;
 
-/// <summary>Health endpoints on this node's loopback.</summary>
+/// <summary>Probes health endpoints on this node's loopback address.</summary>
 internal sealed partial class PodHealthProbe : IPodHealth, IDisposable
 {
     /// <summary>A healthy component answers in milliseconds; a node under load in a second or two.</summary>
@@ -22,7 +22,7 @@ internal sealed partial class PodHealthProbe : IPodHealth, IDisposable
     {
         (_proof, _tokens) = (proof, tokens);
 
-        // Nothing is sent and nothing but a status code believed; controller manager and scheduler make their certificates themselves.
+        // Controller manager and scheduler use self-signed certificates. The probe sends no data and reads only the status code.
         var handler = new SocketsHttpHandler
         {
             UseProxy = false,

@@ -8,12 +8,12 @@ using Cpctl.StaticPods.Rendering.Components;
 
 namespace Cpctl.StaticPods.Agent.Observing;
 
-/// <summary>Sees static pods through the container runtime, which knows before the API does and without it.</summary>
+/// <summary>Observes static pods through the container runtime, which is more current than the API and works without it.</summary>
 internal sealed class PodObserver(ICri cri, string nodeName)
 {
     private static readonly string[] Namespaces = ["kube-system", ClusterNames.SystemNamespace];
 
-    /// <summary>Every pod of ours that has left a trace. Static pods carry the node's name at the end of theirs.</summary>
+    /// <summary>Every pod of cpctl that the runtime has a record of. A static pod's name ends with the node's name.</summary>
     public async Task<IReadOnlyList<PodRun>> ObserveAsync(CancellationToken cancellationToken)
     {
         var sandboxes = await cri.ListSandboxesAsync(null, cancellationToken);

@@ -2,12 +2,12 @@ using Cpctl.Api.Node;
 
 namespace Cpctl.StaticPods.Agent.Observing;
 
-/// <summary>A file in /run by which an agent that has started, and waits for the node, tells the one that has it.</summary>
+/// <summary>A file in /run with which a newly started agent signals to the active one that it is standing by.</summary>
 internal sealed class StandbyMarker(NodePaths paths)
 {
     private string Path => System.IO.Path.Combine(paths.RunDirectory, "agent-standby");
 
-    /// <summary>The pod that stands by, or that did last; null when none ever did since the machine started.</summary>
+    /// <summary>The pod that last stood by; null if none has since the machine booted.</summary>
     public string? Read() => File.Exists(Path) ? File.ReadAllText(Path).Trim() : null;
 
     public void Write(string podName)

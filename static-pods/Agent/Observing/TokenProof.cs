@@ -8,10 +8,10 @@ using Cpctl.StaticPods.Revisions;
 namespace Cpctl.StaticPods.Agent.Observing;
 
 /// <summary>
-/// A new API server may have another signer of service-account tokens than the present one. Pods keep the tokens that they hold, and take
-/// those of the new one to the API servers of other nodes: so each must accept what the other signs before the new one gets requests.
+/// Verifies a change of the service-account token signer. Pods keep their old tokens and present new ones to other nodes' API servers, so
+/// the old and the new server must accept each other's tokens before the new one receives requests.
 /// </summary>
-/// <param name="manifests">The node's.</param>
+/// <param name="manifests">Reads the node's manifests.</param>
 /// <param name="issue">Gets a token from the API server on a slot.</param>
 /// <param name="accepts">Whether the API server on a slot accepts a token.</param>
 internal sealed class TokenProof(
@@ -22,11 +22,11 @@ internal sealed class TokenProof(
 {
     private const string SignerFlag = "--service-account-signing-endpoint=";
 
-    /// <summary>Each namespace has one, and nobody gives it rights in this one.</summary>
+    /// <summary>This service account exists in every namespace, and has no permissions in this one.</summary>
     private const string Account = "default";
 
-    /// <param name="manifests">The node's.</param>
-    /// <param name="serverOn">The API server on a slot as the agent.</param>
+    /// <param name="manifests">Reads the node's manifests.</param>
+    /// <param name="serverOn">Returns a client for a slot, with the agent's identity.</param>
     public static TokenProof Of(Func<IReadOnlyList<ManifestFile>> manifests, Func<int, IKubernetesClient> serverOn) =>
         new(
             manifests,
@@ -40,10 +40,9 @@ internal sealed class TokenProof(
                 await new AccessReviews(serverOn(slot)).IdentifyAsync(token, cancellationToken) is not null
         );
 
-    /// <summary>Null when the tokens of both are accepted by both, or one signer signs all, else why not.</summary>
+    /// <summary>Why one server rejects the other's tokens; null if both accept them or use the same signer.</summary>
     /// <param name="slot">The new API server's port.</param>
-    /// <param name="present">The port of the one whose place it takes.</param>
-    /// <param name="cancellationToken">Cancels the requests.</param>
+    /// <param name="present">The port of the server that it replaces.</param>
     public async Task<string?> FaultAsync(int slot, int present, CancellationToken cancellationToken)
     {
         var servers = manifests();
@@ -83,7 +82,7 @@ internal sealed class TokenProof(
                 .Trim('-', ' ');
     }
 
-    /// <param name="signer">Of the API server that rejects a token; null for a key of cpctl's.</param>
+    /// <param name="signer">The signer of the API server that rejects a token; null for cpctl's own key.</param>
     private static string Remedy(string? signer) =>
         signer is null
             ? "spec.apiServer.serviceAccountPublicKeys must contain the key of the external signer, "

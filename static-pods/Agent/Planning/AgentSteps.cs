@@ -3,8 +3,8 @@ using Cpctl.StaticPods.Rendering;
 namespace Cpctl.StaticPods.Agent.Planning;
 
 /// <summary>
-/// The agent is replaced side by side too: the new one is started, reads what there is and stands by; the old one lets go of the lock; the
-/// new one takes the old one's manifest away. When the new one dies before that, the old one has the lock again.
+/// Replaces the agent side by side. The new agent starts, reads the stored state and stands by; the old one releases the lock; the new one
+/// removes the old manifest. If the new agent dies before that, the old one takes the lock again.
 /// </summary>
 internal static class AgentSteps
 {
