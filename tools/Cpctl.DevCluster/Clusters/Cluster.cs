@@ -64,6 +64,8 @@ public sealed class Cluster(ClusterSettings settings, Progress progress) : IDisp
         await node.WaitForContainerdAsync(cancellationToken);
         if (hasRegistry)
             await ImageRegistry.IntroduceAsync(node, cancellationToken);
+        else
+            await NodeProvisioning.NameSandboxImageAsync(node, cancellationToken);
         if (toolchain is { CpctlPackage: { } package, CpctlImage: { } image })
             await NodeProvisioning.InstallAsync(node, package, hasRegistry ? null : image, cancellationToken);
         return node;

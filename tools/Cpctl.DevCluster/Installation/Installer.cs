@@ -35,9 +35,18 @@ public sealed class Installer(Cluster cluster, Toolchain toolchain, Progress pro
                 file["spec"]!["registries"] = new JsonArray(await cluster.Registry.SettingsAsync(cancellationToken));
             if (VirtualAddress is not null)
                 file["spec"]!["virtualIP"] = new JsonObject { ["address"] = VirtualAddress };
+            if (await NeedsCgroupfsAsync(first, cancellationToken))
+                file["spec"]!["kubelet"]!["cgroupDriver"] = "cgroupfs";
             change?.Invoke(file);
             await first.WriteFileAsync(ControlPlaneFile.Path, ControlPlaneFile.Text(file), cancellationToken);
         }
+    }
+
+    /// <summary>containerd 1 uses cgroupfs unless its owner has changed that, and can't tell the kubelet.</summary>
+    private static async Task<bool> NeedsCgroupfsAsync(Node node, CancellationToken cancellationToken)
+    {
+        const string script = "containerd --version | grep -q ' v\\?1\\.' && ! grep -q 'SystemdCgroup = true' /etc/containerd/config.toml";
+        return (await node.ExecAsync(["bash", "-c", script], cancellationToken: cancellationToken)).ExitCode == 0;
     }
 
     internal async Task RunBootstrapAsync(Node first, CancellationToken cancellationToken)

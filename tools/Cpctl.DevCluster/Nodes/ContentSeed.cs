@@ -11,7 +11,7 @@ namespace Cpctl.DevCluster.Nodes;
 /// </summary>
 internal sealed class ContentSeed(string folder)
 {
-    private const int Kept = 10;
+    private const int Kept = 6;
 
     /// <summary>Clusters that start at the same time want the same one.</summary>
     private static readonly SemaphoreSlim Making = new(1, 1);
@@ -20,6 +20,8 @@ internal sealed class ContentSeed(string folder)
 
     public static async Task<ContentSeed> PrepareAsync(Toolchain toolchain, Progress progress, CancellationToken cancellationToken)
     {
+        // The oldest containerd writes it, so that one folder serves every system.
+        toolchain = await toolchain.OnAsync(NodeSystem.Default, progress, cancellationToken);
         await Making.WaitAsync(cancellationToken);
         try
         {
@@ -100,10 +102,7 @@ internal sealed class ContentSeed(string folder)
                         "bash",
                         "-c",
                         "for i in $(seq 100); do ctr version >/dev/null 2>&1 && break; sleep 0.1; done; "
-                            + "for f in \"$@\"; do ctr -n k8s.io images import \"$f\" || exit 1; done; "
-                            // A containerd with its distribution's configuration asks for a sandbox image of its own choice.
-                            + "sandbox=$(containerd config dump | sed -nE \"s/^ *sandbox(_image)? = .(.+).$/\\2/p\"); "
-                            + $"[ $sandbox = {ImageNames.Pause} ] || ctr -n k8s.io images tag {ImageNames.Pause} $sandbox",
+                            + "for f in \"$@\"; do ctr -n k8s.io images import \"$f\" || exit 1; done",
                         "import",
                         .. toolchain.Images.Select(image => image.Path),
                     ]

@@ -20,6 +20,16 @@ internal static class NodeProvisioning
             await ImportAsync(node, image, cancellationToken);
     }
 
+    /// <summary>A containerd with its distribution's configuration asks for a sandbox image of its own choice: ours gets that name.</summary>
+    public static Task NameSandboxImageAsync(Node node, CancellationToken cancellationToken) =>
+        node.ShellAsync(
+            $"""
+            sandbox=$(containerd config dump 2>/dev/null | sed -nE 's/^ *sandbox(_image)? = .(.+).$/\2/p')
+            [ "$sandbox" = {ImageNames.Pause} ] || ctr -n k8s.io images tag {ImageNames.Pause} "$sandbox"
+            """,
+            cancellationToken
+        );
+
     /// <summary>An image in containerd, beside those that are there.</summary>
     public static async Task ImportAsync(Node node, ImageArchive image, CancellationToken cancellationToken)
     {
