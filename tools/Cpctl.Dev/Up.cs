@@ -32,6 +32,7 @@ internal sealed class Up(Toolchain toolchain, int nodes, int workers, bool withR
         var installer = new Installer(cluster, toolchain, progress)
         {
             VirtualAddress = withVirtualAddress ? cluster.Settings.VirtualAddress : null,
+            UsesConfigInit = true,
         };
         var first = controlPlane[0];
         await installer.BootstrapAsync(first, withRegistry ? TakeKubeletsFromImage : null, cancellationToken);

@@ -11,6 +11,9 @@ public sealed class Installer(Cluster cluster, Toolchain toolchain, Progress pro
     /// <summary>The address that the control-plane nodes share; null for none.</summary>
     public string? VirtualAddress { get; init; }
 
+    /// <summary>True lets `cpctl config init` write the configuration, which turns scheduled backups on.</summary>
+    public bool UsesConfigInit { get; init; }
+
     /// <summary>HOST:PORT of the API: the virtual address or the load balancer when there is one, else the first node.</summary>
     public async Task<string> EndpointAsync(Node first, CancellationToken cancellationToken = default) =>
         (VirtualAddress ?? (await cluster.LoadBalancer.ExistsAsync(cancellationToken) ? cluster.LoadBalancer.Address : first.Address))
@@ -38,8 +41,24 @@ public sealed class Installer(Cluster cluster, Toolchain toolchain, Progress pro
             if (await NeedsCgroupfsAsync(first, cancellationToken))
                 file["spec"]!["kubelet"]!["cgroupDriver"] = "cgroupfs";
             change?.Invoke(file);
-            await first.WriteFileAsync(ControlPlaneFile.Path, ControlPlaneFile.Text(file), cancellationToken);
+            if (UsesConfigInit)
+                await InitConfigurationAsync(first, file, cancellationToken);
+            else
+                await first.WriteFileAsync(ControlPlaneFile.Path, ControlPlaneFile.Text(file), cancellationToken);
         }
+    }
+
+    private static async Task InitConfigurationAsync(Node first, JsonObject settings, CancellationToken cancellationToken)
+    {
+        const string patch = "/etc/cpctl/patch.json";
+        const string key = "/root/recovery.key";
+        settings.Remove("metadata");
+        await first.WriteFileAsync(patch, ControlPlaneFile.Text(settings), cancellationToken);
+        // The files of an attempt that installed nothing would be refused.
+        await first.ShellAsync(
+            $"rm -f {ControlPlaneFile.Path} {key} && cpctl config init {ControlPlaneFile.Path} --patch {patch} --recovery-key {key}",
+            cancellationToken
+        );
     }
 
     /// <summary>containerd 1 uses cgroupfs unless its owner has changed that, and can't tell the kubelet.</summary>
