@@ -48,7 +48,9 @@ public sealed class JoinSequence(Joining joining)
     private async Task CheckAsync(IPhaseProgress progress, CancellationToken cancellationToken)
     {
         var subject = JoinPreflight.Subject(joining.Input.Node, joining.IsWorker, joining.Paths) with { Ignored = joining.Input.Ignored };
-        var report = await PreflightChecks.Standard(joining.Host, joining.Cri, joining.Time).RunAsync(subject, cancellationToken);
+        // The cluster chooses the kubelet's cgroup driver: SignersPhase checks it.
+        var checks = PreflightChecks.Standard(joining.Host, joining.Cri, joining.Time).Without(PreflightCatalog.CgroupDriver);
+        var report = await checks.RunAsync(subject, cancellationToken);
         foreach (var warning in report.Warnings)
             progress.Warn($"{warning.What} ({warning.Remedy})");
         report.ThrowIfBlocked();

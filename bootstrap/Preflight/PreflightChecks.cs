@@ -62,8 +62,16 @@ public sealed class PreflightChecks
     public static PreflightChecks OfNetwork(IHost host) =>
         new([(PreflightCatalog.NodeAddress, new NodeAddressCheck(host)), (PreflightCatalog.Sysctls, new SysctlsCheck())]);
 
+    /// <summary>What depends on the cluster's kubelet settings, for a join: only an admitted node knows them.</summary>
+    public static PreflightChecks OfKubelet(IHost host, ICri cri) =>
+        new([(PreflightCatalog.CgroupDriver, new CgroupDriverCheck(cri))]) { Adapt = finding => ContainerdFile.Adapt(finding, host) };
+
     /// <summary>What depends on the cluster's keys, for a join: only an admitted node knows them.</summary>
     public static PreflightChecks OfKeys(TimeProvider time) => new([(PreflightCatalog.KmsPlugin, new KmsPluginCheck(time))]);
+
+    /// <summary>Leaves out a check that runs later.</summary>
+    public PreflightChecks Without(CheckDescription later) =>
+        new([.. _checks.Where(check => check.Description != later)]) { Adapt = Adapt };
 
     public async Task<PreflightReport> RunAsync(PreflightSubject subject, CancellationToken cancellationToken)
     {

@@ -34,6 +34,7 @@ internal sealed class SignersPhase(Joining joining) : IPhase
             "Check `cpctl status` on a control-plane node.",
             cancellationToken
         );
+        await CheckKubeletAsync(progress, cancellationToken);
         await CheckKmsAsync(progress, cancellationToken);
         var endpoint = joining.ControlPlane.Spec.ControlPlaneEndpoint ?? joining.Input.Endpoint;
         var runtime = joining.Paths.OnNode(joining.Paths.RuntimeSocket);
@@ -78,6 +79,20 @@ internal sealed class SignersPhase(Joining joining) : IPhase
         );
         return node;
     }
+
+    /// <exception cref="CpctlException">A kubelet with the cluster's settings would not work on this machine.</exception>
+    private Task CheckKubeletAsync(IPhaseProgress progress, CancellationToken cancellationToken) =>
+        CheckAsync(
+            PreflightChecks.OfKubelet(joining.Host, joining.Cri),
+            JoinPreflight.Subject(joining.Input.Node, joining.IsWorker, joining.Paths) with
+            {
+                Spec = joining.ControlPlane.Spec,
+                KubernetesVersion = joining.ControlPlane.Spec.Version,
+            },
+            "this machine does not fit the cluster's kubelet settings",
+            progress,
+            cancellationToken
+        );
 
     /// <exception cref="CpctlException">The machine lacks the KMS plugin that the cluster's API servers need.</exception>
     private async Task CheckKmsAsync(IPhaseProgress progress, CancellationToken cancellationToken)

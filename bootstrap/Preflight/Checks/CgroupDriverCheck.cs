@@ -46,7 +46,8 @@ internal sealed class CgroupDriverCheck(ICri cri) : IPreflightCheck
                     ? "Write containerd's complete configuration: "
                         + "containerd config default > /etc/containerd/config.toml (keep your own changes). In it, set "
                         + "SystemdCgroup = true for runc. Then run: systemctl restart containerd."
-                    : "Remove cgroupDriver from spec.kubelet: cpctl then sets systemd."
+                    : "Set SystemdCgroup = false for runc in /etc/containerd/config.toml, and run: systemctl restart containerd. "
+                        + "Or, if the cluster has no nodes yet, remove cgroupDriver from spec.kubelet: cpctl then sets systemd."
             ),
         ];
     }

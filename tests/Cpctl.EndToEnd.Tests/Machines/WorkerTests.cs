@@ -1,3 +1,6 @@
+using Cpctl.DevCluster.Installation;
+using Cpctl.DevCluster.Nodes;
+
 namespace Cpctl.EndToEnd.Tests.Machines;
 
 /// <summary>A machine that only runs workloads: the agent looks after its certificate and kubelet, and nothing else is there.</summary>
@@ -8,11 +11,11 @@ public sealed class WorkerTests(SharedCluster cluster)
     [Fact]
     public async Task Worker_JoinsAndLeaves_HoldsNothingOfTheCluster()
     {
-        var worker = await cluster.AddAsync("w1");
+        var worker = await cluster.AddAsync("w1", NodeSystem.Default);
         var first = cluster.Nodes[0];
         try
         {
-            await cluster.Installer.JoinAsync(first, [worker], worker: true, TestContext.Current.CancellationToken);
+            await JoinWithAnotherCgroupDriverAsync(first, worker);
             await first.KubectlAsync("wait --for=condition=Ready node/w1 --timeout=120s");
             await Eventually.HoldsAsync("the worker knows every API server", TimeSpan.FromMinutes(1), async () =>
             {
@@ -40,5 +43,20 @@ public sealed class WorkerTests(SharedCluster cluster)
             await cluster.RemoveAsync(worker);
             await first.KubectlAsync("delete node/w1 controlplanenode/w1 --ignore-not-found");
         }
+    }
+
+    /// <summary>The cluster's kubelets use cgroupfs, and this machine's containerd systemd's driver, until the remedy is followed.</summary>
+    private async Task JoinWithAnotherCgroupDriverAsync(Node first, Node worker)
+    {
+        var line = JoinCommandLine.Parse((await first.CpctlAsync("token", "create", "--worker")).EnsureSuccess().Output);
+        string[] join = ["join", cluster.Endpoint, "--token", line.Token, "--ca-cert-hash", line.AuthorityHash, "--worker"];
+
+        var refused = await worker.CpctlAsync(join);
+
+        Assert.Equal(1, refused.ExitCode);
+        Assert.Contains("Set SystemdCgroup = false", refused.Error, StringComparison.Ordinal);
+        await worker.BashAsync("sed -i 's/SystemdCgroup = true/SystemdCgroup = false/' /etc/containerd/config.toml");
+        await worker.Services.RestartAsync(NodeServices.Containerd, TestContext.Current.CancellationToken);
+        (await worker.CpctlAsync(join)).EnsureSuccess();
     }
 }
