@@ -5,7 +5,7 @@ namespace Cpctl.Pki;
 
 /// <summary>
 /// A directory that a component's pod has mounted and in which all files change together, the way Kubernetes swaps mounted Secrets. It is
-/// never replaced itself, for a mount holds on to what it was made from.
+/// never replaced itself, because a bind mount would keep showing the old directory.
 /// <code>
 /// pki             → ..data/pki           stable links, made once
 /// scheduler.conf  → ..data/scheduler.conf

@@ -7,19 +7,18 @@ using Cpctl.Pki.Signers;
 namespace Cpctl.Pki;
 
 /// <summary>
-/// Everything under /etc/kubernetes, /var/lib/kubelet/pki and /var/lib/cpctl that follows from signers, settings and the node's name.
-/// Idempotent: run at bootstrap, at join, and by the agent for ever after.
+/// Writes all files under /etc/kubernetes, /var/lib/kubelet/pki and /var/lib/cpctl that derive from the signers, the settings and the
+/// node's name. Idempotent: runs at bootstrap, at join, and periodically in the agent.
 /// </summary>
 public static class NodeCredentials
 {
     /// <summary>Issues and writes all of a control-plane node's credentials; needs no API.</summary>
-    /// <param name="signers">Who signs.</param>
+    /// <param name="signers">The cluster's CAs and keys.</param>
     /// <param name="settings">Names and lifetimes.</param>
-    /// <param name="node">Whose credentials they are.</param>
-    /// <param name="paths">Where they belong.</param>
-    /// <param name="time">Clock.</param>
-    /// <param name="requested">Leaves to issue anew although nothing is wrong with them, by name; null for none.</param>
-    /// <param name="kmsEndpoints">Those of the KMS plugins that the node's API server sees; null for all that it needs.</param>
+    /// <param name="node">The node that the credentials are for.</param>
+    /// <param name="paths">The node's file locations.</param>
+    /// <param name="requested">Selects by name the leaves to reissue even if they are valid; null for none.</param>
+    /// <param name="kmsEndpoints">The KMS plugin endpoints that the node's API server can reach; null for all that the keys use.</param>
     public static CredentialsOutcome EnsureControlPlane(
         SignerSet signers,
         PkiSettings settings,
@@ -48,7 +47,7 @@ public static class NodeCredentials
         return new CredentialsOutcome(leaves, Trusted(signers, paths), written);
     }
 
-    /// <summary>What a worker has without signers: trust and kubeconfigs. Its leaves come from the operator.</summary>
+    /// <summary>Writes a worker's trust bundle and kubeconfigs. Its leaves come from the operator.</summary>
     /// <param name="authorities">The cluster's authorities, PEM.</param>
     public static CredentialsOutcome EnsureWorkerFiles(string authorities, PkiSettings settings, NodeIdentity node, NodePaths paths)
     {
@@ -84,8 +83,8 @@ public static class NodeCredentials
     }
 
     /// <summary>
-    /// All directories that API servers see as theirs. Only the one for these plugins names a next key of a KMS: an API server from before
-    /// sees another, and one that restarts by itself must not wait for a plugin that it does not reach.
+    /// Writes the encryption configuration into every directory that an API server may mount. Only the directory for these plugins gets a
+    /// next KMS key: an API server of an earlier revision mounts another one, and must not wait for an unreachable plugin if it restarts.
     /// </summary>
     private static void WriteEncryption(EncryptionKeys keys, IReadOnlyList<string> kmsEndpoints, NodePaths paths, List<string> written)
     {
@@ -119,7 +118,7 @@ public static class NodeCredentials
     }
 
     /// <summary>
-    /// Last, for these are copies: what people and tools find in kubeadm's layout, each component has a part of in a directory of its own.
+    /// Copies each component's subset of the files in kubeadm's layout into its own directory. Must run after they are written.
     /// </summary>
     private static void PublishToComponents(NodePaths paths, List<string> written)
     {
@@ -140,7 +139,7 @@ public static class NodeCredentials
 
 /// <summary>What <see cref="NodeCredentials"/> found and did.</summary>
 /// <param name="Leaves">Every leaf; <see cref="LeafOutcome.Changed"/> tells which were issued anew and why.</param>
-/// <param name="Authorities">What the node trusts.</param>
+/// <param name="Authorities">The CAs that the node trusts.</param>
 /// <param name="Written">The other files that changed: trust bundles, kubeconfigs, keys.</param>
 public sealed record CredentialsOutcome(
     IReadOnlyList<LeafOutcome> Leaves,

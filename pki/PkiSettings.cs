@@ -5,7 +5,7 @@ namespace Cpctl.Pki;
 /// <summary>What certificates depend on, out of <c>ControlPlane.spec</c>.</summary>
 public sealed record PkiSettings
 {
-    /// <param name="spec">Validated: durations and subnets are taken as readable.</param>
+    /// <param name="spec">A validated spec; its durations and subnets must parse.</param>
     /// <param name="endpoint">The endpoint when the spec names none: the first node's address and 6443.</param>
     public static PkiSettings From(ControlPlaneSpec spec, string endpoint) =>
         new()
@@ -57,6 +57,8 @@ public sealed record PkiSettings
     /// <summary>encryption.resources: what new encryption keys encrypt besides Secrets.</summary>
     public IReadOnlyList<string> EncryptedResources { get; init; } = [];
 
-    /// <summary>encryption.kms: who encrypts after the next rotation; null for a key of <see cref="EncryptionProvider"/>.</summary>
+    /// <summary>
+    /// encryption.kms: the KMS that encrypts after the next rotation; null for a key of <see cref="EncryptionProvider"/>.
+    /// </summary>
     public KmsSpec? Kms { get; init; }
 }

@@ -5,8 +5,8 @@ using System.Text;
 namespace Cpctl.Pki.Inspection;
 
 /// <summary>
-/// What Go's crypto/x509, and so Kubernetes and etcd, refuses in a certificate though .NET reads it. Source: Go's crypto/x509/parser.go and
-/// verify.go. Pure.
+/// Finds certificate features that .NET accepts but Go's crypto/x509, and so Kubernetes and etcd, rejects. Source: Go's
+/// crypto/x509/parser.go and verify.go. Pure.
 /// </summary>
 internal static class GoCertificateRules
 {
@@ -48,8 +48,8 @@ internal static class GoCertificateRules
     };
 
     /// <summary>
-    /// Extensions about policies: releases of Go before 1.24 refuse them when they are critical, later ones ask for policies that no
-    /// certificate of a cluster has.
+    /// Policy extensions. Go before 1.24 rejects them when they are critical; later releases enforce policies that no cluster certificate
+    /// has.
     /// </summary>
     private static readonly Dictionary<string, string> Policies = new(StringComparer.Ordinal)
     {
@@ -66,7 +66,7 @@ internal static class GoCertificateRules
         ["1.3.6.1.5.5.7.1.1"] = "authority information access",
     };
 
-    /// <returns>A sentence for each reason why Go refuses it; none when it does not.</returns>
+    /// <returns>One sentence for each reason why Go rejects the certificate; empty when Go accepts it.</returns>
     public static IReadOnlyList<string> Problems(X509Certificate2 certificate)
     {
         try
@@ -87,7 +87,7 @@ internal static class GoCertificateRules
     }
 
     /// <summary>
-    /// The name of a public key's elliptic curve: P-256, secp256k1, a number when it has no name here; null for other keys.
+    /// The name of a public key's elliptic curve, such as P-256, or its OID when the name is unknown; null for other keys.
     /// </summary>
     public static string? CurveOf(PublicKey key)
     {
@@ -142,7 +142,7 @@ internal static class GoCertificateRules
         var parts = new AsnReader(name.RawData, AsnEncodingRules.BER).ReadSequence();
         while (parts.HasData)
         {
-            // Go does not look at the order within the set.
+            // Go does not check the sort order within a set.
             var set = parts.ReadSetOf(skipSortOrderValidation: true);
             while (set.HasData)
             {
@@ -158,7 +158,7 @@ internal static class GoCertificateRules
         return problems;
     }
 
-    /// <summary>As Go's parseASN1String.</summary>
+    /// <summary>Why Go's parseASN1String rejects the value; null when it accepts it.</summary>
     private static string? Refused(Asn1Tag tag, ReadOnlySpan<byte> content) =>
         tag.TagClass != TagClass.Universal
             ? "a value that is not text"
@@ -179,7 +179,7 @@ internal static class GoCertificateRules
                 _ => $"text of a type that Go does not know ({tag})",
             };
 
-    // Go takes the star and the ampersand besides: certificates with them are too common.
+    // Go also allows the asterisk and the ampersand, because many certificates contain them.
     private static bool IsPrintable(byte c) =>
         char.IsAsciiLetterOrDigit((char)c) || " '()+,-./:=?*&".Contains((char)c, StringComparison.Ordinal);
 

@@ -7,12 +7,12 @@ namespace Cpctl.Pki.Inspection;
 /// <summary>A certificate found in a file.</summary>
 public sealed record InspectedCertificate
 {
-    /// <summary>Where in the file it stands: certificate, its issuer, or a user or cluster of a kubeconfig.</summary>
+    /// <summary>The certificate's position in the file: the certificate itself, an issuer, or a user or cluster of a kubeconfig.</summary>
     public required string Place { get; init; }
 
     public required CertificateFacts Certificate { get; init; }
 
-    /// <summary>May sign others.</summary>
+    /// <summary>Whether the certificate is a CA.</summary>
     public required bool IsAuthority { get; init; }
 
     /// <summary>ECDSA-P256, RSA-2048 and the like.</summary>
@@ -21,7 +21,7 @@ public sealed record InspectedCertificate
     /// <summary>Client, Server, both, or None.</summary>
     public required LeafUse Uses { get; init; }
 
-    /// <summary>Whether the private key at hand is its own; null when there is none.</summary>
+    /// <summary>Whether the private key that was found matches the certificate; null when no key was found.</summary>
     public bool? HasItsKey { get; init; }
 
     internal static InspectedCertificate Of(string place, X509Certificate2 certificate, bool? hasItsKey) =>

@@ -18,7 +18,7 @@ internal sealed class KubeconfigInspection
 
     private KubeconfigInspection(string path, DateTimeOffset now) => (_path, _now) = (path, now);
 
-    /// <returns>Null when the text is no kubeconfig.</returns>
+    /// <returns>Null when the text is not a kubeconfig.</returns>
     internal static FileInspection? TryInspect(string path, string text, X509Certificate2Collection? authorities, DateTimeOffset now)
     {
         JsonObject? config;
@@ -31,7 +31,7 @@ internal sealed class KubeconfigInspection
             return null;
         }
 
-        // kubectl takes a file without kind, or with a part of the lists: of several files each may hold some.
+        // kubectl accepts a file without a kind or with only some sections, because it merges several kubeconfig files.
         return config is not null && (config["kind"] is null ? Parts.Count(config.ContainsKey) > 1 : IsConfig(config["kind"]))
             ? new KubeconfigInspection(path, now).Inspect(
                 config["users"] as JsonArray ?? [],

@@ -4,14 +4,13 @@ using Cpctl.Pki.Signers;
 
 namespace Cpctl.Pki.Inspection;
 
-/// <summary>Certificates in PEM with, or without, the key of the first: what they are and what is wrong between them. Pure.</summary>
+/// <summary>Inspects PEM certificates and, optionally, the first one's private key, and reports defects and mismatches. Pure.</summary>
 internal static class PairInspection
 {
-    /// <param name="place">What messages call the first certificate; empty for a file that is nothing else.</param>
+    /// <param name="place">The prefix that names the certificates in messages; empty for a plain PEM file.</param>
     /// <param name="pem">The certificates.</param>
     /// <param name="keyPem">PEM with the private key; null when there is none to compare with.</param>
-    /// <param name="authorities">Who should have signed the last of the chain; null when nobody in particular.</param>
-    /// <param name="now">Clock.</param>
+    /// <param name="authorities">The CAs of which one must have signed the chain; null to skip that check.</param>
     internal static (IReadOnlyList<InspectedCertificate> Certificates, IReadOnlyList<string> Defects) Inspect(
         string place,
         string pem,
@@ -39,7 +38,7 @@ internal static class PairInspection
         }
         catch (CryptographicException e)
         {
-            // Keys, names and extensions are decoded only when somebody looks at them.
+            // .NET decodes keys, names and extensions lazily, so they can fail after the import.
             return ([], [$"{Named(place, "certificate")}: it has an unreadable part: {e.Message}"]);
         }
     }
@@ -106,7 +105,7 @@ internal static class PairInspection
 
     private static IEnumerable<string> Strangers(X509Certificate2Collection chain, X509Certificate2Collection authorities, string place)
     {
-        // An intermediate that is given may stand in the chain itself, and below others.
+        // A given CA may be an intermediate that appears in the middle of the chain.
         var last = chain[^1];
         var given = authorities.Select(AuthorityBundle.Fingerprint).ToHashSet(StringComparer.Ordinal);
         if (

@@ -4,7 +4,7 @@ using Cpctl.Api.Contract.Text;
 
 namespace Cpctl.Pki.Joining;
 
-/// <summary>A bootstrap token, id.secret. The id is public; the whole shows only through <see cref="Value"/>.</summary>
+/// <summary>A bootstrap token, id.secret. The id is public; only <see cref="Value"/> reveals the secret.</summary>
 public sealed partial class BootstrapToken
 {
     private const string Alphabet = "abcdefghijklmnopqrstuvwxyz0123456789";
@@ -21,7 +21,7 @@ public sealed partial class BootstrapToken
     public static BootstrapToken Generate() =>
         new(RandomNumberGenerator.GetString(Alphabet, 6), RandomNumberGenerator.GetString(Alphabet, 16));
 
-    /// <returns>Null when the text has not the form of a token.</returns>
+    /// <returns>Null when the text is not in the token format.</returns>
     public static BootstrapToken? TryParse(string text) =>
         Form().Match(text.Trim()) is { Success: true } match
             ? new BootstrapToken(match.Groups["id"].Value, match.Groups["secret"].Value)

@@ -6,7 +6,7 @@ using Cpctl.Api.Node;
 
 namespace Cpctl.Pki.Joining;
 
-/// <summary>Between tokens and the Secrets the API server's bootstrap-token authentication reads.</summary>
+/// <summary>Converts between tokens and the Secrets that the API server's bootstrap-token authenticator reads.</summary>
 internal static class BootstrapTokenSecret
 {
     internal const string Type = "bootstrap.kubernetes.io/token";
@@ -47,7 +47,7 @@ internal static class BootstrapTokenSecret
         };
     }
 
-    /// <returns>Null when the Secret is no token.</returns>
+    /// <returns>Null when the Secret is not a bootstrap token.</returns>
     internal static BootstrapTokenInfo? Read(Secret secret)
     {
         if (secret.Type != Type || Text(secret, "token-id") is not { } id || secret.Metadata.Name != Name(id))
@@ -60,7 +60,7 @@ internal static class BootstrapTokenSecret
             : null;
         var annotations = secret.Metadata.Annotations;
 
-        // A token for control planes makes a cluster root: single use, whatever its annotation says.
+        // A control-plane token leads to full control of the cluster, so it is single-use regardless of its annotation.
         var singleUse = role == NodeRole.ControlPlane || annotations?.GetValueOrDefault(ClusterNames.SingleUseAnnotation) == "true";
         return new BootstrapTokenInfo(
             id,

@@ -7,7 +7,7 @@ namespace Cpctl.Pki.Joining;
 /// <summary>Creates, lists and deletes the tokens that admit nodes.</summary>
 public sealed class BootstrapTokens(IKubernetesClient client, TimeProvider time)
 {
-    /// <summary>For control-plane tokens, which are worth a cluster.</summary>
+    /// <summary>Short, because a control-plane token leads to full control of the cluster.</summary>
     public static readonly TimeSpan ControlPlaneLifetime = TimeSpan.FromHours(1);
 
     public static readonly TimeSpan WorkerLifetime = TimeSpan.FromHours(24);
@@ -33,7 +33,7 @@ public sealed class BootstrapTokens(IKubernetesClient client, TimeProvider time)
     }
 
     /// <summary>Creates a token that was chosen before, so that an interrupted caller can repeat it.</summary>
-    /// <returns>False when a token of that id is there already.</returns>
+    /// <returns>False when a token with that id already exists.</returns>
     public Task<bool> EnsureAsync(
         BootstrapToken token,
         NodeRole role,
@@ -50,7 +50,7 @@ public sealed class BootstrapTokens(IKubernetesClient client, TimeProvider time)
     /// <summary>Whether a Secret is a bootstrap token.</summary>
     public static bool IsToken(Secret secret) => BootstrapTokenSecret.Read(secret) is not null;
 
-    /// <summary>All bootstrap tokens, those of others too, by id; no secrets.</summary>
+    /// <summary>Lists all bootstrap tokens by id, including those that cpctl did not create, without their secrets.</summary>
     public async Task<IReadOnlyList<BootstrapTokenInfo>> ListAsync(CancellationToken cancellationToken)
     {
         var secrets = await client.ListAllAsync(ResourceTypes.Secrets, ClusterNames.TokenNamespace, labelSelector: null, cancellationToken);
@@ -73,11 +73,10 @@ public sealed class BootstrapTokens(IKubernetesClient client, TimeProvider time)
 
 /// <summary>What is known of a token, without its secret.</summary>
 /// <param name="Id">The first six characters.</param>
-/// <param name="Role">What nodes it admits; null when it was made by others for other ends.</param>
-/// <param name="ExpiresAt">Null when it never does.</param>
+/// <param name="Role">The role of the nodes that it admits; null for a token that cpctl did not create.</param>
+/// <param name="ExpiresAt">Null when the token never expires.</param>
 /// <param name="SingleUse">It admits one node and is deleted.</param>
 /// <param name="UsedBy">Fingerprint of the key it has admitted; null when unused.</param>
-/// <param name="Description">For people.</param>
 public sealed record BootstrapTokenInfo(
     string Id,
     NodeRole? Role,

@@ -7,13 +7,13 @@ using Cpctl.Api.Kubernetes.Resilience;
 
 namespace Cpctl.Pki.Joining;
 
-/// <summary>Hands a request to the operator and waits for its answer; needs only the rights to create and get requests.</summary>
+/// <summary>Submits a CertificateSigningRequest and waits for the operator's answer. Needs only the create and get permissions.</summary>
 public sealed class CertificateRequester(IKubernetesClient client, TimeProvider time)
 {
     private static readonly TimeSpan Poll = TimeSpan.FromMilliseconds(250);
 
     /// <summary>
-    /// How long no, or no good, answer is put up with: API servers take turns, and a new one forbids at first what it will allow.
+    /// How long temporary errors are retried: API servers restart in turn, and a new one briefly forbids what it will allow.
     /// </summary>
     private static readonly TimeSpan Limit = TimeSpan.FromSeconds(10);
 
@@ -46,7 +46,7 @@ public sealed class CertificateRequester(IKubernetesClient client, TimeProvider 
                 );
                 if (stored is null)
                 {
-                    // When its answer gets lost, the next round finds it: the name is the same.
+                    // If the response is lost, the next iteration finds the request by its name.
                     await client.TryCreateAsync(ResourceTypes.CertificateSigningRequests, request, cancellationToken);
                     lastAnswer = time.GetTimestamp();
                     continue;
@@ -58,7 +58,7 @@ public sealed class CertificateRequester(IKubernetesClient client, TimeProvider 
             }
             catch (Exception e) when (IsPassing(e) && time.GetElapsedTime(lastAnswer) < Limit)
             {
-                // asked again below
+                // Retried after the delay below.
             }
             catch (KubernetesApiException e) when (e.Status is HttpStatusCode.Unauthorized or HttpStatusCode.Forbidden)
             {

@@ -6,8 +6,8 @@ using Cpctl.Api.Contract.Resources;
 namespace Cpctl.Pki.Joining;
 
 /// <summary>
-/// ConfigMap kube-public/cluster-info: a kubeconfig without a user, as kubeadm's clusters have it. Whoever has no signers learns from it
-/// which authorities to trust: joining nodes and workers.
+/// ConfigMap kube-public/cluster-info: a kubeconfig without a user, as in kubeadm's clusters. Joining nodes and workers, which have no
+/// signers, read from it which CAs to trust.
 /// </summary>
 public static class ClusterInfo
 {
@@ -49,7 +49,7 @@ public static class ClusterInfo
     /// <summary>The URL of the API; null when the ConfigMap names none.</summary>
     public static string? ServerOf(ConfigMap? info) => (string?)ClusterOf(info)?["server"];
 
-    /// <summary>A patch that names other authorities; null when it names them already, or there is nothing to patch.</summary>
+    /// <summary>A patch that sets the trusted CAs; null when they already match, or the ConfigMap names none.</summary>
     internal static JsonObject? Patch(ConfigMap? info, string authorities)
     {
         if (AuthoritiesOf(info) is not { } named || named == authorities)
@@ -61,15 +61,15 @@ public static class ClusterInfo
     }
 
     /// <summary>
-    /// A patch that puts right what somebody changed, and keeps what he added: other keys of the ConfigMap, other fields and clusters of
-    /// the kubeconfig. One that can't be read is written anew.
+    /// A patch that reverts manual changes but keeps additions: other keys of the ConfigMap, and other fields and clusters of the
+    /// kubeconfig. An unreadable kubeconfig is replaced.
     /// </summary>
     /// <param name="info">As stored.</param>
     /// <param name="wanted">As <see cref="Of"/> makes it.</param>
     /// <param name="ownAuthorities">
-    /// Whether <paramref name="wanted"/> knows the newest authorities; otherwise those that are named stay, as long as they can be read.
+    /// Whether <paramref name="wanted"/> has the newest CAs. If not, the stored CAs are kept unless they are unreadable.
     /// </param>
-    /// <returns>Null when all is right.</returns>
+    /// <returns>Null when nothing needs repair.</returns>
     public static JsonObject? Repair(ConfigMap info, JsonObject wanted, bool ownAuthorities)
     {
         var data = wanted["data"]!;

@@ -27,15 +27,14 @@ public static class ClusterNames
     /// <summary>On the signers Secret: the cluster id its boxes are bound to.</summary>
     public const string ClusterIdAnnotation = "cpctl.dev/cluster-id";
 
-    /// <summary>On the signers Secret: <see cref="Signers.SignerSet.Generation"/> of what is sealed in it.</summary>
+    /// <summary>On the signers Secret: the <see cref="Signers.SignerSet.Generation"/> of the sealed signers.</summary>
     public const string GenerationAnnotation = "cpctl.dev/generation";
 
     /// <summary>On the signers Secret: <see cref="SignedBoxes"/>.</summary>
     internal const string SignedBoxesAnnotation = "cpctl.dev/signed-boxes";
 
     /// <summary>
-    /// On the ControlPlane: the rotation that a person asks for, as NAME/ID, or as NAME/ID/brought/FINGERPRINT with an authority of their
-    /// own.
+    /// On the ControlPlane: the rotation that a user requested, as NAME/ID, or NAME/ID/brought/FINGERPRINT with a user-supplied CA.
     /// </summary>
     public const string RotateAnnotation = "cpctl.dev/rotate";
 
@@ -43,7 +42,7 @@ public static class ClusterNames
     public const string UsedByAnnotation = "cpctl.dev/used-by";
 
     /// <summary>
-    /// On a token: the NodePool of nodes that join with it. The token has it and not the machine, which must not choose its own settings.
+    /// On a token: the NodePool of nodes that join with it. It is on the token because a machine must not choose its own settings.
     /// </summary>
     internal const string PoolAnnotation = "cpctl.dev/node-pool";
 
@@ -51,8 +50,8 @@ public static class ClusterNames
     public const string IdentityAnnotation = "cpctl.dev/identity";
 
     /// <summary>
-    /// On a worker's ControlPlaneNode, so that a list can leave them out: API servers select custom resources by no field of the spec.
-    /// Workers that an earlier cpctl admitted lack it; spec.role is what counts.
+    /// On a worker's ControlPlaneNode, so that lists can exclude workers: API servers cannot select custom resources by spec fields.
+    /// Workers admitted by an earlier cpctl lack the label; spec.role is authoritative.
     /// </summary>
     public const string WorkerLabel = "cpctl.dev/worker";
 

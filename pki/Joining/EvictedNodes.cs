@@ -13,11 +13,11 @@ public sealed class EvictedNodes(IKubernetesClient client)
 {
     private const string Name = "evicted-nodes";
 
-    /// <exception cref="InvalidDataException">An entry can't be read: nobody is signed for until it can.</exception>
+    /// <exception cref="InvalidDataException">An entry is unreadable; no certificate is signed until it is fixed.</exception>
     public async Task<IReadOnlyList<EvictedNode>> ListAsync(CancellationToken cancellationToken) =>
         await TryListAsync(cancellationToken) ?? [];
 
-    /// <returns>Null when there is no ConfigMap: nobody was evicted yet, or somebody deleted it.</returns>
+    /// <returns>Null when the ConfigMap does not exist: no node was evicted yet, or it was deleted.</returns>
     /// <exception cref="InvalidDataException">An entry can't be read.</exception>
     public async Task<IReadOnlyList<EvictedNode>?> TryListAsync(CancellationToken cancellationToken) =>
         await client.TryGetAsync(ResourceTypes.ConfigMaps, ClusterNames.SystemNamespace, Name, cancellationToken) is { } map
@@ -29,7 +29,7 @@ public sealed class EvictedNodes(IKubernetesClient client)
             ]
             : null;
 
-    /// <summary>In place of what was written of the same uid before.</summary>
+    /// <summary>Stores the entry, replacing any earlier one with the same uid.</summary>
     public async Task PutAsync(EvictedNode node, CancellationToken cancellationToken)
     {
         var text = JsonSerializer.Serialize(node, JoiningJson.Default.EvictedNode);
@@ -61,12 +61,12 @@ public sealed class EvictedNodes(IKubernetesClient client)
     }
 }
 
-/// <summary>What stays of a node that was evicted: by these it is known again, whatever it calls itself.</summary>
+/// <summary>The record of an evicted node, which identifies the machine even under another name.</summary>
 public sealed record EvictedNode
 {
     public required string Name { get; init; }
 
-    /// <summary>Of its ControlPlaneNode.</summary>
+    /// <summary>The uid of its ControlPlaneNode.</summary>
     public required string Uid { get; init; }
 
     /// <summary>One of NodeRoles.</summary>
@@ -75,23 +75,23 @@ public sealed record EvictedNode
     public required DateTimeOffset EvictedAt { get; init; }
 
     /// <summary>
-    /// Generation of the signers that were published when nothing was sealed to it any more: a rotation that began with them, or later,
-    /// gave it nothing. No clock is asked, for two operators' clocks may differ by a day. Null of a node that an earlier cpctl evicted.
+    /// The signers' generation at the time when the node's box was removed. A rotation that began at or after it gave the node no keys.
+    /// Generations are compared instead of times because operators' clocks may differ. Null for a node that an earlier cpctl evicted.
     /// </summary>
     public long? Generation { get; init; }
 
-    /// <summary>Fingerprint of the key of its identity, as far as that was written down.</summary>
+    /// <summary>Fingerprint of the node's identity key, if it was recorded.</summary>
     public string? Key { get; init; }
 
     /// <summary>Fingerprint of the key that the signers were sealed to; control-plane nodes only.</summary>
     public string? Sealing { get; init; }
 
     /// <summary>
-    /// Ids of the bootstrap tokens that were there when the node lost its access, and that it may have read. They are listed and not
-    /// compared by time: the clock of the API server that stamped a token and the operator's may differ. Null until they are known.
+    /// Ids of the bootstrap tokens that existed when the node lost its access, and that it may have read. They are listed rather than
+    /// selected by creation time, because the API server's and the operator's clocks may differ. Null until they are known.
     /// </summary>
     public IReadOnlyList<string>? Tokens { get; init; }
 
-    /// <summary>What it held the keys of, and is not rotated yet: names of rotations, in order.</summary>
+    /// <summary>The rotations still needed to replace the keys that the node held, by name and in order.</summary>
     public IReadOnlyList<string> Unrotated { get; set; } = [];
 }

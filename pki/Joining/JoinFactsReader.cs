@@ -6,7 +6,7 @@ using Cpctl.Pki.Leaves;
 namespace Cpctl.Pki.Joining;
 
 /// <summary>
-/// Gathers what the policies decide from, straight from the API server: a cache may lag behind the node that has just joined.
+/// Reads the inputs of the join policies directly from the API server, because a cache may miss a node that has just joined.
 /// </summary>
 internal sealed class JoinFactsReader(IKubernetesClient client, TimeProvider time)
 {
@@ -60,7 +60,7 @@ internal sealed class JoinFactsReader(IKubernetesClient client, TimeProvider tim
                 owners[IpAddressRules.Normal(address.Address) ?? address.Address] = node.Metadata.Name ?? "";
         }
 
-        // Last, for they are the operator's own word; a Node's addresses are its kubelet's.
+        // These come last so that they win: the operator writes them, while a Node's addresses are reported by its kubelet.
         foreach (var node in controlPlaneNodes)
             owners[IpAddressRules.Normal(node.Spec.Ip) ?? node.Spec.Ip] = node.Metadata.Name ?? "";
 
@@ -69,7 +69,7 @@ internal sealed class JoinFactsReader(IKubernetesClient client, TimeProvider tim
 
     private static HashSet<string> ApiServerNames(PkiSettings settings, IEnumerable<ControlPlaneNode> nodes)
     {
-        // One stand-in for the names every API server has, and what each node's adds.
+        // A placeholder node yields the names that all API servers share; each control-plane node adds its name and address.
         var anyNode = new NodeIdentity("localhost", "127.0.0.1", NodeRole.ControlPlane, Guid.Empty, settings.Endpoint);
         return
         [
@@ -86,7 +86,7 @@ internal sealed class JoinFactsReader(IKubernetesClient client, TimeProvider tim
 /// <summary>What <see cref="JoinRequestPolicy"/> decides from.</summary>
 public sealed record JoinFacts
 {
-    /// <summary>The request as the API server stored it; username and groups are the server's word.</summary>
+    /// <summary>The request as stored. The API server sets its username and groups, so they can be trusted.</summary>
     public required CertificateSigningRequest Request { get; init; }
 
     public required DateTimeOffset Now { get; init; }
@@ -103,15 +103,15 @@ public sealed record JoinFacts
     /// <summary>Nodes that were evicted.</summary>
     public IReadOnlyList<EvictedNode> Evicted { get; init; } = [];
 
-    /// <summary>The cluster's settings: no node has an address of its services' or pods'.</summary>
+    /// <summary>The cluster's spec, used to reject node addresses within the service and pod subnets.</summary>
     public ControlPlaneSpec? Spec { get; init; }
 
     /// <summary>Fingerprint of the key the signers are sealed to under the requested name.</summary>
     public string? SealedTo { get; init; }
 
-    /// <summary>Addresses in use, each in its normal form → the node that has them.</summary>
+    /// <summary>Maps each address in use, in normalized form, to its node.</summary>
     public IReadOnlyDictionary<string, string> Addresses { get; init; } = new Dictionary<string, string>(StringComparer.Ordinal);
 
-    /// <summary>Names and addresses of the API server: a worker's certificate must never stand for one.</summary>
+    /// <summary>Names and addresses of the API server, which a worker's certificate must never contain.</summary>
     public IReadOnlySet<string> ApiServerNames { get; init; } = new HashSet<string>(StringComparer.Ordinal);
 }

@@ -37,7 +37,7 @@ public static class JoinRequest
             leaf.Names.Count == 0 ? null : LeafNames.ToExtension(leaf.Names)
         );
 
-    /// <summary>The object that carries a request to the operator.</summary>
+    /// <summary>Wraps a PEM request in a CertificateSigningRequest for the operator.</summary>
     /// <param name="prefix">As in <c>cpctl-join</c>; node and five random characters follow.</param>
     public static CertificateSigningRequest ToObject(string prefix, string node, string signer, LeafUse use, string pem) =>
         new()

@@ -7,8 +7,8 @@ using Cpctl.Pki.Sealing;
 namespace Cpctl.Pki.Joining;
 
 /// <summary>
-/// Decides who becomes a node. Pure. A bootstrap token admits a node of its role and of a name no living node has;
-/// a worker's agent may renew its own identity; nobody else gets anything.
+/// Decides on requests for a node identity. A bootstrap token admits a node of the token's role under a name that no live node has; a
+/// worker's agent may renew its own identity; everything else is denied. Pure.
 /// </summary>
 public static class JoinRequestPolicy
 {
@@ -44,9 +44,8 @@ public static class JoinRequestPolicy
     }
 
     /// <summary>
-    /// What is looked at even of a request that was approved, by an operator before it was killed or by a person; null when nothing has
-    /// changed. Of two machines with one name, both may have been approved while there was no revision to give them: the first one that
-    /// gets it has the name.
+    /// Rechecks a request that was already approved, by an operator that then died or by a user; null when the approval still holds. Two
+    /// machines with one name may both be approved while no revision exists; the first one admitted gets the name.
     /// </summary>
     internal static JoinDecision? ChangeSinceApproval(JoinFacts facts, JoinTerms terms) =>
         EvictedProblem(facts, terms)
@@ -74,7 +73,7 @@ public static class JoinRequestPolicy
     }
 
     /// <summary>
-    /// A token admits machines; one that was put out by a person is let in again with new keys only, so after `cpctl reset`.
+    /// Denies the keys of an evicted node even with a valid token. The machine can rejoin only with new keys, after `cpctl reset`.
     /// </summary>
     private static JoinDecision? EvictedProblem(JoinFacts facts, JoinTerms terms) =>
         facts.Evicted.Any(evicted =>
@@ -83,7 +82,7 @@ public static class JoinRequestPolicy
             ? JoinDecision.Deny("NodeEvicted", "the request uses the key of an evicted node")
             : null;
 
-    /// <summary>What a worker says of its address is not believed: only a token, which a person made, takes a node elsewhere.</summary>
+    /// <summary>Denies a renewal for another address. A worker cannot change its own address; that takes a new join token.</summary>
     private static JoinDecision? MovedProblem(JoinFacts facts, JoinTerms terms) =>
         WorkerIdentityRule.IsSameAddress(terms.Ip, facts.ControlPlaneNode!.Spec.Ip)
             ? null
@@ -123,7 +122,7 @@ public static class JoinRequestPolicy
 
         if (facts.ControlPlaneNode is { Spec.Role: NodeRoles.ControlPlane })
         {
-            // The same machine asking again: its earlier request was admitted and it lost the answer.
+            // Allow a retry by the same machine, whose earlier request was admitted but whose response was lost.
             return terms.Sealing is { } sealing && facts.SealedTo == sealing.Fingerprint
                 ? null
                 : JoinDecision.Deny(
@@ -155,7 +154,7 @@ public static class JoinRequestPolicy
     }
 
     /// <summary>
-    /// No address of another node, of the API server's, or of services and pods. Compared in their normal form, in which all facts are.
+    /// Denies an address that belongs to another node, the API server, or the service or pod subnets. Compares normalized forms.
     /// </summary>
     internal static JoinDecision? AddressProblem(JoinFacts facts, string node, string text, NodeRole role)
     {
@@ -185,7 +184,7 @@ public static class JoinRequestPolicy
 }
 
 /// <summary>Approve or deny, and why.</summary>
-/// <param name="Approved">False: denied for good; the node must ask again.</param>
+/// <param name="Approved">False denies the request permanently; the node must submit a new one.</param>
 /// <param name="Reason">A CamelCase word for conditions and events.</param>
 /// <param name="Message">For the person who runs <c>cpctl join</c>.</param>
 public sealed record JoinDecision(bool Approved, string Reason, string Message)
@@ -195,10 +194,10 @@ public sealed record JoinDecision(bool Approved, string Reason, string Message)
     internal static JoinDecision Approve(string message) => new(true, "CpctlPolicy", message);
 }
 
-/// <summary>What a well-formed request of a node comes to.</summary>
+/// <summary>The parsed content of a node's well-formed request.</summary>
 /// <param name="Node">The node's name.</param>
-/// <param name="Ip">The address it gives.</param>
-/// <param name="Role">What it wants to be.</param>
+/// <param name="Ip">The address that the node claims.</param>
+/// <param name="Role">The requested role.</param>
 /// <param name="PublicKey">The key to certify.</param>
 /// <param name="KeyFingerprint">sha256:&lt;hex&gt; of that key.</param>
 /// <param name="Sealing">Where to seal the signers; control-plane nodes only.</param>

@@ -5,13 +5,13 @@ using Cpctl.Pki.Sealing;
 namespace Cpctl.Pki.Joining;
 
 /// <summary>
-/// Takes a request for a node's identity apart; what is not exactly as <see cref="JoinRequest.Create"/> builds it is refused.
+/// Parses a request for a node identity. Rejects anything that is not exactly what <see cref="JoinRequest.Create"/> builds.
 /// </summary>
 internal static class JoinRequestReader
 {
     internal const string AgentPrefix = "cpctl:agent:";
 
-    /// <summary>Null and why it is not well-formed.</summary>
+    /// <summary>Returns the terms, or null and the reason why the request is malformed.</summary>
     internal static (JoinTerms? Terms, string Problem) Read(byte[] pem)
     {
         var (content, problem) = RequestContent.Read(pem);

@@ -6,8 +6,8 @@ using Cpctl.Pki.Leaves;
 namespace Cpctl.Pki.Joining;
 
 /// <summary>
-/// Decides about certificates of workers' kubelets (signer cpctl.dev/kubelet). Pure: a worker's agent gets its own kubelet's client
-/// certificate, and a serving certificate for its own name and an address that is nobody else's. Control-plane nodes issue their own.
+/// Decides on requests for workers' kubelet certificates (signer cpctl.dev/kubelet). A worker's agent gets its own kubelet's client
+/// certificate, and a serving certificate for its own name and address. Control-plane nodes issue their own. Pure.
 /// </summary>
 internal static class KubeletRequestPolicy
 {
@@ -31,7 +31,7 @@ internal static class KubeletRequestPolicy
             : (leaf, content.PublicKey, JoinDecision.Approve($"{leaf.Name} of worker {node}"));
     }
 
-    /// <summary>The node whose agent asks, as the API server says; null when it is no agent.</summary>
+    /// <summary>The node of the authenticated requester; null when the requester is not an agent.</summary>
     internal static string? NodeOf(CertificateSigningRequest request) =>
         request.Spec.Username is { } user && user.StartsWith(JoinRequestReader.AgentPrefix, StringComparison.Ordinal)
             ? user[JoinRequestReader.AgentPrefix.Length..]

@@ -9,17 +9,17 @@ using Cpctl.Pki.Signers;
 namespace Cpctl.Pki.Joining;
 
 /// <summary>
-/// Makes a node of an approved request, one repeatable step at a time; the certificate comes last, for with it the node starts.
+/// Admits the node of an approved request in repeatable steps. The certificate is signed last, because the node starts with it.
 /// </summary>
 internal sealed class NodeAdmission(IKubernetesClient client)
 {
     private const string FieldManager = "cpctl-operator";
 
     /// <summary>
-    /// Binds a single-use token to the one key it admits. From here on it is worthless to everybody else, yet the node can still
-    /// fetch its answer with it.
+    /// Binds a single-use token to the one key that it admits. No other key can use it afterwards, but the node can still fetch its
+    /// certificate with it.
     /// </summary>
-    /// <returns>False when another request was first.</returns>
+    /// <returns>False when another request claimed the token first.</returns>
     internal async Task<bool> ClaimTokenAsync(Secret token, JoinTerms terms, CancellationToken cancellationToken)
     {
         var info = BootstrapTokenSecret.Read(token);
@@ -30,7 +30,7 @@ internal sealed class NodeAdmission(IKubernetesClient client)
         {
             ["metadata"] = new JsonObject
             {
-                // The version it was judged by: a second request that was judged at the same time loses.
+                // The version that the policy evaluated, so that a concurrent request gets a conflict.
                 ["resourceVersion"] = token.Metadata.ResourceVersion,
                 ["annotations"] = new JsonObject { [ClusterNames.UsedByAnnotation] = terms.KeyFingerprint },
             },
@@ -53,9 +53,9 @@ internal sealed class NodeAdmission(IKubernetesClient client)
     }
 
     /// <summary>
-    /// What a control-plane node finds when its agent starts: sealed signers, its object with the revision to run, its own RBAC.
+    /// Creates what a control-plane node's agent needs at its start: sealed signers, a ControlPlaneNode with a revision, and RBAC.
     /// </summary>
-    /// <returns>False when there is no revision to give it yet, or the signers given are no longer those that are published.</returns>
+    /// <returns>False when no revision exists yet, or the given signers are no longer the published generation.</returns>
     internal async Task<bool> PrepareControlPlaneAsync(
         SignerSet signers,
         JoinTerms terms,
@@ -74,8 +74,8 @@ internal sealed class NodeAdmission(IKubernetesClient client)
         return true;
     }
 
-    /// <summary>A worker's object: there its agent tells how the node is. It numbers its revisions for itself.</summary>
-    /// <returns>As stored, its identity is bound to its uid; null when it is gone and may not be made.</returns>
+    /// <summary>Creates a worker's ControlPlaneNode, where its agent reports status. A worker numbers its own revisions.</summary>
+    /// <returns>The stored object, to whose uid the worker's identity is bound; null when it is gone and may not be created.</returns>
     internal Task<ControlPlaneNode?> PrepareWorkerAsync(
         JoinTerms terms,
         Secret? token,
@@ -89,8 +89,8 @@ internal sealed class NodeAdmission(IKubernetesClient client)
             await client.ApplyAsync(manifest, FieldManager, cancellationToken);
     }
 
-    /// <summary>Once the agent has been heard of with its own certificate, nothing needs the token any more.</summary>
-    /// <returns>False while the node has not been heard of: ask again later.</returns>
+    /// <summary>Deletes a used control-plane token once the node's agent has sent a heartbeat with its own certificate.</summary>
+    /// <returns>False while the node has sent no heartbeat; retry later.</returns>
     internal async Task<bool> RetireTokenAsync(CertificateSigningRequest request, CancellationToken cancellationToken)
     {
         var (terms, _) = JoinRequestReader.Read(request.Spec.Request);

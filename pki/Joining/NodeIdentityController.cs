@@ -15,7 +15,9 @@ namespace Cpctl.Pki.Joining;
 /// </summary>
 public sealed partial class NodeIdentityController : IController, IDisposable
 {
-    /// <summary>While a join waits for something that raises no event of ours (a revision, the new node's first heartbeat).</summary>
+    /// <summary>
+    /// The poll interval while a join waits for something that is not watched: a revision, or the node's first heartbeat.
+    /// </summary>
     private static readonly TimeSpan Recheck = TimeSpan.FromSeconds(2);
 
     private readonly IKubernetesClient _client;
@@ -28,11 +30,10 @@ public sealed partial class NodeIdentityController : IController, IDisposable
     private readonly NodeAdmission _admission;
     private readonly RequestAnswers _answers;
 
-    /// <param name="client">With the operator's rights.</param>
-    /// <param name="signers">The signers on this node's disk, read anew each time: they may be rotated.</param>
+    /// <param name="client">A client with the operator's permissions.</param>
+    /// <param name="signers">Reads the signers from this node's disk. Called each time, because they may be rotated.</param>
     /// <param name="endpoint">The endpoint when the spec names none.</param>
-    /// <param name="time">Clock.</param>
-    /// <param name="logger">Says who was admitted and who was not.</param>
+    /// <param name="logger">Logs admitted and denied requests.</param>
     public NodeIdentityController(IKubernetesClient client, Func<SignerSet> signers, string endpoint, TimeProvider time, ILogger logger)
     {
         _client = client;
@@ -57,7 +58,7 @@ public sealed partial class NodeIdentityController : IController, IDisposable
 
     public async Task RunAsync(CancellationToken cancellationToken)
     {
-        // A controller that lost leadership and got it again has missed nothing: what is cached is looked at again.
+        // Requeue the cached requests, so that a controller which regained leadership misses none.
         foreach (var request in _requests.List())
             Enqueue(request);
 
@@ -129,7 +130,7 @@ public sealed partial class NodeIdentityController : IController, IDisposable
         CancellationToken cancellationToken
     )
     {
-        // Approved already: either by us, before a kill, or by a person who may. Then only the form still counts.
+        // A request may already be approved, by an operator that then died or by an authorized user. It then gets only a limited recheck.
         var (terms, problem) = JoinRequestReader.Read(request.Spec.Request);
         var isApproved = RequestAnswers.Has(request, RequestAnswers.Approved);
         var decision = !isApproved || terms is null ? JoinRequestPolicy.Decide(facts) : JoinRequestPolicy.ChangeSinceApproval(facts, terms);
@@ -158,7 +159,7 @@ public sealed partial class NodeIdentityController : IController, IDisposable
         var leaf = LeafCatalog.Agent(identity, new NodePaths());
         if (terms.Role == NodeRole.Worker)
         {
-            // One that renews has an object; it was there when it was judged, and is not made again for it.
+            // A renewing worker's object existed when the policy ran; if it has been deleted since, it must not be recreated.
             var isRenewal = KubeletRequestPolicy.NodeOf(request) is not null;
             if (
                 await _admission.PrepareWorkerAsync(terms, facts.Token, mayCreate: !isRenewal, cancellationToken)
@@ -182,7 +183,7 @@ public sealed partial class NodeIdentityController : IController, IDisposable
         CancellationToken cancellationToken
     )
     {
-        // Signed only with what every node has been given: this node's disk may be a generation behind.
+        // Sign only with the published generation: this node's disk may be one behind.
         var signers = _signers();
         if (await new SealedSigners(_client).GenerationAsync(cancellationToken) is { } published && published != signers.Generation)
             return ReconcileResult.After(Recheck);

@@ -8,12 +8,12 @@ using Cpctl.Pki.Sealing;
 
 namespace Cpctl.Pki.Joining;
 
-/// <summary>The joining node's side: asks for its identity with a token and puts the answer where the agent looks for it.</summary>
+/// <summary>The joining node's side of a join: requests the node's identity with a token and stores it for the agent.</summary>
 public sealed class NodeJoin(IKubernetesClient client, NodePaths paths, TimeProvider time)
 {
     /// <summary>
-    /// Requests agent.crt and writes it, its key and ca.crt. Repeatable: the same keys ask again, so an interrupted join continues
-    /// with the token it began with.
+    /// Requests agent.crt and writes it, its key and ca.crt. Repeatable: a retry uses the same keys, so an interrupted join continues with
+    /// its original token.
     /// </summary>
     /// <param name="authority">The pinned authority (<see cref="PinnedServer"/>).</param>
     /// <param name="waiting">Called while there is no answer.</param>

@@ -3,8 +3,8 @@ using System.Security.Cryptography.X509Certificates;
 namespace Cpctl.Pki.Joining;
 
 /// <summary>
-/// The uid of its ControlPlaneNode in a worker's identity: a further group, so that every API server tells it of whoever asks. With it an
-/// identity is good for the one object that it was made for, and not for another that has the same name later.
+/// Embeds the uid of a worker's ControlPlaneNode in its certificate as an extra group, which API servers record in each signing request.
+/// This binds the identity to that one object, so it is not valid for a later node of the same name.
 /// </summary>
 internal static class NodeUid
 {
@@ -13,7 +13,7 @@ internal static class NodeUid
 
     internal static string GroupOf(string uid) => Prefix + uid;
 
-    /// <summary>What the API server says of the requester; null for an identity from before uids were in them.</summary>
+    /// <summary>The uid in a requester's groups; null for an identity issued before certificates carried one.</summary>
     internal static string? Of(IEnumerable<string>? groups) =>
         groups?.FirstOrDefault(group => group.StartsWith(Prefix, StringComparison.Ordinal)) is { } found ? found[Prefix.Length..] : null;
 

@@ -6,7 +6,7 @@ using Cpctl.Pki.Signers;
 
 namespace Cpctl.Pki.Joining;
 
-/// <summary>Judges the chain a server presented against a pin and a name. Pure.</summary>
+/// <summary>Verifies a server's certificate chain against a CA pin and a host name. Pure.</summary>
 internal static class PinnedChain
 {
     /// <param name="presented">The server's own certificate first.</param>

@@ -6,18 +6,16 @@ using Cpctl.Api.Contract;
 
 namespace Cpctl.Pki.Joining;
 
-/// <summary>
-/// Learns a cluster's authority from its own API server, trusting nothing but a pin. Nothing is sent but the TLS greeting.
-/// </summary>
+/// <summary>Fetches a cluster's CA from its API server, trusting only a pin. Sends nothing but the TLS handshake.</summary>
 public static class PinnedServer
 {
     /// <summary>Connects and returns the authority that the pin names, out of the chain the server presents.</summary>
     /// <param name="host">Name or address; the server's certificate must be for it.</param>
     /// <param name="port">TCP port.</param>
     /// <param name="pin">The authority's pin, from a place the user trusts.</param>
-    /// <param name="timeout">For connecting and greeting together.</param>
+    /// <param name="timeout">The limit for the connection and the handshake together.</param>
     /// <exception cref="CpctlException">
-    /// Unreachable: nobody answered, or not TLS. Refused: it is not the server the pin means; both hashes are shown.
+    /// Unreachable: no answer, or not TLS. Refused: the server does not match the pin; both hashes are shown.
     /// </exception>
     public static async Task<X509Certificate2> FetchAuthorityAsync(
         string host,
@@ -31,7 +29,9 @@ public static class PinnedServer
         return PinnedChain.Verify(host, port, presented, pin);
     }
 
-    /// <summary>What a server presents in its greeting, its own certificate first; nothing of it is judged, nothing is sent.</summary>
+    /// <summary>
+    /// Returns the chain that a server presents in the TLS handshake, leaf first, without verifying it or sending any data.
+    /// </summary>
     /// <exception cref="CpctlException">Unreachable: nobody answered in time, or not TLS.</exception>
     public static async Task<X509Certificate2Collection> PresentedChainAsync(
         string host,
@@ -53,7 +53,7 @@ public static class PinnedServer
                 {
                     TargetHost = host,
                     EnabledSslProtocols = SslProtocols.Tls12 | SslProtocols.Tls13,
-                    // Accepted here only to read it: the judgement is PinnedChain's, and nothing is written to this connection.
+                    // Accept any certificate only to read it. PinnedChain verifies it, and nothing is written to this connection.
                     RemoteCertificateValidationCallback = (_, certificate, chain, _) => Keep(presented, certificate, chain),
                 },
                 limit.Token

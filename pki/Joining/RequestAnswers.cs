@@ -24,7 +24,7 @@ internal sealed class RequestAnswers(IKubernetesClient client, TimeProvider time
         CancellationToken cancellationToken
     ) => Has(request, Approved) ? request : await ConditionAsync(request, Approved, decision, "approval", cancellationToken);
 
-    /// <summary>What is approved cannot be denied any more (the API server forbids it): then it has failed.</summary>
+    /// <summary>Denies the request, or marks it Failed if it is already approved, because the API server forbids denying it then.</summary>
     internal Task<CertificateSigningRequest> RefuseAsync(
         CertificateSigningRequest request,
         JoinDecision decision,

@@ -5,7 +5,7 @@ using System.Text;
 
 namespace Cpctl.Pki.Joining;
 
-/// <summary>What a PKCS#10 request says; its signature has been checked.</summary>
+/// <summary>The content of a PKCS#10 request whose signature has been verified.</summary>
 internal sealed class RequestContent
 {
     private const string AlternativeNames = "2.5.29.17";
@@ -22,10 +22,10 @@ internal sealed class RequestContent
     internal required IReadOnlyList<string> Uris { get; init; }
     internal required PublicKey PublicKey { get; init; }
 
-    /// <summary>Fingerprint of the key that asks: sha256:&lt;hex&gt;.</summary>
+    /// <summary>Fingerprint of the request's public key: sha256:&lt;hex&gt;.</summary>
     internal string KeyFingerprint => "sha256:" + Convert.ToHexStringLower(SHA256.HashData(PublicKey.ExportSubjectPublicKeyInfo()));
 
-    /// <returns>Null and why, when it is unreadable, its signature is wrong, or it asks for things nobody here asks for.</returns>
+    /// <returns>Null and the reason when the request is unreadable, has a wrong signature or contains unsupported fields.</returns>
     internal static (RequestContent? Content, string Problem) Read(byte[] pem)
     {
         try
@@ -114,7 +114,7 @@ internal sealed class RequestContent
             }
             else
             {
-                // Mail addresses, directory names: whatever is not looked at must not pass.
+                // Reject name types that the policies do not check, such as mail addresses and directory names.
                 throw new AsnContentException("an alternative name of an unsupported type");
             }
         }

@@ -12,21 +12,20 @@ using Cpctl.Pki.Signers;
 namespace Cpctl.Pki.Joining;
 
 /// <summary>
-/// The Secret cpctl-system/signers: the signers, sealed to every control-plane node. All boxes hold the same generation at any moment: a
-/// change replaces all of them in one write, and a box is added only to boxes of its own generation. Who wrote them is told by
-/// <see cref="SignedBoxes"/>.
+/// The Secret cpctl-system/signers, which holds the signers encrypted (a sealed box) for each control-plane node. All boxes always hold the
+/// same generation: a change replaces all of them in one write, and a box is added only to boxes of its own generation.
+/// <see cref="SignedBoxes"/> authenticates the writer.
 /// </summary>
 public sealed class SealedSigners(IKubernetesClient client)
 {
-    /// <summary>Reason of the Event that tells that the published signers were not written by an operator.</summary>
+    /// <summary>The reason of the Event which reports that the published signers were not written by an operator.</summary>
     public const string RefusedReason = "SignersRefused";
 
     /// <summary>
-    /// Seals the signers to a node's key, in place of what was sealed to that name before. Boxes that nobody with signers sealed are taken
-    /// away.
+    /// Seals the signers to a node's key, replacing that node's earlier box. Removes boxes that the signature does not cover.
     /// </summary>
-    /// <returns>False when another generation is published by now: nothing was written, read the signers anew.</returns>
-    /// <exception cref="CpctlException">Refused (3): what is published was written by somebody without signers.</exception>
+    /// <returns>False when another generation has been published; nothing was written, and the caller must reload the signers.</returns>
+    /// <exception cref="CpctlException">Refused (3): the Secret was written by a party that does not hold the signers.</exception>
     public async Task<bool> PutAsync(SignerSet signers, string node, SealingPublicKey recipient, CancellationToken cancellationToken)
     {
         var box = SealedBox.Seal(signers.ToJson(), recipient, signers.ClusterId, node);
@@ -40,14 +39,14 @@ public sealed class SealedSigners(IKubernetesClient client)
         return await TryPatchAsync(secret, boxes, signers, cancellationToken);
     }
 
-    /// <summary>Puts the next generation in place of the one that was read, for every node that has a box: all of them or none.</summary>
-    /// <param name="read">As published.</param>
-    /// <param name="own">The set on this disk, by which that is judged.</param>
+    /// <summary>Atomically replaces the published generation with the next one, for every node that has a box.</summary>
+    /// <param name="read">The Secret as it was read.</param>
+    /// <param name="own">This node's signers, against which the Secret is verified.</param>
     /// <param name="next">What to seal.</param>
-    /// <param name="evicted">Nodes whose keys get nothing any more.</param>
-    /// <returns>False when somebody was faster: nothing was written, read the signers anew.</returns>
-    /// <exception cref="CpctlException">Refused (3): what is published was written by somebody without signers.</exception>
-    /// <exception cref="InvalidOperationException">A box does not tell which key it is sealed to.</exception>
+    /// <param name="evicted">Evicted nodes, which get no box.</param>
+    /// <returns>False on a write conflict; nothing was written, and the caller must reload the signers.</returns>
+    /// <exception cref="CpctlException">Refused (3): the Secret was written by a party that does not hold the signers.</exception>
+    /// <exception cref="InvalidOperationException">A box does not name the key that it is sealed to.</exception>
     internal async Task<bool> ReplaceAsync(
         Secret read,
         SignerSet own,
@@ -68,13 +67,13 @@ public sealed class SealedSigners(IKubernetesClient client)
         return await TryPatchAsync(read, boxes, next, cancellationToken);
     }
 
-    /// <summary>Signs what an older cpctl sealed and did not sign: from then on who only writes the Secret is known.</summary>
-    /// <param name="own">The set on this disk, and what is sealed.</param>
+    /// <summary>Signs boxes that an older cpctl left unsigned, so that later tampering with the Secret is detected.</summary>
+    /// <param name="own">This node's signers, which the boxes also contain.</param>
     internal Task<bool> SignAsync(Secret read, SignersVerdict.Unsigned unsigned, SignerSet own, CancellationToken cancellationToken) =>
         TryPatchAsync(read, unsigned.Boxes, own, cancellationToken);
 
     /// <summary>Every control-plane node, and the key that it opens its box with.</summary>
-    /// <exception cref="InvalidOperationException">A box does not tell which key it is sealed to.</exception>
+    /// <exception cref="InvalidOperationException">A box does not name the key that it is sealed to.</exception>
     internal static IReadOnlyList<(string Name, SealingPublicKey Key)> Recipients(IReadOnlyDictionary<string, byte[]> boxes) =>
         [
             .. boxes.Select(entry =>
@@ -89,16 +88,18 @@ public sealed class SealedSigners(IKubernetesClient client)
         ];
 
     /// <summary>
-    /// Opens what is sealed to this node, or null when nothing is yet. Who sealed it is not looked at:
+    /// Opens this node's box, or returns null when it has none yet. Does not verify the writer;
     /// <see cref="TryOpenAsync(string, SealingKey, SignerSet, CancellationToken)"/> does.
     /// </summary>
-    /// <exception cref="CryptographicException">It is sealed to another key, or altered.</exception>
+    /// <exception cref="CryptographicException">The box is sealed to another key, or was altered.</exception>
     public async Task<SignerSet?> TryOpenAsync(string node, SealingKey key, CancellationToken cancellationToken) =>
         await GetAsync(cancellationToken) is { } secret ? Open(secret, node, key) : null;
 
-    /// <summary>Opens what is sealed to this node by somebody who held what is on its disk; null when there is nothing for it.</summary>
-    /// <param name="own">The set on its disk.</param>
-    /// <exception cref="CryptographicException">It is sealed to another key, altered, or written by somebody without signers.</exception>
+    /// <summary>Opens this node's box after verifying the Secret against the node's own signers; null when the node has no box.</summary>
+    /// <param name="own">The signers on this node's disk.</param>
+    /// <exception cref="CryptographicException">
+    /// The box is sealed to another key, was altered, or was written by a party that does not hold the signers.
+    /// </exception>
     public async Task<SignerSet?> TryOpenAsync(string node, SealingKey key, SignerSet own, CancellationToken cancellationToken) =>
         await GetAsync(cancellationToken) is { } secret ? Open(secret, node, key, own) : null;
 
@@ -114,9 +115,9 @@ public sealed class SealedSigners(IKubernetesClient client)
             _ => null,
         };
 
-    /// <summary>As a joining node does, which has no signers yet: it knows the authority that it pinned.</summary>
-    /// <returns>Null when there is nothing for it, or nothing signed yet.</returns>
-    /// <exception cref="CryptographicException">It is sealed to another key, altered, or signed by another authority.</exception>
+    /// <summary>Opens the box of a joining node, which has no signers yet and verifies the Secret against its pinned CA.</summary>
+    /// <returns>Null when the node has no box, or the Secret is not signed yet.</returns>
+    /// <exception cref="CryptographicException">The box is sealed to another key, was altered, or is signed by another CA.</exception>
     public async Task<SignerSet?> TryOpenAsync(string node, SealingKey key, X509Certificate2 pinned, CancellationToken cancellationToken)
     {
         if (
@@ -134,7 +135,7 @@ public sealed class SealedSigners(IKubernetesClient client)
             : null;
     }
 
-    /// <exception cref="CryptographicException">It is sealed to another key, or altered.</exception>
+    /// <exception cref="CryptographicException">The box is sealed to another key, or was altered.</exception>
     internal static SignerSet? Open(Secret secret, string node, SealingKey key) =>
         secret.Data?.GetValueOrDefault(node) is { } box && ClusterIdOf(secret) is { } clusterId
             ? SignerSet.FromJson(SealedBox.Open(box, key, clusterId, node))
@@ -148,12 +149,10 @@ public sealed class SealedSigners(IKubernetesClient client)
     public async Task<long?> GenerationAsync(CancellationToken cancellationToken) =>
         await GetAsync(cancellationToken) is { } secret ? GenerationOf(secret) : null;
 
-    /// <summary>Takes a node's box away, when the node has left.</summary>
-    /// <param name="node">Its name.</param>
+    /// <summary>Removes the box of a node that has left.</summary>
     /// <param name="own">
-    /// The set on this disk: with it the rest is signed anew, so that the box can't be put back. Null where there is none.
+    /// This node's signers, which re-sign the remaining boxes so that the removed one cannot be put back; null when there are none.
     /// </param>
-    /// <param name="cancellationToken">Ends it.</param>
     public async Task RemoveAsync(string node, SignerSet? own, CancellationToken cancellationToken)
     {
         var isGone = await RetryPipeline.SignersChange.RunAsync(
@@ -173,13 +172,13 @@ public sealed class SealedSigners(IKubernetesClient client)
         }
     }
 
-    /// <returns>False when somebody was faster.</returns>
+    /// <returns>False on a write conflict.</returns>
     private async Task<bool> TryRemoveAsync(string node, SignerSet? own, CancellationToken cancellationToken)
     {
         if (await GetAsync(cancellationToken) is not { Data: { } data } secret || !data.ContainsKey(node))
             return true;
 
-        // A generation that this disk does not have yet, or a Secret that nobody signed: only the box goes.
+        // Without matching signers and a valid signature the rest cannot be re-signed, so only remove the box.
         if (own is null || GenerationOf(secret) != own.Generation || SignersVerdict.Of(secret, own) is not SignersVerdict.Genuine genuine)
         {
             var patch = new JsonObject { ["data"] = new JsonObject { [node] = null } };
@@ -213,8 +212,8 @@ public sealed class SealedSigners(IKubernetesClient client)
     internal static Guid? ClusterIdOf(Secret secret) =>
         Guid.TryParse(secret.Metadata.Annotations?.GetValueOrDefault(ClusterNames.ClusterIdAnnotation), out var id) ? id : null;
 
-    /// <summary>The boxes that count.</summary>
-    /// <exception cref="CpctlException">Refused (3): none does.</exception>
+    /// <summary>Returns the boxes that pass verification.</summary>
+    /// <exception cref="CpctlException">Refused (3): the Secret was not written by an operator.</exception>
     internal static IReadOnlyDictionary<string, byte[]> Judged(Secret secret, SignerSet own) =>
         SignersVerdict.Of(secret, own) switch
         {
@@ -256,7 +255,7 @@ public sealed class SealedSigners(IKubernetesClient client)
 
     private static string Text(long generation) => generation.ToString(CultureInfo.InvariantCulture);
 
-    /// <summary>These boxes and no others. Refused when the Secret was changed since it was read.</summary>
+    /// <summary>Replaces all boxes with these. Returns false when the Secret has changed since it was read.</summary>
     private async Task<bool> TryPatchAsync(
         Secret read,
         IReadOnlyDictionary<string, byte[]> boxes,
@@ -278,7 +277,7 @@ public sealed class SealedSigners(IKubernetesClient client)
                 ["resourceVersion"] = read.Metadata.ResourceVersion,
                 ["annotations"] = new JsonObject
                 {
-                    // These are judged by nobody before the signature is: whoever changed them is put right.
+                    // Always rewrite these annotations, which reverts any tampering with them.
                     [ClusterNames.ClusterIdAnnotation] = signers.ClusterId.ToString(),
                     [ClusterNames.GenerationAnnotation] = Text(signers.Generation),
                     [ClusterNames.SignedBoxesAnnotation] = SignedBoxes.Sign(signers, boxes).ToText(),

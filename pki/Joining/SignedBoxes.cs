@@ -9,23 +9,23 @@ using Cpctl.Pki.Signers;
 namespace Cpctl.Pki.Joining;
 
 /// <summary>
-/// What an annotation of the signers Secret says of its boxes, signed by every key of the cluster's authority that is trusted. Two
-/// generations that follow one another always share such a key, so that whoever holds the one before can tell whether the next was made by
-/// somebody who held it too; whoever can only write the Secret can't make it.
+/// The signed list of boxes in an annotation of the signers Secret. Every trusted key of the cluster CA signs it, and consecutive
+/// generations always share such a key. A node can therefore verify that the next generation comes from a holder of its own; write access
+/// to the Secret is not enough to forge it.
 /// </summary>
 internal sealed record SignedBoxes
 {
-    /// <summary>Of what is sealed.</summary>
+    /// <summary>The generation of the sealed signers.</summary>
     public required long Generation { get; init; }
 
     /// <summary>Node → SHA-256 of its box, 64 hexadecimal digits. A box names the key that it is sealed to.</summary>
     public required IReadOnlyDictionary<string, string> Boxes { get; init; }
 
-    /// <summary>Fingerprint of an authority → what its key signed.</summary>
+    /// <summary>Maps each CA's fingerprint to its signature.</summary>
     public required IReadOnlyDictionary<string, byte[]> Signatures { get; init; }
 
-    /// <param name="signers">What is sealed.</param>
-    /// <param name="boxes">Every node's.</param>
+    /// <param name="signers">The signers that the boxes contain.</param>
+    /// <param name="boxes">Every node's box.</param>
     internal static SignedBoxes Sign(SignerSet signers, IReadOnlyDictionary<string, byte[]> boxes)
     {
         var hashes = boxes.ToDictionary(box => box.Key, box => Hash(box.Value), StringComparer.Ordinal);
@@ -38,7 +38,7 @@ internal sealed record SignedBoxes
         };
     }
 
-    /// <returns>Null when the Secret carries none, or none that can be read.</returns>
+    /// <returns>Null when the annotation is missing or unreadable.</returns>
     internal static SignedBoxes? Of(Secret secret)
     {
         try
@@ -59,7 +59,7 @@ internal sealed record SignedBoxes
     internal bool IsSignedBy(IEnumerable<X509Certificate2> authorities, Guid clusterId) =>
         AuthoritySignatures.IsSignedBy(Signatures, authorities, Content(clusterId, Generation, Boxes));
 
-    /// <summary>The boxes of the Secret that were there when it was signed, and nothing else that may be in it.</summary>
+    /// <summary>Returns the Secret's boxes that match the signed hashes, and ignores all others.</summary>
     internal IReadOnlyDictionary<string, byte[]> Genuine(Secret secret) =>
         (secret.Data ?? new Dictionary<string, byte[]>(StringComparer.Ordinal))
             .Where(entry => Boxes.GetValueOrDefault(entry.Key) == Hash(entry.Value))

@@ -3,23 +3,23 @@ using Cpctl.Pki.Signers;
 
 namespace Cpctl.Pki.Joining;
 
-/// <summary>What the published signers are worth to who has signers on disk. Pure.</summary>
+/// <summary>The result of verifying the published signers Secret against a node's own signers. Pure.</summary>
 internal abstract record SignersVerdict
 {
     private SignersVerdict() { }
 
-    /// <summary>Sealed by who held the generation on this disk.</summary>
-    /// <param name="Boxes">Those that were sealed then; whatever else is in the Secret is nobody's.</param>
+    /// <summary>A CA that this node trusts signed the Secret, and its generation is not older than this node's.</summary>
+    /// <param name="Boxes">The boxes that the signature covers; any others are ignored.</param>
     internal sealed record Genuine(IReadOnlyDictionary<string, byte[]> Boxes) : SignersVerdict;
 
-    /// <summary>From before signers were signed, and this disk has never seen others.</summary>
+    /// <summary>The Secret is unsigned, as an older cpctl wrote it, and this node has never seen a signed one.</summary>
     internal sealed record Unsigned(IReadOnlyDictionary<string, byte[]> Boxes) : SignersVerdict;
 
-    /// <summary>Somebody else wrote it.</summary>
+    /// <summary>The Secret failed verification.</summary>
     internal sealed record Foreign(string Why) : SignersVerdict;
 
-    /// <param name="secret">As published.</param>
-    /// <param name="own">The set on this disk.</param>
+    /// <param name="secret">The published Secret.</param>
+    /// <param name="own">The signers on this node's disk.</param>
     internal static SignersVerdict Of(Secret secret, SignerSet own)
     {
         if (SignedBoxes.Of(secret) is not { } signed)

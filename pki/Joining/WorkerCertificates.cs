@@ -7,11 +7,16 @@ using Cpctl.Pki.Signers;
 
 namespace Cpctl.Pki.Joining;
 
-/// <summary>A worker's leaves: inspected like a control-plane node's, but signed by the operator, for a worker has no signers.</summary>
+/// <summary>
+/// Maintains a worker's leaf certificates. They are checked like a control-plane node's, but the operator signs them because a worker has
+/// no signers.
+/// </summary>
 public sealed class WorkerCertificates(IKubernetesClient client, NodePaths paths, TimeProvider time)
 {
-    /// <summary>Requests what is missing, wrong or due. Needs the agent's own certificate to be valid still.</summary>
-    /// <param name="authorities">The authorities this worker trusts, the one that signs first.</param>
+    /// <summary>
+    /// Requests the certificates that are missing, wrong or due for renewal. The agent's own certificate must still be valid.
+    /// </summary>
+    /// <param name="authorities">The CAs that this worker trusts, the signing one first.</param>
     /// <exception cref="Cpctl.Api.Contract.CpctlException">A request was denied, with the operator's reason.</exception>
     public async Task<IReadOnlyList<LeafOutcome>> EnsureAllAsync(
         NodeIdentity node,

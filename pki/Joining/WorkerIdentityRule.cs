@@ -4,8 +4,8 @@ using Cpctl.Api.Node;
 namespace Cpctl.Pki.Joining;
 
 /// <summary>
-/// Whether a worker's agent that shows its identity is still the node of that name. Pure. Its Node says nothing about it, for its kubelet
-/// can make that again; its ControlPlaneNode is made by operators alone.
+/// Checks that a worker's identity still belongs to the current node of that name. Uses the ControlPlaneNode, which only operators create,
+/// and not the Node, which a kubelet can recreate. Pure.
 /// </summary>
 internal static class WorkerIdentityRule
 {
@@ -19,14 +19,14 @@ internal static class WorkerIdentityRule
         if (facts.ControlPlaneNode is not { Spec.Role: NodeRoles.Worker } stored)
             return JoinDecision.Deny("NodeRemoved", $"worker {worker} was removed from the cluster");
 
-        // An identity without a uid is from before operators wrote down whom they gave a name to; once they have, it is another machine's.
+        // An identity without a uid predates key recording. Once a key is recorded for the name, that identity is another machine's.
         var isCurrent = uid is not null ? uid == stored.Metadata.Uid : JoinedKey(stored) is null;
         return isCurrent
             ? null
             : JoinDecision.Deny("NodeRemoved", $"this worker {worker} was removed from the cluster; another machine now has the name");
     }
 
-    /// <summary>Fingerprint of the key that was admitted under this name last; null for a node from before that was written down.</summary>
+    /// <summary>Fingerprint of the key last admitted under this name; null for a node that joined before keys were recorded.</summary>
     internal static string? JoinedKey(ControlPlaneNode node) =>
         node.Metadata.Annotations?.GetValueOrDefault(ClusterNames.IdentityAnnotation);
 

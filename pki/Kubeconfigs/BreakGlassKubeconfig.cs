@@ -3,17 +3,17 @@ using Cpctl.Pki.Signers;
 
 namespace Cpctl.Pki.Kubeconfigs;
 
-/// <summary>A kubeconfig of group system:masters, which no authorizer refuses: for repairing roles that refuse everybody else.</summary>
+/// <summary>
+/// Issues a kubeconfig in group system:masters, which bypasses authorization, for repairing RBAC that locks everyone else out.
+/// </summary>
 public static class BreakGlassKubeconfig
 {
-    /// <summary>Reason of the Event of the ControlPlane that tells of one.</summary>
+    /// <summary>The reason of the ControlPlane's Event that records the issuing of such a kubeconfig.</summary>
     public const string EventReason = "BreakGlassIssued";
 
-    /// <param name="signers">The cluster's.</param>
-    /// <param name="user">As audit logs name it.</param>
+    /// <param name="user">The user name that appears in audit logs.</param>
     /// <param name="server">An https:// URL.</param>
-    /// <param name="life">How long it is accepted.</param>
-    /// <param name="time">Clock.</param>
+    /// <param name="life">The certificate's lifetime.</param>
     /// <exception cref="System.Security.Cryptography.CryptographicException">The authority has expired.</exception>
     public static string Issue(SignerSet signers, string user, string server, TimeSpan life, TimeProvider time)
     {

@@ -25,7 +25,7 @@ internal sealed partial class EmbeddedPair(string path, string user, PkiSettings
 
     public void Write(string chain, PrivateKey key) => AtomicFile.Write(path, Text(chain, key.ToPem()), FileModes.Secret);
 
-    /// <summary>Brings server and authorities up to date around a pair that is good.</summary>
+    /// <summary>Updates the server and the CAs in the kubeconfig and keeps its certificate and key.</summary>
     /// <returns>Whether the file changed.</returns>
     internal bool Refresh() => Read() is { } stored && AtomicFile.Write(path, Text(stored.Chain, stored.Key), FileModes.Secret);
 

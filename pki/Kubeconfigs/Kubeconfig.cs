@@ -3,8 +3,8 @@ using System.Text;
 namespace Cpctl.Pki.Kubeconfigs;
 
 /// <summary>
-/// The text of a kubeconfig. Everything is quoted as JSON strings, which are YAML too: no name can break out of its place.
-/// A class: its ToString shows nothing.
+/// Renders a kubeconfig. Values are quoted as JSON strings, which are valid YAML, to prevent injection. A class rather than a record, so
+/// that ToString reveals no key.
 /// </summary>
 internal sealed class Kubeconfig
 {
@@ -12,16 +12,16 @@ internal sealed class Kubeconfig
     internal required string Server { get; init; }
     internal required string User { get; init; }
 
-    /// <summary>Null where clients find the server by its own address and name.</summary>
+    /// <summary>The proxy URL; null when clients connect directly.</summary>
     internal string? Proxy { get; init; }
     internal string? TlsServerName { get; init; }
 
-    /// <summary>Either files…</summary>
+    /// <summary>Credentials as file paths, used when no PEM is set.</summary>
     internal string? AuthorityFile { get; init; }
     internal string? CertificateFile { get; init; }
     internal string? KeyFile { get; init; }
 
-    /// <summary>…or PEM, embedded.</summary>
+    /// <summary>Credentials as embedded PEM.</summary>
     internal string? AuthorityPem { get; init; }
     internal string? CertificatePem { get; init; }
     internal string? KeyPem { get; init; }

@@ -4,15 +4,17 @@ using Cpctl.Pki.Leaves;
 
 namespace Cpctl.Pki.Kubeconfigs;
 
-/// <summary>The kubeconfigs of a node but admin.conf: they name certificate files, which clients read again by themselves.</summary>
+/// <summary>A node's kubeconfigs except admin.conf. They refer to certificate files, which clients reload by themselves.</summary>
 internal static class KubeconfigCatalog
 {
     /// <summary>
-    /// The node's own API server, whichever slot it runs on. Its components talk to it: its loss is no more than their own node's.
+    /// The node's own API server, in whichever slot it runs. Local components use it, so its failure affects only this node.
     /// </summary>
     private static string LocalServer { get; } = $"https://127.0.0.1:{ComponentPorts.ApiServer}";
 
-    /// <summary>Any that is ready: without one, the kubelet's node is taken for dead.</summary>
+    /// <summary>
+    /// The local endpoint, which forwards to any ready API server. A kubelet that reaches none has its node considered dead.
+    /// </summary>
     private static string LocalEndpoint { get; } = $"https://127.0.0.1:{ComponentPorts.LocalEndpoint}";
 
     internal static IEnumerable<(string Path, Kubeconfig Content)> For(PkiSettings settings, NodeIdentity node, NodePaths paths)
@@ -34,7 +36,7 @@ internal static class KubeconfigCatalog
             );
 
         var isControlPlane = node.Role == NodeRole.ControlPlane;
-        // The kubelet's arguments say which of the two it uses: a revision from before the local endpoint names the first.
+        // The kubelet's arguments select one of these two; revisions that predate the local endpoint use the first.
         yield return Of(paths.KubeletKubeconfig, $"system:node:{node.Name}", endpoint, paths.KubeletPkiDirectory, "kubelet-client");
         yield return Of(
             paths.LocalKubeletKubeconfig,

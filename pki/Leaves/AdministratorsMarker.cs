@@ -3,13 +3,13 @@ using Cpctl.Api.Node;
 namespace Cpctl.Pki.Leaves;
 
 /// <summary>
-/// Says on a node's disk that group <see cref="LeafCatalog.AdministratorsGroup"/> is bound to its role in this cluster. Before that, in a
-/// cluster that is being made, restored or brought up from an earlier release, a certificate of that group would open nothing.
+/// A file which records that group <see cref="LeafCatalog.AdministratorsGroup"/> is bound to its role. Until then, during installation, a
+/// restore or an upgrade from an earlier release, a certificate of that group would have no permissions.
 /// </summary>
 public static class AdministratorsMarker
 {
     public static bool IsSet(NodePaths paths) => File.Exists(paths.AdministratorsMarker);
 
-    /// <summary>To be called when the binding was seen.</summary>
+    /// <summary>Sets the marker. Call it after the binding has been observed.</summary>
     public static void Set(NodePaths paths) => AtomicFile.Write(paths.AdministratorsMarker, "", FileModes.Secret);
 }

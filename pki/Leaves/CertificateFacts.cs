@@ -4,7 +4,7 @@ using Cpctl.Pki.Signers;
 
 namespace Cpctl.Pki.Leaves;
 
-/// <summary>What people and programs want to know of a certificate. Public parts only.</summary>
+/// <summary>The public details of a certificate, for display and status.</summary>
 public sealed record CertificateFacts
 {
     /// <summary>Distinguished name.</summary>
@@ -42,16 +42,15 @@ public sealed record CertificateFacts
     }
 }
 
-/// <summary>An authority that a node trusts, and the bundle that says so.</summary>
+/// <summary>A CA that a node trusts, and the bundle file that lists it.</summary>
 /// <param name="Name">
-/// The bundle's name as leaves are named (ca, etcd/ca, front-proxy-ca); those that do not sign have their role appended: ca (next), ca
-/// (retired).
+/// The bundle's name (ca, etcd/ca, front-proxy-ca). A CA that does not sign has its role appended: ca (next), ca (retired).
 /// </param>
 /// <param name="Path">The bundle.</param>
 /// <param name="Certificate">Its certificate.</param>
 public sealed record TrustedAuthority(string Name, string Path, CertificateFacts Certificate)
 {
-    /// <summary>The authorities of one line, the signing one first.</summary>
+    /// <summary>The CAs of one key ring, the signing one first.</summary>
     internal static IEnumerable<TrustedAuthority> Of(AuthorityKeyRing ring, string name, string path)
     {
         yield return One(name, path, ring.Active.Certificate);
@@ -63,7 +62,7 @@ public sealed record TrustedAuthority(string Name, string Path, CertificateFacts
             yield return One(Retired(name, generation++), path, retired.Certificate);
     }
 
-    /// <summary>A node without signers cannot tell which authority signs: the first of its bundle does.</summary>
+    /// <summary>The CAs of a bundle, for a node without signers. The first one is taken as the signing CA.</summary>
     public static IEnumerable<TrustedAuthority> OfBundle(X509Certificate2Collection bundle, string name, string path) =>
         bundle.Select((authority, index) => One(index == 0 ? name : Other(name, index), path, authority));
 

@@ -3,10 +3,10 @@ using Cpctl.Api.Contract.Resources;
 
 namespace Cpctl.Pki.Leaves;
 
-/// <summary>Judges a reported certificate by the time of day. Warns long before anything is near its end.</summary>
+/// <summary>Derives a reported certificate's state from the current time. Warns long before the certificate expires.</summary>
 public static class CertificateStateRule
 {
-    /// <summary>What renews by itself does so within minutes of its day; a day late is a fault, whatever time is left.</summary>
+    /// <summary>Automatic renewal takes minutes, so a delay of one day is a fault however much validity is left.</summary>
     private static readonly TimeSpan LongestDelay = TimeSpan.FromDays(1);
 
     public static CertificateState Of(CertificateStatus certificate, DateTimeOffset now)
@@ -22,10 +22,10 @@ public static class CertificateStateRule
             : CertificateState.Overdue;
     }
 
-    /// <summary>How long after its day a replacement may be missing.</summary>
+    /// <summary>How long a renewal may be late before it counts as overdue.</summary>
     private static TimeSpan GracePeriod(CertificateStatus certificate, DateTimeOffset due)
     {
-        // An authority is replaced by a person's decision, with a fifth of its life to take it in.
+        // A CA is rotated manually, and the user has the last fifth of its lifetime to do so.
         var left = certificate.NotAfter - due;
         return certificate.RenewedBy is null ? left / 2
             : left / 4 < LongestDelay ? left / 4
@@ -33,20 +33,20 @@ public static class CertificateStateRule
     }
 }
 
-/// <summary>What a certificate is worth at a moment. The names are public: scripts use them.</summary>
+/// <summary>The state of a certificate at a point in time. Scripts depend on these names.</summary>
 [JsonConverter(typeof(JsonStringEnumConverter<CertificateState>))]
 public enum CertificateState
 {
     Valid,
 
-    /// <summary>Its replacement is due; whoever renews it is about to.</summary>
+    /// <summary>Renewal is due and expected soon.</summary>
     Due,
 
-    /// <summary>Its replacement should be there and is not: somebody has to look.</summary>
+    /// <summary>Renewal should have happened by now; an administrator must investigate.</summary>
     Overdue,
 
     Expired,
 
-    /// <summary>Its life has not begun: a clock is wrong.</summary>
+    /// <summary>The validity period has not begun, so a clock is wrong.</summary>
     NotYetValid,
 }

@@ -2,7 +2,7 @@ using System.Net;
 
 namespace Cpctl.Pki.Leaves;
 
-/// <summary>What a certificate must name so that host:port endpoints and services verify.</summary>
+/// <summary>Derives the certificate names that endpoints and the kubernetes Service need.</summary>
 public static class EndpointName
 {
     /// <summary>The host of "host:port", "1.2.3.4:port" or "[v6]:port".</summary>

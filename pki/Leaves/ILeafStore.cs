@@ -13,7 +13,7 @@ internal interface ILeafStore
     void Write(string chain, PrivateKey key);
 }
 
-/// <summary>A leaf as found, unparsed. A class: its ToString shows nothing.</summary>
+/// <summary>A stored leaf, unparsed. A class rather than a record, so that ToString reveals no key.</summary>
 internal sealed class StoredLeaf(string chain, string key, bool keyExposed)
 {
     internal string Chain { get; } = chain;

@@ -4,7 +4,7 @@ using Cpctl.Pki.Signers;
 
 namespace Cpctl.Pki.Leaves;
 
-/// <summary>Every leaf certificate of a node. Nobody but the admin kubeconfig may do everything.</summary>
+/// <summary>Defines every leaf certificate of a node. Only the admin kubeconfig has unrestricted access.</summary>
 public static class LeafCatalog
 {
     public const string AgentsGroup = "cpctl:agents";
@@ -20,8 +20,8 @@ public static class LeafCatalog
     private static readonly string[] LocalNames = ["localhost", "127.0.0.1", "::1"];
 
     /// <param name="settings">Names and lifetimes.</param>
-    /// <param name="node">Whose they are.</param>
-    /// <param name="paths">Where they belong.</param>
+    /// <param name="node">The node that the certificates are for.</param>
+    /// <param name="paths">The node's file locations.</param>
     /// <param name="isAdministratorBound">
     /// The group of administrators has its role (<see cref="AdministratorsMarker"/>). Until then admin.conf is in system:masters.
     /// </param>
@@ -36,7 +36,7 @@ public static class LeafCatalog
             .. Etcd(node, paths),
             Client("controller-manager", ControllerManagerUser, null, paths),
             Client("scheduler", SchedulerUser, null, paths),
-            // It shows the same certificate to those who read its metrics.
+            // The agent also serves its metrics with this certificate.
             Agent(node, paths) with
             {
                 Use = LeafUse.Client | LeafUse.Server,
@@ -55,7 +55,7 @@ public static class LeafCatalog
             },
         ];
 
-    /// <summary>A worker has no signers: it asks the operator for these (<c>WorkerCertificates</c>).</summary>
+    /// <summary>A worker's leaves. It has no signers and requests them from the operator (<c>WorkerCertificates</c>).</summary>
     public static IReadOnlyList<LeafSpec> ForWorker(NodeIdentity node, NodePaths paths) => [Agent(node, paths), .. Kubelet(node, paths)];
 
     /// <summary>The names by which the API server is reached on this node and in the cluster.</summary>
@@ -74,8 +74,8 @@ public static class LeafCatalog
         ];
 
     /// <summary>
-    /// A worker has nothing else to ask for certificates with: one that was off for years could not come back if this had expired. What it
-    /// may do is little, and the operator signs nothing for a worker that was removed.
+    /// The agent's identity. A worker's lasts as long as the CA, because it is the only credential with which a long-offline worker can
+    /// request new certificates. It has few permissions, and the operator signs nothing for a removed worker.
     /// </summary>
     internal static LeafSpec Agent(NodeIdentity node, NodePaths paths) =>
         node.Role == NodeRole.ControlPlane
@@ -111,7 +111,7 @@ public static class LeafCatalog
 
     private static IEnumerable<LeafSpec> Etcd(NodeIdentity node, NodePaths paths)
     {
-        // etcd's gateway and its peers dial with the serving certificate: both uses, or clients are refused.
+        // etcd's gateway and its peers dial with the serving certificate, so it needs both usages or clients are refused.
         LeafSpec Member(string name) =>
             new()
             {
@@ -186,15 +186,13 @@ public sealed record LeafSpec
 
     public required AuthorityKind Issuer { get; init; }
 
-    /// <summary>In Kubernetes the user.</summary>
+    /// <summary>The Kubernetes user name.</summary>
     public required string CommonName { get; init; }
 
-    /// <summary>In Kubernetes the group.</summary>
+    /// <summary>The Kubernetes group.</summary>
     public string? Organization { get; init; }
 
-    /// <summary>
-    /// A second group, which who signs adds to the one that is asked for; nobody who inspects the leaf knows it beforehand.
-    /// </summary>
+    /// <summary>A second group that the signer adds to the requested one. It is not known in advance when the leaf is inspected.</summary>
     internal string? FurtherOrganization { get; init; }
 
     /// <summary>Whether the leaf may carry the uid of its ControlPlaneNode as a second group.</summary>
@@ -217,8 +215,8 @@ public sealed record LeafSpec
     public bool IncludeAuthority { get; init; }
 
     /// <summary>
-    /// Lives as long as the authority that signs it, not <c>spec.certificates.leafValidity</c>: for what a node could not get anew once it
-    /// has expired.
+    /// The leaf lasts as long as its CA instead of <c>spec.certificates.leafValidity</c>, because the node could not replace it after
+    /// expiry.
     /// </summary>
     public bool LivesAsAuthority { get; init; }
 

@@ -46,7 +46,8 @@ internal static class LeafCertificate
         );
 
     /// <summary>
-    /// An authority that is no root, with those between it and the root, for everybody; a root only where a joining node looks for it.
+    /// The certificates that follow a leaf in its file: an intermediate CA's chain without the root, or a root CA only if requested for
+    /// joining nodes.
     /// </summary>
     internal static IReadOnlyList<X509Certificate2> Followers(Authority authority, bool includeAuthority) =>
         authority.Path is [_, ..] path ? path
@@ -54,8 +55,8 @@ internal static class LeafCertificate
         : [];
 
     /// <summary>
-    /// An authority that says none gets the one that most make of its key: no verifier holds it against such an authority, and it tells a
-    /// successor of the same name apart.
+    /// The CA's subject key identifier, or the conventional hash of its key when it has none. Verifiers accept that, and it distinguishes
+    /// the CA from a successor with the same name.
     /// </summary>
     private static X509SubjectKeyIdentifierExtension KeyIdentifier(X509Certificate2 authority) =>
         authority.Extensions.OfType<X509SubjectKeyIdentifierExtension>().FirstOrDefault()

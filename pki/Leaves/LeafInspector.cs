@@ -10,16 +10,17 @@ namespace Cpctl.Pki.Leaves;
 /// <summary>Decides whether a stored leaf is what its spec asks for. Pure: no file, no clock.</summary>
 internal static class LeafInspector
 {
-    /// <summary>Issued by an authority that ends with (or began with) the leaf, a new one would be no better.</summary>
+    /// <summary>
+    /// The tolerance within which a leaf starts or ends together with its CA. Reissuing such a leaf would not improve its validity.
+    /// </summary>
     private static readonly TimeSpan SameMoment = TimeSpan.FromSeconds(2);
 
-    /// <param name="spec">What it should be.</param>
-    /// <param name="stored">What is there.</param>
-    /// <param name="authority">Who should have signed it.</param>
-    /// <param name="followers">What has to stand after it, as far as that is known.</param>
-    /// <param name="algorithm">Null accepts any of ours.</param>
-    /// <param name="renewBefore">As in settings.</param>
-    /// <param name="now">Clock.</param>
+    /// <param name="spec">The expected leaf.</param>
+    /// <param name="stored">The stored leaf; null when it is missing.</param>
+    /// <param name="authority">The CA that should have signed the leaf.</param>
+    /// <param name="followers">The certificates that must follow the leaf in its chain, as far as they are known.</param>
+    /// <param name="algorithm">The expected key algorithm; null accepts any supported one.</param>
+    /// <param name="renewBefore">certificates.renewBefore of the spec.</param>
     internal static LeafDefect Inspect(
         LeafSpec spec,
         StoredLeaf? stored,
@@ -48,7 +49,7 @@ internal static class LeafInspector
     internal static X509Certificate2? Certificate(StoredLeaf? stored) =>
         stored is not null && TryRead(stored, out var chain, out _) ? chain[0] : null;
 
-    /// <summary>True when the authority's key signed the leaf; times are judged elsewhere.</summary>
+    /// <summary>Whether the CA's key signed the leaf. Ignores validity periods.</summary>
     internal static bool IsSignedBy(X509Certificate2 leaf, X509Certificate2 authority) => new TrustAnchors([authority]).Signed(leaf);
 
     private static LeafDefect IdentityDefect(

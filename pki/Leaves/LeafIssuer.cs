@@ -7,10 +7,12 @@ namespace Cpctl.Pki.Leaves;
 public sealed class LeafIssuer(SignerSet signers, PkiSettings settings, TimeProvider time)
 {
     /// <summary>Brings every leaf to its spec.</summary>
-    /// <param name="leaves">What should be there.</param>
-    /// <param name="requested">Which of them are issued anew even if nothing is wrong with them, by name; null for none.</param>
+    /// <param name="leaves">The expected leaves.</param>
+    /// <param name="requested">Selects by name the leaves to reissue even if they are valid; null for none.</param>
     /// <returns>One outcome for each, in order; <see cref="LeafOutcome.Changed"/> tells which were issued and why.</returns>
-    /// <exception cref="IOException">A file could not be written; the leaves before it are in place, its old one is untouched.</exception>
+    /// <exception cref="IOException">
+    /// A file could not be written. Earlier leaves are in place, and this leaf's old files are untouched.
+    /// </exception>
     public IReadOnlyList<LeafOutcome> EnsureAll(IEnumerable<LeafSpec> leaves, Func<string, bool>? requested = null) =>
         [.. leaves.Select(leaf => Ensure(leaf, requested?.Invoke(leaf.Name) == true))];
 
@@ -64,7 +66,7 @@ public sealed class LeafIssuer(SignerSet signers, PkiSettings settings, TimeProv
             : new PairFiles(spec.Directory!, spec.FileName);
 }
 
-/// <summary>What was found of a leaf, and whether it was issued anew.</summary>
+/// <summary>The result of inspecting a leaf, and whether it was reissued.</summary>
 /// <param name="Name"><see cref="LeafSpec.Name"/>.</param>
 /// <param name="Path">The certificate's file, or the kubeconfig that holds it.</param>
 /// <param name="Found">What was wrong with it; None when nothing was touched.</param>
@@ -75,23 +77,23 @@ public sealed record LeafOutcome(string Name, string Path, LeafDefect Found, Cer
     public DateTimeOffset? NotAfter => Certificate?.NotAfter;
 
     /// <summary>
-    /// Fingerprint of the authority that signed <see cref="Certificate"/>; null when that is none of the node's, or not known.
+    /// Fingerprint of the CA that signed <see cref="Certificate"/>; null when the CA is unknown or not trusted by the node.
     /// </summary>
     public string? SignedBy { get; init; }
 
     public bool Changed => Found != LeafDefect.None;
 }
 
-/// <summary>Why a leaf is issued anew.</summary>
+/// <summary>Why a leaf is reissued.</summary>
 public enum LeafDefect
 {
     None,
     Missing,
 
-    /// <summary>Empty, truncated, or no PEM of a certificate or key.</summary>
+    /// <summary>Empty, truncated, or not a PEM certificate or key.</summary>
     Unreadable,
 
-    /// <summary>The key file's mode lets others than root read it: the key counts as known.</summary>
+    /// <summary>The key file's mode gives other users access, so the key counts as compromised.</summary>
     KeyExposed,
 
     /// <summary>The key is not the certificate's.</summary>
@@ -112,6 +114,6 @@ public enum LeafDefect
     /// <summary>Past 80 % of its life, or nearer to its end than renewBefore.</summary>
     DueForRenewal,
 
-    /// <summary>Nothing is wrong with it; somebody asked.</summary>
+    /// <summary>The leaf is valid, but a user requested its renewal.</summary>
     Requested,
 }

@@ -4,8 +4,8 @@ using Cpctl.Api.Node;
 namespace Cpctl.Pki.Leaves;
 
 /// <summary>
-/// Subject alternative names, told apart and brought to one form, so that two sets can be compared. What is no address as Kubernetes writes
-/// them is a DNS name.
+/// Normalizes subject alternative names so that two sets can be compared. Anything that is not an IP address in Kubernetes' syntax is a DNS
+/// name.
 /// </summary>
 internal static class LeafNames
 {

@@ -13,7 +13,7 @@ namespace Cpctl.Pki.Leaves;
 /// ..apiserver.4f1c09aa/apiserver.{crt,key}          complete and synced before the swap
 /// </code>
 /// All links are relative and stay inside the directory, so a pod that mounts the directory sees every swap,
-/// wherever it mounts it. (A pod that mounts the single file sees none: a mount holds on to the file it was made from.)
+/// wherever it mounts it. (A pod that mounts the single file sees none: a bind mount keeps showing the old file.)
 /// </summary>
 internal sealed class PairFiles(string directory, string name) : ILeafStore
 {

@@ -6,8 +6,7 @@ using Cpctl.Pki.Signers;
 namespace Cpctl.Pki.Leaves;
 
 /// <summary>
-/// The key of a leaf that somebody else signs, kept from the request to the answer: a killed requester asks again with the same key,
-/// and so is known to be the same.
+/// Stores the key of a leaf while the operator signs it, so that an interrupted requester retries with the same key and is recognized.
 /// </summary>
 internal static class PendingKey
 {
@@ -22,7 +21,7 @@ internal static class PendingKey
             }
             catch (CryptographicException)
             {
-                // Nothing was signed for a key that cannot be read.
+                // An unreadable key is useless, so create a new one.
             }
         }
 

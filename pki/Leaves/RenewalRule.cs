@@ -4,19 +4,21 @@ using Cpctl.Pki.Signers;
 namespace Cpctl.Pki.Leaves;
 
 /// <summary>
-/// When a certificate that is still valid is replaced: at 80 % of its life, or earlier by renewBefore, and early enough that everybody has
-/// read it before the old one ends; never in the first half of its life.
+/// Decides when a valid certificate is renewed: at 80 % of its lifetime, or earlier by renewBefore, and early enough for all components to
+/// reload it before the old one expires; never in the first half of its lifetime.
 /// </summary>
 public static class RenewalRule
 {
     private const double LifeShare = 0.8;
 
-    /// <summary>A renewBefore as long as the life itself would renew for ever: at least this share is used.</summary>
+    /// <summary>
+    /// The minimum share of the lifetime before renewal. Without it, a renewBefore as long as the lifetime would renew endlessly.
+    /// </summary>
     private const double LeastShare = 0.5;
 
     /// <summary>
-    /// Clients of Kubernetes' own library look at their certificate files every five minutes (client-go, CertCallbackRefreshDuration),
-    /// servers every minute (apiserver, FileRefreshDuration), and we look every minute.
+    /// The time for components to load a new certificate. client-go reloads certificate files every five minutes
+    /// (CertCallbackRefreshDuration), servers every minute (FileRefreshDuration), and the agent checks every minute.
     /// </summary>
     internal static readonly TimeSpan PickUp = TimeSpan.FromMinutes(6);
 
@@ -24,7 +26,7 @@ public static class RenewalRule
     {
         var (from, to) = Validity(certificate);
 
-        // Life begins with the signing: a leaf of a minute would else be old already, for it is backdated by more.
+        // Count the lifetime from the signing, not from the backdated start, or a short-lived leaf would be due at once.
         var signed = from + Authority.ClockSkew < to ? from + Authority.ClockSkew : from;
         var life = to - signed;
         var byShare = signed + (life * LifeShare);

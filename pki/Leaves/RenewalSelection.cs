@@ -3,14 +3,14 @@ using Cpctl.Api.Contract.Resources;
 
 namespace Cpctl.Pki.Leaves;
 
-/// <summary>What a person asks to be renewed: pure checks before anything is written.</summary>
+/// <summary>Selects and validates the certificates that a user asks to renew, before anything is written. Pure.</summary>
 internal static class RenewalSelection
 {
     /// <param name="node">Null for every node.</param>
     /// <param name="name">Null for every certificate that agents renew.</param>
-    /// <param name="nodes">As the agents report.</param>
+    /// <param name="nodes">The nodes, with the certificates that their agents report.</param>
     /// <returns>The nodes to ask, with the certificates each would renew.</returns>
-    /// <exception cref="CpctlException">Bad input (2): there is no such node or certificate, or nobody renews it.</exception>
+    /// <exception cref="CpctlException">Bad input (2): there is no such node or certificate, or the certificate is a CA.</exception>
     public static IReadOnlyList<(string Node, IReadOnlyList<CertificateStatus> Certificates)> Select(
         string? node,
         string? name,
@@ -54,7 +54,7 @@ internal static class RenewalSelection
         return [.. asked.Select(other => (other.Metadata.Name ?? "", Renewed(other, name)))];
     }
 
-    /// <summary>Those of a node that the request covers.</summary>
+    /// <summary>The certificates of a node that the request covers.</summary>
     public static IReadOnlyList<CertificateStatus> Renewed(ControlPlaneNode node, string? name) =>
         [
             .. (node.Status?.Certificates ?? []).Where(certificate =>

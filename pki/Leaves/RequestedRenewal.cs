@@ -10,20 +10,18 @@ namespace Cpctl.Pki.Leaves;
 /// <summary>
 /// <c>cpctl certs renew</c>: writes the request into the ControlPlaneNodes and waits until the agents have carried it out.
 /// </summary>
-/// <param name="api">The cluster.</param>
-/// <param name="time">Clock.</param>
-/// <param name="output">Told results.</param>
-/// <param name="news">Told what is missing.</param>
+/// <param name="output">Receives the results.</param>
+/// <param name="news">Receives progress messages while waiting.</param>
 public sealed class RequestedRenewal(IKubernetesClient api, TimeProvider time, TextWriter output, TextWriter news)
 {
     /// <summary>An agent acts within seconds, unless it is busy with a revision.</summary>
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(5);
 
     /// <param name="node">Null for every control-plane node.</param>
-    /// <param name="name">Of the certificate; null for every one that agents renew.</param>
+    /// <param name="name">The certificate's name; null for all that agents renew.</param>
     /// <param name="dryRun">Only says what would be done.</param>
-    /// <param name="wait">Until it is done.</param>
-    /// <param name="cancellationToken">Ends the watching; what was asked for goes on.</param>
+    /// <param name="wait">Waits until the renewal is done.</param>
+    /// <param name="cancellationToken">Stops waiting; the requested renewal continues.</param>
     /// <exception cref="CpctlException">Bad input (2): no such node or certificate. Failed (1): it takes too long.</exception>
     public async Task RunAsync(string? node, string? name, bool dryRun, bool wait, CancellationToken cancellationToken)
     {

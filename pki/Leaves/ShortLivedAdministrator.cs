@@ -5,17 +5,14 @@ using Cpctl.Pki.Signers;
 namespace Cpctl.Pki.Leaves;
 
 /// <summary>
-/// A cluster administrator's identity that lives for a moment and only in memory, for what must work whatever became of the cluster's
-/// roles, and for changing those roles. Who holds the cluster's authority can make one at any time; a standing right to escalate would be
-/// one more thing to guard.
+/// Issues a short-lived, in-memory cluster administrator identity, for operations that change RBAC or must work when RBAC is broken. A
+/// holder of the cluster CA can issue one at any time, so no standing permission to escalate is needed.
 /// </summary>
 public static class ShortLivedAdministrator
 {
-    /// <param name="access">How to reach the cluster; whoever it names is replaced.</param>
-    /// <param name="signers">The cluster's.</param>
-    /// <param name="user">As audit logs name it.</param>
-    /// <param name="life">How long it is accepted.</param>
-    /// <param name="time">Clock.</param>
+    /// <param name="access">How to reach the cluster; its credentials are replaced.</param>
+    /// <param name="user">The user name that appears in audit logs.</param>
+    /// <param name="life">The certificate's lifetime.</param>
     /// <exception cref="CryptographicException">The authority has expired.</exception>
     public static ClusterAccess Of(ClusterAccess access, SignerSet signers, string user, TimeSpan life, TimeProvider time)
     {

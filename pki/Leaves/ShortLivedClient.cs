@@ -3,7 +3,7 @@ using Cpctl.Pki.Signers;
 
 namespace Cpctl.Pki.Leaves;
 
-/// <summary>A client's identity that lives for a short time, for whoever holds the authority.</summary>
+/// <summary>Issues a short-lived client certificate directly from a CA.</summary>
 public static class ShortLivedClient
 {
     /// <summary>Long enough for one piece of work.</summary>

@@ -5,10 +5,10 @@ using Cpctl.Pki.Signers;
 
 namespace Cpctl.Pki.Leaves;
 
-/// <summary>Puts a leaf that somebody else signed into its place.</summary>
+/// <summary>Installs a leaf that the operator signed.</summary>
 internal static class SignedLeaf
 {
-    /// <summary>What is known of the certificates that have to stand after a leaf, without knowing who signed the authority.</summary>
+    /// <summary>The certificates that must follow a leaf, as far as the CA alone shows: the CA itself if it is an intermediate.</summary>
     internal static IReadOnlyList<X509Certificate2> Followers(X509Certificate2 authority) =>
         CertificateDefects.IsSelfSigned(authority) ? [] : [authority];
 
@@ -23,7 +23,7 @@ internal static class SignedLeaf
 
         var store = new PairFiles(spec.Directory!, spec.FileName);
 
-        // Roots are not shown: who has not got one already must not take it from here.
+        // Omit root CAs from the chain: a client must not learn its trust anchor from here.
         var shown = certificates.Where((certificate, index) => index == 0 || !CertificateDefects.IsSelfSigned(certificate));
         store.Write(string.Concat(shown.Select(certificate => certificate.ExportCertificatePem() + "\n")), key);
         PendingKey.Remove(spec);

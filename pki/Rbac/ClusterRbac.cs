@@ -5,7 +5,7 @@ using Cpctl.Api.Contract.Resources;
 
 namespace Cpctl.Pki.Rbac;
 
-/// <summary>Who may do what in the cluster: the manifests beside this file.</summary>
+/// <summary>cpctl's RBAC objects, from the embedded manifests in this folder.</summary>
 public static class ClusterRbac
 {
     private const string Prefix = "Rbac/";
@@ -22,7 +22,7 @@ public static class ClusterRbac
         ];
 
     /// <summary>One agent's right to write its own status.</summary>
-    /// <param name="node">As stored: its uid makes it the owner.</param>
+    /// <param name="node">The stored node; its uid goes into the owner references.</param>
     public static IReadOnlyList<JsonObject> ForAgent(ControlPlaneNode node) =>
         Parse(
             Text(NodeTemplate)

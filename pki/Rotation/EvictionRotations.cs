@@ -4,22 +4,24 @@ using Cpctl.Pki.Joining;
 
 namespace Cpctl.Pki.Rotation;
 
-/// <summary>What has to be rotated when a node was evicted, for it may be in the hands of somebody else.</summary>
+/// <summary>Determines the rotations needed after a node's eviction, because the node's keys may be compromised.</summary>
 public static class EvictionRotations
 {
     /// <summary>
-    /// In the order of harm: with the cluster's authority goes every right at the API, then the ways to etcd, then what makes tokens and
-    /// hides values.
+    /// The rotations by urgency: the cluster CA grants full API access, then come the etcd and front-proxy CAs, and then the token and
+    /// encryption keys.
     /// </summary>
     public static IReadOnlyList<string> Order { get; } =
     [RotationName.Cluster, RotationName.Etcd, RotationName.FrontProxy, RotationName.ServiceAccount, RotationName.Encryption];
 
     /// <summary>
-    /// A control-plane node has every key; a worker has certificates of the cluster's authority, which nothing but its rotation takes back.
+    /// A control-plane node holds every key. A worker holds only certificates of the cluster CA, which only its rotation revokes.
     /// </summary>
     public static IReadOnlyList<string> Of(string role) => role == NodeRoles.Worker ? [RotationName.Cluster] : Order;
 
-    /// <summary>What is left when the last rotation is counted: one that began before the node was evicted sealed its key to it.</summary>
+    /// <summary>
+    /// The rotations still needed after the last one. A rotation that began before the eviction does not count: the node got its key.
+    /// </summary>
     internal static IReadOnlyList<string> Left(EvictedNode node, KeyRotationStatus? last) =>
         last is { Step: RotationSteps.Complete, CompletedAt: not null } && BeganAfter(node, last)
             ? [.. node.Unrotated.Where(name => name != last.Name)]
@@ -29,13 +31,11 @@ public static class EvictionRotations
         node.Generation is { } generation ? rotation.Generation >= generation : rotation.StartedAt >= node.EvictedAt;
 
     /// <summary>
-    /// What has to be rotated because nodes were evicted that knew it, in order. A node that is still on its way out would be given the new
-    /// keys.
+    /// The rotations that evictions require, in order. Skips nodes whose removal is unfinished, because they would get the new keys.
     /// </summary>
-    /// <param name="evicted">Struck off here when it is done.</param>
+    /// <param name="evicted">The eviction records, from which completed rotations are removed.</param>
     /// <param name="nodes">Every ControlPlaneNode.</param>
-    /// <param name="controlPlane">Tells of the last rotation.</param>
-    /// <param name="cancellationToken">Ends it.</param>
+    /// <param name="controlPlane">Its status has the last rotation.</param>
     internal static async Task<IReadOnlyList<string>> DueAsync(
         EvictedNodes evicted,
         Informer<ControlPlaneNode> nodes,

@@ -7,13 +7,14 @@ using Cpctl.Pki.Signers;
 namespace Cpctl.Pki.Rotation.Hooks;
 
 /// <summary>
-/// Who trusts the cluster's authority beside control-plane nodes: workers, pods, extension API servers, nodes that are about to join.
+/// Rotation hooks for the other parties that trust the cluster CA: workers, pods, extension API servers and joining nodes.
 /// </summary>
 internal sealed class ClusterTrust(IKubernetesClient client, TimeProvider time) : IRotationHooks
 {
     /// <summary>
-    /// Clients of Kubernetes 1.20 and later open connections with a new certificate at once, and close those that they opened with the one
-    /// before within five minutes (client-go's CertCallbackRefreshDuration). API server and kubelet check a certificate with each request.
+    /// How long connections with old certificates may last. Clients of Kubernetes 1.20 and later use a new certificate for new connections
+    /// at once and close older ones within five minutes (client-go's CertCallbackRefreshDuration). The API server and the kubelet verify
+    /// the certificate on each request.
     /// </summary>
     private static readonly TimeSpan ConnectionsLast = TimeSpan.FromMinutes(6);
 
@@ -21,9 +22,7 @@ internal sealed class ClusterTrust(IKubernetesClient client, TimeProvider time) 
     private readonly PodTrust _pods = new(client);
     private readonly WorkerTrustStates _workers = new(client);
 
-    /// <summary>
-    /// A kubelet brings a ConfigMap or Secret into running pods within its syncFrequency, a minute, and what its cache takes.
-    /// </summary>
+    /// <summary>A kubelet updates a mounted ConfigMap or Secret within its syncFrequency (one minute) plus its cache delay.</summary>
     public TimeSpan Settling => TimeSpan.FromMinutes(2);
 
     public async Task PublishAsync(RotationContext context, CancellationToken cancellationToken)
