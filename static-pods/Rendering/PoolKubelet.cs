@@ -8,26 +8,30 @@ using Cpctl.StaticPods.Revisions;
 
 namespace Cpctl.StaticPods.Rendering;
 
-/// <summary>What a node's pool lays over the kubelet's settings of the cluster.</summary>
-/// <param name="Id">Tells it from others; in the kubelet's environment file, so that a node knows what its kubelet runs with.</param>
-/// <param name="Settings">Fields, flags, and the image of the program.</param>
+/// <summary>A node pool's overrides of the cluster's kubelet settings.</summary>
+/// <param name="Id">
+/// A hash of the settings. It is written to the kubelet's environment file, so that a node knows which settings its kubelet runs with.
+/// </param>
+/// <param name="Settings">Configuration fields, flags and the kubelet's image.</param>
 public sealed record PoolKubelet(string Id, KubeletSpec Settings)
 {
-    /// <summary>Begins the line of the kubelet's environment file that has the id.</summary>
+    /// <summary>The prefix of the line that records the id in the kubelet's environment file.</summary>
     internal const string Mark = "# Settings of the node's NodePool: ";
 
-    /// <summary>The program that the node's kubelet runs; null for the machine's own.</summary>
+    /// <summary>The kubelet binary that the node runs; null for the host's own.</summary>
     internal KubeletProgram? Program { get; } = KubeletProgram.Of(Settings.Source?.Image);
 
     /// <summary>
-    /// The text that stands for a pool's settings in ControlPlaneNode.spec.poolKubelet: the same for the same settings; null for none.
+    /// Serializes a pool's settings for ControlPlaneNode.spec.poolKubelet. Equal settings give equal text; empty settings give null.
     /// </summary>
     internal static string? Write(KubeletSpec? settings) =>
         settings is null or { Configuration: null, Source: null, ExtraArgs: null or { Count: 0 } }
             ? null
             : JsonTree.Canonical(JsonSerializer.SerializeToNode(settings, ApiJson.Default.KubeletSpec)!.AsObject()).ToJsonString();
 
-    /// <summary>Null for none. What somebody else wrote there counts as none: the operator corrects it.</summary>
+    /// <summary>
+    /// Parses the text of <see cref="Write"/>. Returns null if it is missing or invalid; the operator overwrites invalid text.
+    /// </summary>
     internal static PoolKubelet? Read(string? text)
     {
         try
@@ -41,11 +45,11 @@ public sealed record PoolKubelet(string Id, KubeletSpec Settings)
         }
     }
 
-    /// <summary>The id of what <see cref="Write"/> gave; null for none.</summary>
+    /// <summary>The id of a text from <see cref="Write"/>; null if there is no text.</summary>
     internal static string? IdOf(string? text) =>
         text is null ? null : Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(text)))[..12];
 
-    /// <summary>The id with which the kubelet's files were rendered; null for none.</summary>
+    /// <summary>The id with which the kubelet's files were rendered; null if they have no pool settings.</summary>
     internal static string? IdIn(IReadOnlyList<RevisionFile> files) =>
         files
             .FirstOrDefault(file => file.Path == NodeFiles.Paths.KubeletEnvironmentFile)
@@ -53,14 +57,14 @@ public sealed record PoolKubelet(string Id, KubeletSpec Settings)
             .FirstOrDefault(line => line.StartsWith(Mark, StringComparison.Ordinal))
             ?[Mark.Length..];
 
-    /// <summary>What rules of the ControlPlane's spec say of a pool's settings, and not of the rest of the spec.</summary>
+    /// <summary>Applies the ControlPlane's validation rules, and returns only the problems that the pool's settings cause.</summary>
     internal static IEnumerable<ConfigProblem> Problems(
         KubeletSpec? settings,
         ControlPlaneSpec cluster,
         Func<ControlPlaneSpec, IEnumerable<ConfigProblem>> rules
     ) => rules(cluster with { Kubelet = settings }).Except(rules(cluster with { Kubelet = null }));
 
-    /// <summary>The flags of both; those of the pool count, however the cluster's are spelt.</summary>
+    /// <summary>Merges the cluster's and the pool's flags. The pool's win, even if the cluster spells the same flag differently.</summary>
     internal static IEnumerable<KeyValuePair<string, string>> Flags(KubeletSpec? cluster, PoolKubelet? pool)
     {
         var over = pool?.Settings.ExtraArgs ?? new Dictionary<string, string>();

@@ -9,21 +9,21 @@ using Cpctl.StaticPods.Revisions;
 namespace Cpctl.StaticPods.Rendering;
 
 /// <summary>
-/// What a revision says of the cluster's keys. Its file tells the agent which generation of the signers to have before it starts anything;
-/// the mark in a manifest changes with what its component trusts, and so restarts what reads a bundle only once. No rotation yet: neither
-/// exists.
+/// Records the cluster's keys in a revision. The keys file gives the generation of signers that the agent needs before it starts anything.
+/// A mark in each manifest changes with the keys that the component trusts, which restarts components that read them only once. Neither
+/// exists before the first rotation.
 /// </summary>
 public static class RevisionKeys
 {
     internal static string FilePath => Path.Combine(NodeFiles.Paths.ConfigDirectory, "keys.json");
 
-    /// <summary>The keys that a revision was made for; null for one from before any rotation.</summary>
-    /// <exception cref="InvalidDataException">The file is no description of keys.</exception>
+    /// <summary>The keys for which a revision was rendered; null if it predates any rotation.</summary>
+    /// <exception cref="InvalidDataException">The keys file is invalid.</exception>
     public static KeysStatus? Of(Revision revision) => Read(revision.Content.Files);
 
     internal static KeysStatus? Of(TargetRevision revision) => Read(revision.Files);
 
-    /// <summary>Of the KMS plugins that API servers of a revision need; its manifests show them the sockets.</summary>
+    /// <summary>The endpoints of the KMS plugins that a revision's API servers need; its manifests mount their sockets.</summary>
     internal static IReadOnlyList<string> KmsEndpoints(IEnumerable<RevisionFile> files) => Read(files)?.KmsEndpoints ?? [];
 
     internal static IEnumerable<RevisionFile> Render(KeysStatus? keys)
@@ -32,15 +32,15 @@ public static class RevisionKeys
             yield return new(FilePath, ComponentNames.Keys, JsonSerializer.Serialize(keys, ApiJson.Default.KeysStatus) + "\n");
     }
 
-    /// <summary>Changes whenever a component has to start anew to go by the keys that are published.</summary>
-    /// <param name="keys">As published.</param>
+    /// <summary>Computes a hash that changes whenever a component must restart to use the published keys.</summary>
+    /// <param name="keys">The published keys.</param>
     /// <param name="accepts">
-    /// Lines whose accepted keys it reads only when it starts. Which of them produces is no reason to restart.
+    /// Key rings whose accepted keys the component reads only at startup. A change of the active key alone does not alter the mark.
     /// </param>
     /// <param name="produces">
-    /// Lines whose producing key it reads only when it starts. It starts anew when that changes, and when the one before is dropped.
+    /// Key rings whose active key the component reads only at startup. The mark changes with that key, and when the retired key is dropped.
     /// </param>
-    /// <returns>Null when none of these was ever rotated.</returns>
+    /// <returns>Null if none of these key rings has been rotated.</returns>
     internal static string? Mark(KeysStatus? keys, ReadOnlySpan<string> accepts, ReadOnlySpan<string> produces = default)
     {
         var text = new StringBuilder();
@@ -59,15 +59,15 @@ public static class RevisionKeys
         return text.Length == 0 ? null : Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(text.ToString())))[..16];
     }
 
-    /// <summary>What concerns a worker: it has no signers, so no generation of them, and trusts one authority.</summary>
+    /// <summary>The keys that a worker needs: only the cluster CA. A worker has no signers, so the generation is omitted.</summary>
     internal static KeysStatus? OfWorker(KeysStatus? keys) =>
         keys?.KeyRing(RotationName.Cluster) is { } line ? new KeysStatus { Lines = [line] } : null;
 
     private static KeysStatus? Read(IEnumerable<RevisionFile> files) =>
         files.FirstOrDefault(file => file.Component == ComponentNames.Keys) is { } file ? Read(file.Path, file.Text) : null;
 
-    /// <param name="path">Of the file, for messages.</param>
-    /// <exception cref="InvalidDataException">The text is no description of keys.</exception>
+    /// <param name="path">The file's path, for error messages.</param>
+    /// <exception cref="InvalidDataException">The text is not a valid keys file.</exception>
     internal static KeysStatus Read(string path, string text)
     {
         try

@@ -6,14 +6,14 @@ using Cpctl.StaticPods.Revisions;
 namespace Cpctl.StaticPods.Rendering;
 
 /// <summary>
-/// Renders everything a node gets from a spec: a pure function, so that equal settings give equal content, and the same for every node,
-/// so that the list of nodes and etcd members makes no revision.
+/// Renders a node's files from a spec. The function is pure, so equal settings give equal content. The result is the same for every node,
+/// so a change in the list of nodes or etcd members creates no revision.
 /// </summary>
 public static class RevisionRenderer
 {
-    /// <summary>What a control-plane node gets.</summary>
-    /// <param name="spec">With defaults applied; <see cref="SpecRules.Check"/> found nothing wrong in it.</param>
-    /// <param name="facts">What the spec leaves open.</param>
+    /// <summary>Renders the files of a control-plane node.</summary>
+    /// <param name="spec">A spec with defaults applied that has passed <see cref="SpecRules.Check"/>.</param>
+    /// <param name="facts">The inputs besides the spec.</param>
     public static RevisionContent Render(ControlPlaneSpec spec, ClusterFacts facts)
     {
         var hasTokenSigner = spec.ApiServer.ServiceAccountSigningEndpoint is not null;
@@ -59,12 +59,12 @@ public static class RevisionRenderer
     }
 
     /// <summary>
-    /// What a worker gets: kubelet, settings and agent. A worker reads no Secret, so its agent renders this from the ControlPlane object
-    /// itself.
+    /// Renders a worker's files: kubelet, settings and agent. Workers can't read Secrets, so the agent renders these itself from the
+    /// ControlPlane object.
     /// </summary>
     /// <param name="spec">As for <see cref="Render"/>.</param>
     /// <param name="facts">As for <see cref="Render"/>.</param>
-    /// <param name="pool">What the worker's pool lays over the kubelet's settings; null for nothing.</param>
+    /// <param name="pool">The kubelet overrides from the worker's pool; null if there are none.</param>
     public static RevisionContent RenderWorker(ControlPlaneSpec spec, ClusterFacts facts, PoolKubelet? pool = null) =>
         RevisionContent.Of([
             .. KubeletConfigRenderer.Render(spec, NodeRole.Worker, facts, pool),

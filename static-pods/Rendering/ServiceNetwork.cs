@@ -5,10 +5,10 @@ namespace Cpctl.StaticPods.Rendering;
 /// <summary>Addresses with a fixed place in the service subnet.</summary>
 public static class ServiceNetwork
 {
-    /// <summary>The cluster DNS service's address: the tenth of the subnet, as everywhere.</summary>
+    /// <summary>The address of the cluster DNS Service: by convention, the tenth of the subnet.</summary>
     public static string ClusterDns(string serviceSubnet) => Address(serviceSubnet, DnsAddresses.ServiceIndex);
 
-    /// <summary>The address number <paramref name="index"/> of <paramref name="subnet"/>, of two ranges of the first.</summary>
+    /// <summary>The address at <paramref name="index"/> in <paramref name="subnet"/>; with dual stack, in its first range.</summary>
     /// <exception cref="FormatException">The text is not a subnet in CIDR notation.</exception>
     public static string Address(string subnet, int index) =>
         IpRange.TryParse(Subnets.Primary(subnet), out var range)

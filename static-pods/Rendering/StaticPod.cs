@@ -21,7 +21,7 @@ public sealed record StaticPod(string Component, string Namespace, bool SideBySi
     public static IReadOnlyList<StaticPod> All { get; } = [Etcd, ApiServer, ControllerManager, Scheduler, Operator, Agent];
 
     /// <summary>
-    /// Components that can be restarted by name, in the order in which they are. The agent goes last: nobody else would do the rest.
+    /// The components that can be restarted by name, in restart order. The agent is last, because it performs the other restarts.
     /// </summary>
     public static IReadOnlyList<string> RestartOrder { get; } = [.. All.Select(pod => pod.Component)];
 

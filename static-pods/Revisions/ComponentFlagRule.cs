@@ -5,7 +5,7 @@ using Cpctl.StaticPods.Versions;
 
 namespace Cpctl.StaticPods.Revisions;
 
-/// <summary>Flags in extraArgs that the component does not have in the spec's release: it would not start.</summary>
+/// <summary>Rejects flags in extraArgs that the component's release does not have, because the component would not start.</summary>
 internal static class ComponentFlagRule
 {
     public static IEnumerable<ConfigProblem> Check(ControlPlaneSpec spec)
@@ -40,7 +40,7 @@ internal static class ComponentFlagRule
                 problem.Value.Remedy
             );
 
-    /// <summary>Null for a flag that the release has, and for one that only a release beyond the table may have.</summary>
+    /// <summary>Returns null if the release has the flag, or if the flag is unknown and the release is newer than the table.</summary>
     private static (string Why, string Remedy)? Problem(string program, string name, ReleaseVersion version)
     {
         var minor = version.Minor;

@@ -6,19 +6,19 @@ using Cpctl.StaticPods.Versions;
 namespace Cpctl.StaticPods.Revisions;
 
 /// <summary>
-/// Feature gates that a program would end for: kube-apiserver, kube-controller-manager and kube-scheduler get them in the spec's version,
-/// kubelets in their own.
+/// Rejects feature gates that would keep a component from starting. kube-apiserver, kube-controller-manager and kube-scheduler are checked
+/// against the spec's version, and each kubelet against its own.
 /// </summary>
 internal static class FeatureGateRule
 {
     private const string Field = "spec.apiServer.featureGates";
     private const string Why = "a component that is given such a feature gate does not start";
 
-    /// <summary>They are in every release.</summary>
+    /// <summary>These group gates exist in every release.</summary>
     private static readonly string[] Groups = ["AllAlpha", "AllBeta"];
 
     /// <param name="spec">The spec to check.</param>
-    /// <param name="kubelets">Of every node.</param>
+    /// <param name="kubelets">The kubelets of all nodes.</param>
     public static IEnumerable<ConfigProblem> Check(ControlPlaneSpec spec, IReadOnlyList<NodeKubelet> kubelets)
     {
         if (ReleaseVersion.TryParse(spec.Version) is not { } version)
@@ -60,7 +60,8 @@ internal static class FeatureGateRule
         };
 
     /// <summary>
-    /// Kubelets may be some minors older. One that is too old for the gate would end; one for which it is not locked yet takes it.
+    /// Checks a gate against kubelets of other minors. A kubelet that predates the gate would exit; one whose release has not locked the
+    /// gate yet accepts either value.
     /// </summary>
     private static ConfigProblem? OfKubelets(string name, bool value, int minor, IReadOnlyList<NodeKubelet> kubelets)
     {

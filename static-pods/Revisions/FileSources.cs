@@ -7,13 +7,13 @@ using Cpctl.StaticPods.Rendering;
 namespace Cpctl.StaticPods.Revisions;
 
 /// <summary>
-/// Reads the Secrets and ConfigMaps that components get files from. Static pods cannot refer to them: their content travels in the
-/// revision.
+/// Reads the Secrets and ConfigMaps from which components get files. Static pods can't refer to API objects, so their content is copied
+/// into the revision.
 /// </summary>
 public static class FileSources
 {
-    /// <summary>The files, and what is wrong with them. A spec that names no object costs no request.</summary>
-    /// <exception cref="KubernetesApiException">The API server refuses to show one.</exception>
+    /// <summary>Fetches the files and reports their problems. No request is made if the spec names no object.</summary>
+    /// <exception cref="KubernetesApiException">The API server refuses a request.</exception>
     public static async Task<SourcedFiles> ReadAsync(IKubernetesClient client, ControlPlaneSpec spec, CancellationToken cancellationToken)
     {
         var objects = new Dictionary<FileSource, IReadOnlyDictionary<string, byte[]>?>();
@@ -29,7 +29,7 @@ public static class FileSources
         return SourcedFiles.Of(spec, objects);
     }
 
-    /// <summary>The same with the objects of a cluster that has no API yet.</summary>
+    /// <summary>Reads the files from the given objects, for a cluster that has no API yet.</summary>
     public static SourcedFiles Of(ControlPlaneSpec spec, IReadOnlyList<Secret> secrets, IReadOnlyList<ConfigMap> configMaps) =>
         SourcedFiles.Of(
             spec,
@@ -43,7 +43,7 @@ public static class FileSources
                 )
         );
 
-    /// <summary>The files that a revision has from objects: for a cluster whose objects no API serves yet.</summary>
+    /// <summary>The files in a revision that came from Secrets and ConfigMaps; used while no API serves those objects.</summary>
     public static IReadOnlyList<RevisionFile> OfRevision(Revision revision, ControlPlaneSpec spec)
     {
         var components = ComponentExtras
@@ -64,7 +64,9 @@ public static class FileSources
     public static IReadOnlyList<(string Component, string Field)> UsedBy(ControlPlaneSpec spec) =>
         [.. ComponentExtras.Of(spec).Where(one => one.Spec.ExtraFilesFrom.Count > 0).Select(one => (one.Component, one.Field))];
 
-    /// <summary>Each object once. Entries that name none, or two, are refused elsewhere.</summary>
+    /// <summary>
+    /// The distinct objects that the spec names. Entries that name no object or two are skipped; validation rejects them.
+    /// </summary>
     internal static IReadOnlyList<FileSource> In(ControlPlaneSpec spec) =>
         [
             .. ComponentExtras

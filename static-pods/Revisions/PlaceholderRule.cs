@@ -7,8 +7,8 @@ using Cpctl.StaticPods.Rendering;
 namespace Cpctl.StaticPods.Revisions;
 
 /// <summary>
-/// Agents fill in placeholders wherever they stand in a revision, also in what a person wrote. One that they do not know would keep every
-/// node from taking the revision up.
+/// Rejects unknown placeholders in the spec. Agents substitute placeholders throughout a revision, including user-supplied text, so an
+/// unknown one would keep every node from applying the revision.
 /// </summary>
 internal static class PlaceholderRule
 {

@@ -6,8 +6,8 @@ using Cpctl.StaticPods.Upgrades;
 namespace Cpctl.StaticPods.Revisions;
 
 /// <summary>
-/// No step to a version whose kubelets do not take what a node pool gives them, such as a flag that was removed: they would not start after
-/// the upgrade of their package.
+/// Rejects a version change if the new kubelet would not accept a node pool's settings, such as a removed flag. Those kubelets would not
+/// start after their package is upgraded.
 /// </summary>
 internal static class PoolSettingsRule
 {

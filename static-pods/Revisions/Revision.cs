@@ -8,16 +8,16 @@ namespace Cpctl.StaticPods.Revisions;
 /// <param name="Number">Grows by one; never used twice, even for the same content.</param>
 /// <param name="Content">The files, with placeholders.</param>
 /// <param name="ComponentRevisions">
-/// For each component the revision in which its content last changed. It names side-by-side pods ("kube-apiserver-r3"),
-/// so that a component which a revision leaves alone keeps its name and is not restarted.
+/// For each component, the revision in which its content last changed. Side-by-side pods are named after it ("kube-apiserver-r3"), so an
+/// unchanged component keeps its name and is not restarted.
 /// </param>
 public sealed record Revision(long Number, RevisionContent Content, IReadOnlyDictionary<string, long> ComponentRevisions)
 {
     /// <summary>Numbers <paramref name="content"/> as the successor of <paramref name="previous"/> (null: revision 1).</summary>
-    /// <param name="highest">The highest number that was ever given, when revisions may have been deleted.</param>
+    /// <param name="highest">The highest number ever assigned, which matters if revisions have been deleted.</param>
     /// <param name="running">
-    /// What nodes run while none of them is changing: a component that returns to what all of them have is not restarted. Null when that is
-    /// not known.
+    /// The revisions that nodes run, if no node is changing; null if unknown. A component that reverts to what all nodes run is not
+    /// restarted.
     /// </param>
     public static Revision After(Revision? previous, RevisionContent content, long highest = 0, IReadOnlyList<Revision>? running = null)
     {
@@ -88,7 +88,9 @@ public sealed record RevisionContent
         return new(ordered, HashOf(ordered), components);
     }
 
-    /// <summary>A hash that no other set of files shares: each part is preceded by its length.</summary>
+    /// <summary>
+    /// Hashes the files with a length prefix before each part, so that different sets of files never give the same input.
+    /// </summary>
     private static string HashOf(IEnumerable<RevisionFile> files)
     {
         using var hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);

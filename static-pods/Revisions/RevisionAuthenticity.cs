@@ -9,14 +9,12 @@ using Microsoft.Extensions.Logging;
 namespace Cpctl.StaticPods.Revisions;
 
 /// <summary>
-/// Keeps every published revision signed by all authorities that are trusted, and takes away what no operator of this cluster made.
+/// Keeps every published revision signed by all trusted CAs, and deletes Secrets that no operator of this cluster created.
 /// </summary>
-/// <param name="client">The API.</param>
-/// <param name="recorder">Where what is taken away is told.</param>
-/// <param name="revisions">As published, and judged.</param>
-/// <param name="disk">Of the operator's own node.</param>
-/// <param name="signers">Of that node; gives null where there are none.</param>
-/// <param name="logger">Tells of both.</param>
+/// <param name="recorder">Records an Event for each deleted Secret.</param>
+/// <param name="revisions">The published revisions and their verification results.</param>
+/// <param name="disk">The revisions on the operator's own node.</param>
+/// <param name="signers">Returns that node's signers; null if there are none.</param>
 internal sealed partial class RevisionAuthenticity(
     IKubernetesClient client,
     EventRecorder recorder,
@@ -26,11 +24,11 @@ internal sealed partial class RevisionAuthenticity(
     ILogger logger
 )
 {
-    /// <returns>True when the cache does not know yet what there is.</returns>
+    /// <returns>True if there was something to fix, so the cache is stale.</returns>
     public async Task<bool> PutRightAsync(ControlPlane controlPlane, CancellationToken cancellationToken) =>
         await SignAsync(cancellationToken) | await RefuseAsync(controlPlane, cancellationToken);
 
-    /// <summary>As this node has it, from an operator; null when it has none that can be used.</summary>
+    /// <summary>Reads this node's copy of a revision, which came from an operator; null if it is missing or unusable.</summary>
     public Revision? OnDisk(long number)
     {
         try
@@ -44,7 +42,7 @@ internal sealed partial class RevisionAuthenticity(
         }
     }
 
-    /// <summary>Signs what an older cpctl made, and everything anew while an authority is rotated.</summary>
+    /// <summary>Signs revisions that an older cpctl left unsigned, and re-signs all revisions during a CA rotation.</summary>
     private async Task<bool> SignAsync(CancellationToken cancellationToken)
     {
         if (signers() is not { } own)
@@ -70,8 +68,8 @@ internal sealed partial class RevisionAuthenticity(
     }
 
     /// <summary>
-    /// Takes away what somebody else put under a revision's name: no node uses it, and it stands in the way of the right one. What this
-    /// node has on its disk with the same content came from an operator and is signed instead.
+    /// Deletes foreign Secrets that have a revision's name: no node uses them, and they block the real revision. A Secret that matches this
+    /// node's copy on disk came from an operator, and is signed instead.
     /// </summary>
     private async Task<bool> RefuseAsync(ControlPlane controlPlane, CancellationToken cancellationToken)
     {
@@ -84,7 +82,7 @@ internal sealed partial class RevisionAuthenticity(
                 continue;
             }
 
-            // The cache may be behind: another operator may have put the right one there, or signed it, meanwhile.
+            // The cache may be stale: another operator may have replaced or signed the Secret meanwhile.
             var name = RevisionSecret.NameOf(one.Number);
             if (
                 await client.TryGetAsync(ResourceTypes.Secrets, RevisionSecret.Namespace, name, cancellationToken) is not { } stored
@@ -114,10 +112,10 @@ internal sealed partial class RevisionAuthenticity(
     }
 
     /// <summary>
-    /// Looks at a Secret under a revision's name that no cache shows: somebody took its label away, or put something else there, which
-    /// would stand in the way of the revision for ever.
+    /// Repairs a Secret that has a revision's name but is missing from the cache, because its label was removed or it is not a revision. It
+    /// would otherwise block that revision forever.
     /// </summary>
-    /// <returns>Whether there is, or was, one.</returns>
+    /// <returns>Whether such a Secret existed.</returns>
     public async Task<bool> PutRightUnseenAsync(ControlPlane controlPlane, long number, CancellationToken cancellationToken)
     {
         var name = RevisionSecret.NameOf(number);
@@ -151,7 +149,7 @@ internal sealed partial class RevisionAuthenticity(
     {
         try
         {
-            // Both signed texts hold everything that a node does by a revision.
+            // The signed content covers everything that a node applies from a revision.
             return RevisionSignatures
                 .Content(RevisionSecret.Read(secret), Guid.Empty)
                 .AsSpan()

@@ -10,9 +10,9 @@ using Microsoft.Extensions.Logging;
 namespace Cpctl.StaticPods.Revisions;
 
 /// <summary>
-/// Makes a revision when the spec renders to something else than the latest one. Its only inputs are the spec, the objects that the spec
-/// takes files from, the settings of node pools, fixed facts, the keys that a rotation publishes and whether a requested endpoint works, so
-/// that nothing that happens in the cluster can start a cascade of revisions. Runs in the operator that leads.
+/// Creates a revision when the rendered spec differs from the latest one. Its only inputs are the spec, the objects from which the spec
+/// takes files, node pool settings, fixed facts, the keys that a rotation publishes and whether a requested endpoint works, so cluster
+/// activity can't start a cascade of revisions. Runs in the leading operator.
 /// </summary>
 public sealed partial class RevisionController : ControlPlaneController
 {
@@ -25,15 +25,14 @@ public sealed partial class RevisionController : ControlPlaneController
     private readonly ILogger _logger;
     private readonly RevisionDebounce _burst;
 
-    /// <summary>No revision was made of the spec when it was looked at last.</summary>
+    /// <summary>Whether the last reconciliation rejected the spec.</summary>
     private bool _isRefused;
 
-    /// <summary>The spec requests another endpoint: any report of a node may allow it.</summary>
+    /// <summary>Whether an endpoint move is pending; any node's report may then unblock it.</summary>
     private volatile bool _isMoving;
 
     /// <summary>
-    /// The caches are run by whoever composes the operator; <paramref name="disk"/> and <paramref name="signers"/> are those of the
-    /// operator's own node.
+    /// The caller runs the caches. <paramref name="disk"/> and <paramref name="signers"/> belong to the operator's own node.
     /// </summary>
     internal RevisionController(
         IKubernetesClient client,
@@ -58,7 +57,7 @@ public sealed partial class RevisionController : ControlPlaneController
         Follow(caches.ControlPlanes, IsNews);
         Follow(caches.Nodes, change => IsOtherAgent(change) | IsOtherPool(change) | IsWaitedFor(change) | _isMoving);
 
-        // One that somebody else writes is looked at now, and not with the next edit.
+        // Handle a deleted or foreign Secret at once instead of at the next spec change.
         Follow(caches.RevisionSecrets, change => change.Type == WatchEventType.Deleted || caches.Revisions.Refused().Count > 0);
         Follow(caches.KubeNodes, IsOtherKubelet);
         Follow(caches.OtherSecrets, change => IsEdit(change, caches.Sources));
@@ -69,7 +68,7 @@ public sealed partial class RevisionController : ControlPlaneController
     {
         if (await _authenticity.PutRightAsync(controlPlane, cancellationToken) || await BringBackAsync(controlPlane, cancellationToken))
         {
-            // The cache will know what exists again.
+            // Reconcile again when the cache has caught up.
             LookAgain();
             return ReconcileResult.Done;
         }
@@ -93,7 +92,7 @@ public sealed partial class RevisionController : ControlPlaneController
         var made =
             isNewest && latest!.Content.Hash == content.Hash ? null : await CreateAsync(controlPlane, latest, content, cancellationToken);
 
-        // The cache may not know yet what was just made, and nobody may look again for a long time.
+        // Include the new revision explicitly: the cache may not have it yet, and the next reconciliation may be a long way off.
         await PruneAsync(
             made is { } number ? [.. _caches.Revisions.Numbers().Union([number])] : _caches.Revisions.Numbers(),
             cancellationToken
@@ -112,7 +111,7 @@ public sealed partial class RevisionController : ControlPlaneController
         if (change.Previous.Status?.Updates?.Target?.SetAt != change.Object.Status?.Updates?.Target?.SetAt)
             return true;
 
-        // Other changes of status are frequent and concern nobody here.
+        // Other status changes are frequent and do not affect revisions.
         if (change.Previous.Metadata.Generation is { } generation && generation == change.Object.Metadata.Generation)
             return false;
 
@@ -120,10 +119,7 @@ public sealed partial class RevisionController : ControlPlaneController
         return true;
     }
 
-    /// <summary>
-    /// Whoever changes an object that components get files from changes their settings; several in a row are one revision, as with the
-    /// spec.
-    /// </summary>
+    /// <summary>Treats a change to a component's file source like a spec edit, so that a burst of changes becomes one revision.</summary>
     private bool IsEdit<T>(InformerChange<T> change, SourceCaches sources)
         where T : class, IKubeObject
     {
@@ -134,7 +130,9 @@ public sealed partial class RevisionController : ControlPlaneController
         return true;
     }
 
-    /// <summary>The nodes of a pool are given its settings one after the other, and these become one revision.</summary>
+    /// <summary>
+    /// Treats a change of pool settings as an edit: a pool's nodes get them one by one, and the burst becomes one revision.
+    /// </summary>
     private bool IsOtherPool(InformerChange<ControlPlaneNode> change)
     {
         var isIt =
@@ -146,23 +144,23 @@ public sealed partial class RevisionController : ControlPlaneController
         return isIt;
     }
 
-    /// <summary>What a revision may hold depends on what agents can carry out.</summary>
+    /// <summary>Whether the agents' capabilities may have changed, which affects what a revision may contain.</summary>
     private static bool IsOtherAgent(InformerChange<ControlPlaneNode> change) =>
         change.Type == WatchEventType.Deleted || change.Previous is not { } before || AgentCapabilities.IsChanged(before, change.Object);
 
-    /// <summary>A spec is refused that may be allowed once every node runs the last one.</summary>
+    /// <summary>
+    /// Whether a node committed a revision while the spec is rejected; it may be accepted once every node runs the last one.
+    /// </summary>
     private bool IsWaitedFor(InformerChange<ControlPlaneNode> change) =>
         _isRefused && change.Previous?.Status?.LastGoodRevision != change.Object.Status?.LastGoodRevision;
 
-    /// <summary>A version may have waited for it.</summary>
+    /// <summary>Whether a kubelet's version changed, which may unblock a requested Kubernetes version.</summary>
     private static bool IsOtherKubelet(InformerChange<KubeNode> change) =>
         change.Type == WatchEventType.Deleted
         || change.Previous?.Status?.NodeInfo?.KubeletVersion != change.Object.Status?.NodeInfo?.KubeletVersion;
 
-    /// <summary>
-    /// Makes Secrets that were deleted again from this node's disk, as they were. Without them nobody could go back, nor a new node join.
-    /// </summary>
-    /// <returns>True when the cache does not know yet what there is.</returns>
+    /// <summary>Recreates deleted revision Secrets unchanged from this node's disk. Rollbacks and joining nodes depend on them.</summary>
+    /// <returns>True if the cache is stale.</returns>
     private async Task<bool> BringBackAsync(ControlPlane controlPlane, CancellationToken cancellationToken)
     {
         var isBehind = false;
@@ -178,7 +176,7 @@ public sealed partial class RevisionController : ControlPlaneController
             }
             else if (number == RevisionNumbers.Told(controlPlane, _caches.Nodes.List()))
             {
-                // What is decided without it is decided only when it is truly gone.
+                // Confirm that the newest revision is really gone before deciding anything without it.
                 isBehind |= await _authenticity.PutRightUnseenAsync(controlPlane, number, cancellationToken);
             }
         }
@@ -186,7 +184,7 @@ public sealed partial class RevisionController : ControlPlaneController
         return isBehind;
     }
 
-    /// <returns>False when it exists already.</returns>
+    /// <returns>False if the Secret already exists.</returns>
     private async Task<bool> TryCreateAsync(Revision revision, CancellationToken cancellationToken)
     {
         try
@@ -202,7 +200,7 @@ public sealed partial class RevisionController : ControlPlaneController
         }
     }
 
-    /// <returns>The new revision's number; null when somebody else has made it.</returns>
+    /// <returns>The new revision's number; null if a Secret with that number already exists.</returns>
     private async Task<long?> CreateAsync(
         ControlPlane controlPlane,
         Revision? latest,
@@ -219,7 +217,8 @@ public sealed partial class RevisionController : ControlPlaneController
         );
         if (!await TryCreateAsync(revision, cancellationToken))
         {
-            // The cache lags behind: it will know the one that exists soon, and this one may turn out to be it. Or it never will.
+            // Either the cache is stale, and the existing Secret may turn out to be this revision, or the cache can't see that Secret at
+            // all.
             LogExists(_logger, revision.Number);
             await _authenticity.PutRightUnseenAsync(controlPlane, revision.Number, cancellationToken);
             LookAgain();

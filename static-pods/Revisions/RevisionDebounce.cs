@@ -1,18 +1,18 @@
 namespace Cpctl.StaticPods.Revisions;
 
 /// <summary>
-/// Edits in a row become one revision: it is made when nobody has edited for a moment, and also when somebody who never stops has been
-/// waited for long enough; the next one keeps its distance. Thread-safe.
+/// Coalesces a burst of edits into one revision. The revision is created after a quiet period, or after a maximum wait if the edits never
+/// stop, and revisions are a minimum distance apart. Thread-safe.
 /// </summary>
 internal sealed class RevisionDebounce(TimeProvider time)
 {
-    /// <summary>Longer than between two steps of a script, shorter than anybody waits.</summary>
+    /// <summary>The quiet period: longer than the gap between two steps of a script, but too short for a user to notice.</summary>
     public static readonly TimeSpan Quiet = TimeSpan.FromSeconds(1);
 
-    /// <summary>From the first edit on.</summary>
+    /// <summary>The maximum wait, measured from the first edit.</summary>
     public static readonly TimeSpan Longest = TimeSpan.FromSeconds(3);
 
-    /// <summary>Between two revisions: however edits are spread over five seconds, they are three revisions at most.</summary>
+    /// <summary>The minimum time between revisions, so that any edits within five seconds yield at most three.</summary>
     public static readonly TimeSpan Distance = TimeSpan.FromSeconds(2.5);
 
     private readonly Lock _gate = new();
@@ -29,7 +29,7 @@ internal sealed class RevisionDebounce(TimeProvider time)
         }
     }
 
-    /// <summary>How long to wait yet; zero when a revision may be made, and the next edit begins another wait.</summary>
+    /// <summary>Returns the remaining wait. Zero means that a revision may be created, and the next edit starts a new wait.</summary>
     public TimeSpan Take()
     {
         lock (_gate)

@@ -5,11 +5,11 @@ namespace Cpctl.StaticPods.Revisions;
 /// <summary>The revisions on a node's disk, each as it was published.</summary>
 internal sealed class RevisionFiles(NodePaths paths)
 {
-    /// <summary>Of the file beside those that are filled in for the node.</summary>
+    /// <summary>The name of the file with the published revision, stored beside the files that are filled in for the node.</summary>
     internal const string SourceName = "revision.json";
 
-    /// <summary>A revision as it was published, or null when it is not here.</summary>
-    /// <exception cref="InvalidDataException">It is here and damaged.</exception>
+    /// <summary>Reads a revision as it was published; null if it is not on disk.</summary>
+    /// <exception cref="InvalidDataException">The file is damaged.</exception>
     public Revision? TryRead(long number)
     {
         var path = Path.Combine(paths.Revision(number), SourceName);

@@ -2,7 +2,7 @@ using System.Text.Json;
 
 namespace Cpctl.StaticPods.Revisions;
 
-/// <summary>A revision as bytes.</summary>
+/// <summary>Serializes revisions as JSON.</summary>
 public static class RevisionJson
 {
     public static byte[] Write(Revision revision) =>
@@ -18,7 +18,7 @@ public static class RevisionJson
         );
 
     /// <exception cref="InvalidDataException">
-    /// Not a revision, or not the one that was written: its hash is another; or one with files where no revision has any.
+    /// The bytes are not a revision, do not match their hash, or contain a file outside the allowed directories.
     /// </exception>
     public static Revision Read(ReadOnlySpan<byte> bytes)
     {
@@ -54,12 +54,12 @@ public static class RevisionJson
     }
 }
 
-/// <summary>A revision as it is written down, in the Secret and on a node's disk.</summary>
+/// <summary>The serialized form of a revision, in its Secret and on a node's disk.</summary>
 internal sealed record RevisionDocument
 {
     public long Number { get; set; }
 
-    /// <summary>Hash of all files: what is read must be what was written.</summary>
+    /// <summary>The hash of all files, verified when the revision is read.</summary>
     public string Hash { get; set; } = "";
 
     public Dictionary<string, long> ComponentRevisions { get; set; } = [];

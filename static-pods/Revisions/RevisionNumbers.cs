@@ -3,15 +3,15 @@ using Cpctl.Api.Contract.Resources;
 namespace Cpctl.StaticPods.Revisions;
 
 /// <summary>
-/// The numbers that revisions have had, from everything that remembers them. A number is never given twice, whoever deletes the Secrets:
-/// nodes prefer the revision of that number that lies on their disk.
+/// Collects revision numbers from every place that records them. A number must never be reused, even if Secrets are deleted, because nodes
+/// prefer their own copy of that number on disk.
 /// </summary>
 internal static class RevisionNumbers
 {
-    /// <summary>The highest number that was ever given; 0 before the first.</summary>
-    /// <param name="existing">Numbers of the Secrets there are.</param>
-    /// <param name="controlPlane">Its status remembers the newest.</param>
-    /// <param name="nodes">Each remembers the highest it was told of, on its disk.</param>
+    /// <summary>The highest number ever assigned; 0 before the first revision.</summary>
+    /// <param name="existing">The numbers of the existing Secrets.</param>
+    /// <param name="controlPlane">Its status records the newest revision.</param>
+    /// <param name="nodes">Each node records on its disk, and reports, the highest number that it has been assigned.</param>
     public static long Highest(IEnumerable<long> existing, ControlPlane controlPlane, IEnumerable<ControlPlaneNode> nodes) =>
         ControlPlaneNodes(nodes)
             .SelectMany(node =>
@@ -29,13 +29,14 @@ internal static class RevisionNumbers
             .Max();
 
     /// <summary>
-    /// The highest number that the API tells of. While no revision has it, none that is older may be rolled out in its place.
+    /// The highest number in the ControlPlane's status or a node's target. While that revision is missing, no older one may be rolled out
+    /// instead.
     /// </summary>
     public static long Told(ControlPlane controlPlane, IEnumerable<ControlPlaneNode> nodes) =>
         ControlPlaneNodes(nodes).Select(node => node.Spec.TargetRevision).Append(controlPlane.Status?.LatestRevision ?? 0).Max();
 
     /// <summary>
-    /// Numbers that have no Secret any more although a node runs, ran last or is to run them, or although it was the newest; ascending.
+    /// The numbers, ascending, that have no Secret although they are the newest revision or a node's target, current or last good one.
     /// </summary>
     public static IReadOnlyList<long> Missing(
         IReadOnlyList<long> existing,

@@ -5,12 +5,11 @@ using Cpctl.StaticPods.Rendering;
 namespace Cpctl.StaticPods.Revisions;
 
 /// <summary>
-/// Whether the newest revision is the one that the present spec makes: only then what is said of nodes that run it is said of the spec.
-/// Each generation is rendered once, and again when an object changes that it takes files from.
+/// Renders the current spec and compares it with the newest revision. Only if they match does the nodes' progress apply to the spec. The
+/// result is cached per generation, and rendered again if another input, such as a file source, changes.
 /// </summary>
-/// <param name="facts">What the spec leaves open.</param>
-/// <param name="nodes">Every ControlPlaneNode: what their agents can carry out, and what their pools give their kubelets.</param>
-/// <param name="time">Tells which nodes are silent.</param>
+/// <param name="facts">The inputs besides the spec.</param>
+/// <param name="nodes">Lists all ControlPlaneNodes, for their agents' capabilities and their pools' kubelet settings.</param>
 internal sealed class RevisionOfSpec(ClusterFacts facts, Func<IReadOnlyList<ControlPlaneNode>> nodes, TimeProvider time)
 {
     private static readonly SortedDictionary<string, PoolKubelet> NoPools = new(StringComparer.Ordinal);
@@ -21,20 +20,20 @@ internal sealed class RevisionOfSpec(ClusterFacts facts, Func<IReadOnlyList<Cont
     private RevisionContent? _content;
     private volatile string? _refusal;
 
-    /// <summary>Why the API server did not take the revision that was made last; null when it did.</summary>
+    /// <summary>Why the API server rejected the last attempt to create a revision; null if it succeeded.</summary>
     internal string? Refusal
     {
         get => _refusal;
         set => _refusal = value;
     }
 
-    /// <summary>What nodes get by the present spec.</summary>
-    /// <param name="controlPlane">With an effective spec in which <see cref="SpecRules.Check"/> found nothing wrong.</param>
+    /// <summary>Renders the revision content for the current spec.</summary>
+    /// <param name="controlPlane">Must carry an effective spec that has passed <see cref="SpecRules.Check"/>.</param>
     /// <param name="latest">
-    /// The newest revision: it has the keys of one whose ControlPlane was made again and whose status knows none yet, and the image of
-    /// cpctl that bootstrap has chosen, for a spec from a file without it.
+    /// The newest revision. It supplies the keys if the ControlPlane was recreated and its status has none yet, and the cpctl image that
+    /// bootstrap chose if the spec names none.
     /// </param>
-    /// <param name="files">Of components, from Secrets and ConfigMaps.</param>
+    /// <param name="files">Component files from Secrets and ConfigMaps.</param>
     public RevisionContent Render(ControlPlane controlPlane, Revision? latest, IReadOnlyList<RevisionFile> files)
     {
         var keys = controlPlane.Status?.Keys ?? (latest is null ? null : RevisionKeys.Of(latest));
@@ -85,7 +84,7 @@ internal sealed class RevisionOfSpec(ClusterFacts facts, Func<IReadOnlyList<Cont
     internal EndpointMove? MoveOf(ControlPlane controlPlane, Revision? latest) =>
         latest is null ? null : EndpointMove.Of(controlPlane, latest.Number, NodeSettings.Of(latest), nodes(), time.GetUtcNow());
 
-    /// <summary>Workers render their own files.</summary>
+    /// <summary>The pool settings of control-plane nodes only; workers render their own files.</summary>
     private static SortedDictionary<string, PoolKubelet> PoolKubelets(IEnumerable<ControlPlaneNode> all)
     {
         var pools = new SortedDictionary<string, PoolKubelet>(StringComparer.Ordinal);
@@ -101,10 +100,10 @@ internal sealed class RevisionOfSpec(ClusterFacts facts, Func<IReadOnlyList<Cont
     /// <summary>The clause for a spec that is newer than the newest revision.</summary>
     internal static string Pending(long? generation) => $"generation {generation} of the spec has no revision yet";
 
-    /// <summary>Why the newest revision is not that of the spec, as a clause; null when it is.</summary>
+    /// <summary>Why the newest revision does not match the spec, as a clause; null if it does.</summary>
     /// <param name="controlPlane">As for <see cref="Render"/>.</param>
     /// <param name="latest">The newest revision that exists; null while there is none.</param>
-    /// <param name="told">The highest number that the API tells of.</param>
+    /// <param name="told">The highest revision number in the status or a node's target.</param>
     /// <param name="files">As for <see cref="Render"/>.</param>
     internal string? Difference(ControlPlane controlPlane, Revision? latest, long told, IReadOnlyList<RevisionFile> files)
     {
@@ -118,7 +117,7 @@ internal sealed class RevisionOfSpec(ClusterFacts facts, Func<IReadOnlyList<Cont
         }
         catch (Exception e) when (e is not OperationCanceledException)
         {
-            // Whatever stands in the way of rendering: a status that is not written would hide it.
+            // Report any rendering failure in the status; throwing would prevent the status write and hide it.
             return $"generation {controlPlane.Metadata.Generation} of the spec can't be rendered: {e.Message}";
         }
     }

@@ -3,8 +3,8 @@ using Cpctl.StaticPods.Rendering;
 namespace Cpctl.StaticPods.Revisions;
 
 /// <summary>
-/// Where a revision may put files: static pods' manifests, cpctl's directory of configuration, the kubelet's. An agent writes them as root,
-/// so a path that leads anywhere else is refused before anything is written.
+/// Restricts a revision's files to the static pod manifests, cpctl's configuration directory and the kubelet's directory. The agent writes
+/// them as root, so any other path is refused before anything is written.
 /// </summary>
 internal static class RevisionPath
 {
@@ -15,8 +15,8 @@ internal static class RevisionPath
         (NodeFiles.Paths.ConfigDirectory, true),
     ];
 
-    /// <param name="path">Absolute, as on the node; placeholders may stand in it.</param>
-    /// <exception cref="InvalidDataException">It leaves these directories.</exception>
+    /// <param name="path">An absolute path on the node; it may contain placeholders.</param>
+    /// <exception cref="InvalidDataException">The path is outside these directories.</exception>
     public static void Check(string path)
     {
         if (!Roots.Any(root => IsBelow(path, root.Directory, root.HasLevels)))
@@ -37,7 +37,7 @@ internal static class RevisionPath
         return (hasLevels || segments.Length == 1) && segments.All(IsName);
     }
 
-    /// <summary>No empty one, none that begins with a dot (so neither . nor ..).</summary>
+    /// <summary>A valid segment is not empty and does not start with a dot, which excludes "." and "..".</summary>
     private static bool IsName(string segment) =>
         segment is not ("" or ['.', ..]) && segment.All(c => char.IsAsciiLetterOrDigit(c) || c is '.' or '-' or '_' or '{' or '}');
 }

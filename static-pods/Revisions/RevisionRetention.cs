@@ -2,7 +2,7 @@ using Cpctl.Api.Contract.Resources;
 
 namespace Cpctl.StaticPods.Revisions;
 
-/// <summary>Which revisions are kept: the last ten, and whatever a node runs, is to run, fell back to or gave up.</summary>
+/// <summary>Keeps the last ten revisions, and any that is a node's target, current, last good or failed revision.</summary>
 internal static class RevisionRetention
 {
     public const int Kept = 10;

@@ -8,36 +8,35 @@ using Cpctl.Pki.Signers;
 namespace Cpctl.StaticPods.Revisions;
 
 /// <summary>
-/// A revision as an immutable Secret, cpctl-system/revision-N: one object, so that nobody ever sees half of one. A Secret because flags
-/// that users set may be confidential; it is encrypted at rest and only agents and operators may read it.
+/// Stores a revision as the immutable Secret cpctl-system/revision-N. A single object makes it atomic. It is a Secret because users' flags
+/// may be confidential; it is encrypted at rest, and only agents and operators may read it.
 /// </summary>
 public static class RevisionSecret
 {
     public const string Namespace = ClusterNames.SystemNamespace;
     public const string Type = "cpctl.dev/revision";
 
-    /// <summary>For list and watch.</summary>
+    /// <summary>Selects revision Secrets in list and watch requests.</summary>
     public const string LabelSelector = "cpctl.dev/revision-hash";
 
     private const string NamePrefix = "revision-";
     private const string PlainKey = "revision.json";
     private const string CompressedKey = "revision.json.gz";
 
-    /// <summary>Below this a person can read it with kubectl.</summary>
+    /// <summary>Smaller revisions stay uncompressed, so that they can be read with kubectl.</summary>
     private const int CompressFrom = 128 * 1024;
 
     /// <summary>The API server's limit for all data of a Secret.</summary>
     private const int MaxBytes = 1024 * 1024;
 
     /// <summary>
-    /// What is unpacked of it at most: whoever may write Secrets could pack a gigabyte into one, which every agent and operator reads.
+    /// Limits the decompressed size: anyone who may write Secrets could compress a gigabyte into one that every agent and operator reads.
     /// </summary>
     private const int MaxUnpackedBytes = 16 * MaxBytes;
 
     public static string NameOf(long number) => NamePrefix + number.ToString(CultureInfo.InvariantCulture);
 
-    /// <param name="revision">What it holds.</param>
-    /// <param name="signers">Sign it, so that nodes use it; null where this node has none.</param>
+    /// <param name="signers">The keys that sign the revision, so that nodes accept it; null if this node has none.</param>
     /// <exception cref="CpctlException">The content is too large for a Secret.</exception>
     public static Secret Of(Revision revision, SignerSet? signers)
     {
@@ -87,10 +86,9 @@ public static class RevisionSecret
             : throw new InvalidDataException($"Secret {secret.Metadata.Name} holds revision {revision.Number}");
     }
 
-    /// <summary>What a node may do what it says of.</summary>
-    /// <param name="secret">As published.</param>
-    /// <param name="own">The signers on this node's disk, by which it is judged; null where there are none yet.</param>
-    /// <exception cref="InvalidDataException">The Secret holds no revision, or none that an operator of this cluster made.</exception>
+    /// <summary>Reads a revision and verifies that a node may apply it.</summary>
+    /// <param name="own">The signers on this node's disk, against which it is verified; null if there are none yet.</param>
+    /// <exception cref="InvalidDataException">The Secret holds no revision, or one that no operator of this cluster created.</exception>
     public static Revision ReadJudged(Secret secret, SignerSet? own)
     {
         var revision = Read(secret);
@@ -104,7 +102,7 @@ public static class RevisionSecret
             : revision;
     }
 
-    /// <summary>The number in a Secret's name; null when it is no revision's.</summary>
+    /// <summary>The number in a Secret's name; null if the Secret is not a revision.</summary>
     public static long? NumberOf(Secret secret) =>
         secret.Type == Type
         && secret.Metadata.Name?.StartsWith(NamePrefix, StringComparison.Ordinal) == true

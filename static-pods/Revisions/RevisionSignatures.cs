@@ -7,21 +7,21 @@ using Cpctl.Pki.Signers;
 namespace Cpctl.StaticPods.Revisions;
 
 /// <summary>
-/// An annotation of a revision's Secret: fingerprint of an authority → what its key signed of cluster, number and content. The Secret is
-/// immutable, its annotations are not, so that a revision is signed again while an authority is rotated.
+/// The signature annotation of a revision's Secret. It maps each CA's fingerprint to its signature over cluster id, number and content.
+/// Annotations stay mutable on an immutable Secret, so a revision can be re-signed during a CA rotation.
 /// </summary>
 internal static class RevisionSignatures
 {
     internal const string Annotation = "cpctl.dev/revision-signatures";
 
-    /// <summary>The annotation's text, by every key of the cluster's authority that is trusted.</summary>
+    /// <summary>Returns the annotation's value, with a signature by every trusted key of the cluster CA.</summary>
     internal static string Sign(Revision revision, SignerSet signers) =>
         JsonSerializer.Serialize(
             new Dictionary<string, byte[]>(AuthoritySignatures.Sign(signers, Content(revision, signers.ClusterId)), StringComparer.Ordinal),
             RevisionsJson.Default.DictionaryStringByteArray
         );
 
-    /// <returns>Null when the Secret carries none, or none that can be read.</returns>
+    /// <returns>Null if the annotation is missing or unreadable.</returns>
     internal static IReadOnlyDictionary<string, byte[]>? Of(Secret secret)
     {
         try
@@ -36,7 +36,7 @@ internal static class RevisionSignatures
         }
     }
 
-    /// <summary>What is signed. It begins with what it is for, so that no signature passes for another's.</summary>
+    /// <summary>The signed bytes. They start with a purpose string, so that a signature can't be reused for another kind of data.</summary>
     internal static byte[] Content(Revision revision, Guid clusterId)
     {
         var text = new StringBuilder().Append(

@@ -7,11 +7,11 @@ using Cpctl.StaticPods.Rendering;
 namespace Cpctl.StaticPods.Revisions;
 
 /// <summary>
-/// The revisions that exist, read from an informer's cache; each Secret is parsed and judged once. A Secret that is no revision of an
-/// operator of this cluster counts as none: <see cref="Refused"/> tells of it.
+/// Reads revisions from an informer's cache, parsing and verifying each Secret once. Secrets that no operator of this cluster created are
+/// ignored, and listed by <see cref="Refused"/>.
 /// </summary>
-/// <param name="secrets">Of the namespace and label that <see cref="Watch"/> names.</param>
-/// <param name="signers">On this node's disk, by which they are judged; gives null where there are none.</param>
+/// <param name="secrets">An informer with the options in <see cref="Watch"/>.</param>
+/// <param name="signers">Returns the signers on this node's disk, against which revisions are verified; null if there are none.</param>
 public sealed class RevisionStore(Informer<Secret> secrets, Func<SignerSet?> signers)
 {
     private readonly Dictionary<long, Entry> _judged = [];
@@ -42,11 +42,11 @@ public sealed class RevisionStore(Informer<Secret> secrets, Func<SignerSet?> sig
     /// <summary>Null when there is no such revision (any more).</summary>
     public Revision? Find(long number) => EntryOf(number)?.Revision;
 
-    /// <summary>The etcd that a revision runs; null when there is no such revision.</summary>
+    /// <summary>The etcd version of a revision; null if there is no such revision.</summary>
     public ReleaseVersion? EtcdOf(long number) =>
         Find(number) is { } revision ? ReleaseVersion.TryParse(NodeSettings.Of(revision).EtcdVersion) : null;
 
-    /// <summary>Secrets under a revision's name that are no revision of an operator of this cluster.</summary>
+    /// <summary>Secrets that have a revision's name but were not created by an operator of this cluster.</summary>
     internal IReadOnlyList<RefusedRevision> Refused() =>
         [
             .. Entries()
@@ -54,7 +54,7 @@ public sealed class RevisionStore(Informer<Secret> secrets, Func<SignerSet?> sig
                 .Select(entry => new RefusedRevision(entry.Secret, entry.Number, entry.Refusal!)),
         ];
 
-    /// <summary>Revisions that lack the signature of an authority that is trusted by now.</summary>
+    /// <summary>Revisions that lack the signature of a currently trusted CA.</summary>
     internal IReadOnlyList<Revision> ToSign() =>
         [.. Entries().Where(entry => entry.ToSign).Select(entry => entry.Revision).OfType<Revision>()];
 
@@ -94,7 +94,9 @@ public sealed class RevisionStore(Informer<Secret> secrets, Func<SignerSet?> sig
         }
     }
 
-    /// <summary>Why a Secret as it is now, not as the cache has it, is no revision; null when it is one.</summary>
+    /// <summary>
+    /// Verifies a freshly fetched Secret, bypassing the cache. Returns why it is refused, or null if it is a valid revision.
+    /// </summary>
     internal string? RefusalOf(Secret secret, long number) => Judge(secret, number, signers()).Refusal;
 
     private static Entry Judge(Secret secret, long number, SignerSet? own)
@@ -118,7 +120,7 @@ public sealed class RevisionStore(Informer<Secret> secrets, Func<SignerSet?> sig
     private sealed record Entry(Secret Secret, SignerSet? Own, long Number, Revision? Revision, string? Refusal, bool ToSign);
 }
 
-/// <param name="Secret">Under a revision's name.</param>
-/// <param name="Number">In its name.</param>
-/// <param name="Why">It is no revision of an operator of this cluster, as a clause.</param>
+/// <param name="Secret">A Secret with a revision's name.</param>
+/// <param name="Number">The number in its name.</param>
+/// <param name="Why">Why it is not accepted as a revision of this cluster, as a clause.</param>
 internal sealed record RefusedRevision(Secret Secret, long Number, string Why);

@@ -4,9 +4,8 @@ using Cpctl.Pki.Signers;
 namespace Cpctl.StaticPods.Revisions;
 
 /// <summary>
-/// What a published revision is worth to a node that has signers on disk. What a revision holds runs as root, and whoever may write Secrets
-/// in cpctl-system could put one there: it counts when a key of the cluster's authority signed it, which lies on the disks of control-plane
-/// nodes alone. Pure.
+/// The result of verifying a published revision against a node's signers. A revision runs as root, and anyone who may write Secrets in
+/// cpctl-system could create one, so it must be signed by a key of the cluster CA, which only control-plane nodes have on disk. Pure.
 /// </summary>
 internal abstract record RevisionVerdict
 {
@@ -14,19 +13,19 @@ internal abstract record RevisionVerdict
 
     /// <summary>Made by an operator of this cluster.</summary>
     /// <param name="IsSignedByAll">
-    /// By every authority that is trusted now; otherwise it has to be signed again before the one that signed it goes.
+    /// Whether every currently trusted CA has signed it. If not, it must be re-signed before its signing CA is retired.
     /// </param>
     internal sealed record Genuine(bool IsSignedByAll) : RevisionVerdict;
 
-    /// <summary>From before revisions were signed, and nothing on this disk says that they are by now.</summary>
+    /// <summary>The revision predates signing, and this node has no record that signatures are required yet.</summary>
     internal sealed record Unsigned : RevisionVerdict;
 
-    /// <param name="Why">A clause.</param>
+    /// <param name="Why">Why the revision is refused, as a clause.</param>
     internal sealed record Foreign(string Why) : RevisionVerdict;
 
-    /// <param name="secret">As published.</param>
-    /// <param name="revision">What it holds.</param>
-    /// <param name="own">The set on this disk; null where there is none yet, and nothing can be judged.</param>
+    /// <param name="secret">The published Secret.</param>
+    /// <param name="revision">The revision in that Secret.</param>
+    /// <param name="own">The signers on this node's disk; null if there are none yet, in which case nothing can be verified.</param>
     internal static RevisionVerdict Of(Secret secret, Revision revision, SignerSet? own)
     {
         if (own is null)

@@ -3,9 +3,9 @@ using Cpctl.Api.Kubernetes.Runtime;
 
 namespace Cpctl.StaticPods.Revisions;
 
-/// <summary>Tell when an object changes that components get files from.</summary>
-/// <param name="controlPlanes">Name the objects.</param>
-/// <param name="secrets">Of namespace cpctl-system; without data.</param>
+/// <summary>Observes the Secrets and ConfigMaps from which components get files.</summary>
+/// <param name="controlPlanes">Supplies the spec that names the objects.</param>
+/// <param name="secrets">The Secrets of cpctl-system, without their data.</param>
 /// <param name="configMaps">As <paramref name="secrets"/>.</param>
 internal sealed class SourceCaches(Informer<ControlPlane> controlPlanes, Informer<Secret> secrets, Informer<ConfigMap> configMaps)
 {

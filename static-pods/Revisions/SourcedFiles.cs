@@ -7,12 +7,14 @@ using Cpctl.StaticPods.Rendering;
 
 namespace Cpctl.StaticPods.Revisions;
 
-/// <summary>What components get from Secrets and ConfigMaps.</summary>
-/// <param name="Files">As a revision holds them.</param>
-/// <param name="Problems">Why there can be no revision. They name objects and keys, never content: many may read the status.</param>
+/// <summary>The files that components get from Secrets and ConfigMaps.</summary>
+/// <param name="Files">The files as they are stored in a revision.</param>
+/// <param name="Problems">
+/// Why no revision can be created. Messages name objects and keys but never content, because the status is widely readable.
+/// </param>
 public sealed record SourcedFiles(IReadOnlyList<RevisionFile> Files, IReadOnlyList<ConfigProblem> Problems)
 {
-    /// <summary>Of all files together: a revision is one Secret, which holds a mebibyte when it is compressed.</summary>
+    /// <summary>The limit for all files together: a revision is one Secret, which holds at most 1 MiB of compressed data.</summary>
     internal const int MostBytes = 512 * 1024;
 
     private static readonly UTF8Encoding Strict = new(encoderShouldEmitUTF8Identifier: false, throwOnInvalidBytes: true);
@@ -115,7 +117,7 @@ public sealed record SourcedFiles(IReadOnlyList<RevisionFile> Files, IReadOnlyLi
         }
     }
 
-    /// <summary>A flag that names a file which no object has: the component would not start.</summary>
+    /// <summary>Reports flags that refer to a file that no source provides; the component would not start.</summary>
     private static IEnumerable<ConfigProblem> MissingFiles(string field, ComponentSpec settings, Dictionary<string, string> taken) =>
         from flag in settings.ExtraArgs
         where Path.GetDirectoryName(flag.Value) == ComponentSpec.FilesDirectory

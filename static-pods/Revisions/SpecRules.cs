@@ -7,8 +7,7 @@ using Cpctl.StaticPods.Upgrades;
 namespace Cpctl.StaticPods.Revisions;
 
 /// <summary>
-/// Whether a revision may be made of a spec: the general rules, those of a change, what kubelets work with, and what is known of etcd's
-/// releases.
+/// Validates a spec before a revision is created: general rules, rules for changes, kubelet compatibility and known etcd problems.
 /// </summary>
 public static class SpecRules
 {
@@ -17,7 +16,7 @@ public static class SpecRules
     /// <summary>All problems at once; empty when a revision may be made of the spec.</summary>
     /// <param name="spec">The spec as it is now.</param>
     /// <param name="running">The settings that nodes run, newest first; empty before the first revision.</param>
-    /// <param name="kubelets">Of every node, workers as well.</param>
+    /// <param name="kubelets">The kubelets of all nodes, including workers.</param>
     public static IReadOnlyList<ConfigProblem> Check(
         ControlPlaneSpec spec,
         IReadOnlyList<ControlPlaneSpec> running,
@@ -31,7 +30,7 @@ public static class SpecRules
             .. PlaceholderRule.Check(spec),
             .. FeatureGateRule.Check(spec, kubelets),
             .. before is null ? [] : ControlPlaneRules.CheckChange(before, spec),
-            // Pods hold tokens of every API server that runs, in the middle of a rollout of two kinds.
+            // During a rollout, pods hold tokens from the API servers of every running revision.
             .. running.Skip(1).SelectMany(one => ControlPlaneRules.CheckTokens(one, spec)),
         ];
         problems = [.. problems.Distinct()];
@@ -44,7 +43,7 @@ public static class SpecRules
         return problems.Exists(problem => problem.Path == EtcdField) ? problems : [.. problems, .. EtcdFaults(spec, before)];
     }
 
-    /// <summary>The same for the cluster that an operator sees, with what its nodes forbid.</summary>
+    /// <summary>Validates a spec against the operator's caches, including the constraints from the cluster's nodes.</summary>
     internal static IReadOnlyList<ConfigProblem> CheckInCluster(ControlPlaneSpec spec, ClusterCaches caches)
     {
         var nodes = caches.Nodes.List();

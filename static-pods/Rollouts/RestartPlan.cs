@@ -1,13 +1,13 @@
 namespace Cpctl.StaticPods.Rollouts;
 
 /// <summary>
-/// Which restart, reboot or machine change goes next. Holds always: two nodes whose etcd restarts are never handed out at the same
-/// time, nor one beside a rollout that is under way; etcd restarts only where the gate allows it at that moment. Each agent asks the
-/// members once more before it acts. Pure.
+/// Chooses the next restart, reboot or machine change. Invariants: two etcd restarts are never granted at the same time; none is granted
+/// while a node applies a revision; etcd restarts only if the quorum gate currently allows it. Each agent checks the members again before
+/// it acts. Pure.
 /// </summary>
 internal static class RestartPlan
 {
-    /// <returns>Null when nothing is asked for.</returns>
+    /// <returns>Null if no restart is requested.</returns>
     public static RestartDecision? Next(RolloutState state)
     {
         var asked = state.Nodes.Where(node => node.Restart is not null).ToArray();
@@ -39,7 +39,7 @@ internal static class RestartPlan
         if (!node.Reachable)
             return "its agent does not report";
 
-        // One that is out of reach may begin at any time: that matters to etcd alone.
+        // An unreachable node with a granted restart may begin at any time, which matters only if both restarts stop etcd.
         var others = state.Nodes.Where(other => other.Name != node.Name && other.RestartIsAllowed);
         if (others.FirstOrDefault(other => other.Reachable || (node.RestartStopsEtcd && other.RestartStopsEtcd)) is { } other)
             return $"{other.Name} restarts first";
@@ -48,7 +48,7 @@ internal static class RestartPlan
     }
 }
 
-/// <summary>Whose restart is handed out now, or why none is.</summary>
-/// <param name="Node">Null for nobody's.</param>
-/// <param name="Reason">A clause for people.</param>
+/// <summary>The node whose restart is granted now, or why none is.</summary>
+/// <param name="Node">Null if no restart is granted.</param>
+/// <param name="Reason">A human-readable clause.</param>
 internal sealed record RestartDecision(string? Node, string Reason);

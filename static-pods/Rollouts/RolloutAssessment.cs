@@ -7,12 +7,13 @@ using Cpctl.StaticPods.Status;
 
 namespace Cpctl.StaticPods.Rollouts;
 
-/// <summary>Puts what operator and agents report into one picture: a pure function of it and the time.</summary>
+/// <summary>Builds the rollout report from the operator's and the agents' statuses. Pure.</summary>
 public static class RolloutAssessment
 {
-    /// <param name="controlPlane">As the API gives it.</param>
-    /// <param name="nodes">Those of the control plane.</param>
-    /// <param name="clock">This machine's, which may be wrong: the operator's counts, while one renews the status.</param>
+    /// <param name="nodes">The control-plane nodes.</param>
+    /// <param name="clock">
+    /// This machine's time. It may be wrong, so it is used only if the status has no renewal time from an operator.
+    /// </param>
     public static RolloutReport Of(ControlPlane controlPlane, IReadOnlyList<ControlPlaneNode> nodes, DateTimeOffset clock)
     {
         var status = controlPlane.Status;
@@ -26,7 +27,7 @@ public static class RolloutAssessment
         var latest = status?.LatestRevision;
         var isSpecInvalid = phase == RolloutPhase.Failed && spec?.Status == ConditionStatus.False;
 
-        // `cpctl rollout resume` changes no generation: for a moment the condition is older than the object.
+        // `cpctl rollout resume` does not change the generation, so the condition can briefly be stale.
         if (phase == RolloutPhase.Paused && !IsHeld(controlPlane, now))
             (phase, reason) = (RolloutPhase.RollingOut, "the rollout is no longer paused");
 
@@ -54,14 +55,14 @@ public static class RolloutAssessment
     }
 
     /// <summary>
-    /// The generation of the spec that is not a revision yet, nor refused; null when what the status says is about the spec as it is.
+    /// The generation of the spec that has been neither turned into a revision nor rejected; null if the status is up to date.
     /// </summary>
     internal static long? PendingGeneration(ControlPlane controlPlane) =>
         controlPlane.Status?.ObservedGeneration is { } seen && seen >= (controlPlane.Metadata.Generation ?? 0)
             ? null
             : controlPlane.Metadata.Generation ?? 0;
 
-    /// <summary>The operator's message may say the same, and why.</summary>
+    /// <summary>Explains a pending generation, without repeating what the operator's message already says.</summary>
     private static string WhyPending(long generation, Condition? progressing)
     {
         var pending = RevisionOfSpec.Pending(generation);
@@ -131,7 +132,7 @@ public static class RolloutAssessment
             );
     }
 
-    // The kubelet first: without it no other component gets ready.
+    // Report the kubelet first, because no other component can become ready without it.
     private static string? Busy(ControlPlaneNodeStatus status) =>
         (
             status.Components.FirstOrDefault(component => !component.Ready && component.Name == ComponentNames.Kubelet)

@@ -17,7 +17,7 @@ namespace Cpctl.StaticPods.Rollouts;
 /// </summary>
 public sealed partial class RolloutController : ControlPlaneController
 {
-    /// <summary>etcd and heartbeats change without an event of the API.</summary>
+    /// <summary>The poll interval: etcd's health and expiring heartbeats produce no watch events.</summary>
     private static readonly TimeSpan LookAfter = TimeSpan.FromSeconds(3);
 
     private readonly IKubernetesClient _client;
@@ -29,7 +29,7 @@ public sealed partial class RolloutController : ControlPlaneController
     private readonly ILogger _logger;
     private string? _restart;
 
-    /// <summary>The caches are run by whoever composes the operator.</summary>
+    /// <summary>The caller runs the caches.</summary>
     public RolloutController(
         IKubernetesClient client,
         ClusterCaches caches,
@@ -57,7 +57,7 @@ public sealed partial class RolloutController : ControlPlaneController
         var step = await DecideAsync(controlPlane, _nodes.List(), cancellationToken);
         if (step is RolloutStep.SetTarget)
         {
-            // The cache may lag behind what this controller itself did last: what is done is decided from the objects as they are.
+            // The cache may not reflect this controller's last write, so decide again from live objects before acting.
             var current = await _client.ListAllAsync(ResourceTypes.ControlPlaneNodes, null, null, cancellationToken);
             step = await DecideAsync(controlPlane, current, cancellationToken);
             if (step is RolloutStep.SetTarget target)
@@ -69,8 +69,10 @@ public sealed partial class RolloutController : ControlPlaneController
         return step is RolloutStep.Settled or RolloutStep.Paused && !restarts ? ReconcileResult.Done : ReconcileResult.After(LookAfter);
     }
 
-    /// <summary>In the same loop as rollouts, so that neither begins while the other decides.</summary>
-    /// <returns>Whether any restart is asked for and not done.</returns>
+    /// <summary>
+    /// Grants the next restart. It shares the rollout's loop, so that a restart and a rollout step are never decided concurrently.
+    /// </summary>
+    /// <returns>Whether any requested restart is unfinished.</returns>
     private async Task<bool> HandOutRestartAsync(ControlPlane controlPlane, CancellationToken cancellationToken)
     {
         if (await DecideRestartAsync(controlPlane, _nodes.List(), cancellationToken) is not { } decision)
@@ -176,7 +178,7 @@ public sealed partial class RolloutController : ControlPlaneController
         {
             ["metadata"] = new JsonObject
             {
-                // Refused when anybody changed the object since it was looked at.
+                // The patch fails if the object has changed since it was read.
                 ["resourceVersion"] = node.Metadata.ResourceVersion,
                 ["annotations"] = new JsonObject { [NodeReader.TargetSetAt] = Rfc3339.Seconds(_time.GetUtcNow()) },
             },
@@ -204,5 +206,5 @@ public sealed partial class RolloutController : ControlPlaneController
     private static partial void LogStep(ILogger logger, string reason);
 }
 
-/// <summary>Asks the etcd members themselves, as <see cref="ClusterObserver.ObserveAsync"/> does.</summary>
+/// <summary>Queries the etcd members directly, as <see cref="ClusterObserver.ObserveAsync"/> does.</summary>
 public delegate Task<ClusterView> ObserveEtcd(IReadOnlyCollection<string> endpoints, CancellationToken cancellationToken);

@@ -13,7 +13,7 @@ public sealed record RolloutNode
 {
     public required string Name { get; init; }
 
-    /// <summary>The revision it is told to run; 0 when nobody told it yet.</summary>
+    /// <summary>The node's target revision; 0 if none has been assigned.</summary>
     public required long Target { get; init; }
 
     /// <summary>The revision it runs; null before its first.</summary>
@@ -22,7 +22,7 @@ public sealed record RolloutNode
     /// <summary>The revision it last committed.</summary>
     public long? LastGood { get; init; }
 
-    /// <summary>The revision it gave up.</summary>
+    /// <summary>The revision that failed on the node.</summary>
     public long? Failed { get; init; }
 
     public string? FailureReason { get; init; }
@@ -33,16 +33,16 @@ public sealed record RolloutNode
     /// <summary>Every component reports ready.</summary>
     public bool Ready { get; init; }
 
-    /// <summary>Its agent was heard of lately.</summary>
+    /// <summary>Whether its agent has reported recently.</summary>
     public bool Reachable { get; init; }
 
-    /// <summary>Its kubelet is healthy, or not known to be anything else: without it nothing can be applied.</summary>
+    /// <summary>Whether its kubelet is healthy, or its health is unknown. Nothing can be applied without the kubelet.</summary>
     public bool KubeletRuns { get; init; } = true;
 
-    /// <summary>Its agent says that it can do nothing until the kubelet is back, whatever it was told.</summary>
+    /// <summary>Whether its agent is waiting for the kubelet to return, and so can't apply any target.</summary>
     public bool IsHeldUp { get; init; }
 
-    /// <summary>Its agent was heard of after the target was set: if it is silent now, the target may be why.</summary>
+    /// <summary>Whether its agent reported after the target was set. If it is silent now, the target may be the cause.</summary>
     public bool SawTarget { get; init; }
 
     /// <summary>Its machine is going down, although its etcd may still answer.</summary>
@@ -50,16 +50,16 @@ public sealed record RolloutNode
 
     public bool LeadsEtcd { get; init; }
 
-    /// <summary>Its member; null while it has none.</summary>
+    /// <summary>The id of its etcd member; null while it has none.</summary>
     public ulong? EtcdMember { get; init; }
 
     /// <summary>Id of a restart, reboot or machine configuration that is not carried out yet; null when there is none.</summary>
     public string? Restart { get; init; }
 
-    /// <summary>The operator has handed that restart out: the agent may be at it.</summary>
+    /// <summary>Whether the operator has granted that restart, so the agent may be performing it.</summary>
     public bool RestartIsAllowed { get; init; }
 
-    /// <summary>etcd is among what restarts.</summary>
+    /// <summary>Whether that restart includes etcd.</summary>
     public bool RestartStopsEtcd { get; init; }
 
     /// <summary>It has never committed a revision: it is joining, and nothing depends on it yet.</summary>
@@ -67,22 +67,20 @@ public sealed record RolloutNode
 
     public bool IsCommitted => Current == Target && LastGood == Target;
 
-    /// <summary>It was told and has neither committed nor given up.</summary>
+    /// <summary>Whether it has a target that it has neither committed nor failed.</summary>
     public bool IsBusy => Target != 0 && !IsCommitted && Failed != Target;
 
-    /// <summary>
-    /// It would begin at once if it was told. One that is at work may do without its kubelet for the moment in which that restarts.
-    /// </summary>
+    /// <summary>Whether it would start on a new target at once. A busy node qualifies even while its kubelet briefly restarts.</summary>
     public bool CanBegin => Reachable && (KubeletRuns || (IsBusy && !IsHeldUp));
 
-    /// <summary>Something is wrong with it already: it goes first, for it has the least to lose.</summary>
+    /// <summary>Whether it is already unhealthy. Such a node goes first, because it has the least to lose.</summary>
     public bool IsBroken => !Ready || Failed == Target;
 }
 
 /// <summary>Reads nodes as rollouts and status see them.</summary>
 internal static class NodeReader
 {
-    /// <summary>When the operator set spec.targetRevision last, RFC 3339.</summary>
+    /// <summary>The annotation with the time (RFC 3339) at which the operator last set spec.targetRevision.</summary>
     public const string TargetSetAt = "cpctl.dev/target-set-at";
 
     /// <summary>The control-plane nodes among <paramref name="nodes"/>, by name: workers have no revisions.</summary>
@@ -124,7 +122,9 @@ internal static class NodeReader
         };
     }
 
-    /// <summary>A new configuration of the machine may stop etcd as surely as a reboot.</summary>
+    /// <summary>
+    /// Lists the node's pending restarts and machine changes. A machine configuration may stop etcd, just as a reboot does.
+    /// </summary>
     private static IEnumerable<(string? Id, bool StopsEtcd)> Disruptions(ControlPlaneNode node)
     {
         if (node.Spec.Leave == true)

@@ -6,11 +6,11 @@ using Cpctl.StaticPods.Revisions.History;
 
 namespace Cpctl.StaticPods.Rollouts;
 
-/// <summary>Reads from the API what a rollout consists of.</summary>
+/// <summary>Fetches the API objects that describe a rollout.</summary>
 public sealed class RolloutObjects(IKubernetesClient api)
 {
-    /// <summary>With the <see cref="EffectiveSpec"/>.</summary>
-    /// <exception cref="CpctlException">There is none.</exception>
+    /// <summary>Fetches the ControlPlane, with its <see cref="EffectiveSpec"/>.</summary>
+    /// <exception cref="CpctlException">The cluster has no ControlPlane.</exception>
     public async Task<ControlPlane> ControlPlaneAsync(CancellationToken cancellationToken)
     {
         if (await api.TryGetAsync(ResourceTypes.ControlPlanes, null, ControlPlane.OnlyName, cancellationToken) is { } controlPlane)
@@ -43,7 +43,7 @@ public sealed class RolloutObjects(IKubernetesClient api)
         ];
 
     /// <summary>Every revision that is kept, oldest first, with the time it was made.</summary>
-    /// <exception cref="CpctlException">One was tampered with.</exception>
+    /// <exception cref="CpctlException">A revision has been tampered with.</exception>
     public async Task<IReadOnlyList<KeptRevision>> RevisionsAsync(CancellationToken cancellationToken) =>
         [
             .. (await api.ListAllAsync(ResourceTypes.Secrets, RevisionSecret.Namespace, RevisionSecret.LabelSelector, cancellationToken))

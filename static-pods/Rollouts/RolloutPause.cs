@@ -7,10 +7,9 @@ namespace Cpctl.StaticPods.Rollouts;
 /// <summary><c>cpctl rollout pause</c> and <c>resume</c>.</summary>
 public sealed class RolloutPause(IKubernetesClient api)
 {
-    /// <param name="paused">Which of the two.</param>
-    /// <param name="dryRun">Only says what would be done.</param>
-    /// <param name="cancellationToken">Ends the request.</param>
-    /// <returns>What to tell the user.</returns>
+    /// <param name="paused">True to pause, false to resume.</param>
+    /// <param name="dryRun">Only describes the change.</param>
+    /// <returns>The message for the user.</returns>
     /// <exception cref="CpctlException">Failed (1): there is no ControlPlane.</exception>
     public async Task<string> SetAsync(bool paused, bool dryRun, CancellationToken cancellationToken)
     {

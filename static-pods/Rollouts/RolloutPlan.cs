@@ -3,9 +3,9 @@ using Cpctl.Etcd.Membership;
 namespace Cpctl.StaticPods.Rollouts;
 
 /// <summary>
-/// The next step of a rollout. Holds always: at most one node that serves is between two revisions; a revision that failed anywhere is
-/// given to nobody else; nobody goes back to an older revision because a newer one was deleted; whoever cannot be reached delays only
-/// itself; etcd restarts only where <see cref="QuorumGate"/> allows it at that moment.
+/// Decides the next step of a rollout. Invariants: at most one serving node is between two revisions; a revision that failed on one node is
+/// assigned to no other; deleting a revision never moves a node to an older one; an unreachable node delays only itself; etcd restarts only
+/// if <see cref="QuorumGate"/> currently allows it.
 /// </summary>
 public static class RolloutPlan
 {
@@ -22,7 +22,7 @@ public static class RolloutPlan
     }
 
     /// <summary>
-    /// A new node gets the latest revision known to be good: it is not the place to try one out. Nothing restarts, so nothing waits for it.
+    /// Assigns the latest known-good revision to a new node, which must not be the canary. Nothing restarts, so no gate applies.
     /// </summary>
     private static RolloutStep.SetTarget? Joining(RolloutState state)
     {
@@ -40,7 +40,9 @@ public static class RolloutPlan
             ?? (failed.Contains(state.Latest) ? null : state.Latest);
     }
 
-    /// <summary>A new node that fails what others run well has a problem of its own.</summary>
+    /// <summary>
+    /// Stops the rollout if the latest revision failed, unless it failed on a new node and works on others: that fault is the node's.
+    /// </summary>
     private static RolloutStep.Stopped? Failure(RolloutState state)
     {
         var proved = state.Nodes.Any(node => node.LastGood == state.Latest);
@@ -78,7 +80,7 @@ public static class RolloutPlan
         if (told.FirstOrDefault(node => node.IsBusy && node.Reachable && !node.IsHeldUp) is { } busy)
             return new RolloutStep.Wait($"{busy.Name} applies revision {state.Latest}");
 
-        // It went silent while it applied a revision that nobody has proved yet: the revision may be the reason.
+        // The node went silent while applying an unproven revision, so the revision may be the cause.
         var proved = told.Any(node => node.IsCommitted);
         if (!proved && told.FirstOrDefault(node => node.IsBusy && node.SawTarget && !node.IsHeldUp) is { } silent)
             return new RolloutStep.Wait($"{silent.Name} has not reported since it started to apply revision {state.Latest}");
@@ -90,12 +92,13 @@ public static class RolloutPlan
 
     private static RolloutStep Advance(RolloutState state)
     {
-        // A silent node, or one without a kubelet, is told when it is back: told now, it could begin at any time, beside another one.
+        // A node that is silent or has no kubelet gets its target when it returns. Otherwise it could start at any time, alongside another
+        // node.
         var able = state.Outdated.Where(node => node.CanBegin).ToArray();
         if (able.Length == 0)
             return new RolloutStep.Wait($"{Unable(state.Outdated)}; revision {state.Latest} waits there");
 
-        // Whoever is on the way to an older revision goes on to this one; nobody else may begin meanwhile.
+        // A node that is applying an older revision is redirected to this one; no other node may start meanwhile.
         var underWay = able.Where(node => node.IsBusy).ToArray();
         if (underWay.Length > 1)
             return new RolloutStep.Wait($"{Names(underWay)} are applying older revisions; one of them was unreachable before");
@@ -134,7 +137,7 @@ public static class RolloutPlan
             : MayRestart(state, node);
     }
 
-    /// <summary>What the members say of a restart of the node's etcd.</summary>
+    /// <summary>Decides from the members' state whether the node's etcd may restart.</summary>
     internal static GateDecision MayRestart(RolloutState state, RolloutNode node)
     {
         if (
@@ -171,19 +174,19 @@ public abstract record RolloutStep(string Reason)
     /// <summary>Every node runs the latest revision.</summary>
     public sealed record Settled() : RolloutStep("every node runs the latest revision");
 
-    /// <summary>Tell one node to run a revision.</summary>
+    /// <summary>Assign a revision to one node.</summary>
     public sealed record SetTarget(string Node, long Revision, string Reason) : RolloutStep(Reason);
 
-    /// <summary>Nothing now.</summary>
-    /// <param name="Reason">A clause for people.</param>
-    /// <param name="Refusal">The gate's rule when it is the gate that says no.</param>
+    /// <summary>Do nothing for now.</summary>
+    /// <param name="Reason">A human-readable clause.</param>
+    /// <param name="Refusal">The rule that refused, if the quorum gate is the cause.</param>
     public sealed record Wait(string Reason, GateRule Refusal = GateRule.None) : RolloutStep(Reason);
 
-    /// <summary>Nothing until the user resumes the rollout, or until an update may go on.</summary>
-    /// <param name="Reason">A clause for people.</param>
+    /// <summary>Do nothing until the user resumes the rollout, or until an automatic update may continue.</summary>
+    /// <param name="Reason">A human-readable clause.</param>
     /// <param name="IsByUpdate">An automatic update is held, or outside its window.</param>
     public sealed record Paused(string Reason, bool IsByUpdate = false) : RolloutStep(Reason);
 
-    /// <summary>Nothing until the user acts: the latest revision failed.</summary>
+    /// <summary>The latest revision failed; do nothing until the user acts.</summary>
     public sealed record Stopped(string Node, long Revision, string Reason, string? MissingImage = null) : RolloutStep(Reason);
 }

@@ -21,7 +21,7 @@ public sealed class RolloutProgress
     }
 
     /// <summary>
-    /// Calls <paramref name="notify"/>, which must be quick, whenever the decision became another one. Subscribe before running.
+    /// Calls <paramref name="notify"/>, which must be quick, whenever the decision changes. Subscribe before the controllers run.
     /// </summary>
     public void Subscribe(Action notify) => _subscribers.Add(notify);
 }

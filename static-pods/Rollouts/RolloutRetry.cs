@@ -6,20 +6,18 @@ using Cpctl.Api.Kubernetes;
 
 namespace Cpctl.StaticPods.Rollouts;
 
-/// <summary><c>cpctl rollout retry</c>: has nodes try once more what they gave up, by raising their spec.retry.</summary>
-/// <param name="api">The cluster.</param>
-/// <param name="time">Clock.</param>
-/// <param name="news">Told which node tries what.</param>
+/// <summary><c>cpctl rollout retry</c>: makes nodes retry their failed revision by incrementing their spec.retry.</summary>
+/// <param name="news">Receives a line for each node that retries.</param>
 public sealed class RolloutRetry(IKubernetesClient api, TimeProvider time, TextWriter news)
 {
-    /// <summary>An agent that is heard of begins within a second; one that is not begins when it is back.</summary>
+    /// <summary>A reachable agent starts within a second; an unreachable one starts when it returns.</summary>
     private static readonly TimeSpan BeginsWithin = TimeSpan.FromSeconds(15);
     private static readonly TimeSpan LookAgain = TimeSpan.FromMilliseconds(500);
 
     private readonly RolloutObjects _objects = new(api);
 
-    /// <param name="dryRun">Only says what would be done.</param>
-    /// <param name="cancellationToken">Ends the watching; what was asked for goes on.</param>
+    /// <param name="dryRun">Only describes the change.</param>
+    /// <param name="cancellationToken">Cancels the wait; retries that were already requested continue.</param>
     /// <exception cref="CpctlException">Failed (1): a node was changed at the same time.</exception>
     public async Task RunAsync(bool dryRun, CancellationToken cancellationToken)
     {
@@ -47,7 +45,7 @@ public sealed class RolloutRetry(IKubernetesClient api, TimeProvider time, TextW
 
     private async Task RetryAsync(ControlPlaneNode node, CancellationToken cancellationToken)
     {
-        // Refused when the operator gave the node another target meanwhile: that one needs no retry.
+        // The patch fails if the operator has assigned another target meanwhile, which needs no retry.
         var patch = new JsonObject
         {
             ["metadata"] = new JsonObject { ["resourceVersion"] = node.Metadata.ResourceVersion },
@@ -69,7 +67,7 @@ public sealed class RolloutRetry(IKubernetesClient api, TimeProvider time, TextW
         }
     }
 
-    /// <summary>So that a `cpctl rollout status` right afterwards does not find the old failure.</summary>
+    /// <summary>Waits for the retries to start, so that an immediate `cpctl rollout status` does not show the old failure.</summary>
     private async Task WaitForBeginAsync(IReadOnlyCollection<string> nodes, CancellationToken cancellationToken)
     {
         var started = time.GetTimestamp();

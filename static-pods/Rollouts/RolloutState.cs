@@ -12,20 +12,18 @@ public sealed record RolloutState
     /// <summary>The newest revision; 0 while there is none.</summary>
     public required long Latest { get; init; }
 
-    /// <summary>
-    /// The highest number that status or a node's target tells of; above <see cref="Latest"/> while that revision is deleted.
-    /// </summary>
+    /// <summary>The highest number in the status or a node's target; above <see cref="Latest"/> while that revision is deleted.</summary>
     public long Told { get; init; }
 
     /// <summary>For each revision that still exists the hash of its etcd component: where it differs, etcd restarts.</summary>
     public required IReadOnlyDictionary<long, string> EtcdHashes { get; init; }
 
-    /// <summary>The etcd of the newest revision; known together with <see cref="Etcd"/>.</summary>
+    /// <summary>The newest revision's etcd version; set together with <see cref="Etcd"/>.</summary>
     public ReleaseVersion? LatestEtcd { get; init; }
 
     public bool Paused { get; init; }
 
-    /// <summary>Why an automatic update lets no further node begin; null when it does, or there is none.</summary>
+    /// <summary>The step with which an automatic update holds back the next node; null if no update does.</summary>
     public RolloutStep? UpdateDelay { get; init; }
 
     /// <summary>How many nodes have committed the latest revision.</summary>
@@ -33,7 +31,7 @@ public sealed record RolloutState
 
     public bool AllowOutage { get; init; }
 
-    /// <summary>The members as they answered just now; null when nobody looked, because no node's etcd is concerned.</summary>
+    /// <summary>The etcd members as just observed; null if they were not queried because no node's etcd is affected.</summary>
     public ClusterView? Etcd { get; init; }
 
     /// <summary>Whether the latest revision restarts the node's etcd. Unknown revisions count as different.</summary>

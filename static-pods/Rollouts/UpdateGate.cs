@@ -4,19 +4,20 @@ using Cpctl.StaticPods.Status;
 namespace Cpctl.StaticPods.Rollouts;
 
 /// <summary>
-/// Whether an update that is under way may change a further node. Rollouts and pools ask with what they see themselves, so that no node
-/// slips through before the update has noticed the last one. The way back is never held up. Pure.
+/// Decides whether an update in progress may change another node. The rollout and pool controllers pass in their own counts, so no node
+/// starts before the update controller has observed the previous one. A rollback is never delayed. Pure.
 /// </summary>
 internal static class UpdateGate
 {
-    /// <summary>Every other change of the spec waits with the update, because its revision contains the release.</summary>
+    /// <summary>
+    /// The hint for cancelling an update. Other spec changes wait with the update, because their revision contains its release.
+    /// </summary>
     private const string Cancel = "to take it back, set spec.updates.automatic to None";
 
     public static UpdateObstacle Held => new() { Reason = ConditionReasons.UpdatesHeld, Message = "spec.updates.hold is true" };
 
-    /// <param name="controlPlane">With the effective spec.</param>
+    /// <param name="controlPlane">Must carry the effective spec.</param>
     /// <param name="done">How many control-plane nodes have committed the latest revision.</param>
-    /// <param name="now">The clock.</param>
     /// <returns>Null when the next control-plane node may begin.</returns>
     public static RolloutStep? ForRollout(ControlPlane controlPlane, int done, DateTimeOffset now) =>
         UnderWay(controlPlane) is not { CompletedAt: null } target ? null
@@ -37,17 +38,19 @@ internal static class UpdateGate
     public static bool HasKubeletOf(ControlPlaneSpec spec, KubeNode node) =>
         EffectiveSpec.IsSame(node.Status?.NodeInfo?.KubeletVersion, spec.Version);
 
-    /// <summary>After the first kubelet, and whenever their number has doubled: each verification starts a pod on every node.</summary>
+    /// <summary>
+    /// Verification is due after the first updated kubelet and whenever the count doubles, because each run starts a pod on every node.
+    /// </summary>
     public static bool IsVerificationDue(UpdateTarget target, int kubelets) => kubelets >= Math.Max(1, 2 * (target.Verified ?? 0));
 
-    /// <summary>The target, until it is finished or somebody has asked for a later version.</summary>
+    /// <summary>The update's target; null once it has finished or the spec requests a later version.</summary>
     public static UpdateTarget? UnderWay(ControlPlane controlPlane) =>
         controlPlane is { Spec.Updates: not null, Status.Updates.Target: { FinishedAt: null } target }
         && !EffectiveSpec.IsLater(controlPlane.Spec.Version, target.Kubernetes)
             ? target
             : null;
 
-    /// <summary>Null when updates may change nodes now.</summary>
+    /// <summary>Why updates may not change nodes now; null if they may.</summary>
     public static UpdateObstacle? Pause(ControlPlaneSpec spec, DateTimeOffset now) =>
         spec.Updates is not { } updates ? null
         : updates.Hold ? Held

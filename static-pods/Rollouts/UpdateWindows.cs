@@ -4,23 +4,22 @@ using Cpctl.Api.Contract.Text;
 
 namespace Cpctl.StaticPods.Rollouts;
 
-/// <summary>When updates may change nodes. Pure.</summary>
+/// <summary>Evaluates the maintenance windows in which updates may change nodes. Pure.</summary>
 internal static class UpdateWindows
 {
-    /// <summary>Whether spec.updates can be acted on. If not, SpecValid says why.</summary>
+    /// <summary>Whether spec.updates is valid. If not, the SpecValid condition gives the reason.</summary>
     public static bool AreValid(ControlPlaneSpec spec) => ControlPlaneRules.CheckUpdates(spec).Count == 0;
 
-    /// <summary>When the next one opens, as a clause.</summary>
+    /// <summary>When the next window opens, as a clause.</summary>
     public static string Next(IEnumerable<UpdateWindow> windows, DateTimeOffset now) =>
         NextOpening(windows, now) is { } opening ? $"the next window opens {Rfc3339.Seconds(opening)}" : "no window opens any more";
 
-    /// <summary>When the window closes that is open now, the latest when several are; null when none is.</summary>
-    /// <param name="windows">Valid ones.</param>
-    /// <param name="now">The clock.</param>
+    /// <summary>The latest closing time of the windows that are open now; null if none is open.</summary>
+    /// <param name="windows">Validated windows.</param>
     public static DateTimeOffset? OpenUntil(IEnumerable<UpdateWindow> windows, DateTimeOffset now) =>
         windows.Select(window => OpenUntil(window, now)).Max();
 
-    /// <summary>When the next one opens; null when none does any more.</summary>
+    /// <summary>When the next window opens; null if none ever will.</summary>
     public static DateTimeOffset? NextOpening(IEnumerable<UpdateWindow> windows, DateTimeOffset now) =>
         windows.Select(window => Schedule(window).Next(now)).Min();
 

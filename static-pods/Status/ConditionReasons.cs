@@ -37,15 +37,15 @@ public static class ConditionReasons
     public const string CertificateOverdue = "CertificateOverdue";
     public const string AuthorityExpiresSoon = "AuthorityExpiresSoon";
 
-    // EtcdConsistent, beside EtcdContentDiffers
+    // EtcdConsistent (which also uses EtcdContentDiffers)
     public const string NotCompared = "NotCompared";
     public const string CorruptAlarm = "CorruptAlarm";
 
-    // EndpointReachable, beside Starting
+    // EndpointReachable (which also uses Starting)
     public const string Unreachable = "Unreachable";
     public const string PartlyUnreachable = "PartlyUnreachable";
 
-    // ManifestsApplied, beside Starting
+    // ManifestsApplied (which also uses Starting)
     public const string ManifestsRefused = "ManifestsRefused";
     public const string ObjectsKept = "ObjectsKept";
     public const string NoPods = "NoPods";
@@ -56,7 +56,7 @@ public static class ConditionReasons
 
     public const string DrainBlocked = "DrainBlocked";
 
-    // UpdateAvailable, beside Starting and IndexUnusable
+    // UpdateAvailable (which also uses Starting and IndexUnusable)
     public const string ReleaseAvailable = "ReleaseAvailable";
     public const string ReleaseInstalling = "ReleaseInstalling";
 
@@ -75,6 +75,6 @@ public static class ConditionReasons
     // SpecValid
     public const string Invalid = "Invalid";
 
-    // Upgradeable, beside those of the conditions above that stand in the way
+    // Upgradeable (which also uses the reason of any condition above that blocks it)
     public const string SpecInvalid = "SpecInvalid";
 }

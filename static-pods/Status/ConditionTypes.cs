@@ -6,16 +6,16 @@ public static class ConditionTypes
     /// <summary>Clients can use the API and etcd accepts writes.</summary>
     public const string Available = "Available";
 
-    /// <summary>Nodes are on the way to another revision.</summary>
+    /// <summary>Nodes are moving to another revision.</summary>
     public const string Progressing = "Progressing";
 
-    /// <summary>Something is wrong that does not remedy itself.</summary>
+    /// <summary>There is a problem that will not resolve itself.</summary>
     public const string Degraded = "Degraded";
 
-    /// <summary>Another version may be asked for now.</summary>
+    /// <summary>A version change may be requested now.</summary>
     public const string Upgradeable = "Upgradeable";
 
-    /// <summary>Every etcd member holds the same, as a comparison of hashes says.</summary>
+    /// <summary>All etcd members hold the same data, according to a comparison of hashes.</summary>
     public const string EtcdConsistent = "EtcdConsistent";
 
     /// <summary>Every node that reports reaches the API at the cluster's endpoint.</summary>
@@ -32,18 +32,18 @@ public static class ConditionTypes
     /// <summary>There is a newer patch release; only with spec.updates.</summary>
     public const string UpdateAvailable = "UpdateAvailable";
 
-    /// <summary>Something keeps the operator from installing it; only with spec.updates.</summary>
+    /// <summary>Something keeps the operator from installing the newer release; only with spec.updates.</summary>
     public const string UpdateBlocked = "UpdateBlocked";
 
-    /// <summary>A revision can be made of the spec.</summary>
+    /// <summary>The spec is valid, so a revision can be created from it.</summary>
     public const string SpecValid = "SpecValid";
 
     /// <summary>Every node runs the present spec, and clients can use the API: for programs, as kstatus defines it.</summary>
     public const string Ready = "Ready";
 
-    /// <summary>The last change does not go on before a person corrects something: for programs, as kstatus defines it.</summary>
+    /// <summary>The last change can't proceed until a user fixes something: for programs, as kstatus defines it.</summary>
     public const string Stalled = "Stalled";
 
-    /// <summary>They repeat the others for programs.</summary>
+    /// <summary>The conditions that summarize the others for programs.</summary>
     public static IReadOnlyList<string> ForPrograms { get; } = [Ready, Stalled];
 }

@@ -4,7 +4,7 @@ using Cpctl.Etcd.Membership;
 
 namespace Cpctl.StaticPods.Status;
 
-/// <summary>What the newest comparison of etcd's members says to people. Pure.</summary>
+/// <summary>Describes the result of the latest comparison of etcd members. Pure.</summary>
 internal static class ContentDifference
 {
     /// <returns>A clause that names the members and what to do; null when no member is known to differ.</returns>
@@ -28,7 +28,7 @@ internal static class ContentDifference
             );
     }
 
-    /// <returns>Names of the voters that the newest comparison says nothing about.</returns>
+    /// <returns>The names of the voters that the latest comparison did not cover.</returns>
     public static IReadOnlyList<string> NotCompared(EtcdClusterStatus etcd) =>
         [.. Voters(etcd).Except(etcd.Comparison?.Compared ?? [], StringComparer.Ordinal).Order(StringComparer.Ordinal)];
 

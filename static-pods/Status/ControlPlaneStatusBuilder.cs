@@ -34,7 +34,7 @@ internal static class ControlPlaneStatusBuilder
                 ),
             ],
 
-            // What is said of revisions is said of the spec only when the newest one is the spec's.
+            // The generation counts as observed only once the newest revision matches the spec.
             ObservedGeneration = inputs.Unrevised is null ? generation : previous?.ObservedGeneration,
             ProvenGeneration = isProven ? generation : previous?.ProvenGeneration,
             LatestRevision = inputs.Latest,
@@ -56,14 +56,15 @@ internal static class ControlPlaneStatusBuilder
     }
 
     /// <summary>
-    /// A spec that is invalid, waits for its revision, or failed somewhere must not reach workers, which decide nothing themselves.
+    /// Whether workers may apply the spec. They do no checks of their own, so a spec that is invalid, has no revision yet or failed on a
+    /// node must not reach them.
     /// </summary>
     private static bool IsProven(StatusInputs inputs) =>
         inputs is { Unrevised: null, Problems.Count: 0, Latest: { } latest }
         && inputs.Rollout.Any(node => node.LastGood == latest)
         && inputs.Rollout.All(node => node.Failed != latest);
 
-    /// <summary>The version that every node has at least.</summary>
+    /// <summary>The lowest Kubernetes version that any node runs.</summary>
     private static string? Version(StatusInputs inputs) =>
         inputs.Rollout.Select(node => node.Current).OfType<long>().Select(inputs.VersionOf).OfType<string>().MinBy(ReleaseVersion.Parse);
 

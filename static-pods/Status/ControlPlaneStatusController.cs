@@ -12,13 +12,13 @@ using Microsoft.Extensions.Logging;
 
 namespace Cpctl.StaticPods.Status;
 
-/// <summary>Reports on the control plane as a whole, when something changed. Runs in the operator that leads.</summary>
+/// <summary>Writes the ControlPlane's status when it changes, and renews it periodically. Runs in the leading operator.</summary>
 public sealed partial class ControlPlaneStatusController : ControlPlaneController
 {
-    /// <summary>Several changes at once are one report.</summary>
+    /// <summary>Coalesces a burst of changes into one status write.</summary>
     private static readonly TimeSpan Debounce = TimeSpan.FromMilliseconds(250);
 
-    /// <summary>Silence of an agent makes no event, and the status has to be renewed.</summary>
+    /// <summary>The poll interval: an agent's silence produces no watch event, and the status must be renewed.</summary>
     private static readonly TimeSpan LookAfter = StatusRenewal.Every;
 
     private readonly IKubernetesClient _client;
@@ -30,7 +30,7 @@ public sealed partial class ControlPlaneStatusController : ControlPlaneControlle
     private readonly TimeProvider _time;
     private readonly ILogger _logger;
 
-    /// <summary>The caches are run by whoever composes the operator.</summary>
+    /// <summary>The caller runs the caches.</summary>
     internal ControlPlaneStatusController(
         IKubernetesClient client,
         ClusterCaches caches,

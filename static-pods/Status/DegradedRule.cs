@@ -2,7 +2,7 @@ using System.Globalization;
 
 namespace Cpctl.StaticPods.Status;
 
-/// <summary>Everything that is wrong and does not remedy itself, each with what a person can do.</summary>
+/// <summary>Decides the Degraded condition, which lists every problem that will not resolve itself, with its remedy.</summary>
 internal static class DegradedRule
 {
     public static Verdict Decide(StatusInputs inputs)

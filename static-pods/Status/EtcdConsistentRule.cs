@@ -4,7 +4,7 @@ using Cpctl.Etcd.Client;
 
 namespace Cpctl.StaticPods.Status;
 
-/// <summary>Whether every etcd member holds the same.</summary>
+/// <summary>Decides whether all etcd members hold the same data.</summary>
 internal static class EtcdConsistentRule
 {
     public static Verdict Decide(StatusInputs inputs)

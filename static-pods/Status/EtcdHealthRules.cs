@@ -3,13 +3,11 @@ using Cpctl.Etcd.Membership;
 
 namespace Cpctl.StaticPods.Status;
 
-/// <summary>
-/// What is wrong with etcd: for the condition Degraded, and for whoever has to judge because the API is down. Pure.
-/// </summary>
+/// <summary>Finds etcd problems, for the Degraded condition and for diagnostics while the API is down. Pure.</summary>
 internal static class EtcdHealthRules
 {
-    /// <param name="etcd">As its members answer; null when nothing is known.</param>
-    /// <param name="nodes">Every ControlPlaneNode's name; null for who knows only some.</param>
+    /// <param name="etcd">The state that the members report; null if unknown.</param>
+    /// <param name="nodes">The names of all ControlPlaneNodes; null if the caller does not know them all.</param>
     public static IReadOnlyList<(string Reason, string Message)> Problems(EtcdClusterStatus? etcd, IReadOnlySet<string>? nodes) =>
         etcd is null
             ? []

@@ -5,19 +5,19 @@ using Cpctl.StaticPods.Rendering;
 namespace Cpctl.StaticPods.Status;
 
 /// <summary>
-/// Controller manager and scheduler end, and are started again without end, when their leases cannot be renewed. Whatever refuses the
-/// renewal is to be blamed then, and not the component: whoever repairs that one changes nothing.
+/// Explains crash loops of the controller manager and scheduler, which exit when they can't renew their leases. The cause is then whatever
+/// rejects the renewal, and repairing the component would not help.
 /// </summary>
 internal static class LeaseLoss
 {
-    /// <summary>What refuses writes, from what operators and agents were told; null when nothing that is known of.</summary>
+    /// <summary>Finds the cause of rejected writes in the errors that operators and agents received; null if none is recognized.</summary>
     public static RefusalCause? Cause(IEnumerable<string?> told) =>
         told.Select(text => text is null ? null : RefusalClassifier.InText(text)).FirstOrDefault(cause => cause is not null);
 
-    /// <summary>The same, from the standing of operators.</summary>
+    /// <summary>Finds the cause of rejected writes in the operators' reported problems.</summary>
     public static RefusalCause? Cause(IEnumerable<ControlPlaneNode> nodes) => Cause(nodes.Select(node => node.Status?.Operator?.Problem));
 
-    /// <summary>To be appended to what is said of a component that is not ready; empty when it has a reason of its own.</summary>
+    /// <summary>A suffix for the message about an unready component; empty if lease loss does not explain it.</summary>
     public static string Note(string component, RefusalCause? cause) =>
         cause is not null && component is ComponentNames.ControllerManager or ComponentNames.Scheduler
             ? $" (it exits when it can't renew its lease, and renewals are refused: {cause.What})"

@@ -3,11 +3,11 @@ using Cpctl.StaticPods.Manifests;
 
 namespace Cpctl.StaticPods.Status;
 
-/// <summary>Whether every manifest is applied. Without any there is nothing to say.</summary>
-/// <param name="lastReport">What became of manifests at the last look; null before the first one of this operator.</param>
+/// <summary>Decides the ManifestsApplied condition, which is absent if there are no manifests.</summary>
+/// <param name="lastReport">Returns the result of the last reconciliation of manifests; null before this operator's first.</param>
 internal sealed class ManifestsRule(Func<ManifestsReport?> lastReport) : IConditionRule
 {
-    /// <summary>More would hide the first ones; the operator's log has all.</summary>
+    /// <summary>The maximum number of problems in the message; the operator's log has all of them.</summary>
     private const int Told = 3;
 
     public Verdict? Decide(ControlPlane controlPlane, DateTimeOffset now)
@@ -51,10 +51,10 @@ internal sealed class ManifestsRule(Func<ManifestsReport?> lastReport) : ICondit
         };
     }
 
-    /// <summary>The control plane is well without them.</summary>
+    /// <summary>Manifest problems never degrade the control plane.</summary>
     public IEnumerable<(string Reason, string Message)> Problems(ControlPlane controlPlane, DateTimeOffset now) => [];
 
-    /// <summary>An operator that has just begun to lead repeats what the one before found.</summary>
+    /// <summary>A new leader repeats the previous leader's condition until it has its own report.</summary>
     private static Verdict? Before(ControlPlane controlPlane)
     {
         var previous = controlPlane.Status?.Conditions.FirstOrDefault(condition => condition.Type == ConditionTypes.ManifestsApplied);

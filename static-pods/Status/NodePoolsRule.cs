@@ -9,10 +9,10 @@ using Cpctl.StaticPods.Rendering;
 namespace Cpctl.StaticPods.Status;
 
 /// <summary>
-/// Whether a person has to do something about node pools. Without any there is nothing to say. How far each one is, its own status tells.
+/// Decides whether node pools need a user's attention; the condition is absent if there are no pools. Each pool's own status reports its
+/// progress.
 /// </summary>
-/// <param name="listPools">Every pool; null while that is not known.</param>
-/// <param name="listNodes">Every node.</param>
+/// <param name="listPools">Lists all pools; null until the cache has synced.</param>
 internal sealed class NodePoolsRule(Func<IReadOnlyList<NodePool>?> listPools, Func<IReadOnlyList<ControlPlaneNode>> listNodes)
     : IConditionRule
 {
@@ -62,7 +62,7 @@ internal sealed class NodePoolsRule(Func<IReadOnlyList<NodePool>?> listPools, Fu
             );
     }
 
-    /// <summary>Of a node without a pool, for which no NodePool tells it.</summary>
+    /// <summary>Describes the failure of a node without a pool, which no NodePool's status reports.</summary>
     private static string? Failure(ControlPlaneNode node) =>
         HasFailedKubelet(node)
             ? $"{node.Metadata.Name} went back to its previous kubelet, and no other node gets the new one: {node.Status!.FailureReason}"
@@ -74,6 +74,6 @@ internal sealed class NodePoolsRule(Func<IReadOnlyList<NodePool>?> listPools, Fu
         node is { Spec: { Pool: null, PoolKubelet: { } given }, Status: { Phase: AgentPhases.Failed or AgentPhases.FallingBack } status }
         && status.PoolKubeletId != PoolKubelet.IdOf(given);
 
-    /// <summary>The control plane is well without them.</summary>
+    /// <summary>Pool problems never degrade the control plane.</summary>
     public IEnumerable<(string Reason, string Message)> Problems(ControlPlane controlPlane, DateTimeOffset now) => [];
 }

@@ -7,17 +7,14 @@ using Cpctl.StaticPods.Rollouts;
 
 namespace Cpctl.StaticPods.Status;
 
-/// <summary>
-/// What is wrong with nodes: for the condition Degraded, and for whoever has to judge nodes because no operator does. Pure.
-/// </summary>
+/// <summary>Finds node problems, for the Degraded condition and for diagnostics while no operator works. Pure.</summary>
 internal static class NodeRules
 {
-    /// <summary>The same judgement as the condition's, for when nobody keeps that up to date.</summary>
-    /// <param name="controlPlane">As last seen; may be empty.</param>
-    /// <param name="nodes">As they report.</param>
-    /// <param name="now">The clock of whoever judges; a node's own when it judges itself.</param>
-    /// <param name="cause">What refuses writes; null when nothing that is known of.</param>
-    /// <returns>Clauses.</returns>
+    /// <summary>Applies the Degraded condition's node rules, for use when no operator keeps that condition up to date.</summary>
+    /// <param name="controlPlane">The last observed ControlPlane; may be empty.</param>
+    /// <param name="now">The caller's time; a node that checks itself uses its own clock.</param>
+    /// <param name="cause">The cause of rejected writes; null if none is known.</param>
+    /// <returns>One clause per problem.</returns>
     public static IReadOnlyList<string> Judge(
         ControlPlane controlPlane,
         IEnumerable<ControlPlaneNode> nodes,
@@ -120,7 +117,7 @@ internal static class NodeRules
                 + $"ready{(component.Message is { Length: > 0 } message ? $": {message}" : "")}{LeaseLoss.Note(component.Name, cause)}"
         );
 
-    /// <summary>Not of a node in a rollout: its agent gets the right to ask the network only when it is replaced.</summary>
+    /// <summary>Skips nodes in a rollout: an agent gets the capability to probe the network only when it is replaced.</summary>
     private static IEnumerable<(string, string)> VirtualAddress(StatusInputs inputs) =>
         from node in inputs.Rollout
         where node.Reachable && !node.IsNew && !node.IsBusy
@@ -129,7 +126,7 @@ internal static class NodeRules
         group node.Name by problem into same
         select (ConditionReasons.VirtualIPProblem, $"the virtual address has a problem on {string.Join(", ", same)}: {same.Key}");
 
-    /// <summary>Those that the node should have renewed, or that nobody renews.</summary>
+    /// <summary>Reports certificates that are expired, not yet valid or overdue for renewal, and CAs that expire soon.</summary>
     internal static IEnumerable<(string Reason, string Message)> Certificates(StatusInputs inputs) =>
         from node in inputs.Nodes
         from certificate in node.Status?.Certificates ?? []

@@ -2,14 +2,11 @@ using Cpctl.Api.Contract.Resources;
 
 namespace Cpctl.StaticPods.Status;
 
-/// <summary>
-/// How the operator in this process stands: what it could not do, for the agent of its node, which tells it in the API. Thread-safe.
-/// </summary>
+/// <summary>The problems of the operator in this process. The node's agent fetches them and reports them in the API. Thread-safe.</summary>
 /// <param name="node">The name of its node.</param>
-/// <param name="time">Clock.</param>
 public sealed class OperatorState(string node, TimeProvider time)
 {
-    /// <summary>A new leader has written the status long before.</summary>
+    /// <summary>A healthy new leader writes its first status well within this time.</summary>
     private static readonly TimeSpan FirstStatus = TimeSpan.FromSeconds(15);
 
     private long _ledSince;
@@ -19,13 +16,13 @@ public sealed class OperatorState(string node, TimeProvider time)
 
     public string Node => node;
 
-    /// <summary>Why it does not even compete for the lease; null when it does.</summary>
+    /// <summary>Why the operator can't take part in leader election; null if it can.</summary>
     public string? StartProblem
     {
         set => _start = value;
     }
 
-    /// <summary>It begins to lead.</summary>
+    /// <summary>Records that the operator has become the leader.</summary>
     public void Begins()
     {
         Interlocked.Exchange(ref _ledSince, time.GetTimestamp());
@@ -33,19 +30,19 @@ public sealed class OperatorState(string node, TimeProvider time)
         _status = null;
     }
 
-    /// <summary>It has written the ControlPlane's status.</summary>
+    /// <summary>Records a successful write of the ControlPlane's status.</summary>
     public void Written()
     {
         _hasWritten = true;
         _status = null;
     }
 
-    /// <summary>The ControlPlane's status was not taken.</summary>
+    /// <summary>Records a failed write of the ControlPlane's status.</summary>
     public void Refused(string why) => _status = $"the ControlPlane's status can't be written: {why}";
 
-    /// <summary>What to tell.</summary>
-    /// <param name="leads">It holds the lease.</param>
-    /// <param name="leaseProblem">Why the lease could not be read or written last; null when it could.</param>
+    /// <summary>Returns the status to report.</summary>
+    /// <param name="leads">Whether the operator holds the lease.</param>
+    /// <param name="leaseProblem">Why the last read or write of the lease failed; null if it succeeded.</param>
     public OperatorStatus Now(bool leads, string? leaseProblem) =>
         new()
         {

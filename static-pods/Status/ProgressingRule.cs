@@ -4,8 +4,8 @@ using Cpctl.StaticPods.Rollouts;
 namespace Cpctl.StaticPods.Status;
 
 /// <summary>
-/// Whether nodes are on the way to another revision. The rollout's last decision may be older than what is known of spec, revisions and
-/// nodes by now: it counts only as far as these bear it out.
+/// Decides the Progressing condition. The rollout's last decision may be older than the current spec, revisions and nodes, so it is used
+/// only where these confirm it.
 /// </summary>
 internal static class ProgressingRule
 {
@@ -54,7 +54,9 @@ internal static class ProgressingRule
             $"{Count(inputs)}; {reason}{(inputs.Move is { } move ? $"; {move.Text}" : "")}"
         );
 
-    /// <summary>A new node that does not get ready is no part of a rollout.</summary>
+    /// <summary>
+    /// Names the nodes that have not committed the latest revision. New nodes are not part of a rollout, even if they never get ready.
+    /// </summary>
     private static string Behind(StatusInputs inputs) =>
         string.Join(
             ", ",

@@ -3,14 +3,14 @@ using Cpctl.Api.Contract.Resources;
 namespace Cpctl.StaticPods.Status;
 
 /// <summary>
-/// The other conditions in the words of kstatus, by which GitOps tools and <c>kubectl wait</c> follow any object. What is wrong with the
-/// control plane and has nothing to do with the last change is no part of it: it would stop whatever is delivered after this object.
+/// Derives the kstatus conditions Ready and Stalled, which GitOps tools and <c>kubectl wait</c> follow. Problems unrelated to the last
+/// change are left out, because they would block everything that is deployed after this object.
 /// </summary>
 internal static class ReadyRule
 {
-    /// <param name="available">Clients can use the API.</param>
-    /// <param name="spec">A revision can be made of the spec.</param>
-    /// <param name="progressing">Nodes are on the way.</param>
+    /// <param name="available">The Available condition.</param>
+    /// <param name="spec">The SpecValid condition.</param>
+    /// <param name="progressing">The Progressing condition.</param>
     public static IEnumerable<Verdict> Decide(Verdict available, Verdict spec, Verdict progressing)
     {
         var waitsForAPerson =

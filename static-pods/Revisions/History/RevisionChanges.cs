@@ -1,12 +1,12 @@
 namespace Cpctl.StaticPods.Revisions.History;
 
 /// <summary>
-/// What one revision changes against another, in a few words: flags, images and fields by name, anything else as a whole.
+/// Summarizes the differences between two revisions: flags, images and fields by name, and anything else as a changed file.
 /// </summary>
 internal static class RevisionChanges
 {
-    /// <param name="before">Null when it is not kept any more.</param>
-    /// <param name="after">The newer one.</param>
+    /// <param name="before">The older revision; null if it has been pruned.</param>
+    /// <param name="after">The newer revision.</param>
     public static IReadOnlyList<string> Between(Revision? before, Revision after)
     {
         if (before is null)
@@ -47,7 +47,7 @@ internal static class RevisionChanges
                 ),
         ];
 
-        // What is neither a flag nor an image nor a field: probes, mounts, environments.
+        // Other changes (probes, mounts, environment variables) are reported for the file as a whole.
         return named.Length > 0 ? named : [$"{after.Component}: {Path.GetFileName(after.Path)} changed"];
     }
 

@@ -4,12 +4,12 @@ using DiffPlex.Renderer;
 namespace Cpctl.StaticPods.Revisions.History;
 
 /// <summary>What <c>cpctl rollout diff</c> shows; also its JSON and YAML form.</summary>
-/// <param name="From">Number of the one revision.</param>
-/// <param name="To">Number of the other.</param>
-/// <param name="Files">Those that differ, by path.</param>
+/// <param name="From">The number of the base revision.</param>
+/// <param name="To">The number of the revision compared with it.</param>
+/// <param name="Files">The files that differ, ordered by path.</param>
 public sealed record RevisionDiff(long From, long To, IReadOnlyList<FileDiff> Files)
 {
-    /// <summary>Files are compared as they are before nodes fill in their names and addresses: {{…}} stands for these.</summary>
+    /// <summary>Compares two revisions with their {{…}} placeholders for node names and addresses still unfilled.</summary>
     public static RevisionDiff Between(Revision from, Revision to)
     {
         var (old, present) = (ByPath(from), ByPath(to));
@@ -31,7 +31,7 @@ public sealed record RevisionDiff(long From, long To, IReadOnlyList<FileDiff> Fi
 
     private static FileDiff Of(string path, RevisionFile? from, RevisionFile? to)
     {
-        // A person's own file may have secrets in any form; even a hash would tell a short one.
+        // A user's file may hold secrets in any form, so it is hidden entirely; even a hash would reveal a short secret.
         var (old, present) = ComponentExtras.IsFile(path)
             ? (SensitiveValues.Hidden, from is null ? SensitiveValues.Hidden : SensitiveValues.HiddenAndChanged)
             : (
@@ -52,11 +52,11 @@ public sealed record RevisionDiff(long From, long To, IReadOnlyList<FileDiff> Fi
         );
     }
 
-    /// <summary>The library takes what comes after the last line's end for another line.</summary>
+    /// <summary>Drops the final newline, which the diff library would treat as the start of another line.</summary>
     private static string Lines(string text) => text.EndsWith('\n') ? text[..^1] : text;
 }
 
-/// <param name="Path">On the node.</param>
-/// <param name="Component">Who reads it.</param>
+/// <param name="Path">The file's path on the node.</param>
+/// <param name="Component">The component that reads the file.</param>
 /// <param name="Diff">In the unified format.</param>
 public sealed record FileDiff(string Path, string Component, string Diff);

@@ -27,11 +27,11 @@ public sealed record RevisionHistory(IReadOnlyList<RevisionEntry> Items)
 
 /// <summary>One revision of the history.</summary>
 /// <param name="Revision">Its number.</param>
-/// <param name="MadeAt">When the operator made it.</param>
-/// <param name="Components">Whose content it changed.</param>
-/// <param name="Changes">What it changed against the one before, a line each; empty for the oldest that is kept.</param>
-/// <param name="RunsOn">Nodes that run it as committed.</param>
-/// <param name="FailedOn">Nodes that gave it up.</param>
+/// <param name="MadeAt">When the operator created it.</param>
+/// <param name="Components">The components that it changed.</param>
+/// <param name="Changes">Its changes from the previous revision, one per line; empty for the oldest retained revision.</param>
+/// <param name="RunsOn">The nodes that have committed it and run it.</param>
+/// <param name="FailedOn">The nodes on which it failed.</param>
 public sealed record RevisionEntry(
     long Revision,
     DateTimeOffset? MadeAt,
@@ -41,6 +41,5 @@ public sealed record RevisionEntry(
     IReadOnlyList<string> FailedOn
 );
 
-/// <param name="Revision">The revision.</param>
-/// <param name="MadeAt">When the operator made it.</param>
+/// <param name="MadeAt">When the operator created the revision.</param>
 public sealed record KeptRevision(Revision Revision, DateTimeOffset? MadeAt);

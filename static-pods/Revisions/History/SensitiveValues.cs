@@ -4,23 +4,23 @@ using Cpctl.Api.Contract.Text;
 namespace Cpctl.StaticPods.Revisions.History;
 
 /// <summary>
-/// Values that are never shown. cpctl itself puts no secret into a revision, only paths of files; but a user's extra argument or webhook
-/// configuration may carry one, which is why revisions are Secrets.
+/// Detects and hides confidential values. cpctl itself puts only file paths into a revision, but a user's extra argument or webhook
+/// configuration may contain a secret, which is why revisions are stored as Secrets.
 /// </summary>
 internal static partial class SensitiveValues
 {
     public const string Hidden = "(hidden)";
     public const string HiddenAndChanged = "(hidden, another value)";
 
-    /// <param name="name">Of the flag or field.</param>
-    /// <param name="value">A path, a switch or a number is no secret; an address with a password is one whatever the name.</param>
+    /// <param name="name">The name of the flag or field.</param>
+    /// <param name="value">A path, boolean or number is never secret; a URL with a password always is, whatever the name.</param>
     public static bool Is(string name, string value) =>
         (SecretName().IsMatch(name) && !Harmless().IsMatch(value)) || UrlPasswords.AreIn($"{name}={value}");
 
     /// <summary>The text without confidential values.</summary>
-    /// <param name="text">Of a file.</param>
+    /// <param name="text">A file's content.</param>
     /// <param name="known">
-    /// The values of the text it is compared with: any other is shown to be another. Null when it is not compared.
+    /// The confidential values of the text being compared; any other value is marked as changed. Null if there is no comparison.
     /// </param>
     public static string Hide(string text, IReadOnlySet<string>? known = null)
     {

@@ -5,16 +5,16 @@ using Cpctl.StaticPods.Rendering;
 
 namespace Cpctl.StaticPods.Revisions.History;
 
-/// <summary>A configuration file as its fields: "rollout.verifyTimeout" → "5m".</summary>
+/// <summary>Flattens a configuration file into its fields: "rollout.verifyTimeout" → "5m".</summary>
 internal static class YamlFields
 {
-    /// <summary>Empty for what is no YAML of one object, and for a person's own files: they may be anything.</summary>
+    /// <summary>Returns no fields for files that are not YAML, and for the user's extra files, which may contain anything.</summary>
     public static Dictionary<string, string> In(RevisionFile file)
     {
         var fields = new Dictionary<string, string>(StringComparer.Ordinal);
         if (file.Path.EndsWith(".yaml", StringComparison.Ordinal) && !ComponentExtras.IsFile(file.Path))
         {
-            // To YAML a placeholder is a mapping within a mapping.
+            // YAML would parse a placeholder as a nested mapping.
             Add(fields, "", Yaml.Read(file.Text.Replace("{{", "<", StringComparison.Ordinal).Replace("}}", ">", StringComparison.Ordinal)));
         }
 
