@@ -5,7 +5,7 @@ internal static class AgeBase64
 {
     public static string Encode(ReadOnlySpan<byte> bytes) => Convert.ToBase64String(bytes).TrimEnd('=');
 
-    /// <exception cref="FormatException">It is none, or not the canonical form.</exception>
+    /// <exception cref="FormatException">The text is not canonical base64.</exception>
     public static byte[] Decode(string text)
     {
         var bytes = Convert.FromBase64String(text + new string('=', (4 - (text.Length % 4)) % 4));

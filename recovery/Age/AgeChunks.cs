@@ -3,14 +3,14 @@ using System.Security.Cryptography;
 
 namespace Cpctl.Recovery.Age;
 
-/// <summary>The STREAM construction of age: content in chunks of 64 KiB, each sealed with its number and whether it is the last.</summary>
+/// <summary>The STREAM construction of age: 64 KiB chunks, each sealed with its index and a last-chunk flag.</summary>
 internal sealed class AgeChunks : IDisposable
 {
     public const int PlainSize = 64 * 1024;
     public const int TagSize = 16;
     public const int SealedSize = PlainSize + TagSize;
 
-    /// <summary>Of the random bytes between header and chunks.</summary>
+    /// <summary>Size of the random salt between the header and the chunks.</summary>
     public const int SaltSize = 16;
 
     private const int NonceSize = 12;
@@ -22,14 +22,14 @@ internal sealed class AgeChunks : IDisposable
             HKDF.DeriveKey(HashAlgorithmName.SHA256, fileKey.ToArray(), KeySize, salt.ToArray(), "payload"u8.ToArray())
         );
 
-    /// <param name="output">Takes the sealed chunk: 16 bytes more.</param>
+    /// <param name="output">Receives the sealed chunk, which is 16 bytes longer than the plaintext.</param>
     public void Seal(long index, bool isLast, ReadOnlySpan<byte> plain, Span<byte> output)
     {
         Span<byte> nonce = stackalloc byte[NonceSize];
         _cipher.Encrypt(Nonce(nonce, index, isLast), plain, output[..plain.Length], output.Slice(plain.Length, TagSize));
     }
 
-    /// <returns>False when it is not this chunk, or not as it was sealed.</returns>
+    /// <returns>False if authentication fails: the chunk was modified or belongs at another position.</returns>
     public bool TryOpen(long index, bool isLast, ReadOnlySpan<byte> chunk, Span<byte> plain)
     {
         Span<byte> nonce = stackalloc byte[NonceSize];

@@ -12,7 +12,7 @@ internal sealed class AgeException : Exception
 /// <summary>Why a file can't be opened.</summary>
 internal enum AgeFailure
 {
-    /// <summary>It is no age file, or of another version of the format.</summary>
+    /// <summary>The file is not an age file, or uses another version of the format.</summary>
     NotAge,
 
     /// <summary>It was encrypted to other keys.</summary>

@@ -3,7 +3,7 @@ using System.Text;
 
 namespace Cpctl.Recovery.Age;
 
-/// <summary>The text before an age file's content: who can open it. Format: age-encryption.org/v1 (C2SP age.md).</summary>
+/// <summary>The header of an age file, which wraps the file key for each recipient. Format: age-encryption.org/v1 (C2SP age.md).</summary>
 internal static class AgeHeader
 {
     public const int FileKeySize = 16;
@@ -14,7 +14,7 @@ internal static class AgeHeader
     private const int BodyColumns = 64;
     private const int MacKeySize = 32;
 
-    /// <summary>Room for some thousand recipients.</summary>
+    /// <summary>The header size limit; enough for several thousand recipients.</summary>
     private const int Longest = 1 << 20;
 
     public static byte[] Write(ReadOnlySpan<byte> fileKey, IEnumerable<AgeRecipient> recipients)
@@ -34,9 +34,9 @@ internal static class AgeHeader
         return Encoding.ASCII.GetBytes(text.Append(' ').Append(AgeBase64.Encode(mac)).Append('\n').ToString());
     }
 
-    /// <summary>Leaves the stream behind the header.</summary>
-    /// <param name="unwrap">Gives the file key, if one of the stanzas is for us.</param>
-    /// <exception cref="AgeException">It is no age file, for somebody else, or damaged.</exception>
+    /// <summary>Reads the header and returns the file key. The stream is left at the first byte after the header.</summary>
+    /// <param name="unwrap">Returns the file key, or null if no stanza can be unwrapped.</param>
+    /// <exception cref="AgeException">The file is not an age file, is encrypted to other keys, or is damaged.</exception>
     public static byte[] Read(Stream stream, Func<IReadOnlyList<AgeStanza>, byte[]?> unwrap)
     {
         try

@@ -3,7 +3,7 @@ using System.Security.Cryptography;
 
 namespace Cpctl.Recovery.Age;
 
-/// <summary>The private half of a recovery key, "AGE-SECRET-KEY-1…": opens what was encrypted to its recipient.</summary>
+/// <summary>The private half of a recovery key, "AGE-SECRET-KEY-1…". It decrypts files encrypted to its recipient.</summary>
 public sealed class AgeIdentity
 {
     private const string Prefix = "age-secret-key-";
@@ -21,9 +21,9 @@ public sealed class AgeIdentity
 
     public static AgeIdentity Create() => new(RandomNumberGenerator.GetBytes(Curve.Size));
 
-    /// <summary>Every identity of a key file, as `age-keygen` and <see cref="ToKeyFile"/> write it: one a line, beside comments.</summary>
+    /// <summary>Parses a key file as `age-keygen` and <see cref="ToKeyFile"/> write it: one identity per line, plus comments.</summary>
     /// <exception cref="InvalidDataException">
-    /// A line is neither, or there is none. The message names the line, not what stands there.
+    /// A line is invalid, or the file has no identity. The message gives the line number, never its content.
     /// </exception>
     public static IReadOnlyList<AgeIdentity> ParseFile(string text)
     {
@@ -45,13 +45,13 @@ public sealed class AgeIdentity
         return identities.Count > 0 ? identities : throw new InvalidDataException("it contains no age identity (AGE-SECRET-KEY-1…)");
     }
 
-    /// <summary>As `age-keygen` writes it.</summary>
+    /// <summary>Formats the identity as `age-keygen` does.</summary>
     public string ToKeyFile(DateTimeOffset created) =>
         string.Create(
             CultureInfo.InvariantCulture,
             $"# created: {created:yyyy-MM-dd'T'HH:mm:ssK}\n# public key: {Recipient}\n{Bech32.Encode(Prefix, _scalar).ToUpperInvariant()}\n"
         );
 
-    /// <summary>Never the key itself.</summary>
+    /// <summary>Never includes the private key.</summary>
     public override string ToString() => $"identity of {Recipient}";
 }

@@ -2,16 +2,16 @@ using System.Text;
 
 namespace Cpctl.Recovery.Age;
 
-/// <summary>Reads a header line by line and not a byte further.</summary>
+/// <summary>Reads a header line by line, without reading ahead.</summary>
 internal sealed class AgeLines(Stream stream, int longest)
 {
     private readonly List<byte> _taken = [];
 
-    /// <summary>All bytes so far.</summary>
+    /// <summary>All bytes read so far.</summary>
     public byte[] Taken => [.. _taken];
 
-    /// <returns>Without its end.</returns>
-    /// <exception cref="FormatException">The file ends, or holds something else than lines of text.</exception>
+    /// <returns>The line without its newline.</returns>
+    /// <exception cref="FormatException">The file ends early, the header is too long, or a byte is not printable ASCII.</exception>
     public string Next()
     {
         var line = new StringBuilder();

@@ -3,9 +3,8 @@ using Cpctl.Etcd.Database;
 namespace Cpctl.Recovery.Age;
 
 /// <summary>
-/// The content of an age file, decrypted where it is read and nowhere else: chunks stand for themselves, so a database inside can be
-/// inspected without a copy of it in the clear. Memory is the chunks that are kept, 4 MiB. For one thread; another one has its own by
-/// <see cref="Again"/>.
+/// Random access to the plaintext of an age file. Chunks are decrypted on demand, so a database inside can be inspected without a plaintext
+/// copy on disk. Up to 4 MiB of chunks are cached. Not thread-safe; <see cref="Again"/> creates a reader for another thread.
 /// </summary>
 internal sealed class AgePayload : IByteSource, IDisposable
 {
@@ -32,13 +31,13 @@ internal sealed class AgePayload : IByteSource, IDisposable
 
     public long Length { get; }
 
-    /// <param name="identities">Any of which may open it.</param>
-    /// <exception cref="AgeException">It can't be opened; a file that was cut off is noticed here already.</exception>
+    /// <param name="identities">The keys to try.</param>
+    /// <exception cref="AgeException">The file can't be decrypted. Truncation is detected here, before any read.</exception>
     public static AgePayload Open(IByteSource file, IReadOnlyCollection<AgeIdentity> identities) =>
         Open(file, stanzas => AgeHeader.Unwrap(stanzas, identities));
 
-    /// <param name="unwrap">Gives the file key; who has just written the file knows it.</param>
-    /// <exception cref="AgeException">It can't be opened; a file that was cut off is noticed here already.</exception>
+    /// <param name="unwrap">Returns the file key. The writer of a file can pass the key that it generated.</param>
+    /// <exception cref="AgeException">The file can't be decrypted. Truncation is detected here, before any read.</exception>
     public static AgePayload Open(IByteSource file, Func<IReadOnlyList<AgeStanza>, byte[]?> unwrap)
     {
         using var stream = new SourceStream(file);
@@ -81,7 +80,7 @@ internal sealed class AgePayload : IByteSource, IDisposable
         return done;
     }
 
-    /// <summary>The same content for another thread, with keys and memory of its own; the file is shared, and must bear that.</summary>
+    /// <summary>Creates a reader for another thread, with its own cipher and cache. The shared file must allow concurrent reads.</summary>
     public AgePayload Again() => new(_file, _start, _openChunks);
 
     public void Dispose() => _chunks.Dispose();
@@ -90,7 +89,7 @@ internal sealed class AgePayload : IByteSource, IDisposable
     {
         var size = _file.Length - _start - (_last * AgeChunks.SealedSize);
 
-        // An empty last chunk is only the whole of an empty file.
+        // The last chunk may be empty only if the whole payload is empty.
         if (size < AgeChunks.TagSize || (size == AgeChunks.TagSize && _last > 0))
             throw new AgeException(AgeFailure.Damaged, "the file is truncated");
 

@@ -1,6 +1,6 @@
 namespace Cpctl.Recovery.Age;
 
-/// <summary>Whom something is encrypted to: the public half of a recovery key, an X25519 point, "age1…".</summary>
+/// <summary>The public half of a recovery key, to which files are encrypted: an X25519 point, "age1…".</summary>
 public sealed class AgeRecipient
 {
     private const string Prefix = "age";
@@ -10,7 +10,7 @@ public sealed class AgeRecipient
 
     internal ReadOnlySpan<byte> Point => _point;
 
-    /// <returns>Null when it is none, or one with a typing error.</returns>
+    /// <returns>Null if the text is not a recipient or its checksum is wrong.</returns>
     public static AgeRecipient? TryParse(string text) =>
         Bech32.TryDecode(Prefix, text) is { Length: Curve.Size } point ? new AgeRecipient(point) : null;
 

@@ -3,14 +3,14 @@ using System.Text;
 
 namespace Cpctl.Recovery.Age;
 
-/// <summary>One "-> TYPE ARGUMENT…" of a header, with its body: the file key, wrapped for somebody.</summary>
+/// <summary>One "-> TYPE ARGUMENT…" entry of a header. Its body is the file key, wrapped for one recipient.</summary>
 internal sealed record AgeStanza(IReadOnlyList<string> Arguments, byte[] Body)
 {
     private const string X25519Type = "X25519";
     private const int KeySize = 32;
     private static readonly byte[] Info = Encoding.ASCII.GetBytes("age-encryption.org/v1/X25519");
 
-    /// <summary>Every key is used once, so the nonce need not differ.</summary>
+    /// <summary>Each wrap key is used only once, so a fixed nonce is safe.</summary>
     private static readonly byte[] Nonce = new byte[12];
 
     public static AgeStanza Wrap(ReadOnlySpan<byte> fileKey, AgeRecipient recipient)
@@ -24,7 +24,7 @@ internal sealed record AgeStanza(IReadOnlyList<string> Arguments, byte[] Body)
     }
 
     /// <returns>The file key; null when it is not wrapped for this identity.</returns>
-    /// <exception cref="FormatException">It is an X25519 stanza, and not a whole one.</exception>
+    /// <exception cref="FormatException">The stanza is a malformed X25519 stanza.</exception>
     public byte[]? TryUnwrap(AgeIdentity identity)
     {
         if (Arguments[0] != X25519Type)

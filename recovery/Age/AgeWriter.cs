@@ -2,7 +2,7 @@ using System.Security.Cryptography;
 
 namespace Cpctl.Recovery.Age;
 
-/// <summary>Encrypts what is written to it. Without <see cref="Complete"/> the file stays one that nobody opens: cut off.</summary>
+/// <summary>Encrypts the data written to it. Without <see cref="Complete"/> the file is truncated and can't be opened.</summary>
 internal sealed class AgeWriter : Stream
 {
     private readonly Stream _output;
@@ -12,8 +12,8 @@ internal sealed class AgeWriter : Stream
     private long _index;
     private int _filled;
 
-    /// <param name="output">Stays the caller's.</param>
-    /// <param name="fileKey">Random, of <see cref="AgeHeader.FileKeySize"/>; never used for another file.</param>
+    /// <param name="output">The caller keeps ownership.</param>
+    /// <param name="fileKey"><see cref="AgeHeader.FileKeySize"/> random bytes, never reused for another file.</param>
     public AgeWriter(Stream output, ReadOnlySpan<byte> fileKey, IEnumerable<AgeRecipient> recipients)
     {
         _output = output;
@@ -41,7 +41,7 @@ internal sealed class AgeWriter : Stream
     {
         while (buffer.Length > 0)
         {
-            // A full chunk waits for what follows it: whether it is the last is sealed into it.
+            // A full chunk is sealed only when more data arrives, because the last-chunk flag is part of its nonce.
             if (_filled == _plain.Length)
                 SealChunk(isLast: false);
 
@@ -54,7 +54,7 @@ internal sealed class AgeWriter : Stream
 
     public override void Write(byte[] buffer, int offset, int count) => Write(buffer.AsSpan(offset, count));
 
-    // Sealing is work of the processor, and what is below takes its bytes at once: a thread in between would only cost time.
+    // Encryption is CPU-bound and the output accepts bytes at once, so switching threads would only add overhead.
     public override ValueTask WriteAsync(ReadOnlyMemory<byte> buffer, CancellationToken cancellationToken = default)
     {
         cancellationToken.ThrowIfCancellationRequested();
@@ -67,7 +67,7 @@ internal sealed class AgeWriter : Stream
 
     public override void Flush() => _output.Flush();
 
-    /// <summary>Ends the file.</summary>
+    /// <summary>Writes the last chunk.</summary>
     public void Complete() => SealChunk(isLast: true);
 
     public override int Read(byte[] buffer, int offset, int count) => throw new NotSupportedException();

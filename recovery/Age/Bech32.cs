@@ -1,15 +1,13 @@
 namespace Cpctl.Recovery.Age;
 
-/// <summary>
-/// How age writes keys: 32 characters that can't be mistaken for each other, with a checksum. Source: BIP 173; age allows any length.
-/// </summary>
+/// <summary>Bech32 (BIP 173), the checksummed encoding of age keys. Unlike BIP 173, age allows any length.</summary>
 internal static class Bech32
 {
     private const string Characters = "qpzry9x8gf2tvdw0s3jn54khce6mua7l";
     private const int ChecksumLength = 6;
     private static readonly uint[] Generator = [0x3b6a57b2, 0x26508e6d, 0x1ea119fa, 0x3d4233dd, 0x2a1462b3];
 
-    /// <returns>In lower case.</returns>
+    /// <returns>Lower-case text.</returns>
     public static string Encode(string prefix, ReadOnlySpan<byte> data)
     {
         var values = Regroup(data, from: 8, to: 5, pad: true)!;
@@ -20,8 +18,8 @@ internal static class Bech32
         return $"{prefix}1{string.Concat(values.Select(value => Characters[value]))}";
     }
 
-    /// <param name="prefix">Expected, in lower case.</param>
-    /// <returns>Null when it is no such text, or one with a typing error.</returns>
+    /// <param name="prefix">The expected prefix, in lower case.</param>
+    /// <returns>Null if the text is not Bech32 with this prefix, or its checksum is wrong.</returns>
     public static byte[]? TryDecode(string prefix, string text)
     {
         var lower = text.ToLowerInvariant();

@@ -6,7 +6,7 @@ namespace Cpctl.Recovery.Age;
 /// <summary>X25519, which .NET does not have; BouncyCastle's is plain managed code.</summary>
 internal static class Curve
 {
-    /// <summary>Of scalars and points, in bytes.</summary>
+    /// <summary>Size of scalars and points, in bytes.</summary>
     public const int Size = 32;
 
     public static byte[] PublicOf(ReadOnlySpan<byte> scalar)
@@ -16,7 +16,7 @@ internal static class Curve
         return point;
     }
 
-    /// <exception cref="CryptographicException">The point is one of those few that give the same secret with every scalar.</exception>
+    /// <exception cref="CryptographicException">The point has low order, so it gives the same secret with every scalar.</exception>
     public static byte[] SharedSecret(ReadOnlySpan<byte> scalar, ReadOnlySpan<byte> point)
     {
         var secret = new byte[Size];

@@ -2,7 +2,7 @@ using Cpctl.Etcd.Database;
 
 namespace Cpctl.Recovery.Age;
 
-/// <summary>Bytes that can be read anywhere, as a stream.</summary>
+/// <summary>Exposes a random-access byte source as a read-only stream.</summary>
 internal sealed class SourceStream(IByteSource source) : Stream
 {
     public override bool CanRead => true;
@@ -24,7 +24,7 @@ internal sealed class SourceStream(IByteSource source) : Stream
 
     public override int Read(byte[] buffer, int offset, int count) => Read(buffer.AsSpan(offset, count));
 
-    // A source has no other way to be read: a thread in between would only cost time.
+    // The source only has synchronous reads, so switching threads would only add overhead.
     public override ValueTask<int> ReadAsync(Memory<byte> buffer, CancellationToken cancellationToken = default)
     {
         cancellationToken.ThrowIfCancellationRequested();

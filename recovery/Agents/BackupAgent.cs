@@ -15,15 +15,16 @@ using Microsoft.Extensions.Logging;
 namespace Cpctl.Recovery.Agents;
 
 /// <summary>
-/// Carries out the backups that the operator gives to this node. One that was under way when the agent ended is begun anew; what it left is
-/// cleared.
+/// Runs the backups that the operator assigns to this node. A backup interrupted by an agent restart is cleaned up and started again.
 /// </summary>
 public sealed partial class BackupAgent : IController, IDisposable
 {
-    /// <summary>A list of all there are is small; a failure is tried again soon, for the operator waits.</summary>
+    /// <summary>Listing all backups is cheap and the operator is waiting, so a failed watch is retried soon.</summary>
     private static readonly InformerOptions Watch = new() { MaxBackoff = TimeSpan.FromSeconds(10) };
 
-    /// <summary>The agent that sees the destination is on its way: it comes with the revision that names it.</summary>
+    /// <summary>
+    /// Retry interval while the destination is not mounted. The revision that names it brings an agent pod that mounts it.
+    /// </summary>
     private static readonly TimeSpan LookAfter = TimeSpan.FromSeconds(5);
 
     private readonly AgentDutyContext _context;
@@ -36,13 +37,9 @@ public sealed partial class BackupAgent : IController, IDisposable
     private readonly Informer<EtcdBackup> _backups;
     private readonly WorkQueue<string> _queue;
 
-    /// <param name="context">The agent.</param>
-    /// <param name="reaches">Whether what is written to a directory lands on the host.</param>
-    /// <param name="paths">Its node's files.</param>
-    /// <param name="time">Clock.</param>
-    /// <param name="loggers">One logger for each part.</param>
-    /// <param name="version">cpctl's, for manifests of bundles.</param>
-    /// <param name="cri">The node's container runtime; stays the caller's.</param>
+    /// <param name="reaches">Whether writes to a directory reach the host's file system.</param>
+    /// <param name="version">The cpctl version, recorded in bundle manifests.</param>
+    /// <param name="cri">The node's container runtime. The caller keeps ownership.</param>
     public BackupAgent(
         AgentDutyContext context,
         Func<string, bool> reaches,
@@ -84,7 +81,7 @@ public sealed partial class BackupAgent : IController, IDisposable
 
     private async Task<ReconcileResult> ReconcileAsync(CancellationToken cancellationToken)
     {
-        // What it would be opened with was known to the agent that ended, and to nobody else.
+        // An interrupted drill can't be resumed: only the previous agent process knew the bundle's file key.
         foreach (
             var lost in _backups
                 .List()
@@ -113,8 +110,8 @@ public sealed partial class BackupAgent : IController, IDisposable
         return ReconcileResult.Done;
     }
 
-    /// <summary>The cache may be behind what this agent itself wrote.</summary>
-    /// <returns>Null when it is in none of those phases, or not this node's.</returns>
+    /// <summary>Fetches the backup from the API server, because the cache may lag behind this agent's own writes.</summary>
+    /// <returns>Null if the backup is in none of the given phases or is assigned to another node.</returns>
     private async Task<EtcdBackup?> CurrentAsync(EtcdBackup seen, CancellationToken cancellationToken, params string[] phases) =>
         await _context.Client.TryGetAsync(ResourceTypes.EtcdBackups, null, seen.Metadata.Name!, cancellationToken)
             is { Status: { } status } current
@@ -156,7 +153,7 @@ public sealed partial class BackupAgent : IController, IDisposable
         }
     }
 
-    /// <summary>A failure here costs room, not the backup.</summary>
+    /// <summary>Applies retention. A failure here only wastes space and does not fail the backup.</summary>
     private async Task PruneAsync(BundleStore store, BackupRetention retention, BundleRecord made, CancellationToken cancellationToken)
     {
         try

@@ -7,10 +7,10 @@ using Cpctl.Recovery.Destinations.S3;
 
 namespace Cpctl.Recovery.Agents;
 
-/// <summary>What of all that can go wrong with a backup is told in its status; anything else is an error of ours.</summary>
+/// <summary>Selects the exceptions that are reported in a backup's status. Any other exception is a bug in cpctl.</summary>
 internal static class BackupFailure
 {
-    /// <returns>Null when it is none of those.</returns>
+    /// <returns>The status message, or null for an unexpected exception.</returns>
     public static string? Why(Exception exception) =>
         exception switch
         {

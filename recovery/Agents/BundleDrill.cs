@@ -6,10 +6,10 @@ using Microsoft.Extensions.Logging;
 
 namespace Cpctl.Recovery.Agents;
 
-/// <summary>Restores a bundle that this node has just made, for a trial.</summary>
+/// <summary>Test-restores a bundle that this node has just created.</summary>
 internal sealed partial class BundleDrill(Drill drill, ReportDrill reportAsync, ILogger logger)
 {
-    /// <summary>The bundle as it is at its destination, by the key it was made with: neither is left of what made it.</summary>
+    /// <summary>Fetches the bundle from its destination and opens it with the remembered file key; no local copy is used.</summary>
     public async Task RunAsync(string backup, BundleStore store, MadeBundle made, CancellationToken cancellationToken)
     {
         LogBegun(logger, backup);
@@ -26,7 +26,7 @@ internal sealed partial class BundleDrill(Drill drill, ReportDrill reportAsync, 
         }
     }
 
-    /// <summary>What one left that was stopped in the middle.</summary>
+    /// <summary>Removes the leftovers of an interrupted drill.</summary>
     public async Task ClearAsync(CancellationToken cancellationToken)
     {
         try

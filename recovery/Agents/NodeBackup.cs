@@ -10,14 +10,14 @@ using Cpctl.Recovery.Destinations;
 namespace Cpctl.Recovery.Agents;
 
 /// <summary>
-/// Makes one backup on this node: here first, where it is read back and verified, then at the destination, where it is read back again.
+/// Creates one backup on this node: writes and verifies the bundle locally, then copies it to the destination and verifies it there.
 /// </summary>
 internal sealed class NodeBackup(NodePaths paths, NodeIdentity node, EtcdMemberPool pool, TimeProvider time, string cpctlVersion)
 {
     private string Outgoing => Path.Combine(paths.BackupDirectory, "outgoing");
 
-    /// <returns>None for backups that are not encrypted.</returns>
-    /// <exception cref="InvalidDataException">One is invalid, or there are none and plaintext is not set.</exception>
+    /// <returns>Empty for plaintext backups.</returns>
+    /// <exception cref="InvalidDataException">A recipient is invalid, or there are none and plaintext is not set.</exception>
     public static IReadOnlyList<AgeRecipient> RecipientsOf(BackupSpec spec)
     {
         if (spec.Recipients.Count == 0 && !spec.Plaintext)
@@ -30,14 +30,12 @@ internal sealed class NodeBackup(NodePaths paths, NodeIdentity node, EtcdMemberP
         ];
     }
 
-    /// <param name="store">Where it goes.</param>
-    /// <param name="recipients">Whose keys open it.</param>
-    /// <param name="endpoints">Where members may answer.</param>
-    /// <param name="began">When it was given to this node, by the operator's clock: what is made bears this time.</param>
-    /// <param name="cancellationToken">Ends it; nothing of it is left here, and no record there.</param>
-    /// <exception cref="Api.Contract.CpctlException">It can't be made now, or is not good.</exception>
-    /// <exception cref="EtcdException">No member sent its data.</exception>
-    /// <exception cref="IOException">It can't be written here or there.</exception>
+    /// <param name="endpoints">Client URLs of etcd members to try.</param>
+    /// <param name="began">When the operator assigned the backup, by its own clock. This becomes the bundle's timestamp.</param>
+    /// <param name="cancellationToken">Cancellation leaves no local files and no record at the destination.</param>
+    /// <exception cref="Api.Contract.CpctlException">The backup was refused, or failed verification.</exception>
+    /// <exception cref="EtcdException">The snapshot could not be fetched.</exception>
+    /// <exception cref="IOException">The bundle can't be written locally or at the destination.</exception>
     public async Task<MadeBundle> MakeAsync(
         BundleStore store,
         IReadOnlyList<AgeRecipient> recipients,
@@ -77,12 +75,12 @@ internal sealed class NodeBackup(NodePaths paths, NodeIdentity node, EtcdMemberP
     }
 
     /// <summary>
-    /// Removes this cluster's bundles that the rules no longer ask for: those of its etcd. A cluster that was restored from one of its
-    /// bundles has the same id and another etcd, and may share the place.
+    /// Applies retention to the bundles of this etcd cluster only. A cluster restored from one of them has the same cluster id but another
+    /// etcd cluster id, and may share the destination.
     /// </summary>
-    /// <param name="made">The record of the one that was just made.</param>
-    /// <param name="signers">This node's: what their authority did not sign takes no signed one's place.</param>
-    /// <returns>Their names, by what became of them.</returns>
+    /// <param name="made">The record of the bundle that was just created.</param>
+    /// <param name="signers">This node's signers. A bundle that their CA did not sign never displaces a signed one.</param>
+    /// <returns>The names of the expired bundles, grouped by the outcome of their deletion.</returns>
     /// <exception cref="IOException">The destination can't be read or written.</exception>
     public static async Task<ILookup<Deletion, string>> PruneAsync(
         BundleStore store,
@@ -100,8 +98,7 @@ internal sealed class NodeBackup(NodePaths paths, NodeIdentity node, EtcdMemberP
     }
 
     /// <summary>
-    /// Never that of a bundle that is there: a node of another cluster may have the same name, and one's own attempt that was interrupted
-    /// the same time.
+    /// Picks an unused name. A node of another cluster may have the same name, and an interrupted attempt has the same timestamp.
     /// </summary>
     private async Task<string> FreeNameAsync(BundleStore store, DateTimeOffset began, bool isEncrypted, CancellationToken cancellationToken)
     {
@@ -119,6 +116,6 @@ internal sealed class NodeBackup(NodePaths paths, NodeIdentity node, EtcdMemberP
 }
 
 /// <summary>A bundle that this process has just made.</summary>
-/// <param name="Record">What lies beside it at its destination.</param>
-/// <param name="FileKey">Its own key, known only here and to its recipients: what a drill opens it with.</param>
+/// <param name="Record">The record stored beside the bundle at its destination.</param>
+/// <param name="FileKey">The age file key, known only to this process and the recipients. A drill opens the bundle with it.</param>
 internal sealed record MadeBundle(BundleRecord Record, byte[] FileKey);

@@ -7,20 +7,21 @@ using ZstdSharp;
 
 namespace Cpctl.Recovery.Bundles;
 
-/// <summary>Makes of a pipe, or of a compressed file, a file that can be read at any place. What else is no backup is named.</summary>
-/// <param name="access">How the command reaches backups.</param>
-/// <param name="directory">Takes the copies; for root's eyes only, for a snapshot holds every Secret.</param>
+/// <summary>Turns a pipe or a compressed file into a seekable file, and rejects known formats that are not backups.</summary>
+/// <param name="directory">Receives the copies. It must be private, because a snapshot contains every Secret.</param>
 internal sealed class BackupCopies(BackupAccess access, DirectoryInfo directory)
 {
     private const int Chunk = 1 << 20;
 
-    /// <summary>Room that a copy leaves on its file system: etcd stops when it has none.</summary>
+    /// <summary>Space that a copy must leave free: etcd stops when its disk is full.</summary>
     private const long Reserve = 1L << 30;
 
-    /// <returns>The path itself when it can be read as it is; errors of reading it are left to who reads it.</returns>
+    /// <returns>
+    /// The path of the copy, or the original path if no copy is needed. Errors in opening the original are left to the caller.
+    /// </returns>
     /// <exception cref="CpctlException">
-    /// Bad input (2): it is of a format that is no backup, or there is nothing to read; failed (1): its compressed data is damaged, or
-    /// there is no room.
+    /// Bad input (2): the format is not a backup, or there is nothing to read. Failed (1): the compressed data is damaged, or the disk is
+    /// too full.
     /// </exception>
     public async Task<string> SeekableAsync(string path, CancellationToken cancellationToken)
     {

@@ -5,7 +5,7 @@ using Cpctl.Recovery.Destinations.S3;
 
 namespace Cpctl.Recovery.Bundles;
 
-/// <summary>What can go wrong with a backup file, for a person.</summary>
+/// <summary>Translates failures with a backup file into errors for the user.</summary>
 public static class BackupErrors
 {
     public static async Task<T> ExplainAsync<T>(string path, Func<Task<T>> work)

@@ -3,7 +3,7 @@ using Cpctl.Recovery.Age;
 
 namespace Cpctl.Recovery.Bundles;
 
-/// <summary>A file somebody holds for a backup: which kind it is, and what is in it.</summary>
+/// <summary>Detects the kind of a backup file and reads it.</summary>
 internal static class BackupFile
 {
     private const int TarMagicAt = 257;
@@ -21,8 +21,8 @@ internal static class BackupFile
             : BackupKind.Snapshot;
     }
 
-    /// <param name="identities">For an encrypted bundle: any key that may open it.</param>
-    /// <exception cref="BundleException">It is no bundle, or one of a newer format.</exception>
+    /// <param name="identities">The keys to try on an encrypted bundle.</param>
+    /// <exception cref="BundleException">The file is not a bundle, or has a newer format.</exception>
     /// <exception cref="AgeException">It can't be decrypted.</exception>
     /// <exception cref="IOException">It can't be read.</exception>
     public static Task<BundleReport> ReadBundleAsync(
@@ -37,7 +37,7 @@ internal static class BackupFile
         );
 }
 
-/// <summary>What a file says it is, by its first bytes.</summary>
+/// <summary>The kind of a backup file, detected from its first bytes.</summary>
 internal enum BackupKind
 {
     /// <summary>Anything else: a snapshot of etcd, if it is a backup at all.</summary>
@@ -46,7 +46,7 @@ internal enum BackupKind
     /// <summary>A bundle in age's format.</summary>
     EncryptedBundle,
 
-    /// <summary>A bundle in the clear.</summary>
+    /// <summary>An unencrypted bundle.</summary>
     PlaintextBundle,
 
     /// <summary>age's text form, which cpctl does not write.</summary>

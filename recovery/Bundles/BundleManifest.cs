@@ -2,18 +2,18 @@ using System.Security.Cryptography;
 
 namespace Cpctl.Recovery.Bundles;
 
-/// <summary>manifest.json, a bundle's first file: what the rest is.</summary>
+/// <summary>manifest.json, the first file of a bundle, which describes the other files.</summary>
 public sealed record BundleManifest
 {
-    /// <summary>Of this format; a newer one is refused.</summary>
+    /// <summary>The format version that this release writes; newer versions are refused.</summary>
     public const int CurrentFormat = 1;
 
-    /// <summary>What begins the content that its signatures are of.</summary>
+    /// <summary>The prefix of the signed content, which ties a signature to this document type.</summary>
     internal const string SignedAs = "cpctl.dev/bundle/v1";
 
     public required int FormatVersion { get; init; }
 
-    /// <summary>When the snapshot was asked for.</summary>
+    /// <summary>When the snapshot was requested.</summary>
     public required DateTimeOffset CreatedAt { get; init; }
 
     public required string CpctlVersion { get; init; }
@@ -22,27 +22,27 @@ public sealed record BundleManifest
 
     public required BundleSnapshot Snapshot { get; init; }
 
-    /// <summary>Every other file of the bundle, in its order.</summary>
+    /// <summary>All other files of the bundle, in archive order.</summary>
     public required IReadOnlyList<BundleFile> Files { get; init; }
 }
 
-/// <summary>Whose backup it is.</summary>
+/// <summary>The cluster that a backup belongs to.</summary>
 /// <param name="Id">The cluster's GUID, as in its signers.</param>
 /// <param name="Endpoint">Its control-plane endpoint, host:port.</param>
 /// <param name="EtcdClusterId">Hexadecimal; changes with every restore.</param>
 /// <param name="Node">The node that made the bundle.</param>
 /// <param name="Revision">The revision that node ran; null when it ran none yet.</param>
-/// <param name="Epoch">Counts bootstraps, restores and recoveries of the cluster; null in bundles of cpctl 0.1 that do not tell it.</param>
+/// <param name="Epoch">Counts bootstraps, restores and recoveries of the cluster; null in cpctl 0.1 bundles that lack it.</param>
 public sealed record BundleCluster(Guid Id, string Endpoint, string EtcdClusterId, string Node, long? Revision, long? Epoch = null);
 
 /// <summary>One file of a bundle.</summary>
-/// <param name="Path">In the archive, with forward slashes.</param>
+/// <param name="Path">The path in the archive, with forward slashes.</param>
 /// <param name="Sha256">Hexadecimal, lower case.</param>
 public sealed record BundleFile(string Path, long SizeBytes, string Sha256);
 
 /// <summary>A file that goes into a bundle, from disk.</summary>
-/// <param name="Path">In the archive.</param>
-/// <param name="Source">Where it is now.</param>
+/// <param name="Path">The path in the archive.</param>
+/// <param name="Source">The path on disk.</param>
 internal sealed record BundlePart(string Path, string Source)
 {
     /// <exception cref="IOException">It can't be read.</exception>
@@ -56,8 +56,8 @@ internal sealed record BundlePart(string Path, string Source)
 
 /// <summary>What the snapshot held when it was taken.</summary>
 /// <param name="Member">The member that sent it.</param>
-/// <param name="EtcdVersion">Its release.</param>
-/// <param name="Revision">Of the last write in it.</param>
+/// <param name="EtcdVersion">That member's etcd version.</param>
+/// <param name="Revision">The revision of the last write in the snapshot.</param>
 /// <param name="Hash">As `etcdutl snapshot status` prints it.</param>
 /// <param name="TotalKeys">As `etcdutl snapshot status` prints it.</param>
 /// <param name="Members">Names of etcd's members.</param>
@@ -70,7 +70,7 @@ public sealed record BundleSnapshot(
     IReadOnlyList<string> Members
 );
 
-/// <summary>Where things are in a bundle.</summary>
+/// <summary>The paths inside a bundle.</summary>
 internal static class BundleLayout
 {
     public const string Manifest = "manifest.json";
@@ -79,12 +79,12 @@ internal static class BundleLayout
     /// <summary>Authorities, service-account keys and encryption keys.</summary>
     public const string Signers = "signers.json";
 
-    /// <summary>The same encryption keys as an API server reads them.</summary>
+    /// <summary>The same encryption keys, in the API server's configuration format.</summary>
     public const string EncryptionConfig = "encryption/config.yaml";
 
     public const string NodeIdentity = "node.json";
 
-    /// <summary>Files of the node's revision, with their paths on the node behind it.</summary>
+    /// <summary>Prefix of the files of the node's revision, followed by their paths in the revision directory.</summary>
     public const string Revision = "revision/";
 
     /// <summary>The same revision as it was published.</summary>

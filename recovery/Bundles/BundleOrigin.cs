@@ -5,8 +5,8 @@ using Cpctl.Pki.Signers;
 namespace Cpctl.Recovery.Bundles;
 
 /// <summary>
-/// Who made a bundle. Its manifest is signed by the cluster's authority, and names every other file by its SHA-256. Bundles of earlier
-/// releases are not signed; anybody can make one.
+/// Identifies who created a bundle. The cluster CA signs the manifest, which lists the SHA-256 of every other file. Bundles of earlier
+/// releases are unsigned, and anyone can create an unsigned bundle.
 /// </summary>
 public sealed class BundleOrigin
 {
@@ -19,18 +19,18 @@ public sealed class BundleOrigin
 
     public bool IsSigned => _signed is not null;
 
-    /// <summary>Of the authority that signs in the cluster that comes out of it.</summary>
+    /// <summary>The pin of the CA that is active in a cluster restored from this bundle.</summary>
     public AuthorityPin Pin => _held.Active.Pin;
 
-    /// <summary>Signed by an authority whose key is in it.</summary>
+    /// <summary>Whether the bundle is signed by a CA whose key it contains.</summary>
     internal bool IsSignedByItsOwn => IsSignedBy(_held);
 
-    /// <summary>Signed by one that is trusted there.</summary>
+    /// <summary>Whether the bundle is signed by a CA that the key ring trusts.</summary>
     public bool IsSignedBy(AuthorityKeyRing authorities) => IsSignedBy(authorities.Trusted.Select(authority => authority.Certificate));
 
     /// <summary>
-    /// Whether it is of the authority that somebody names: its key is in it, and when it is signed, by that key. Who makes an unsigned one
-    /// with the key in it held the key, too.
+    /// Whether the bundle contains the key of the pinned CA and, if it is signed, is signed by that key. An unsigned bundle is accepted
+    /// because its creator must have held the key too.
     /// </summary>
     public bool IsOf(AuthorityPin pin) =>
         _held.Trusted.Any(authority => authority.Pin == pin && (!IsSigned || IsSignedBy([authority.Certificate])));

@@ -9,21 +9,21 @@ using Cpctl.Recovery.Age;
 
 namespace Cpctl.Recovery.Bundles;
 
-/// <summary>Reads all of a bundle and compares it with its manifest; nothing of it is written anywhere.</summary>
+/// <summary>Reads a whole bundle and verifies it against its manifest, without writing anything to disk.</summary>
 /// <param name="bundle">Read by one thread.</param>
 /// <param name="beside">
-/// The same bytes for another thread, which inspects the snapshot while it is hashed; null to do one after the other.
+/// The same bytes for a second thread, which inspects the snapshot while it is hashed; null to do both in sequence.
 /// </param>
 /// <param name="inspected">
-/// What was found in the very snapshot that was put into the bundle. When the SHA-256 in the manifest is the one of that snapshot, the one
-/// in the bundle is the same, and need not be inspected again.
+/// The inspection result of the snapshot that was put into the bundle. If the manifest has that snapshot's SHA-256, the bundled snapshot is
+/// identical and need not be inspected again.
 /// </param>
 internal sealed class BundleReader(IByteSource bundle, IByteSource? beside = null, DatabaseReport? inspected = null)
 {
     private const int LargestManifest = 1 << 20;
     private const int LargestSigners = 1 << 22;
 
-    /// <summary>It fits into a Secret.</summary>
+    /// <summary>A revision is published in a Secret, which bounds its size.</summary>
     private const int LargestRevision = 1 << 22;
     private readonly List<string> _problems = [];
     private readonly Dictionary<string, BundleFile> _found = new(StringComparer.Ordinal);
@@ -31,18 +31,18 @@ internal sealed class BundleReader(IByteSource bundle, IByteSource? beside = nul
     private SignedJson? _signed;
     private bool? _trailerMatches;
 
-    /// <summary>Known once it has been read; null when there is none in it.</summary>
+    /// <summary>The snapshot, set by reading the bundle; null if the bundle has none.</summary>
     public IByteSource? SnapshotSource { get; private set; }
 
-    /// <summary>Known once it has been read; null when there are none in it that can be read.</summary>
+    /// <summary>The signers, set by reading the bundle; null if they are missing or unreadable.</summary>
     public SignerSet? Signers { get; private set; }
 
-    /// <summary>The revision of the node that made it, as bytes; known once it has been read, null when there is none in it.</summary>
+    /// <summary>The revision of the node that created the bundle, set by reading it; null if the bundle has none.</summary>
     public byte[]? Revision { get; private set; }
 
     /// <summary>Reads the bundle in a file; fails as <see cref="ReadAsync"/> does.</summary>
-    /// <param name="unwrap">Gives the file key; null for a bundle in the clear.</param>
-    /// <param name="inspected">What was found in the very snapshot that was put into it; null when it is to be inspected.</param>
+    /// <param name="unwrap">Returns the file key; null for an unencrypted bundle.</param>
+    /// <param name="inspected">The inspection result of the snapshot that was put into the bundle; null to inspect it now.</param>
     public static async Task<BundleReport> ReadFileAsync(
         string path,
         Func<IReadOnlyList<AgeStanza>, byte[]?>? unwrap,
@@ -59,8 +59,8 @@ internal sealed class BundleReader(IByteSource bundle, IByteSource? beside = nul
         return await new BundleReader(payload, beside, inspected).ReadAsync(cancellationToken);
     }
 
-    /// <exception cref="BundleException">It is no bundle, or one of a newer format.</exception>
-    /// <exception cref="AgeException">It is damaged below the archive.</exception>
+    /// <exception cref="BundleException">The file is not a bundle, or has a newer format.</exception>
+    /// <exception cref="AgeException">The encryption layer is damaged.</exception>
     /// <exception cref="IOException">It can't be read.</exception>
     public async Task<BundleReport> ReadAsync(CancellationToken cancellationToken)
     {
@@ -87,7 +87,7 @@ internal sealed class BundleReader(IByteSource bundle, IByteSource? beside = nul
         }
         finally
         {
-            // It reads what the caller is about to close.
+            // Wait for the inspection: it reads the file that the caller is about to close.
             if (_inspection is not null)
             {
                 await _inspection.ContinueWith(
@@ -120,7 +120,7 @@ internal sealed class BundleReader(IByteSource bundle, IByteSource? beside = nul
             _signed = SignedJson.Of(document.RootElement, BundleManifest.SignedAs);
             var manifest = document.Deserialize(BundleJson.Default.BundleManifest) ?? throw new BundleException("its manifest is empty");
 
-            // The serializer holds fields to what their types say, and not what is in lists.
+            // The serializer enforces nullability for properties, but not for list elements.
             return manifest.Files.All(file => file is not null) && manifest.Snapshot.Members.All(member => member is not null)
                 ? manifest
                 : throw new BundleException("its manifest can't be read: a list in it holds null");
@@ -216,7 +216,9 @@ internal sealed class BundleReader(IByteSource bundle, IByteSource? beside = nul
         _problems.AddRange(_found.Keys.Select(path => $"{path} is not in the manifest"));
     }
 
-    /// <summary>Whose it is says whoever knows the cluster's authority; that it is its own is a matter of being whole.</summary>
+    /// <summary>
+    /// Checks only that the bundle is signed by a CA that it contains. Whether to trust that CA is the caller's decision.
+    /// </summary>
     private BundleOrigin? Origin()
     {
         if (Signers is null)
@@ -260,8 +262,8 @@ internal sealed class BundleReader(IByteSource bundle, IByteSource? beside = nul
 }
 
 /// <summary>What reading a whole bundle found.</summary>
-/// <param name="Problems">What is not as the manifest says; empty for a good bundle.</param>
-/// <param name="Snapshot">Null when there is none that could be read.</param>
+/// <param name="Problems">Differences from the manifest; empty for a good bundle.</param>
+/// <param name="Snapshot">Null if the snapshot is missing or unreadable.</param>
 public sealed record BundleReport(BundleManifest Manifest, IReadOnlyList<string> Problems, SnapshotReport? Snapshot)
 {
     /// <summary>Null when its signers can't be read.</summary>

@@ -12,7 +12,7 @@ internal static class BundleWriter
     private const UnixFileMode Mode = UnixFileMode.UserRead | UnixFileMode.UserWrite;
 
     /// <param name="parts">In the order of the manifest's files.</param>
-    /// <param name="signers">Sign the manifest, and by its hashes all the rest; null leaves it unsigned, as earlier releases did.</param>
+    /// <param name="signers">Sign the manifest, whose hashes cover all other files; null leaves the bundle unsigned.</param>
     /// <exception cref="IOException">A file can't be read, or the output not be written.</exception>
     public static async Task WriteAsync(
         Stream output,

@@ -2,12 +2,12 @@ using System.Text;
 
 namespace Cpctl.Recovery.Bundles;
 
-/// <summary>What a file is that somebody takes for a backup, by its first bytes.</summary>
-/// <param name="Name">In words, for a message.</param>
-/// <param name="Remedy">What makes a backup of it; null when cpctl does that itself.</param>
+/// <summary>A file format that users may pass as a backup, detected from the first bytes.</summary>
+/// <param name="Name">The name used in messages.</param>
+/// <param name="Remedy">How to get a backup out of such a file; null if cpctl does that itself.</param>
 internal sealed record FileFormat(string Name, string? Remedy)
 {
-    /// <summary>So many bytes tell.</summary>
+    /// <summary>The number of bytes needed to detect a format.</summary>
     public const int HeadBytes = 64;
 
     public static FileFormat Gzip { get; } = new("gzip", null);
@@ -28,7 +28,7 @@ internal sealed record FileFormat(string Name, string? Remedy)
         ([.. "7z"u8, 0xBC, 0xAF, 0x27, 0x1C], new FileFormat("a 7z archive", Unpack)),
     ];
 
-    /// <returns>Null for what may be a backup as it is.</returns>
+    /// <returns>Null if no known format matches, so the file may be a backup.</returns>
     public static FileFormat? Of(ReadOnlySpan<byte> head)
     {
         foreach (var (magic, format) in Known)

@@ -3,13 +3,13 @@ using Cpctl.Recovery.Age;
 
 namespace Cpctl.Recovery.Bundles;
 
-/// <summary>Recovery keys, from the files people name.</summary>
+/// <summary>Reads the key files and recipients that a user names.</summary>
 internal static class IdentityFiles
 {
-    /// <exception cref="CpctlException">Bad input (2): a file is missing or holds none.</exception>
+    /// <exception cref="CpctlException">Bad input (2): a file is missing or contains no identity.</exception>
     public static IReadOnlyList<AgeIdentity> Read(IEnumerable<string> files) => [.. files.SelectMany(Read)];
 
-    /// <exception cref="CpctlException">Bad input (2): one is no recipient.</exception>
+    /// <exception cref="CpctlException">Bad input (2): a recipient is invalid.</exception>
     public static IReadOnlyList<AgeRecipient> Recipients(IEnumerable<string> texts) =>
         [
             .. texts.Select(text =>

@@ -4,8 +4,8 @@ using Cpctl.Recovery.Destinations;
 namespace Cpctl.Recovery.Bundles;
 
 /// <summary>
-/// A backup as a file of this machine that can be read at any place: itself, or a copy that is removed again, of what was fetched from a
-/// bucket, came through a pipe or is compressed.
+/// A backup as a seekable local file. A backup from a bucket or a pipe, or a compressed one, is copied to a temporary file that is deleted
+/// on disposal.
 /// </summary>
 internal sealed class LocalBundle : IDisposable
 {
@@ -15,11 +15,9 @@ internal sealed class LocalBundle : IDisposable
 
     public string Path { get; }
 
-    /// <param name="access">How the command reaches backups.</param>
     /// <param name="bundle">A path, "-" (standard input), or s3://BUCKET/NAME.</param>
-    /// <param name="cancellationToken">Ends it.</param>
     /// <exception cref="CpctlException">
-    /// It can't be fetched or decompressed, is not what its record says, or is of a format that is no backup.
+    /// The backup can't be fetched or decompressed, does not match its record, or has a format that is not a backup.
     /// </exception>
     public static async Task<LocalBundle> OpenAsync(BackupAccess access, string bundle, CancellationToken cancellationToken)
     {

@@ -5,7 +5,7 @@ using Cpctl.StaticPods.Revisions;
 
 namespace Cpctl.Recovery.Bundles;
 
-/// <summary>A bundle that was read and found good, held open: its snapshot is decrypted where it is read and never on disk.</summary>
+/// <summary>An open, verified bundle. Its snapshot is decrypted on demand and never written to disk.</summary>
 internal sealed class OpenedBundle : IDisposable
 {
     private readonly IReadOnlyList<IDisposable> _held;
@@ -23,17 +23,17 @@ internal sealed class OpenedBundle : IDisposable
 
     public SignerSet Signers { get; }
 
-    /// <summary>What the node that made it ran, as <see cref="RevisionJson"/> reads it; null when that is not in it.</summary>
+    /// <summary>The revision of the node that created the bundle, as <see cref="RevisionJson"/> reads it; null if it is absent.</summary>
     public byte[]? Revision { get; }
 
-    /// <summary>Who made it. That it is good says nothing of that.</summary>
+    /// <summary>Who created the bundle. An intact bundle is not necessarily a trusted one.</summary>
     public BundleOrigin Origin => Report.Origin!;
 
-    /// <summary>For one thread.</summary>
+    /// <summary>Not thread-safe.</summary>
     public IByteSource Snapshot { get; }
 
-    /// <param name="identities">For an encrypted bundle: any key that may open it.</param>
-    /// <exception cref="BundleException">It is no bundle, one of a newer format, or not good.</exception>
+    /// <param name="identities">The keys to try on an encrypted bundle.</param>
+    /// <exception cref="BundleException">The file is not a bundle, has a newer format, or fails verification.</exception>
     /// <exception cref="AgeException">It can't be decrypted.</exception>
     /// <exception cref="IOException">It can't be read.</exception>
     public static Task<OpenedBundle> OpenAsync(
@@ -42,7 +42,7 @@ internal sealed class OpenedBundle : IDisposable
         CancellationToken cancellationToken
     ) => OpenAsync(path, stanzas => AgeHeader.Unwrap(stanzas, identities), cancellationToken);
 
-    /// <param name="unwrap">For an encrypted bundle: gives the file's own key.</param>
+    /// <param name="unwrap">Returns the file key of an encrypted bundle.</param>
     internal static async Task<OpenedBundle> OpenAsync(
         string path,
         Func<IReadOnlyList<AgeStanza>, byte[]?> unwrap,

@@ -1,6 +1,6 @@
 namespace Cpctl.Recovery.Bundles;
 
-/// <summary>Who made a bundle, for a person: the pin is what he compares with the one that he noted.</summary>
+/// <summary>Describes who created a bundle, so that users can compare its pin with the one they noted.</summary>
 public static class OriginText
 {
     public static string Of(BundleOrigin origin) =>

@@ -2,10 +2,10 @@ using Cpctl.Api.Contract;
 
 namespace Cpctl.Recovery.Bundles;
 
-/// <summary>Tells a bundle from a bare snapshot, and says what is missing to read either.</summary>
+/// <summary>Distinguishes a bundle from a bare snapshot, and reports what is missing to read the file.</summary>
 internal static class ReadableBackup
 {
-    /// <exception cref="CpctlException">Bad input (2): it can't be read as it is, or not without a key.</exception>
+    /// <exception cref="CpctlException">Bad input (2): the file is unreadable or armored, or it needs a key.</exception>
     public static Task<bool> IsBundleAsync(string path, IReadOnlyList<string> identities) =>
         BackupErrors.ExplainAsync(path, () => Task.FromResult(
                 BackupFile.KindOf(path) switch

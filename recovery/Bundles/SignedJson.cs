@@ -7,9 +7,8 @@ using Cpctl.Pki.Signers;
 namespace Cpctl.Recovery.Bundles;
 
 /// <summary>
-/// A JSON object whose property "signatures" holds those of a cluster's authority over all the rest of it, also over what this release does
-/// not know. Signed is what the JSON says, and not how it is written: lengths and values in the order they stand in, without white space
-/// and escapes.
+/// A JSON object whose "signatures" property holds the cluster CA's signatures over all other properties, including unknown ones. The
+/// signatures cover a canonical form: lengths and values in document order, without white space and escapes.
 /// </summary>
 internal sealed class SignedJson
 {
@@ -20,7 +19,7 @@ internal sealed class SignedJson
     private SignedJson(byte[] content, IReadOnlyDictionary<string, byte[]> signatures) => (_content, _signatures) = (content, signatures);
 
     /// <param name="json">An object without signatures.</param>
-    /// <param name="purpose">Begins what is signed.</param>
+    /// <param name="purpose">The prefix of the signed content.</param>
     /// <param name="signers">Their cluster authority signs.</param>
     public static byte[] Sign(byte[] json, string purpose, SignerSet signers)
     {
@@ -41,7 +40,7 @@ internal sealed class SignedJson
         return signed.ToArray();
     }
 
-    /// <returns>Null when it has no signatures. Those that can't be read are nobody's.</returns>
+    /// <returns>Null if the object has no signatures. Malformed signatures match no CA.</returns>
     public static SignedJson? Of(JsonElement root, string purpose)
     {
         if (root.ValueKind != JsonValueKind.Object || !root.TryGetProperty(Property, out var signatures))
@@ -114,7 +113,7 @@ internal sealed class SignedJson
         }
     }
 
-    // With its length, so that no value runs into the next.
+    // The length prefix keeps adjacent values unambiguous.
     private static void Append(StringBuilder text, string value) =>
         text.Append(CultureInfo.InvariantCulture, $"\"{value.Length}:").Append(value);
 }

@@ -2,7 +2,7 @@ using Cpctl.Etcd.Database;
 
 namespace Cpctl.Recovery.Bundles;
 
-/// <summary>A stretch of bytes inside others.</summary>
+/// <summary>A byte range of another source.</summary>
 internal sealed class SourcePart(IByteSource whole, long start, long length) : IByteSource
 {
     public long Length => length;

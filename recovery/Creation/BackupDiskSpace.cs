@@ -5,20 +5,19 @@ using Cpctl.Api.Node;
 namespace Cpctl.Recovery.Creation;
 
 /// <summary>
-/// Whether a backup has room. On the disk of etcd's data, or of cpctl's state, a reserve stays free: etcd stops when it finds the disk
-/// full.
+/// Checks free space for a backup. A reserve stays free on the disks of etcd's data and cpctl's state, because etcd stops on a full disk.
 /// </summary>
 internal static class BackupDiskSpace
 {
-    /// <summary>What a person can do without it.</summary>
+    /// <summary>The advice shown when space is short.</summary>
     public const string Remedy = "Free space (`cpctl archive prune`, `cpctl backup prune`), or create the backup on another node.";
 
     internal const int BytesBetweenChecks = 4 << 20;
 
-    /// <param name="demands">Which directory gets how many bytes.</param>
-    /// <param name="node">The directories that the node itself runs on.</param>
+    /// <param name="demands">The bytes to be written to each directory.</param>
+    /// <param name="node">The directories of etcd's data and cpctl's state, whose file systems keep the reserve.</param>
     /// <param name="spaceOf">The file system of a directory.</param>
-    /// <returns>What is missing, with the numbers; null when there is enough.</returns>
+    /// <returns>A description of the shortfall; null if there is enough space.</returns>
     public static string? Missing(
         IEnumerable<(string Directory, long Bytes)> demands,
         IEnumerable<string> node,
@@ -47,14 +46,11 @@ internal static class BackupDiskSpace
         return null;
     }
 
-    /// <summary>
-    /// Whether the reserve is still there while something is being written: etcd's database grows meanwhile, and others write as well.
-    /// </summary>
-    /// <param name="directory">What is written to.</param>
-    /// <param name="node">As above.</param>
-    /// <param name="spaceOf">As above.</param>
+    /// <summary>Checks the reserve during a write, since etcd's database and other writers use up space meanwhile.</summary>
+    /// <param name="directory">The directory being written to.</param>
+    /// <param name="node">The directories of etcd's data and cpctl's state.</param>
     /// <returns>
-    /// What is missing, with the numbers; null when there is enough, or the directory is on a disk that the node does not run on.
+    /// A description of the shortfall; null if there is enough space, or the directory is on a disk that needs no reserve.
     /// </returns>
     public static string? Short(string directory, IEnumerable<string> node, Func<string, FileSystemSpace> spaceOf)
     {

@@ -13,9 +13,9 @@ using Cpctl.StaticPods.Agent.State;
 namespace Cpctl.Recovery.Creation;
 
 /// <summary>
-/// Makes a bundle on a control-plane node: snapshot, checked; beside it what is on the node; encrypted; read back and checked again; and
-/// only then given its name. Killed at any point it leaves nothing of that name: the next one clears the snapshot, and an unfinished bundle
-/// beside it (.NAME.*.tmp) ends without its last chunk, so that nothing opens it.
+/// Creates a bundle on a control-plane node: fetches and checks a snapshot, adds the node's files, encrypts, reads the result back, and
+/// only then renames it into place. A killed run leaves no file under the final name. The next run deletes its snapshot, and its unfinished
+/// bundle (.NAME.*.tmp) can't be opened because the last chunk is missing.
 /// </summary>
 internal sealed class BackupMaker(NodePaths paths, TimeProvider time, string cpctlVersion)
 {
@@ -25,9 +25,9 @@ internal sealed class BackupMaker(NodePaths paths, TimeProvider time, string cpc
     internal Func<string, FileSystemSpace> SpaceOf { get; init; } = FileSystemSpace.Of;
 
     /// <exception cref="CpctlException">
-    /// Refused (3) while another backup is made here, and without room; failed (1) when what was made is not good.
+    /// Refused (3): another backup is running here, or space is short. Failed (1): the snapshot or the bundle fails verification.
     /// </exception>
-    /// <exception cref="Cpctl.Etcd.Client.EtcdException">The member did not send it.</exception>
+    /// <exception cref="Cpctl.Etcd.Client.EtcdException">The member did not send the snapshot.</exception>
     /// <exception cref="IOException">Something can't be read or written.</exception>
     public async Task<BundleReport> MakeAsync(BackupRequest request, CancellationToken cancellationToken)
     {
@@ -68,7 +68,8 @@ internal sealed class BackupMaker(NodePaths paths, TimeProvider time, string cpc
     }
 
     /// <summary>
-    /// Before the snapshot comes by what etcd says, and then by what came. A bundle is as large as its snapshot, and little more.
+    /// Checks free space. Called twice: with etcd's reported size, then with the downloaded size. A bundle is slightly larger than its
+    /// snapshot.
     /// </summary>
     private void CheckRoom(BackupRequest request, long size, bool snapshot)
     {
@@ -82,7 +83,7 @@ internal sealed class BackupMaker(NodePaths paths, TimeProvider time, string cpc
             throw new CpctlException(ExitCode.Refused, "there is not enough space for a backup", missing, BackupDiskSpace.Remedy);
     }
 
-    /// <summary>Hashed as it comes: whatever becomes of the file on this disk, the bundle has to hold what etcd sent.</summary>
+    /// <summary>Hashes the snapshot as it arrives, so that later corruption on this disk can't get into the bundle unnoticed.</summary>
     private async Task<SnapshotDigest> FetchAsync(BackupRequest request, string snapshot, CancellationToken cancellationToken)
     {
         var options = new FileStreamOptions
@@ -122,7 +123,7 @@ internal sealed class BackupMaker(NodePaths paths, TimeProvider time, string cpc
     }
 
     /// <summary>
-    /// What it takes to have the same cluster again. The snapshot last: whoever wants only the keys of a large bundle has them soon.
+    /// The files needed to restore the cluster. The snapshot is last, so the keys of a large bundle can be extracted quickly.
     /// </summary>
     private IReadOnlyList<BundlePart> Parts(long? revision, string snapshot) =>
         [
@@ -179,7 +180,7 @@ internal sealed class BackupMaker(NodePaths paths, TimeProvider time, string cpc
             },
             async temporary =>
             {
-                // Nobody here has a recipient's key; who has just made the file's own key can read it back with that.
+                // This node has no recipient's private key, so it reads the bundle back with the file key that it generated.
                 written = await BundleReader.ReadFileAsync(
                     temporary,
                     request.Recipients.Count == 0 ? null : _ => request.FileKey,
@@ -238,9 +239,9 @@ internal sealed class BackupMaker(NodePaths paths, TimeProvider time, string cpc
     private static CpctlException NotGood(string what, string why) => new(ExitCode.Failed, what, why, Again);
 }
 
-/// <summary>One backup that is asked for.</summary>
+/// <summary>The parameters of one backup.</summary>
 /// <param name="Output">Where the bundle goes.</param>
-/// <param name="Recipients">Whose keys open it; none for a bundle in the clear.</param>
+/// <param name="Recipients">The encryption recipients; empty for an unencrypted bundle.</param>
 /// <param name="View">The cluster as it is now.</param>
 /// <param name="Source">The member that sends the snapshot.</param>
 /// <param name="Fetch">Writes that member's snapshot to a stream.</param>
@@ -252,14 +253,12 @@ internal sealed record BackupRequest(
     Func<Stream, CancellationToken, Task> Fetch
 )
 {
-    /// <summary>Where a copy of it goes next, on this machine; null when nowhere, or away from it.</summary>
+    /// <summary>The local directory that the bundle is copied to next; null if there is no copy or it is remote.</summary>
     public string? CopiedTo { get; init; }
 
-    /// <summary>When it was begun, by whose clock backups are counted; null for this node's.</summary>
+    /// <summary>The start time by the clock that schedules backups; null to use this node's clock.</summary>
     public DateTimeOffset? Began { get; init; }
 
-    /// <summary>
-    /// The file's own key, which each recipient's opens. Who makes a bundle can read it back with that, as long as it is remembered.
-    /// </summary>
+    /// <summary>The age file key, which is wrapped for each recipient. It lets the bundle's creator read the bundle back.</summary>
     internal byte[] FileKey { get; } = RandomNumberGenerator.GetBytes(AgeHeader.FileKeySize);
 }

@@ -1,8 +1,8 @@
 namespace Cpctl.Recovery.Creation;
 
-/// <summary>Shows an observer all bytes that pass: before they are written, or after they were read.</summary>
-/// <param name="inner">Read from or written to; stays the caller's.</param>
-/// <param name="observe">What it throws ends the transfer.</param>
+/// <summary>Passes all bytes to an observer, before they are written or after they are read.</summary>
+/// <param name="inner">The underlying stream. The caller keeps ownership.</param>
+/// <param name="observe">An exception from the observer aborts the transfer.</param>
 internal sealed class ObservedStream(Stream inner, Action<ReadOnlySpan<byte>> observe) : Stream
 {
     /// <summary>How many bytes will pass; null if that is not known.</summary>

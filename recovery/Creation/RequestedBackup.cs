@@ -10,18 +10,17 @@ using Cpctl.Recovery.Bundles;
 
 namespace Cpctl.Recovery.Creation;
 
-/// <summary><c>cpctl backup create</c>: a backup that a person asks for on a control-plane node.</summary>
-/// <param name="services">The node.</param>
-/// <param name="news">Told which member's data goes where, and what came of it.</param>
+/// <summary><c>cpctl backup create</c>: an on-demand backup on a control-plane node.</summary>
+/// <param name="news">Receives progress: the source member, the target file and the result.</param>
 public sealed class RequestedBackup(NodeServices services, TextWriter news)
 {
-    /// <param name="output">Null for a name of its own in the current directory.</param>
-    /// <param name="recipients">Who can open it: recipients, or files with them.</param>
-    /// <param name="plaintext">Anybody can.</param>
+    /// <param name="output">Null for a generated name in the current directory.</param>
+    /// <param name="recipients">The age recipients to encrypt to.</param>
+    /// <param name="plaintext">Creates an unencrypted bundle.</param>
     /// <param name="dryRun">Only says what would be done.</param>
-    /// <param name="cancellationToken">Ends it; nothing is left behind.</param>
+    /// <param name="cancellationToken">Cancellation leaves no files behind.</param>
     /// <returns>The bundle's file.</returns>
-    /// <exception cref="CpctlException">Bad input (2), refused (3), no member answers (4), or it is not good (1).</exception>
+    /// <exception cref="CpctlException">Bad input (2), refused (3), no member answers (4), or verification failed (1).</exception>
     public async Task<string> RunAsync(
         string? output,
         IReadOnlyList<string> recipients,

@@ -2,15 +2,14 @@ using Cpctl.Etcd.Membership;
 
 namespace Cpctl.Recovery.Creation;
 
-/// <summary>Which member is asked for a snapshot.</summary>
+/// <summary>Chooses the etcd member to take a snapshot from.</summary>
 internal static class SnapshotSource
 {
     /// <summary>
-    /// A healthy follower with the newest data, so that the leader goes on leading; the leader when there is none. Without a quorum, any
-    /// voter that answers: what is left is worth a backup then more than ever.
+    /// Prefers a healthy follower with the newest data, to keep load off the leader, and falls back to the leader. Without quorum, any
+    /// reachable voter is used, because a backup matters most then.
     /// </summary>
-    /// <param name="view">The cluster.</param>
-    /// <param name="near">The member that is asked rather than another follower, because the way to it is shortest.</param>
+    /// <param name="near">The name of the nearest member, which is preferred over other followers.</param>
     /// <returns>Null when no voter answers.</returns>
     public static ObservedMember? Choose(ClusterView view, string? near = null) =>
         view

@@ -3,16 +3,15 @@ using Cpctl.Recovery.Bundles;
 
 namespace Cpctl.Recovery.Destinations;
 
-/// <summary><c>cpctl backup copy</c>: brings a bundle and its record to another place, and verifies them there.</summary>
+/// <summary><c>cpctl backup copy</c>: copies a bundle and its record to another destination, and verifies them there.</summary>
 public sealed class BundleCopy(BackupAccess access)
 {
     /// <param name="file">A bundle with its record beside it.</param>
     /// <param name="place">Where the copy goes.</param>
     /// <param name="dryRun">Copies nothing.</param>
-    /// <param name="cancellationToken">Ends it.</param>
     /// <returns>The bundle's name, and where the copy is.</returns>
     /// <exception cref="CpctlException">
-    /// Bad input (2): there is no such bundle. Refused (3): there is one of that name there. Unreachable (4).
+    /// Bad input (2): the bundle does not exist. Refused (3): the destination already has that name. Unreachable (4).
     /// </exception>
     public Task<(string Name, string Location)> RunAsync(string file, string place, bool dryRun, CancellationToken cancellationToken) =>
         BackupErrors.ExplainAsync(file, () => CopyAsync(file, place, dryRun, cancellationToken));

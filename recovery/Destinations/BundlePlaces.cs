@@ -5,14 +5,14 @@ using Cpctl.Recovery.Bundles;
 
 namespace Cpctl.Recovery.Destinations;
 
-/// <summary>Where bundles are, as a person names it: a directory, or s3://BUCKET[/PREFIX].</summary>
+/// <summary>Opens a bundle location as a user writes it: a directory, or s3://BUCKET[/PREFIX].</summary>
 public sealed class BundlePlaces(BackupAccess access)
 {
     private const string Scheme = "s3://";
 
     public static bool IsBucket(string place) => place.StartsWith(Scheme, StringComparison.Ordinal);
 
-    /// <summary>Of a bundle: its place, and its name there.</summary>
+    /// <summary>Splits a bundle's path or URL into its location and its file name.</summary>
     public static (string Place, string Name) Split(string bundle)
     {
         var path = IsBucket(bundle) ? bundle : Path.GetFullPath(bundle);
@@ -24,7 +24,7 @@ public sealed class BundlePlaces(BackupAccess access)
     /// The cluster's settings apply to the bucket that its spec names, unless AWS_ACCESS_KEY_ID is set. Any other bucket is reached as
     /// AWS' own tools reach it.
     /// </summary>
-    /// <exception cref="CpctlException">Bad input (2): nothing tells how the bucket is reached.</exception>
+    /// <exception cref="CpctlException">Bad input (2): there are no settings for the bucket.</exception>
     public async Task<BundleStore> OpenAsync(string place, CancellationToken cancellationToken)
     {
         if (!IsBucket(place))
@@ -47,7 +47,7 @@ public sealed class BundlePlaces(BackupAccess access)
             return await OpenAsync(destination with { S3 = destination.S3 with { Prefix = prefix } }, cancellationToken);
         var why = failure is null ? "spec.backup.destination names another place" : $"the cluster can't be asked: {failure.Why}";
 
-        // The cluster may mean a store of its own, and at Amazon a bucket of that name may be a stranger's.
+        // Do not default to AWS: the cluster may use a private store, and a stranger may own the AWS bucket of that name.
         if (failure is { Code: not ExitCode.BadInput } && !S3Environment.NamesStore)
         {
             throw new CpctlException(

@@ -5,20 +5,18 @@ using Cpctl.Recovery.Bundles;
 
 namespace Cpctl.Recovery.Destinations;
 
-/// <summary><c>cpctl backup prune</c>: removes what retention rules no longer keep.</summary>
-/// <param name="access">How the command reaches backups.</param>
-/// <param name="tell">The name of each bundle that no rule keeps, and what became of it.</param>
+/// <summary><c>cpctl backup prune</c>: removes the bundles that the retention rules no longer keep.</summary>
+/// <param name="tell">Receives the name of each expired bundle and the outcome of its deletion.</param>
 public sealed class BundlePruning(BackupAccess access, Func<string, Deletion, Task> tell)
 {
-    /// <summary>What a person does about <see cref="Deletion.Hidden"/>.</summary>
+    /// <summary>The advice shown for <see cref="Deletion.Hidden"/>.</summary>
     public const string HiddenRemedy =
         "Grant s3:ListBucketVersions and s3:DeleteObjectVersion, or let a lifecycle rule of the bucket expire noncurrent versions.";
 
-    /// <param name="place">Null for the one that spec.backup names; a directory of it is this node's.</param>
+    /// <param name="place">Null for the destination in spec.backup; a directory is taken to be on this node.</param>
     /// <param name="rules">Null for those of spec.backup.</param>
     /// <param name="dryRun">Removes nothing.</param>
-    /// <param name="cancellationToken">Ends it.</param>
-    /// <returns>How many went, of how many, and where.</returns>
+    /// <returns>The number of bundles removed, the number found, and the location.</returns>
     public async Task<(int Gone, int All, string Location)> RunAsync(
         string? place,
         BackupRetention? rules,
@@ -35,8 +33,8 @@ public sealed class BundlePruning(BackupAccess access, Func<string, Deletion, Ta
         var wanted = rules ?? spec?.Retention ?? throw Unconfigured("no retention rules");
         return await BackupErrors.ExplainAsync(store.Location, async () =>
         {
-            // Bundles of several clusters may lie in one place, also of a cluster and of one that was restored from it. Whoever names the
-            // place means all of them, and the newest of each stays; without a name it is the cluster's own ones.
+            // Several clusters may share a destination, including a cluster and one restored from it. With an explicit place, each
+            // cluster's bundles are pruned separately and its newest stays. Otherwise only this cluster's bundles are pruned.
             var all = await store.ListAsync(cancellationToken);
             var own = SignerSet.TryLoad(access.Services.Paths);
             var now = access.Services.Time.GetUtcNow();

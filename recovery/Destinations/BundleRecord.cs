@@ -6,15 +6,15 @@ using Cpctl.Recovery.Bundles;
 namespace Cpctl.Recovery.Destinations;
 
 /// <summary>
-/// NAME.json beside a bundle: what can be said of it without a key. Written after the bundle was read back, so a bundle with a record was
-/// good when it came there; the SHA-256 tells whether it still is.
+/// NAME.json beside a bundle: metadata that can be read without a key. It is written after the bundle was read back, so a bundle with a
+/// record was intact when stored; the SHA-256 shows whether it still is.
 /// </summary>
 public sealed record BundleRecord
 {
     /// <summary>Added to the bundle's name.</summary>
     public const string Suffix = ".json";
 
-    /// <summary>What begins the content that its signatures are of.</summary>
+    /// <summary>The prefix of the signed content, which ties a signature to this document type.</summary>
     internal const string SignedAs = "cpctl.dev/bundle-record/v1";
 
     private const string Prefix = "cpctl-";
@@ -24,10 +24,10 @@ public sealed record BundleRecord
 
     public required long SizeBytes { get; init; }
 
-    /// <summary>Of the whole file, lower-case hexadecimal.</summary>
+    /// <summary>The hash of the whole file, in lower-case hexadecimal.</summary>
     public required string Sha256 { get; init; }
 
-    /// <summary>When its snapshot was asked for.</summary>
+    /// <summary>When the snapshot was requested.</summary>
     public required DateTimeOffset CreatedAt { get; init; }
 
     /// <summary>When it was read back.</summary>
@@ -36,15 +36,15 @@ public sealed record BundleRecord
     /// <summary>The cluster's GUID.</summary>
     public required Guid Cluster { get; init; }
 
-    /// <summary>Of its etcd, hexadecimal: another one after every restore. Null in records of before it was told.</summary>
+    /// <summary>The etcd cluster id in hexadecimal, which changes with every restore. Null in older records.</summary>
     public string? EtcdClusterId { get; init; }
 
-    /// <summary>Counts bootstraps, restores and recoveries of the cluster. Null in records of before it was told.</summary>
+    /// <summary>Counts bootstraps, restores and recoveries of the cluster. Null in older records.</summary>
     public long? Epoch { get; init; }
 
     public required string Node { get; init; }
 
-    /// <summary>etcd's revision in it.</summary>
+    /// <summary>The etcd revision of the snapshot.</summary>
     public required long Revision { get; init; }
 
     /// <summary>As `etcdutl snapshot status` prints it.</summary>
@@ -53,25 +53,24 @@ public sealed record BundleRecord
     /// <summary>As `etcdutl snapshot status` prints it.</summary>
     public required long TotalKeys { get; init; }
 
-    /// <summary>False for a bundle in the clear.</summary>
     public required bool Encrypted { get; init; }
 
-    /// <summary>Whether both are of one cluster, and not one of them of another that was restored from it.</summary>
+    /// <summary>Whether both records come from the same etcd cluster. A restored cluster counts as a different one.</summary>
     internal bool IsOfTheSameEtcd(BundleRecord other) =>
         Cluster == other.Cluster && EtcdClusterId is { } id && id == other.EtcdClusterId && Epoch == other.Epoch;
 
-    /// <summary>Sorts by time, and tells where it comes from.</summary>
+    /// <summary>Builds a file name that sorts by time and includes the node.</summary>
     internal static string NameOf(DateTimeOffset moment, string node, bool encrypted) =>
         $"{Prefix}{CompactTime.Seconds(moment)}-{node}.tar{(encrypted ? ".age" : "")}";
 
-    /// <summary>Whether a file of this name may be a bundle that cpctl has put there by itself.</summary>
+    /// <summary>Whether the name has the form that cpctl generates for bundles.</summary>
     internal static bool IsBundleName(string name) =>
         name.StartsWith(Prefix, StringComparison.Ordinal)
         && (name.EndsWith(".tar.age", StringComparison.Ordinal) || name.EndsWith(".tar", StringComparison.Ordinal));
 
     internal byte[] ToJson() => JsonSerializer.SerializeToUtf8Bytes(this, BundleJson.Default.BundleRecord);
 
-    /// <returns>Null when it is none.</returns>
+    /// <returns>Null if the JSON is not a record.</returns>
     internal static BundleRecord? TryParse(ReadOnlySpan<byte> json)
     {
         try
@@ -86,20 +85,17 @@ public sealed record BundleRecord
 }
 
 /// <summary>A bundle at a destination.</summary>
-/// <param name="Name">Its file's name.</param>
-/// <param name="SizeBytes">As it is there.</param>
-/// <param name="Record">Null when nothing tells of it: it never was verified, or its record is lost.</param>
+/// <param name="SizeBytes">The actual size at the destination.</param>
+/// <param name="Record">Null if the bundle was never verified, or its record is lost.</param>
 public sealed record StoredBundle(string Name, long SizeBytes, BundleRecord? Record)
 {
-    /// <summary>It was read back when it came there, and is as long as it was then.</summary>
+    /// <summary>Whether the bundle was read back when stored and still has the recorded size.</summary>
     public bool IsVerified => Record is { } record && record.SizeBytes == SizeBytes;
 
-    /// <summary>The record as it lies there, with its signatures.</summary>
+    /// <summary>The record as stored, with its signatures.</summary>
     internal byte[]? RecordJson { get; init; }
 
-    /// <summary>
-    /// Whether somebody who held one of these authorities' keys wrote the record. One of an earlier release is signed by nobody.
-    /// </summary>
+    /// <summary>Whether one of the signers' cluster CAs signed the record. Records of earlier releases are unsigned.</summary>
     public bool IsSignedBy(SignerSet own) =>
         RecordJson is { } json
         && Record?.Cluster == own.ClusterId

@@ -5,14 +5,14 @@ using Cpctl.Recovery.Creation;
 
 namespace Cpctl.Recovery.Destinations;
 
-/// <summary>Bundles and their records at a destination, which is this one's.</summary>
+/// <summary>Bundles and their records at a destination. The store owns the destination and disposes of it.</summary>
 public sealed class BundleStore(IBackupDestination destination) : IDisposable
 {
     private const int LargestRecord = 1 << 16;
 
     public string Location => destination.Location;
 
-    /// <summary>Where its bundles lie on this machine; null when it is elsewhere.</summary>
+    /// <summary>The directory of the bundles on this machine; null for a remote destination.</summary>
     public string? LocalDirectory => destination.LocalDirectory;
 
     public void Dispose() => destination.Dispose();
@@ -20,7 +20,7 @@ public sealed class BundleStore(IBackupDestination destination) : IDisposable
     /// <exception cref="IOException">The destination can't be read.</exception>
     public Task<bool> HasAsync(string name, CancellationToken cancellationToken) => destination.HasAsync(name, cancellationToken);
 
-    /// <summary>Newest first; what has no record last, by name.</summary>
+    /// <summary>Lists bundles newest first. Bundles without a record come last, ordered by name.</summary>
     /// <exception cref="IOException">The destination can't be read.</exception>
     public async Task<IReadOnlyList<StoredBundle>> ListAsync(CancellationToken cancellationToken)
     {
@@ -44,18 +44,13 @@ public sealed class BundleStore(IBackupDestination destination) : IDisposable
         ];
     }
 
-    /// <summary>Puts a finished bundle there, reads it back, and only then its record.</summary>
-    /// <param name="file">The bundle here.</param>
-    /// <param name="name">Its name there.</param>
-    /// <param name="manifest">What is in it.</param>
-    /// <param name="encrypted">Whether it is.</param>
+    /// <summary>Stores a finished bundle, reads it back, and only then writes its record.</summary>
+    /// <param name="file">The local bundle file.</param>
+    /// <param name="name">The name at the destination.</param>
     /// <param name="signers">Sign the record.</param>
-    /// <param name="time">Clock.</param>
-    /// <param name="cancellationToken">Ends it; what is there then is no bundle, or one without a record.</param>
-    /// <param name="watch">
-    /// For a destination on this machine: called again and again while it is written there; throws when there is no room any more.
-    /// </param>
-    /// <exception cref="IOException">It did not get there, or not as it was.</exception>
+    /// <param name="cancellationToken">Cancellation leaves either no bundle or one without a record.</param>
+    /// <param name="watch">Called repeatedly while writing to a local destination; throws when space runs out.</param>
+    /// <exception cref="IOException">The bundle could not be stored, or differs when read back.</exception>
     public async Task<BundleRecord> AddAsync(
         string file,
         string name,
@@ -100,7 +95,7 @@ public sealed class BundleStore(IBackupDestination destination) : IDisposable
 
     /// <summary>Copies a bundle with its record and compares what arrived.</summary>
     /// <exception cref="IOException">It can't be read or written.</exception>
-    /// <exception cref="BundleException">It is not what its record says; nothing was stored at the target.</exception>
+    /// <exception cref="BundleException">The bundle does not match its record; nothing was stored at the target.</exception>
     public async Task CopyToAsync(StoredBundle bundle, BundleStore target, CancellationToken cancellationToken)
     {
         var record = bundle.Record ?? throw new IOException($"{bundle.Name} has no record, so it can't be verified");
@@ -113,7 +108,7 @@ public sealed class BundleStore(IBackupDestination destination) : IDisposable
 
         await target.MustBeAsync(bundle.Name, record.SizeBytes, record.Sha256, cancellationToken);
 
-        // As it was read: its signatures, and whatever a newer cpctl has told in it, go along.
+        // Copy the record verbatim, to keep its signatures and any fields from a newer cpctl.
         await target.RecordAsync(record.File, bundle.RecordJson ?? record.ToJson(), cancellationToken);
 
         // Fails at the end of the source, before the target commits the file: a bucket with Object Lock would keep a bad copy.

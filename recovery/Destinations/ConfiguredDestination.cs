@@ -7,14 +7,14 @@ using Cpctl.Recovery.Destinations.S3;
 
 namespace Cpctl.Recovery.Destinations;
 
-/// <summary>spec.backup.destination as it is used.</summary>
+/// <summary>Opens the destination that spec.backup.destination describes.</summary>
 internal static class ConfiguredDestination
 {
     private const string AccessKey = "accessKeyID";
     private const string SecretKey = "secretAccessKey";
 
-    /// <summary>Credentials are read now, and kept nowhere: a Secret that was changed counts the next time.</summary>
-    /// <exception cref="InvalidDataException">It names no place.</exception>
+    /// <summary>Credentials are read on every call and never cached, so a changed Secret takes effect on the next use.</summary>
+    /// <exception cref="InvalidDataException">The spec has no destination.</exception>
     /// <exception cref="CpctlException">Bad input (2): the credentials are missing or incomplete.</exception>
     public static async Task<IBackupDestination> OpenAsync(
         BackupDestination spec,
@@ -40,8 +40,7 @@ internal static class ConfiguredDestination
             _ => throw new InvalidDataException("spec.backup.destination is empty"),
         };
 
-    /// <param name="secret">Null when it is not there.</param>
-    /// <param name="name">Of it.</param>
+    /// <param name="secret">Null if the Secret does not exist.</param>
     internal static S3Credentials CredentialsOf(Secret? secret, string name)
     {
         var source = $"Secret {ClusterNames.SystemNamespace}/{name}";

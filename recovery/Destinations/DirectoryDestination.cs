@@ -2,7 +2,7 @@ using Cpctl.Api.Node;
 
 namespace Cpctl.Recovery.Destinations;
 
-/// <summary>A directory, made when something is put into it: 0700, for root.</summary>
+/// <summary>A local directory, created with mode 0700 on the first write.</summary>
 internal sealed class DirectoryDestination(string directory) : IBackupDestination
 {
     public string Location { get; } = Path.GetFullPath(directory);
@@ -34,7 +34,7 @@ internal sealed class DirectoryDestination(string directory) : IBackupDestinatio
         if (File.Exists(Location))
             return Task.FromException(new IOException($"{Location} is a file, not a directory"));
 
-        // One that is there is somebody's: perhaps a share, whose mode is not ours to change.
+        // Keep the mode of an existing directory: it may be a share that someone else manages.
         if (!Directory.Exists(Location))
             NodeDirectory.Ensure(Location, FileModes.SecretDirectory);
         return AtomicFile.WriteAsync(
@@ -54,10 +54,10 @@ internal sealed class DirectoryDestination(string directory) : IBackupDestinatio
 
     public void Dispose()
     {
-        // A directory is open only while it is used.
+        // Nothing is held open between calls.
     }
 
-    // Names come from records too, and a record is somebody's file.
+    // Names also come from records, which are untrusted input.
     private string At(string name) =>
         name.Length > 0 && Path.GetFileName(name) == name
             ? Path.Combine(Location, name)

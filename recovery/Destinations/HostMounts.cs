@@ -6,10 +6,10 @@ public static class HostMounts
     private const int MountPointField = 4;
 
     /// <summary>
-    /// Whether what is written to a directory lands on the host: what it is in is mounted here. A pod that was started before the
-    /// destination was named would write into its own container, and the bundle be gone with it.
+    /// Whether writes to a directory reach the host, that is, its parent is mounted here. A pod started before the destination was
+    /// configured would write into its own container and lose the bundle with it.
     /// </summary>
-    /// <exception cref="IOException">The kernel does not tell.</exception>
+    /// <exception cref="IOException">The mount table can't be read.</exception>
     public static bool Reach(string directory) => IsMounted(Path.GetDirectoryName(directory), File.ReadLines("/proc/self/mountinfo"));
 
     internal static bool IsMounted(string? directory, IEnumerable<string> mounts) =>

@@ -1,15 +1,15 @@
 namespace Cpctl.Recovery.Destinations;
 
-/// <summary>Where bundles and their records are kept, flat, by name.</summary>
+/// <summary>A flat store of named files that holds bundles and their records.</summary>
 public interface IBackupDestination : IDisposable
 {
-    /// <summary>As a person would write it.</summary>
+    /// <summary>The location as a user would write it.</summary>
     string Location { get; }
 
-    /// <summary>Where its files lie on this machine, a share included; null when they do not.</summary>
+    /// <summary>The local or mounted directory that holds the files; null for a remote destination.</summary>
     string? LocalDirectory => null;
 
-    /// <exception cref="IOException">It can't be listed; also when it is not there. So all methods.</exception>
+    /// <exception cref="IOException">The destination is missing or inaccessible. The other methods fail the same way.</exception>
     Task<IReadOnlyList<StoredFile>> ListAsync(CancellationToken cancellationToken);
 
     /// <summary>Whether a file of that name is there.</summary>
@@ -18,13 +18,13 @@ public interface IBackupDestination : IDisposable
     /// <summary>Content of a small file.</summary>
     Task<byte[]> ReadAsync(string name, CancellationToken cancellationToken);
 
-    /// <summary>A file of any size, from its beginning.</summary>
+    /// <summary>Opens a file of any size for sequential reading.</summary>
     Task<Stream> OpenAsync(string name, CancellationToken cancellationToken);
 
-    /// <summary>Puts a file there whole: until it is complete nobody sees anything of that name.</summary>
+    /// <summary>Stores a file atomically: the name is not visible until the content is complete.</summary>
     Task StoreAsync(string name, Stream content, CancellationToken cancellationToken);
 
-    /// <summary>Nothing happens when it is not there.</summary>
+    /// <summary>Deletes a file. A missing file is not an error.</summary>
     Task<Deletion> DeleteAsync(string name, CancellationToken cancellationToken);
 }
 

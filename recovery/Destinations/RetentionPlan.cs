@@ -5,23 +5,21 @@ using Cpctl.Pki.Signers;
 namespace Cpctl.Recovery.Destinations;
 
 /// <summary>
-/// Decides which bundles of one cluster go. Pure. What is there decides, so that a pause in backups costs none: the clock only tells which
-/// dates can't be. What is newest tells etcd's revision, which grows whatever clocks say.
+/// Decides which bundles of one cluster to remove. Pure. The rules count existing bundles, so a pause in backups expires none; the clock
+/// only detects future dates. Bundles are ordered by etcd revision, which grows regardless of clocks.
 /// </summary>
 internal static class RetentionPlan
 {
-    /// <summary>Clocks of nodes differ by less.</summary>
+    /// <summary>The clock skew allowed between nodes.</summary>
     private static readonly TimeSpan Tolerance = TimeSpan.FromMinutes(1);
 
     /// <summary>
-    /// Verified bundles stay while a rule asks for them and the size allows it, the newest of them always. One whose date is still to come
-    /// stays and takes no other's place; only the size removes it. What was never verified counts for no rule: it stays until a newer
-    /// verified one is there, for it may be all there is.
+    /// Keeps a verified bundle while a rule selects it and the size limit allows it, and always keeps the newest. A bundle dated in the
+    /// future displaces no other, and only the size limit removes it. An unverified bundle counts for no rule, but stays until a newer
+    /// verified one exists, because it may be the only backup.
     /// </summary>
-    /// <param name="bundles">All there are of one etcd.</param>
-    /// <param name="rules">What the user wants.</param>
-    /// <param name="now">The clock.</param>
-    /// <returns>Those that go, oldest first.</returns>
+    /// <param name="bundles">All bundles of one etcd cluster.</param>
+    /// <returns>The bundles to remove, oldest first.</returns>
     public static IReadOnlyList<StoredBundle> Remove(IEnumerable<StoredBundle> bundles, BackupRetention rules, DateTimeOffset now)
     {
         var all = bundles.ToList();
@@ -47,16 +45,14 @@ internal static class RetentionPlan
     }
 
     /// <summary>
-    /// The same, where whoever can write the destination may have put records there. What the cluster's authority signed yields only to
-    /// what it signed. The others are of before records were signed, of before a rotation, or forged: they count for the rules among one
-    /// another, up to the revision of the oldest signed one. One that says to be newer was not made by this cluster: it takes no place, and
-    /// stays for a person to look at.
+    /// Applies retention where anyone who can write to the destination may have added records. Only a bundle signed by the cluster CA can
+    /// displace a signed one. Other records predate signing or a CA rotation, or are forged; the rules apply to them up to the revision of
+    /// the oldest signed bundle. One that claims a newer revision was not made by this cluster: it displaces nothing and is kept for an
+    /// administrator to examine.
     /// </summary>
-    /// <param name="bundles">All there are of one etcd.</param>
+    /// <param name="bundles">All bundles of one etcd cluster.</param>
     /// <param name="own">The cluster's signers.</param>
-    /// <param name="rules">What the user wants.</param>
-    /// <param name="now">The clock.</param>
-    /// <returns>Those that go, oldest first; none while nothing signed and verified is there.</returns>
+    /// <returns>The bundles to remove, oldest first; empty unless a signed and verified bundle exists.</returns>
     public static IReadOnlyList<StoredBundle> Remove(
         IEnumerable<StoredBundle> bundles,
         SignerSet own,
@@ -98,7 +94,7 @@ internal static class RetentionPlan
         var (stay, total) = (new HashSet<StoredBundle>(always), always.Sum(bundle => bundle.SizeBytes));
         foreach (var bundle in newestFirst.Where(bundle => !always.Contains(bundle)))
         {
-            // An older one that is smaller does not take the place of a newer one: what stays is without gaps.
+            // Stop at the first bundle that does not fit, even if an older one would, so that the kept range has no gaps.
             total += bundle.SizeBytes;
             if (total > limit)
                 break;
@@ -108,7 +104,7 @@ internal static class RetentionPlan
         return stay;
     }
 
-    // One with a record whose size is wrong has a revision and a time; one without has the time in its name, which sorts by it.
+    // A bundle of the wrong size still has a record with a revision and a time. Without a record, names sort by time.
     private static bool IsOlder(StoredBundle bundle, StoredBundle newest) =>
         bundle.Record is { } record
             ? record.Revision < newest.Record!.Revision

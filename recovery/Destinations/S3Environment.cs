@@ -9,7 +9,7 @@ using Cpctl.Recovery.Destinations.S3;
 
 namespace Cpctl.Recovery.Destinations;
 
-/// <summary>How a store is reached by the variables, files and roles that AWS' own tools use.</summary>
+/// <summary>Opens a store with the variables, files and roles that AWS' own tools use.</summary>
 internal static partial class S3Environment
 {
     public const string Endpoint = "AWS_ENDPOINT_URL";
@@ -29,7 +29,7 @@ internal static partial class S3Environment
     [GeneratedRegex(":<.*> in file", RegexOptions.NonBacktracking | RegexOptions.Singleline)]
     private static partial Regex QuotedLine { get; }
 
-    /// <summary>Of the SDK's reasons for each source of credentials, only that of a profile that exists is news.</summary>
+    /// <summary>The SDK gives a reason for each credential source that failed; only a problem with an existing profile is useful.</summary>
     [GeneratedRegex("(?:The profile|Error reading|Credential source).*", RegexOptions.NonBacktracking)]
     private static partial Regex ProfileProblem { get; }
 
@@ -37,12 +37,12 @@ internal static partial class S3Environment
     public static Task<S3Destination> OpenAsync(string bucket, string prefix, TimeProvider time, CancellationToken cancellationToken) =>
         ExplainAsync(async () =>
         {
-            // The SDK would pass over half a key and use another identity.
+            // The SDK would skip an incomplete key and silently use another identity.
             if (HasAccessKey && (Variable(SecretAccessKey) ?? Variable("AWS_SECRET_KEY")) is null)
                 throw Unusable(AccessKeyId, $"{SecretAccessKey} is not set", $"Set {SecretAccessKey} too.");
             var (endpoint, authorities) = (ConfiguredEndpoint(), ReadAuthorities());
 
-            // A machine outside of AWS waits for the metadata service in vain, and another store does not need its region.
+            // Avoid querying the metadata service for a region: it times out outside AWS, and other stores do not need it.
             var (credentials, region) = await new AwsCredentialChain(authorities).ResolveAsync(
                 isInstance => Region(askInstance: isInstance || endpoint is null),
                 cancellationToken
@@ -52,7 +52,6 @@ internal static partial class S3Environment
         });
 
     /// <summary>A store that the spec describes. The SDK reads this machine's files even if it is given credentials.</summary>
-    /// <param name="location">Which bucket.</param>
     /// <param name="credentials">Null for those of this machine.</param>
     /// <param name="authorities">PEM that verifies the store; null for those of this system.</param>
     /// <exception cref="CpctlException">Bad input (2): there are no credentials, or they are refused. Unreachable (4).</exception>

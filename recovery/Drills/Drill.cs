@@ -16,9 +16,9 @@ using Microsoft.Extensions.Logging;
 namespace Cpctl.Recovery.Drills;
 
 /// <summary>
-/// Restores a bundle beside the running cluster, on a control-plane node: an etcd and an API server as static pods, on ports of loopback
-/// that nobody listens on, with the bundle's own keys and data. Whatever comes of it, they are gone afterwards; what a killed drill left
-/// goes with the next one, or when the agent starts.
+/// Test-restores a bundle on a control-plane node, beside the running cluster. An etcd and an API server run as static pods on free
+/// loopback ports, with the bundle's own keys and data. Both are removed afterwards, whatever the outcome. The next drill, or the agent at
+/// startup, removes the leftovers of a killed drill.
 /// </summary>
 internal sealed class Drill(NodePaths paths, NodeIdentity node, ICri cri, TimeProvider time, ILogger logger)
 {
@@ -26,21 +26,17 @@ internal sealed class Drill(NodePaths paths, NodeIdentity node, ICri cri, TimePr
     private readonly DrillPods _pods = new(paths, cri, time);
 
     /// <summary>Restores a bundle that is open.</summary>
-    /// <param name="bundle">Was read and found good.</param>
-    /// <param name="say">Told what is done.</param>
-    /// <param name="cancellationToken">Ends it.</param>
+    /// <param name="bundle">A verified bundle.</param>
+    /// <param name="say">Receives progress messages.</param>
     /// <exception cref="CpctlException">
-    /// Failed (1): the bundle does not give the same cluster again. Refused (3): another drill is under way, or there is no room.
+    /// Failed (1): the bundle does not restore the cluster. Refused (3): another drill is running, or space is short.
     /// </exception>
     public Task<DrillReport> RunAsync(OpenedBundle bundle, Action<string> say, CancellationToken cancellationToken) =>
         WithinAsync(bundle.Snapshot.Length, ports => RunAsync(bundle, ports, say, cancellationToken), cancellationToken);
 
-    /// <summary>Fetches a bundle as it is at its destination, and restores that.</summary>
-    /// <param name="store">The destination.</param>
-    /// <param name="record">The bundle.</param>
-    /// <param name="fileKey">Its own key, from who has just made it: nobody here has a recipient's.</param>
-    /// <param name="say">Told what is done.</param>
-    /// <param name="cancellationToken">Ends it.</param>
+    /// <summary>Fetches a bundle from its destination and restores it.</summary>
+    /// <param name="fileKey">The file key from the bundle's creation; this node has no recipient's private key.</param>
+    /// <param name="say">Receives progress messages.</param>
     /// <exception cref="CpctlException">As <see cref="RunAsync(OpenedBundle, Action{string}, CancellationToken)"/>.</exception>
     internal Task<DrillReport> RunAsync(
         BundleStore store,
@@ -60,8 +56,8 @@ internal sealed class Drill(NodePaths paths, NodeIdentity node, ICri cri, TimePr
             cancellationToken
         );
 
-    /// <summary>Removes what a drill left that was killed; leaves one alone that is under way.</summary>
-    /// <returns>Whether there was anything.</returns>
+    /// <summary>Removes the leftovers of a killed drill. A running drill is left alone.</summary>
+    /// <returns>Whether anything was removed.</returns>
     /// <exception cref="CpctlException">Failed (1): a container does not stop.</exception>
     /// <exception cref="CriException">The container runtime does not answer.</exception>
     public async Task<bool> ClearAsync(CancellationToken cancellationToken)
@@ -159,7 +155,7 @@ internal sealed class Drill(NodePaths paths, NodeIdentity node, ICri cri, TimePr
         }
         finally
         {
-            // Also when it was cancelled: what it started must not stay.
+            // Clean up even after cancellation, so that no pod of the drill keeps running.
             await ClearLeftAsync(CancellationToken.None);
         }
     }

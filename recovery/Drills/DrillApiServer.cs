@@ -5,10 +5,10 @@ using Cpctl.StaticPods.Rendering;
 namespace Cpctl.Recovery.Drills;
 
 /// <summary>
-/// The API server of a drill: on the drill's etcd, with the bundle's own keys of encryption. It is told only what it takes to read: it
-/// calls no webhook, no aggregated API, no issuer of tokens, and writes no audit log.
+/// The API server of a drill, which uses the drill's etcd and the bundle's encryption keys. It is configured only for reading: it calls no
+/// webhook, aggregated API or token issuer, and writes no audit log.
 /// </summary>
-/// <param name="kmsEndpoints">Of the KMS plugins that the bundle's keys need: those of the node.</param>
+/// <param name="kmsEndpoints">The endpoints of this node's KMS plugins that the bundle's keys need.</param>
 internal sealed class DrillApiServer(string token, DrillFiles files, DrillPorts ports, string address, IReadOnlyList<string> kmsEndpoints)
 {
     public const string Container = "drill-kube-apiserver";
@@ -37,15 +37,15 @@ internal sealed class DrillApiServer(string token, DrillFiles files, DrillPorts 
         "endpoint-reconciler-type",
     ];
 
-    /// <summary>Who would call somebody of the cluster, or would not get ready before every Secret can be read.</summary>
+    /// <summary>Admission plugins that would call into the cluster, or would not become ready until every Secret is readable.</summary>
     private static readonly string[] NotAdmitting = ["MutatingAdmissionWebhook", "ValidatingAdmissionWebhook", "ServiceAccount"];
 
     public string PodName { get; } = $"{Container}-{token}";
 
     public Uri Url { get; } = new($"https://127.0.0.1:{ports.ApiServer}");
 
-    /// <param name="manifest">A node's API server, by the settings in the bundle.</param>
-    /// <exception cref="InvalidDataException">It runs no API server as cpctl renders it.</exception>
+    /// <param name="manifest">A node's API server manifest, rendered from the settings in the bundle.</param>
+    /// <exception cref="InvalidDataException">The manifest does not run kube-apiserver as cpctl renders it.</exception>
     public string Manifest(string manifest) =>
         new DrillPod(
             PodName,

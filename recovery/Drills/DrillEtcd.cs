@@ -3,16 +3,14 @@ using Cpctl.Etcd.Restoration;
 
 namespace Cpctl.Recovery.Drills;
 
-/// <summary>The etcd of a drill: the only member of a cluster of its own, which nobody reaches from outside of this machine.</summary>
+/// <summary>The etcd of a drill: a single-member cluster that listens only on loopback.</summary>
 internal sealed class DrillEtcd(string token, DrillFiles files, DrillPorts ports)
 {
     public const string Container = "drill-etcd";
 
     private static readonly NodePaths Seen = new("/");
 
-    /// <summary>
-    /// How it is reached, how large it may become; everything else is the drill's, or of no importance for what it holds.
-    /// </summary>
+    /// <summary>The TLS and size-limit flags to keep. The drill sets the others itself, or they do not affect the data.</summary>
     private static readonly string[] Kept =
     [
         "cert-file",
@@ -34,8 +32,8 @@ internal sealed class DrillEtcd(string token, DrillFiles files, DrillPorts ports
 
     public Uri Url { get; } = new($"https://127.0.0.1:{ports.EtcdClient}");
 
-    /// <param name="manifest">A node's etcd, by the settings in the bundle.</param>
-    /// <exception cref="InvalidDataException">It runs no etcd as cpctl renders it.</exception>
+    /// <param name="manifest">A node's etcd manifest, rendered from the settings in the bundle.</param>
+    /// <exception cref="InvalidDataException">The manifest does not run etcd as cpctl renders it.</exception>
     public string Manifest(string manifest)
     {
         var data = files.OnNode(files.Data);

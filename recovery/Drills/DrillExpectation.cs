@@ -8,10 +8,10 @@ namespace Cpctl.Recovery.Drills;
 /// <summary>What a drill has to find, read from the bundle alone.</summary>
 /// <param name="ControlPlane">The settings that the drill's etcd and API server run with.</param>
 /// <param name="Content">What etcd has to serve.</param>
-/// <param name="Secrets">In the order of their last writes.</param>
+/// <param name="Secrets">The Secrets, in the order of their last writes.</param>
 internal sealed record DrillExpectation(ControlPlane ControlPlane, ServedContent Content, IReadOnlyList<DrilledSecret> Secrets)
 {
-    /// <exception cref="InvalidDataException">It is damaged, or not of a cluster that cpctl made.</exception>
+    /// <exception cref="InvalidDataException">The snapshot is damaged, or is not from a cpctl cluster.</exception>
     /// <exception cref="IOException">It can't be read.</exception>
     public static DrillExpectation Read(IByteSource snapshot, CancellationToken cancellationToken)
     {

@@ -2,18 +2,18 @@ using Cpctl.Api.Node;
 
 namespace Cpctl.Recovery.Drills;
 
-/// <summary>What a drill keeps on the node while it lasts.</summary>
+/// <summary>The files that a drill keeps on the node while it runs.</summary>
 internal sealed class DrillFiles(NodePaths paths)
 {
     public string Directory => paths.DrillDirectory;
 
-    /// <summary>Files of a node that is not there: the bundle's keys, and what was issued with them.</summary>
+    /// <summary>The files of a simulated node: the bundle's keys and the certificates issued from them.</summary>
     public NodePaths Node { get; } = new(Path.Combine(paths.DrillDirectory, "node"));
 
     /// <summary>The data directory of the drill's etcd.</summary>
     public string Data => Path.Combine(paths.DrillDirectory, "etcd");
 
-    /// <summary>A bundle that was fetched.</summary>
+    /// <summary>The directory for a bundle fetched from its destination.</summary>
     public string Fetched => Path.Combine(paths.DrillDirectory, "fetched");
 
     /// <summary>A path as the node sees it.</summary>

@@ -4,22 +4,19 @@ using Cpctl.StaticPods.Rendering.Components;
 
 namespace Cpctl.Recovery.Drills;
 
-/// <summary>
-/// A static pod of a drill: a component's own program, by the component's rendered manifest, under another name and with another command
-/// line.
-/// </summary>
-/// <param name="Name">Of the pod: another one for each drill, so that no kubelet takes it for one that has ended.</param>
-/// <param name="Container">Of its container, by which what a killed drill left is found.</param>
-/// <param name="Directories">Of the node, and where the container sees them.</param>
+/// <summary>A static pod of a drill, derived from a component's rendered manifest, with another name and command line.</summary>
+/// <param name="Name">The pod name, unique to each drill so that the kubelet does not mistake it for a terminated pod.</param>
+/// <param name="Container">The container name, by which the leftovers of a killed drill are found.</param>
+/// <param name="Directories">Host directories and their mount paths in the container.</param>
 internal sealed record DrillPod(string Name, string Container, IReadOnlyList<(string OnNode, string Seen)> Directories)
 {
-    /// <summary>A drill takes minutes. If nobody is left who ends it, the kubelet does.</summary>
+    /// <summary>A drill takes minutes. If its process dies, the kubelet stops the pod at this deadline.</summary>
     private const int DeadlineSeconds = 1800;
 
-    /// <param name="manifest">The component's.</param>
-    /// <param name="program">Behind which its flags begin.</param>
-    /// <param name="kept">Flags that are taken over.</param>
-    /// <param name="own">Flags that are the drill's.</param>
+    /// <param name="manifest">The component's manifest.</param>
+    /// <param name="program">The word in the command after which the component's flags begin.</param>
+    /// <param name="kept">The names of the flags to copy from the manifest.</param>
+    /// <param name="own">The flags that the drill sets.</param>
     /// <exception cref="InvalidDataException">The manifest does not run the program.</exception>
     public string Manifest(string manifest, string program, IReadOnlyCollection<string> kept, IEnumerable<string> own)
     {

@@ -18,11 +18,10 @@ internal sealed class DrillPods(NodePaths paths, ICri cri, TimeProvider time)
 
     public void Start(string podName, string manifest) => AtomicFile.Write(paths.Manifest(podName), manifest, FileModes.Secret);
 
-    /// <param name="what">As in "the drill's etcd".</param>
+    /// <param name="what">The component's name in messages, such as "etcd".</param>
     /// <param name="podName">The pod that has to run meanwhile.</param>
     /// <param name="limit">When to give up.</param>
-    /// <param name="look">Null when the condition holds, else what is missing.</param>
-    /// <param name="cancellationToken">Ends the wait.</param>
+    /// <param name="look">Returns null when the condition holds, otherwise what is missing.</param>
     /// <exception cref="CpctlException">Failed (1): the container has ended, or it takes too long.</exception>
     public async Task UntilAsync(
         string what,
@@ -50,7 +49,7 @@ internal sealed class DrillPods(NodePaths paths, ICri cri, TimeProvider time)
         }
     }
 
-    /// <summary>Takes away every manifest and container of a drill; the API server's first, for it asks etcd.</summary>
+    /// <summary>Removes all manifests and containers of a drill, the API server's first because it depends on etcd.</summary>
     /// <exception cref="CpctlException">Failed (1): a container does not stop.</exception>
     public async Task ClearAsync(CancellationToken cancellationToken)
     {

@@ -2,14 +2,13 @@ using Cpctl.Api.Contract.Configuration;
 
 namespace Cpctl.Recovery.Drills;
 
-/// <summary>Where a drill's etcd and API server listen, on this machine's loopback alone.</summary>
-/// <param name="EtcdClient">The API server and the drill ask there.</param>
-/// <param name="EtcdPeer">Nobody asks there; etcd listens all the same.</param>
-/// <param name="ApiServer">The drill asks there.</param>
+/// <summary>The loopback ports of a drill's etcd and API server.</summary>
+/// <param name="EtcdClient">Used by the API server and the drill.</param>
+/// <param name="EtcdPeer">Unused, but etcd always listens on a peer port.</param>
+/// <param name="ApiServer">Used by the drill.</param>
 internal sealed record DrillPorts(int EtcdClient, int EtcdPeer, int ApiServer)
 {
-    /// <param name="isFree">Whether nobody listens on a port.</param>
-    /// <returns>Null when there are not enough.</returns>
+    /// <returns>Null if fewer than three ports are free.</returns>
     public static DrillPorts? Choose(Func<int, bool> isFree) =>
         Enumerable
             .Range(ComponentPorts.FirstOfDrills, ComponentPorts.LastOfDrills - ComponentPorts.FirstOfDrills + 1)

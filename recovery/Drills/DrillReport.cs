@@ -2,14 +2,14 @@ using System.Globalization;
 
 namespace Cpctl.Recovery.Drills;
 
-/// <summary>What a drill that went well has compared.</summary>
+/// <summary>What a successful drill verified.</summary>
 /// <param name="Revision">etcd's revision in the bundle.</param>
-/// <param name="Keys">What the restored etcd serves: as many as the bundle has without a lease.</param>
-/// <param name="LeasedKeys">Those of the bundle that go with their leases.</param>
-/// <param name="Hash">Of all that is served, by etcd itself and computed from the bundle.</param>
+/// <param name="Keys">The number of keys that the restored etcd serves: all keys of the bundle without a lease.</param>
+/// <param name="LeasedKeys">The number of keys that were dropped with their leases.</param>
+/// <param name="Hash">The hash of the served keys; etcd's value equals the one computed from the bundle.</param>
 /// <param name="Secrets">Secrets in the bundle.</param>
-/// <param name="EncryptedSecrets">Those that are encrypted in etcd.</param>
-/// <param name="ReadSecrets">Those that the API server was asked for, and gave decrypted.</param>
+/// <param name="EncryptedSecrets">Secrets that are encrypted in etcd.</param>
+/// <param name="ReadSecrets">Secrets that were read through the API server.</param>
 internal sealed record DrillReport(
     long Revision,
     long Keys,
@@ -20,7 +20,7 @@ internal sealed record DrillReport(
     int ReadSecrets
 )
 {
-    /// <summary>One sentence.</summary>
+    /// <summary>A one-sentence summary.</summary>
     public string Text =>
         string.Create(
             CultureInfo.InvariantCulture,

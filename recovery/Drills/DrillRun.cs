@@ -17,7 +17,7 @@ using Microsoft.Extensions.Logging;
 
 namespace Cpctl.Recovery.Drills;
 
-/// <summary>One drill, between a clean directory and its clearing: builds, starts, compares.</summary>
+/// <summary>Runs one drill in a clean directory: restores the data, starts the pods and compares. The caller cleans up.</summary>
 internal sealed class DrillRun(
     OpenedBundle bundle,
     string token,
@@ -32,18 +32,18 @@ internal sealed class DrillRun(
     private const int SampleSize = 50;
     private const int PageSize = 500;
 
-    /// <summary>Its entries send an API server to services of the cluster that is running.</summary>
     private static readonly TimeSpan EtcdLimit = TimeSpan.FromMinutes(5);
     private static readonly TimeSpan ApiServerLimit = TimeSpan.FromMinutes(5);
 
-    /// <summary>Definitions of custom resources are read after the rest.</summary>
+    /// <summary>The API server starts serving custom resources later than built-in ones.</summary>
     private static readonly TimeSpan CustomLimit = TimeSpan.FromMinutes(1);
 
     private readonly DrillEtcd _etcd = new(token, files, ports);
     private readonly DrillApiServer _server = new(token, files, ports, address, bundle.Signers.Encryption.KmsEndpoints);
 
     /// <exception cref="CpctlException">
-    /// Failed (1): something is not as it is in the bundle, or does not come up. Refused (3): a KMS is needed that does not answer here.
+    /// Failed (1): the data differs from the bundle, or a pod does not start. Refused (3): a required KMS plugin does not respond on this
+    /// node.
     /// </exception>
     public async Task<DrillReport> RunAsync(Action<string> say, CancellationToken cancellationToken)
     {
@@ -106,7 +106,7 @@ internal sealed class DrillRun(
         return expected;
     }
 
-    /// <summary>Filled in for a node that is not there: what differs between nodes is the drill's own.</summary>
+    /// <summary>Fills in a manifest for the drill's simulated node.</summary>
     private string Manifest(RevisionContent content, string component) =>
         NodePlaceholders
             .Fill(
@@ -173,7 +173,9 @@ internal sealed class DrillRun(
         );
     }
 
-    /// <summary>After the comparison: what would lead the API server to the cluster that is running.</summary>
+    /// <summary>
+    /// Deletes the APIService objects, which would send the API server to the running cluster. Runs after the comparison.
+    /// </summary>
     private static async Task IsolateAsync(EtcdMember member, CancellationToken cancellationToken)
     {
         EtcdPage page;
@@ -249,7 +251,7 @@ internal sealed class DrillRun(
             cancellationToken
         );
 
-    /// <returns>Null when it is served.</returns>
+    /// <returns>Null if the object is served, otherwise the reason why not.</returns>
     private static async Task<string?> MissingAsync<T>(Func<Task<T?>> read)
         where T : class
     {

@@ -4,9 +4,9 @@ using Cpctl.Pki;
 
 namespace Cpctl.Recovery.Drills;
 
-/// <summary>A Secret as it stands in a bundle's snapshot.</summary>
-/// <param name="Revision">Of its last write; what the API calls its resource version.</param>
-/// <param name="EncryptedBy">What its value begins with, up to the key's name; null when it is in the clear.</param>
+/// <summary>A Secret as stored in a bundle's snapshot.</summary>
+/// <param name="Revision">The revision of its last write, which is its resource version in the API.</param>
+/// <param name="EncryptedBy">The value's encryption prefix, including the key name; null if it is not encrypted.</param>
 internal sealed record DrilledSecret(string Namespace, string Name, long Revision, string? EncryptedBy)
 {
     private const int PrefixParts = 5;
@@ -14,7 +14,7 @@ internal sealed record DrilledSecret(string Namespace, string Name, long Revisio
 
     private static readonly byte[] Encrypted = Encoding.ASCII.GetBytes(EncryptionConfiguration.EncryptedPrefix);
 
-    /// <returns>Null when the key is no Secret's.</returns>
+    /// <returns>Null if the key is not that of a Secret.</returns>
     public static DrilledSecret? TryRead(ReadOnlySpan<byte> key, long revision, ReadOnlySpan<byte> value)
     {
         if (!RegistryKeys.IsBelow(key, RegistryKeys.Secrets))

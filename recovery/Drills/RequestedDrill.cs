@@ -10,20 +10,19 @@ using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Cpctl.Recovery.Drills;
 
-/// <summary><c>cpctl backup verify --drill</c>: a drill that a person asks for on a control-plane node.</summary>
-/// <param name="access">How backups and the cluster are reached.</param>
-/// <param name="results">Told what was compared.</param>
-/// <param name="news">Told what is done.</param>
+/// <summary><c>cpctl backup verify --drill</c>: an on-demand drill on a control-plane node.</summary>
+/// <param name="results">Receives the results.</param>
+/// <param name="news">Receives progress messages.</param>
 public sealed class RequestedDrill(BackupAccess access, TextWriter results, TextWriter news)
 {
     private readonly NodeServices _services = access.Services;
 
     /// <param name="backup">A path, "-" (standard input), or s3://BUCKET/NAME.</param>
-    /// <param name="identities">Key files, any of which may open it.</param>
-    /// <param name="cancellationToken">Ends it; nothing is left behind.</param>
+    /// <param name="identities">The key files to try.</param>
+    /// <param name="cancellationToken">Cancellation leaves nothing behind.</param>
     /// <exception cref="CpctlException">
-    /// Failed (1): the bundle does not give the same cluster again. Bad input (2): not a bundle, no key, or no control-plane node. Refused
-    /// (3): not now.
+    /// Failed (1): the bundle does not restore the cluster. Bad input (2): not a bundle, no key, or not a control-plane node. Refused (3):
+    /// a drill can't run now.
     /// </exception>
     public async Task RunAsync(string backup, IReadOnlyList<string> identities, CancellationToken cancellationToken)
     {
@@ -100,8 +99,8 @@ public sealed class RequestedDrill(BackupAccess access, TextWriter results, Text
     }
 
     /// <summary>
-    /// Has the result noted in the cluster, and says whether it was. Without an EtcdBackup of the file, or without an API, the result is
-    /// what was printed.
+    /// Records the result in the file's EtcdBackup and reports whether that worked. Without such an object or an API, the result is only
+    /// printed.
     /// </summary>
     private async Task NoteAsync(string file, string node, bool passed, string message, CancellationToken cancellationToken)
     {

@@ -4,8 +4,8 @@ namespace Cpctl.Recovery.Drills;
 internal static class SecretSample
 {
     /// <summary>
-    /// All of a few. Of many, as many of each key that encrypts any, so that a key that is missing shows itself however little it encrypts;
-    /// evenly over the order of writes.
+    /// Returns all Secrets if there are few. Otherwise takes an equal number per encryption key, spread evenly over the order of writes, so
+    /// that a missing key is detected however few Secrets use it.
     /// </summary>
     public static IReadOnlyList<DrilledSecret> Choose(IReadOnlyCollection<DrilledSecret> secrets, int size)
     {

@@ -6,9 +6,9 @@ using Cpctl.Pki.Signers;
 
 namespace Cpctl.Recovery.InPlace;
 
-/// <summary>What of a backup's content the cluster that goes back to it has to know beforehand.</summary>
-/// <param name="ControlPlane">ControlPlane/cluster as it is stored; null when it is not there.</param>
-/// <param name="Unreadable">How many objects another key encrypted than the one that writes now.</param>
+/// <summary>What an in-place restore must know about a backup's content before it starts.</summary>
+/// <param name="ControlPlane">ControlPlane/cluster as stored; null if it is missing.</param>
+/// <param name="Unreadable">The number of objects encrypted with a key other than the current write key.</param>
 /// <param name="ForeignKey">The name of such a key; null when there is none.</param>
 internal sealed record BackupContent(byte[]? ControlPlane, long Unreadable, string? ForeignKey)
 {

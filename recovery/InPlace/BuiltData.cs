@@ -3,10 +3,10 @@ using Cpctl.Recovery.Quorum;
 
 namespace Cpctl.Recovery.InPlace;
 
-/// <summary>The new data that was built beside the present: nothing may be stopped, and the present not go, without it.</summary>
+/// <summary>Checks for the prepared data, without which nothing may be stopped and the current data may not be moved.</summary>
 internal static class BuiltData
 {
-    /// <exception cref="CpctlException">Failed (1): it is not there, and not in its place either.</exception>
+    /// <exception cref="CpctlException">Failed (1): the data is neither prepared nor already swapped in.</exception>
     public static void Need(RecoveryWork recovery)
     {
         if (recovery.Files.IsRebuilt || SwappedData.IsIn(recovery) || Directory.Exists(Path.Combine(recovery.Files.Building, "member")))

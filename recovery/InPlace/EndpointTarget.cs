@@ -4,14 +4,14 @@ using Cpctl.Api.Contract.Resources;
 namespace Cpctl.Recovery.InPlace;
 
 /// <summary>
-/// Where the endpoint leads while a cluster goes back. The other nodes have no API server of their own until they are members again and ask
-/// at the endpoint; one that is another node's own address leads to an API server that was taken out with it. Pure.
+/// Checks where the endpoint leads during an in-place restore. The other nodes use the endpoint until they rejoin etcd, so it must not be
+/// one of their own addresses: that API server goes down when its member is removed. Pure.
 /// </summary>
 internal static class EndpointTarget
 {
     /// <param name="endpoint">host:port.</param>
     /// <param name="here">This node's name.</param>
-    /// <returns>Null when the endpoint is this node's, a name's or a load balancer's.</returns>
+    /// <returns>Null if the endpoint is this node's address, a DNS name or a load balancer.</returns>
     public static CpctlException? Objection(string? endpoint, string here, IEnumerable<ControlPlaneNode> nodes)
     {
         var colon = endpoint?.LastIndexOf(':') ?? -1;

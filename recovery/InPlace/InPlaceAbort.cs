@@ -7,11 +7,11 @@ using Cpctl.Recovery.Quorum.Phases;
 namespace Cpctl.Recovery.InPlace;
 
 /// <summary>
-/// Gives a restore in place up: the node gets back what was stopped. Possible until the backup's data is in its place; safe to repeat.
+/// Aborts an in-place restore and restarts what was stopped. Possible until the backup's data is swapped in; safe to repeat.
 /// </summary>
 internal sealed class InPlaceAbort(RecoveryWork recovery)
 {
-    /// <exception cref="CpctlException">Refused (3): the backup's data is in its place already.</exception>
+    /// <exception cref="CpctlException">Refused (3): the backup's data is already swapped in.</exception>
     public Task RunAsync(IPhaseProgress progress, CancellationToken cancellationToken)
     {
         if (recovery.Files.IsRebuilt || SwappedData.IsIn(recovery))
@@ -40,7 +40,7 @@ internal sealed class InPlaceAbort(RecoveryWork recovery)
         );
     }
 
-    /// <summary>Of a swap that ended between its renames: what is on its way into the archive goes back, a rename each.</summary>
+    /// <summary>Undoes a swap that was interrupted between its renames, by moving the previous data back.</summary>
     private void PutBack()
     {
         var (directory, leaving) = (recovery.Paths.EtcdDataDirectory, recovery.Files.Leaving);

@@ -2,20 +2,20 @@ using Cpctl.Pki;
 
 namespace Cpctl.Recovery.InPlace;
 
-/// <summary>What the user gave <c>cpctl restore --in-place</c>.</summary>
-/// <param name="File">Null only to give up.</param>
-/// <param name="Abort">Gives up what was begun.</param>
+/// <summary>The arguments of <c>cpctl restore --in-place</c>.</summary>
+/// <param name="File">Null only with --abort.</param>
+/// <param name="Abort">Aborts an unfinished restore.</param>
 public sealed record InPlaceArguments(string? File, IReadOnlyList<string> Identities, bool Yes, bool DryRun, bool Abort)
 {
-    /// <summary>Of an authority of before a rotation, by which a bundle is taken, too.</summary>
+    /// <summary>Also accepts a bundle from this CA, which the cluster used before a rotation.</summary>
     public AuthorityPin? AuthorityPin { get; init; }
 
-    /// <summary>Somebody vouches for a bundle of an earlier release.</summary>
+    /// <summary>The user vouches for an unsigned bundle of an earlier release.</summary>
     public bool AllowUnsigned { get; init; }
 }
 
-/// <summary>What is to be done.</summary>
-/// <param name="Record">As it was begun, or is to be begun.</param>
-/// <param name="ControlPlane">ControlPlane/cluster as the backup has it stored.</param>
-/// <param name="PresentRevision">Of the running cluster; only of use before it was begun.</param>
+/// <summary>The inputs of one in-place restore.</summary>
+/// <param name="Record">The record of a resumed restore, or the one to write for a new restore.</param>
+/// <param name="ControlPlane">ControlPlane/cluster as stored in the backup.</param>
+/// <param name="PresentRevision">The running cluster's etcd revision; unused when resuming.</param>
 internal sealed record InPlaceOrder(InPlaceRecord Record, byte[] ControlPlane, long PresentRevision);

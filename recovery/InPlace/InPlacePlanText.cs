@@ -6,7 +6,7 @@ using Cpctl.Recovery.Restore;
 
 namespace Cpctl.Recovery.InPlace;
 
-/// <summary>What <c>cpctl restore --in-place</c> is about to do, for a person.</summary>
+/// <summary>Formats the plan of <c>cpctl restore --in-place</c> for the user.</summary>
 internal static class InPlacePlanText
 {
     public static string Of(OpenedBackup backup, string node, InPlaceSituation situation, InPlacePlan plan, DateTimeOffset now)

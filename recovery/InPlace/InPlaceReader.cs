@@ -14,10 +14,10 @@ using Cpctl.Recovery.Restore;
 
 namespace Cpctl.Recovery.InPlace;
 
-/// <summary>Looks at the running cluster and at the backup; changes nothing.</summary>
+/// <summary>Reads the state of the running cluster and the backup; changes nothing.</summary>
 internal sealed class InPlaceReader(NodeServices services, NodeEtcdAccess etcd, NodeIdentity node)
 {
-    /// <summary>Beside the new data: what etcd writes meanwhile, and its log.</summary>
+    /// <summary>Space needed beyond the new data, for etcd's writes in the meantime and its WAL.</summary>
     private const long Reserve = 512L * 1024 * 1024;
 
     /// <exception cref="CpctlException">Failed (1): this node lacks its signers.</exception>
@@ -26,7 +26,7 @@ internal sealed class InPlaceReader(NodeServices services, NodeEtcdAccess etcd, 
             Task.Run(() => BackupContent.Read(backup.Bundle.Snapshot, Signers().Encryption, cancellationToken), cancellationToken)
         );
 
-    /// <exception cref="CpctlException">Refused (3): etcd has no quorum; failed (1): it does not hold what it should.</exception>
+    /// <exception cref="CpctlException">Refused (3): etcd has no quorum. Failed (1): etcd has no ControlPlane object.</exception>
     public async Task<(InPlaceSituation Situation, InPlacePlan Plan)> ReadAsync(
         OpenedBackup backup,
         BackupContent content,
@@ -121,7 +121,7 @@ internal sealed class InPlaceReader(NodeServices services, NodeEtcdAccess etcd, 
         );
     }
 
-    /// <exception cref="CpctlException">Failed (1): this node lacks them.</exception>
+    /// <exception cref="CpctlException">Failed (1): this node has no signers.</exception>
     public SignerSet Signers() =>
         SignerSet.TryLoad(services.Paths)
         ?? throw new CpctlException(
@@ -132,8 +132,8 @@ internal sealed class InPlaceReader(NodeServices services, NodeEtcdAccess etcd, 
         );
 }
 
-/// <summary>What a restore in place would come to.</summary>
-/// <param name="Epoch">Of the new etcd.</param>
-/// <param name="Workers">Names.</param>
-/// <param name="OtherVersion">Kubernetes' release in the backup, when it is not the one that runs.</param>
+/// <summary>The expected outcome of an in-place restore.</summary>
+/// <param name="Epoch">The epoch of the new etcd.</param>
+/// <param name="Workers">The names of the worker nodes.</param>
+/// <param name="OtherVersion">The backup's Kubernetes version, if it differs from the running one.</param>
 internal sealed record InPlacePlan(long Epoch, IReadOnlyList<string> Workers, string? OtherVersion);

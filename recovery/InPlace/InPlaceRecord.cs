@@ -7,14 +7,13 @@ using Cpctl.Bootstrap.Sequence;
 namespace Cpctl.Recovery.InPlace;
 
 /// <summary>
-/// What a restore in place was begun with, kept until it is done. It is written when the new data is whole, before anything is stopped.
+/// The parameters of an unfinished in-place restore. They are written once the new data is complete, before anything is stopped.
 /// </summary>
-/// <param name="Backup">Which backup, in words that no other one has.</param>
-/// <param name="Token">The new cluster's, random.</param>
-/// <param name="Epoch">Of the new etcd.</param>
-/// <param name="Others">Names of the other voters: they are to be voters again.</param>
-/// <param name="Built">What the new data is, for a person.</param>
-/// <param name="BegunAt">When.</param>
+/// <param name="Backup">A description that uniquely identifies the backup.</param>
+/// <param name="Token">The new cluster's random initial cluster token.</param>
+/// <param name="Epoch">The epoch of the new etcd.</param>
+/// <param name="Others">The names of the other voters, which must rejoin.</param>
+/// <param name="Built">A description of the new data, for the user.</param>
 internal sealed record InPlaceRecord(
     string Backup,
     string Token,
@@ -50,7 +49,7 @@ internal sealed record InPlaceRecord(
         AtomicFile.Write(new RecoveryFiles(paths).InPlaceRecord, json.ToJsonString(), FileModes.Secret);
     }
 
-    /// <summary>Why nothing else of the kind may begin.</summary>
+    /// <summary>The error that refuses another restore or recovery while this one is unfinished.</summary>
     public CpctlException InTheWay() =>
         new(
             ExitCode.Refused,

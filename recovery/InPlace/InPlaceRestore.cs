@@ -13,14 +13,14 @@ using Cpctl.Recovery.Restore;
 namespace Cpctl.Recovery.InPlace;
 
 /// <summary>
-/// <c>cpctl restore --in-place</c>: a running cluster goes back to a backup of its own. What was begun goes on, or is given up.
+/// <c>cpctl restore --in-place</c>: returns a running cluster to one of its own backups. Resumes or aborts an unfinished restore.
 /// </summary>
 public sealed class InPlaceRestore(BackupAccess access, IUserDialog dialog)
 {
     private const string Unchanged = "Nothing was changed.";
     private readonly NodeServices _services = access.Services;
 
-    /// <returns>What to tell the user.</returns>
+    /// <returns>The message for the user.</returns>
     /// <exception cref="CpctlException">Bad input (2), refused (3), the store does not answer (4), or a phase failed (1).</exception>
     public async Task<string> RunAsync(InPlaceArguments arguments, CancellationToken cancellationToken)
     {
@@ -90,7 +90,7 @@ public sealed class InPlaceRestore(BackupAccess access, IUserDialog dialog)
         );
     }
 
-    /// <summary>The origin counts also for what goes on: another bundle can say of itself what the record says of the first.</summary>
+    /// <summary>Checks the origin even when resuming, because a forged bundle can match the description in the record.</summary>
     private static Task<BackupContent> ContentAsync(
         InPlaceReader reader,
         NodeIdentity node,

@@ -5,13 +5,13 @@ using Cpctl.Pki.Signers;
 
 namespace Cpctl.Recovery.InPlace;
 
-/// <summary>Whether a running cluster may go back to a backup. Pure.</summary>
+/// <summary>Decides whether a running cluster may be restored to a backup. Pure.</summary>
 internal static class InPlaceRule
 {
-    /// <summary>Journals, records, the objects that stay as they are, manifests and identities that are put aside.</summary>
+    /// <summary>Space for journals, records, the retained objects, and the manifests and identities that are moved aside.</summary>
     public const long StateNeeded = 64L << 20;
 
-    /// <returns>Null when nothing speaks against it.</returns>
+    /// <returns>Null if the restore may proceed.</returns>
     public static CpctlException? Objection(InPlaceSituation situation) =>
         OtherCluster(situation)
         ?? Rotating(situation)
@@ -71,7 +71,7 @@ internal static class InPlaceRule
             .. keys.RetiredPublicKeys.Select(pem => pem.Trim()),
         ];
 
-    /// <summary>Releases stay what they are, and an older one may not know what a newer one has stored.</summary>
+    /// <summary>The running versions are kept, and an older version may not understand what a newer one stored.</summary>
     private static CpctlException? Newer(InPlaceSituation situation)
     {
         const string remedy = "First upgrade to the version of the backup.";
@@ -132,7 +132,7 @@ internal static class InPlaceRule
                 "Free space there. Nothing was changed."
             );
 
-    /// <summary>A restore that can't write down how far it came stops in the middle, with the API away.</summary>
+    /// <summary>A restore that can't record its progress would stop halfway, with the API down.</summary>
     private static CpctlException? NoRoomForState(InPlaceSituation situation) =>
         situation.StateFree >= StateNeeded
             ? null

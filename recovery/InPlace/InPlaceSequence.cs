@@ -12,12 +12,12 @@ using Cpctl.Recovery.Restore;
 namespace Cpctl.Recovery.InPlace;
 
 /// <summary>
-/// From a cluster that serves to the same one with a backup's objects: the new data is built beside, the old etcd is brought to this one
-/// member and ends with it, the new one begins here and the others join it. Interrupted anywhere, the same again goes on.
+/// The phases of an in-place restore: build the new data beside the old, shrink the old etcd to this member and stop it, start the new etcd
+/// here, and wait for the other nodes to join. Rerunning resumes after an interruption at any point.
 /// </summary>
 internal sealed class InPlaceSequence(NodeServices services, ICri cri, NodeEtcdAccess etcd, NodeIdentity node)
 {
-    /// <returns>What to tell the user.</returns>
+    /// <returns>The message for the user.</returns>
     public async Task<string> RunAsync(
         InPlaceOrder order,
         OpenedBackup backup,

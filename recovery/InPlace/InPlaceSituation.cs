@@ -3,24 +3,24 @@ using Cpctl.Recovery.Bundles;
 
 namespace Cpctl.Recovery.InPlace;
 
-/// <summary>What is known of a running cluster and of the backup that it is to go back to.</summary>
+/// <summary>The observed state of a running cluster and of the backup to restore.</summary>
 internal sealed record InPlaceSituation
 {
     public required Guid ClusterId { get; init; }
 
-    /// <summary>As this node has them.</summary>
+    /// <summary>This node's signers.</summary>
     public required SignerSet Signers { get; init; }
 
-    /// <summary>Present revision of etcd.</summary>
+    /// <summary>The current etcd revision.</summary>
     public required long Revision { get; init; }
 
-    /// <summary>etcd's release on this node.</summary>
+    /// <summary>The etcd version on this node.</summary>
     public required string EtcdVersion { get; init; }
 
-    /// <summary>Kubernetes' release in the present spec.</summary>
+    /// <summary>The Kubernetes version in the current spec.</summary>
     public required string Version { get; init; }
 
-    /// <summary>This node's member has a vote.</summary>
+    /// <summary>Whether this node's member is a healthy voter.</summary>
     public required bool IsVoter { get; init; }
 
     /// <summary>Names of the other voters.</summary>
@@ -30,20 +30,20 @@ internal sealed record InPlaceSituation
 
     public required SignerSet BackupSigners { get; init; }
 
-    /// <summary>Kubernetes' release in the backup's spec.</summary>
+    /// <summary>The Kubernetes version in the backup's spec.</summary>
     public required string BackupVersion { get; init; }
 
     public required BackupContent Content { get; init; }
 
-    /// <summary>Which KMS plugin does not answer here that the API server needs; null when all do.</summary>
+    /// <summary>Describes a required KMS plugin that does not respond on this node; null if all respond.</summary>
     public string? MissingKms { get; init; }
 
-    /// <summary>Bytes that building the new data beside the old takes.</summary>
+    /// <summary>Bytes needed to build the new data beside the old.</summary>
     public required long Needed { get; init; }
 
     /// <summary>Bytes that are free on the data's file system.</summary>
     public required long Free { get; init; }
 
-    /// <summary>Bytes that are free where the node keeps what a restore has done, and what it puts aside.</summary>
+    /// <summary>Bytes that are free on the file system of cpctl's state, which holds the restore's progress and archived files.</summary>
     public required long StateFree { get; init; }
 }

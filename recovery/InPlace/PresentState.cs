@@ -9,10 +9,10 @@ using Cpctl.Recovery.Restore;
 namespace Cpctl.Recovery.InPlace;
 
 /// <summary>
-/// What stays as it is now in a cluster that goes back: read when nobody writes any more, put into the new etcd before anybody reads.
+/// The keys that an in-place restore retains. They are read after all writers have stopped, and written to the new etcd before any reader
+/// starts.
 /// </summary>
-/// <param name="Revision">Of etcd, when it was read.</param>
-/// <param name="Values">By key.</param>
+/// <param name="Revision">The etcd revision at which the keys were read.</param>
 internal sealed record PresentState(long Revision, IReadOnlyDictionary<string, byte[]> Values)
 {
     public static async Task<PresentState> ReadAsync(EtcdMember etcd, CancellationToken cancellationToken)
@@ -21,7 +21,7 @@ internal sealed record PresentState(long Revision, IReadOnlyDictionary<string, b
         return new PresentState(stored.Revision, stored.Values);
     }
 
-    /// <exception cref="CpctlException">It is damaged, or not there.</exception>
+    /// <exception cref="CpctlException">The file is damaged or missing.</exception>
     public static PresentState Load(string path) =>
         RecordFile.TryRead(path, json => new PresentState(
             json["revision"]!.GetValue<long>(),

@@ -7,21 +7,21 @@ using Cpctl.StaticPods.Rendering;
 namespace Cpctl.Recovery.InPlace;
 
 /// <summary>
-/// The leadership of a component after a cluster went back: held by nobody that runs. Who leads now loses it and begins anew, with nothing
-/// remembered of objects that exist no more or again; then whoever is first takes it. Sources: client-go's leaderelection.go; the garbage
-/// collector remembers owners as absent.
+/// A component's leader-election Lease after an in-place restore, held by an identity that does not exist. The current leader loses it and
+/// restarts with empty caches; then any instance can acquire it. The restart is needed because the garbage collector caches owners as
+/// absent. Source: client-go's leaderelection.go.
 /// </summary>
 internal static class ReleasedLease
 {
-    /// <summary>Longer than the 10 s after which a leader gives up that can't renew.</summary>
+    /// <summary>Longer than the 10 s after which a leader that can't renew steps down.</summary>
     private const int Seconds = 15;
 
     public static IReadOnlyList<string> Components { get; } = [ComponentNames.ControllerManager, ComponentNames.Scheduler];
 
     public static string Key(string component) => RegistryKeys.ComponentLeases + component;
 
-    /// <summary>As an API server stores it where it was told to store JSON; it reads both.</summary>
-    /// <param name="uid">A new one.</param>
+    /// <summary>Encodes the Lease as JSON, which API servers read as well as protobuf.</summary>
+    /// <param name="uid">A new UID.</param>
     public static byte[] Value(string component, Guid uid, DateTimeOffset now) =>
         Encoding.UTF8.GetBytes(
             new JsonObject

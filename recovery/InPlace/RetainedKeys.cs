@@ -3,15 +3,15 @@ using Cpctl.Etcd.Database;
 namespace Cpctl.Recovery.InPlace;
 
 /// <summary>
-/// Keys that stay as they are now when a running cluster goes back to a backup: which nodes there are, what they run and may do, and what
-/// of keys and tokens was given out. The nodes were not set back, so an earlier state of these would be wrong, or dangerous: an agent whose
-/// node is not in the API leaves.
+/// The keys that keep their current values in an in-place restore: the nodes, what they run, their permissions, and issued keys and tokens.
+/// The nodes are not rolled back, so older values would be wrong or dangerous: an agent whose node is missing from the API leaves the
+/// cluster.
 /// </summary>
 internal static class RetainedKeys
 {
     /// <summary>
-    /// Everything below these; of the ControlPlane, which is not among them, only the spec goes back. Nodes first: nobody may find one of
-    /// them missing.
+    /// The retained key prefixes, in write order. Nodes come first so that no reader finds one missing. The ControlPlane is handled
+    /// separately: only its spec is restored.
     /// </summary>
     public static IReadOnlyList<string> Folders { get; } =
     [
@@ -19,25 +19,25 @@ internal static class RetainedKeys
         RegistryKeys.Nodes,
         RegistryKeys.CsiNodes,
         RegistryKeys.NodeLeases,
-        // Rights of the nodes that there are; those of cpctl's own release.
+        // RBAC of the current nodes and of the running cpctl release.
         RegistryKeys.ClusterRoles + "cpctl:",
         RegistryKeys.ClusterRoleBindings + "cpctl:",
-        // Numbers of revisions never repeat: nodes run them. Signers are sealed to the present nodes.
+        // Revision numbers must never repeat, because nodes run them. Signers are sealed to the current nodes.
         RegistryKeys.Revisions,
         RegistryKeys.Signers,
-        // Who was evicted stays so, and what is left to rotate for it.
+        // Evicted nodes stay evicted, and their pending rotations stay pending.
         RegistryKeys.ConfigMaps + "cpctl-system/evicted-nodes",
-        // Certificates that people were given since are valid all the same.
+        // Certificates issued to users since the backup remain valid.
         RegistryKeys.ConfigMaps + "cpctl-system/issued-kubeconfigs",
-        // One that was used up since would admit somebody once more.
+        // A token that was used up since the backup must not become valid again.
         RegistryKeys.Secrets + "kube-system/bootstrap-token-",
         RegistryKeys.CertificateSigningRequests,
-        // What the present API servers are and by what authorities they are known.
+        // The addresses of the current API servers, and their CAs.
         RegistryKeys.ConfigMaps + "kube-public/cluster-info",
         RegistryKeys.ConfigMaps + "kube-system/extension-apiserver-authentication",
         RegistryKeys.KubernetesEndpoints,
         RegistryKeys.KubernetesEndpointSlice,
-        // The bundles that were made since are there.
+        // Bundles created since the backup still exist.
         RegistryKeys.EtcdBackups,
         RegistryKeys.CustomResourceDefinitions + "controlplanes.cpctl.dev",
         RegistryKeys.CustomResourceDefinitions + "controlplanenodes.cpctl.dev",

@@ -8,12 +8,12 @@ using Cpctl.Etcd.Restoration;
 namespace Cpctl.Recovery.InPlace;
 
 /// <summary>
-/// The ControlPlane object of a cluster that went back: the present one with the settings of the backup. Releases, images and the endpoint
-/// stay: they are what runs, and going back with them is an upgrade or a downgrade of its own. Pure.
+/// Builds the ControlPlane of an in-place restore: the current object with the backup's settings. Versions, images and the endpoint keep
+/// their running values, because changing them is a separate upgrade or downgrade. Pure.
 /// </summary>
 internal static class ReturnedControlPlane
 {
-    /// <exception cref="InvalidDataException">One of the two is no ControlPlane.</exception>
+    /// <exception cref="InvalidDataException">Either value is not a ControlPlane.</exception>
     public static byte[] Merge(ReadOnlySpan<byte> present, ReadOnlySpan<byte> backup, FirstMember member, long epoch)
     {
         var (now, then) = (Parse(present), Parse(backup));

@@ -3,14 +3,14 @@ using Cpctl.Etcd.Restoration;
 
 namespace Cpctl.Recovery.InPlace;
 
-/// <summary>Makes of a snapshot the data that a running cluster goes back to.</summary>
+/// <summary>Builds the etcd data directory of an in-place restore from a snapshot.</summary>
 internal static class ReturnedData
 {
-    /// <param name="snapshotRevision">Of the last write in the snapshot.</param>
-    /// <param name="presentRevision">Of the running cluster; clients have seen later states of what is in the snapshot.</param>
-    /// <param name="directory">etcd's --data-dir; must not be there, or be empty.</param>
+    /// <param name="snapshotRevision">The revision of the last write in the snapshot.</param>
+    /// <param name="presentRevision">The running cluster's revision, up to which clients have seen changes.</param>
+    /// <param name="directory">etcd's --data-dir; must be absent or empty.</param>
     /// <exception cref="InvalidDataException">The snapshot is damaged.</exception>
-    /// <exception cref="IOException">It can't be read, or the directory not be written.</exception>
+    /// <exception cref="IOException">The snapshot can't be read, or the directory can't be written.</exception>
     public static RestoredContent Build(
         IByteSource snapshot,
         long snapshotRevision,
@@ -28,7 +28,7 @@ internal static class ReturnedData
             cancellationToken
         );
 
-    /// <summary>Above whichever is higher.</summary>
+    /// <summary>The bump that raises the revision above both the snapshot's and the running cluster's.</summary>
     internal static long BumpOf(long snapshotRevision, long presentRevision) =>
         checked(Math.Max(snapshotRevision, presentRevision) - snapshotRevision + RestoredDirectory.Bump);
 }

@@ -5,12 +5,11 @@ using Cpctl.Etcd.Restoration;
 namespace Cpctl.Recovery.InPlace;
 
 /// <summary>
-/// What becomes of each key of a backup in the cluster that goes back to it. What stays as it is now is put in later, of the last moment.
-/// Pure.
+/// Decides which keys of a backup an in-place restore drops. Retained keys are written later, with their latest values. Pure.
 /// </summary>
 internal static class ReturnedObjects
 {
-    /// <summary>Held at that time by whom nobody knows.</summary>
+    /// <summary>Leases and API server addresses, whose holders at the time of the backup may no longer exist.</summary>
     private static readonly string[] Scrubbed =
     [
         RegistryKeys.ApiServerAddresses,

@@ -3,10 +3,10 @@ using Cpctl.Recovery.Quorum;
 
 namespace Cpctl.Recovery.InPlace;
 
-/// <summary>Whose data is in the node's data directory.</summary>
+/// <summary>Detects which cluster's data is in the node's data directory.</summary>
 internal static class SwappedData
 {
-    /// <summary>The new cluster's.</summary>
+    /// <summary>Whether the new cluster's data has been swapped in.</summary>
     public static bool IsIn(RecoveryWork recovery) =>
         LogMetadata.TryRead(recovery.Paths.EtcdDataDirectory)?.ClusterId == recovery.Member.ClusterId;
 }

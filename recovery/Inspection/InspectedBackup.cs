@@ -4,21 +4,19 @@ using Cpctl.Recovery.Bundles;
 
 namespace Cpctl.Recovery.Inspection;
 
-/// <summary>What a backup holds and whether it is good, found without any cluster.</summary>
+/// <summary>The content and integrity of a backup, determined without a cluster.</summary>
 /// <param name="Bundle">Null for a bare snapshot of etcd.</param>
 /// <param name="Snapshot">Null for a bundle whose snapshot can't be read.</param>
 public sealed record InspectedBackup(BundleReport? Bundle, SnapshotReport? Snapshot)
 {
     public bool IsGood => Bundle?.IsGood ?? Snapshot is { IsIntact: true };
 
-    /// <summary>Those of the bundle, then the damage of its snapshot.</summary>
+    /// <summary>The bundle's problems, followed by the damage in its snapshot.</summary>
     public IEnumerable<string> Problems => Bundle?.ProblemsAndDamage ?? Snapshot?.Damage.Select(damage => damage.What) ?? [];
 
-    /// <param name="access">How the command reaches backups.</param>
     /// <param name="backup">A path, "-" (standard input), or s3://BUCKET/NAME.</param>
-    /// <param name="identities">Key files, any of which may open a bundle.</param>
-    /// <param name="cancellationToken">Ends the reading.</param>
-    /// <exception cref="CpctlException">It can't be fetched or opened, or is no backup.</exception>
+    /// <param name="identities">The key files to try on a bundle.</param>
+    /// <exception cref="CpctlException">The file can't be fetched or opened, or is not a backup.</exception>
     public static async Task<InspectedBackup> ReadAsync(
         BackupAccess access,
         string backup,
@@ -36,7 +34,7 @@ public sealed record InspectedBackup(BundleReport? Bundle, SnapshotReport? Snaps
         return new(bundle, bundle.Snapshot);
     }
 
-    /// <exception cref="CpctlException">Bad input (2): it can't be read, or is no database of etcd.</exception>
+    /// <exception cref="CpctlException">Bad input (2): the file can't be read, or is not an etcd database.</exception>
     internal static async Task<SnapshotReport> ReadSnapshotAsync(string path, CancellationToken cancellationToken)
     {
         try

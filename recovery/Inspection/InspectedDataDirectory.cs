@@ -6,13 +6,12 @@ namespace Cpctl.Recovery.Inspection;
 
 /// <summary>What the data directory of a stopped etcd member holds.</summary>
 /// <param name="Content">Its database.</param>
-/// <param name="Owner">The member and its cluster; null when the log does not say.</param>
-/// <param name="Log">How far the log goes, by which the members that are left compare; null when it does not say.</param>
+/// <param name="Owner">The member and cluster ids; null if the WAL does not contain them.</param>
+/// <param name="Log">The end of the WAL, used to compare surviving members; null if it can't be read.</param>
 public sealed record InspectedDataDirectory(SnapshotReport Content, LogMetadata? Owner, LogTail? Log)
 {
     /// <param name="directory">etcd's --data-dir.</param>
-    /// <param name="cancellationToken">Ends the reading.</param>
-    /// <exception cref="CpctlException">Bad input (2): it is no data directory. Refused (3): etcd runs on it.</exception>
+    /// <exception cref="CpctlException">Bad input (2): the path is not a data directory. Refused (3): etcd is running on it.</exception>
     public static async Task<InspectedDataDirectory> ReadAsync(string directory, CancellationToken cancellationToken)
     {
         var data = new DataDirectory(directory);
@@ -40,7 +39,7 @@ public sealed record InspectedDataDirectory(SnapshotReport Content, LogMetadata?
         return new(content, LogMetadata.TryRead(directory), TryReadLog(directory));
     }
 
-    // Who may not write the file, or nobody can, does not compete with an etcd.
+    // The lock test needs write access. If the file can't be opened for writing, treat it as not in use.
     private static bool IsInUse(DataDirectory data)
     {
         try

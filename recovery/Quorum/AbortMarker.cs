@@ -5,12 +5,12 @@ using Cpctl.Bootstrap.Members;
 namespace Cpctl.Recovery.Quorum;
 
 /// <summary>
-/// Says on disk that what was begun is being given up, before anything is given back. Behind it there is only one way: a run that went on
-/// from half of it would take the place of a member that serves again, with a copy of before or with none at all.
+/// Records on disk that an abort has started, before anything is undone. From then on only the abort may continue: resuming the half-undone
+/// work would replace a member that serves again with a stale copy, or with no data at all.
 /// </summary>
 internal static class AbortMarker
 {
-    /// <param name="phase">Of the journal.</param>
+    /// <param name="phase">The phase name for the journal.</param>
     public static void Write(RecoveryWork recovery, string phase)
     {
         if (File.Exists(recovery.Files.GivenUp))
@@ -19,9 +19,9 @@ internal static class AbortMarker
         AtomicFile.Write(recovery.Files.GivenUp, "", FileModes.Secret);
     }
 
-    /// <param name="what">Was begun, as in "the recovery".</param>
-    /// <param name="abort">The command that gives it up.</param>
-    /// <returns>Null when it may go on.</returns>
+    /// <param name="what">The operation's name in messages, such as "the recovery".</param>
+    /// <param name="abort">The command that aborts it.</param>
+    /// <returns>Null if no abort has started.</returns>
     public static CpctlException? Objection(RecoveryFiles files, string what, string abort) =>
         File.Exists(files.GivenUp)
             ? new CpctlException(

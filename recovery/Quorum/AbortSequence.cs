@@ -6,13 +6,13 @@ using Cpctl.Recovery.Quorum.Phases;
 
 namespace Cpctl.Recovery.Quorum;
 
-/// <summary>Gives up what was begun on a node and is not finished.</summary>
+/// <summary>Aborts an unfinished recovery or in-place restore on a node.</summary>
 internal sealed class AbortSequence(NodeServices services, NodeIdentity node, IUserDialog dialog)
 {
-    /// <param name="token">Of the etcd that would have come in place of the node's own.</param>
-    /// <param name="abort">Gives it up; refuses when it is too late.</param>
-    /// <param name="result">What to tell then.</param>
-    /// <param name="cancellationToken">Ends it; the same again goes on.</param>
+    /// <param name="token">The initial cluster token of the etcd that would have replaced the node's own.</param>
+    /// <param name="abort">Performs the abort; refuses when it is too late.</param>
+    /// <param name="result">The message for the user on success.</param>
+    /// <param name="cancellationToken">A cancelled abort resumes when it is run again.</param>
     public async Task<string> RunAsync(
         string token,
         Func<RecoveryWork, IPhaseProgress, CancellationToken, Task> abort,

@@ -2,17 +2,17 @@ using Cpctl.Bootstrap.Sequence;
 
 namespace Cpctl.Recovery.Quorum;
 
-/// <summary>Takes the manifests of components away from the kubelet, and ends their pods.</summary>
+/// <summary>Moves the manifests of components out of the kubelet's directory and stops their pods.</summary>
 internal sealed class ComponentStop(RecoveryWork recovery)
 {
     private static readonly TimeSpan Grace = TimeSpan.FromSeconds(2);
 
-    /// <param name="components">In this order.</param>
+    /// <param name="components">The components, in the order to stop them.</param>
     public async Task RunAsync(IReadOnlyList<string> components, IPhaseProgress progress, CancellationToken cancellationToken)
     {
         var manifests = new StoppedManifests(recovery.Paths, recovery.Files);
 
-        // Again until there is nothing to take away: an agent that was starting at the time has written its manifests once more.
+        // Repeat until no manifest is left: an agent that was just starting may have rewritten its manifests.
         bool found;
         do
         {

@@ -5,12 +5,13 @@ using Cpctl.Etcd.Launch;
 namespace Cpctl.Recovery.Quorum;
 
 /// <summary>
-/// Says of the node that its member is the new cluster's. membership.json last: from then on the launcher takes the new data and no other.
+/// Records that the node's member belongs to the new cluster. membership.json is written last; from then on the launcher accepts only the
+/// new data.
 /// </summary>
 internal sealed class NewIdentity(RecoveryWork recovery)
 {
-    /// <param name="phase">Who archives the one of before.</param>
-    /// <param name="epoch">Of the new etcd.</param>
+    /// <param name="phase">The journal phase under which the previous identity is archived.</param>
+    /// <param name="epoch">The epoch of the new etcd.</param>
     public void Write(string phase, long epoch)
     {
         var member = recovery.Member;

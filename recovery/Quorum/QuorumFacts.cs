@@ -4,11 +4,11 @@ using Cpctl.Etcd.Membership;
 
 namespace Cpctl.Recovery.Quorum;
 
-/// <summary>What a node found in its own data, and at every address that it knows. Pure: what follows of it.</summary>
-/// <param name="Own">Whose the node's data is.</param>
-/// <param name="Log">How far it goes.</param>
-/// <param name="Stored">The members that its database has; null when it can't be read.</param>
-/// <param name="Observations">Of all addresses, this node's own among them.</param>
+/// <summary>What a node observed in its own data and at every known address, and the conclusions from it. Pure.</summary>
+/// <param name="Own">The member and cluster ids of the node's data.</param>
+/// <param name="Log">The end of the node's WAL.</param>
+/// <param name="Stored">The member list in the node's database; null if it can't be read.</param>
+/// <param name="Observations">One for each address, including this node's.</param>
 internal sealed record QuorumFacts(
     LogMetadata Own,
     LogTail Log,
@@ -16,13 +16,13 @@ internal sealed record QuorumFacts(
     IReadOnlyList<EndpointObservation> Observations
 )
 {
-    /// <summary>This node's, which are no strangers.</summary>
+    /// <summary>This node's addresses; never reported as unknown hosts.</summary>
     public IReadOnlyCollection<string> OwnHosts { get; init; } = [];
 
-    /// <summary>How else it is known that a cluster serves: by its endpoint, or by one of a later epoch. Null when it is not.</summary>
+    /// <summary>Other evidence that a cluster serves: its endpoint responds, or a later epoch exists. Null if there is none.</summary>
     public string? Serving { get; init; }
 
-    /// <exception cref="InvalidDataException">Nobody tells which members there are.</exception>
+    /// <exception cref="InvalidDataException">No member list is available.</exception>
     public QuorumSituation ToSituation()
     {
         var members = NewestList() ?? throw new InvalidDataException("its database has no member list, and no other member answers");
@@ -36,9 +36,7 @@ internal sealed record QuorumFacts(
 
     private IEnumerable<EndpointObservation> Ours => Observations.Where(observation => observation.Status?.ClusterId == Own.ClusterId);
 
-    /// <summary>
-    /// A change of members is an entry of the log like others: whoever knows the most as committed has the list that counts.
-    /// </summary>
+    /// <summary>Membership changes are Raft log entries, so the member with the highest commit index has the newest list.</summary>
     private IReadOnlyList<MemberInfo>? NewestList()
     {
         var told = Ours.Where(observation => observation.Members is not null).MaxBy(observation => observation.Status!.RaftIndex);
@@ -54,7 +52,7 @@ internal sealed record QuorumFacts(
             .ToList();
         var status = Ours.FirstOrDefault(observation => observation.Status!.MemberId == member.Id)?.Status;
 
-        // Somebody else who tells who it is has this one's address now; a port that only takes connections may be this one's.
+        // If another member responds at this address, it now owns it. A port that only accepts connections may still be this member.
         var unasked =
             status is null && at.All(observation => observation.Status is null)
                 ? at.OrderBy(observation => member.HasPeerUrl(observation.Url)).FirstOrDefault(observation => observation.Connects)?.Problem

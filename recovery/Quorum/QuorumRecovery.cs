@@ -14,11 +14,11 @@ using Cpctl.Recovery.Restore;
 namespace Cpctl.Recovery.Quorum;
 
 /// <summary>
-/// <c>cpctl recover quorum</c>: tells how things stand; with a confirmation, acts. What was begun goes on, or is given up.
+/// <c>cpctl recover quorum</c>: reports the situation and, when confirmed, recovers. Resumes or aborts an unfinished recovery.
 /// </summary>
 public sealed class QuorumRecovery(NodeServices services, IUserDialog dialog)
 {
-    /// <returns>What to tell the user.</returns>
+    /// <returns>The message for the user.</returns>
     /// <exception cref="CpctlException">Bad input (2), refused (3), or a phase failed (1).</exception>
     public async Task<string> RunAsync(RecoverArguments arguments, CancellationToken cancellationToken)
     {
@@ -56,7 +56,7 @@ public sealed class QuorumRecovery(NodeServices services, IUserDialog dialog)
         );
     }
 
-    /// <summary>No reason to refuse: it may be a pod that runs again only when there is an API.</summary>
+    /// <summary>A missing KMS plugin is only a warning: it may be a pod that starts only once the API is back.</summary>
     private async Task WarnOfKmsAsync(CancellationToken cancellationToken)
     {
         try
@@ -71,7 +71,7 @@ public sealed class QuorumRecovery(NodeServices services, IUserDialog dialog)
         }
         catch (CryptographicException)
         {
-            // The agent restores them once there is an API.
+            // The agent repairs damaged signers once the API is back.
         }
     }
 

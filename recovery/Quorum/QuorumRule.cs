@@ -3,17 +3,16 @@ using Cpctl.Api.Contract;
 namespace Cpctl.Recovery.Quorum;
 
 /// <summary>
-/// Whether a node may make itself the only member of its cluster. Two halves that both go on can't be joined again, so: never while a
-/// majority could answer, never while another survivor can be seen to hold more, and only when a person says of each voter that is missing,
-/// by name, that it is off. Pure.
+/// Decides whether a node may become the only member of its cluster. A split brain can't be merged, so recovery is refused while a majority
+/// could respond or another survivor is known to have newer data, and the user must confirm by name that each absent voter is off. Pure.
 /// </summary>
 internal static class QuorumRule
 {
-    /// <returns>Null when nothing speaks against it.</returns>
+    /// <returns>Null if the recovery may proceed.</returns>
     public static CpctlException? Objection(QuorumSituation situation, QuorumOrder order) =>
         NotNeeded(situation) ?? NotHere(situation) ?? (order.IsConfirmed ? NotConfirmed(situation, order.AbsentAreOff) : null);
 
-    /// <summary>The command that does it.</summary>
+    /// <summary>The command line that performs the recovery.</summary>
     public static string Command(QuorumSituation situation) =>
         "cpctl recover quorum --yes" + (situation.Absent.Count == 0 ? "" : $" --absent-are-off {string.Join(',', situation.Absent)}");
 
@@ -33,7 +32,7 @@ internal static class QuorumRule
         );
     }
 
-    /// <summary>Why those are counted that did not say a word.</summary>
+    /// <summary>Explains why hosts that could not be queried count as present.</summary>
     private static string Unasked(QuorumSituation situation)
     {
         var unasked = situation

@@ -5,14 +5,12 @@ using Cpctl.Recovery.Quorum.Phases;
 
 namespace Cpctl.Recovery.Quorum;
 
-/// <summary>
-/// Gives a recovery up: the node gets back what was stopped. Possible as long as its data of before is in its place; safe to repeat.
-/// </summary>
+/// <summary>Aborts a recovery and restarts what was stopped. Possible while the previous data is still in place; safe to repeat.</summary>
 internal sealed class RecoverAbort(RecoveryWork recovery)
 {
     private static readonly TimeSpan Grace = TimeSpan.FromSeconds(30);
 
-    /// <exception cref="CpctlException">Refused (3): the data of before is archived already.</exception>
+    /// <exception cref="CpctlException">Refused (3): the previous data is already archived.</exception>
     public Task RunAsync(IPhaseProgress progress, CancellationToken cancellationToken)
     {
         if (

@@ -1,8 +1,8 @@
 namespace Cpctl.Recovery.Quorum;
 
-/// <summary>What the user gave <c>cpctl recover quorum</c>.</summary>
-/// <param name="DryRun">Tells, also when it is confirmed.</param>
-/// <param name="Abort">Gives up what was begun.</param>
+/// <summary>The arguments of <c>cpctl recover quorum</c>.</summary>
+/// <param name="DryRun">Only reports, even with --yes.</param>
+/// <param name="Abort">Aborts an unfinished recovery.</param>
 public sealed record RecoverArguments(bool Yes, IReadOnlyList<string> AbsentAreOff, bool DryRun, bool Abort)
 {
     public QuorumOrder Order =>
@@ -16,7 +16,7 @@ public sealed record RecoverArguments(bool Yes, IReadOnlyList<string> AbsentAreO
         );
 }
 
-/// <summary>What the person at the keyboard said.</summary>
-/// <param name="IsConfirmed">To do it, not only to tell.</param>
-/// <param name="AbsentAreOff">The nodes that are said to be off for good.</param>
+/// <summary>What the user confirmed.</summary>
+/// <param name="IsConfirmed">True to recover, false to only report.</param>
+/// <param name="AbsentAreOff">The nodes that the user declares permanently off.</param>
 public sealed record QuorumOrder(bool IsConfirmed, IReadOnlyCollection<string> AbsentAreOff);

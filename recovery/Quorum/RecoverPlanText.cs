@@ -5,7 +5,7 @@ using Cpctl.Etcd.Restoration;
 
 namespace Cpctl.Recovery.Quorum;
 
-/// <summary>How things stand and what <c>cpctl recover quorum</c> would do about it, for a person.</summary>
+/// <summary>Formats the situation and the plan of <c>cpctl recover quorum</c> for the user.</summary>
 internal static class RecoverPlanText
 {
     public static string Of(QuorumSituation situation, string dataDirectory)

@@ -10,12 +10,12 @@ using Cpctl.Recovery.Quorum.Phases;
 namespace Cpctl.Recovery.Quorum;
 
 /// <summary>
-/// From a node whose etcd has lost its quorum to a control plane that serves again, on that node alone. Interrupted anywhere, the same
-/// again goes on.
+/// The phases that take a node whose etcd has lost its quorum to a serving single-node control plane. Rerunning resumes after an
+/// interruption at any point.
 /// </summary>
 internal sealed class RecoverSequence(NodeServices services, ICri cri, SituationReader reader)
 {
-    /// <returns>What to tell the user.</returns>
+    /// <returns>The message for the user.</returns>
     public async Task<string> RunAsync(
         RecoveryRecord record,
         NodeIdentity node,

@@ -4,14 +4,14 @@ using Cpctl.Etcd.Restoration;
 
 namespace Cpctl.Recovery.Quorum;
 
-/// <summary>Makes of a survivor's database the data that its node goes on with alone.</summary>
+/// <summary>Builds the data directory of the new single-member cluster from a survivor's database.</summary>
 internal static class RecoveredData
 {
-    /// <param name="survivor">The database of the survivor's copy, after an etcd has put the whole log into it.</param>
-    /// <param name="directory">etcd's --data-dir; must not be there, or be empty.</param>
-    /// <param name="epoch">Of the new etcd.</param>
-    /// <exception cref="InvalidDataException">The database is damaged, or not of a cluster that cpctl made.</exception>
-    /// <exception cref="IOException">It can't be read, or the directory not be written.</exception>
+    /// <param name="survivor">The database of the survivor's copy, after its whole WAL was applied.</param>
+    /// <param name="directory">etcd's --data-dir; must be absent or empty.</param>
+    /// <param name="epoch">The epoch of the new etcd.</param>
+    /// <exception cref="InvalidDataException">The database is damaged, or is not from a cpctl cluster.</exception>
+    /// <exception cref="IOException">The database can't be read, or the directory can't be written.</exception>
     public static RestoredContent Build(
         IByteSource survivor,
         string directory,
@@ -28,8 +28,8 @@ internal static class RecoveredData
             cancellationToken
         );
 
-    /// <summary>The epoch that follows whatever the data and the node know.</summary>
-    /// <exception cref="InvalidDataException">The database is damaged, or not of a cluster that cpctl made.</exception>
+    /// <summary>Returns one more than the highest epoch that the data or the node knows.</summary>
+    /// <exception cref="InvalidDataException">The database is damaged, or is not from a cpctl cluster.</exception>
     public static long NextEpoch(IByteSource survivor, long knownEpoch, CancellationToken cancellationToken) =>
         Math.Max(SnapshotFacts.Read(survivor, cancellationToken).Epoch, knownEpoch) + 1;
 }

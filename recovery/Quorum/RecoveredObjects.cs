@@ -9,13 +9,15 @@ using Cpctl.Etcd.Restoration;
 namespace Cpctl.Recovery.Quorum;
 
 /// <summary>
-/// What becomes of each key when a survivor goes on alone: nearly all stay, for it is the same cluster on one of its own nodes. Pure.
+/// Edits the keys for a quorum recovery. Nearly all are kept, because the same cluster continues on one of its own nodes. Pure.
 /// </summary>
-/// <param name="member">The only one of the new etcd.</param>
-/// <param name="epoch">Of the new etcd: by it the nodes of before know that they have to yield.</param>
+/// <param name="member">The only member of the new etcd.</param>
+/// <param name="epoch">The epoch of the new etcd, from which the old nodes learn that they must yield.</param>
 internal sealed class RecoveredObjects(FirstMember member, long epoch)
 {
-    /// <summary>Held by components that may be gone: whoever runs takes them at once, not when they have run out.</summary>
+    /// <summary>
+    /// Leader-election leases, whose holders may be gone. Dropping them lets running components lead without waiting for expiry.
+    /// </summary>
     private static readonly string[] Leaderships = [RegistryKeys.ComponentLeases, RegistryKeys.OperatorLeases];
 
     public KeyEdit Edit(ReadOnlySpan<byte> key, ReadOnlySpan<byte> value)

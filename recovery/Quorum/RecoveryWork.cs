@@ -11,8 +11,8 @@ using Cpctl.Etcd.Restoration;
 
 namespace Cpctl.Recovery.Quorum;
 
-/// <summary>What the phases share of whatever puts another etcd in the place of a node's own.</summary>
-/// <param name="token">The new cluster's, random.</param>
+/// <summary>The state shared by the phases of a quorum recovery or an in-place restore, both of which replace a node's etcd.</summary>
+/// <param name="token">The new cluster's random initial cluster token.</param>
 internal sealed class RecoveryWork(
     string token,
     NodeIdentity node,
@@ -35,7 +35,7 @@ internal sealed class RecoveryWork(
 
     public TimeProvider Time { get; } = time;
 
-    /// <summary>The only member of the new etcd. The token makes it the same one in every run.</summary>
+    /// <summary>The only member of the new etcd. Its ids derive from the token, so they are the same in every run.</summary>
     public FirstMember Member { get; } = new(node.Name, EtcdUrls.Peer(node.Ip), token);
 
     public Polling Polling => new(Time);
@@ -49,8 +49,8 @@ internal sealed class RecoveryWork(
     /// <param name="pods">The beginnings of the names of the pods whose logs a failed wait quotes.</param>
     public NodeWait Wait(params string[] pods) => new(new NodeServices(Time, host, Paths), Cri, Polling, pods);
 
-    /// <summary>Before the node's data is moved.</summary>
-    /// <exception cref="CpctlException">Failed (1): an etcd uses it.</exception>
+    /// <summary>Checks that etcd has stopped, before the node's data is moved.</summary>
+    /// <exception cref="CpctlException">Failed (1): an etcd is using the data.</exception>
     public void RequireStoppedEtcd()
     {
         if (!new DataDirectory(Paths.EtcdDataDirectory).IsInUse)

@@ -6,26 +6,26 @@ using Cpctl.StaticPods.Rendering.Components;
 namespace Cpctl.Recovery.Quorum;
 
 /// <summary>
-/// The etcd that puts a survivor's whole log into its database: the node's own, with its own flags, on a copy, as the only member, reached
-/// from this machine alone.
+/// The temporary etcd that applies a survivor's whole WAL to its database. It uses the node's image and flags, runs on a copy as the only
+/// member, and listens only on loopback.
 /// </summary>
 internal static class ReplayEtcd
 {
     public const string PodName = "recovery-etcd";
 
-    /// <summary>Until its database is written and closed.</summary>
+    /// <summary>Time for etcd to flush and close its database.</summary>
     private const int GraceSeconds = 30;
 
     /// <summary>
-    /// Who it is, where it listens and where its data is are its own; everything else (certificates, quota) is the node's.
+    /// Prefixes of the flags that are not copied from the node's etcd. All others, such as certificates and quota, are kept.
     /// </summary>
     private static readonly string[] Own = ["--data-dir", "--name", "--listen-", "--advertise-", "--initial-", "--auto-compaction-"];
 
     public static Uri ClientUrl { get; } = new(EtcdUrls.BootstrapClient("127.0.0.1"));
 
-    /// <param name="manifest">The node's etcd.</param>
-    /// <param name="data">The copy, as the node sees it.</param>
-    /// <exception cref="InvalidDataException">The manifest runs no etcd as cpctl renders it.</exception>
+    /// <param name="manifest">The manifest of the node's etcd.</param>
+    /// <param name="data">The host path of the copy.</param>
+    /// <exception cref="InvalidDataException">The manifest does not run etcd as cpctl renders it.</exception>
     public static string Manifest(string manifest, string data)
     {
         if (
@@ -75,7 +75,7 @@ internal static class ReplayEtcd
     private static bool IsThere(string argument, string folder) =>
         argument.Split('=', 2) is not [_, ['/', ..] path] || path.StartsWith(folder + "/", StringComparison.Ordinal);
 
-    /// <summary>What the node's etcd has mounted to read a file: where it sees it, and where that is on the node.</summary>
+    /// <summary>Finds the mount through which the node's etcd reads a file: its container path and its host path.</summary>
     private static (string Seen, string OnNode)? Mounted(JsonObject spec, JsonObject etcd, string file)
     {
         var mount = etcd["volumeMounts"]

@@ -5,18 +5,18 @@ using Cpctl.Etcd.Membership;
 namespace Cpctl.Recovery.Quorum;
 
 /// <summary>
-/// Whether a recovery that was broken off may still go on: the others may have come back meanwhile, and a later epoch would make them
-/// yield. Pure.
+/// Decides whether an interrupted recovery may resume. The other members may have come back, and a later epoch would force them to yield.
+/// Pure.
 /// </summary>
 internal static class ResumeRule
 {
     private const string Remedy =
         "`cpctl recover quorum --abort` restarts what was stopped on this node, which is then a member as before.";
 
-    /// <param name="record">What was promised when it was begun.</param>
-    /// <param name="observations">What is found now at every address that is known.</param>
-    /// <param name="serving">How else it is known that a cluster serves; null when it is not.</param>
-    /// <returns>Null when nothing speaks against it.</returns>
+    /// <param name="record">What the user confirmed when the recovery started.</param>
+    /// <param name="observations">The current state of every known address.</param>
+    /// <param name="serving">Other evidence that a cluster serves; null if there is none.</param>
+    /// <returns>Null if the recovery may resume.</returns>
     public static CpctlException? Objection(RecoveryRecord record, IReadOnlyList<EndpointObservation> observations, string? serving)
     {
         if (observations.FirstOrDefault(observation => observation.ServesQuorumReads) is { } server)
@@ -31,7 +31,7 @@ internal static class ResumeRule
             );
         }
 
-        // Also when it only takes connections: its certificate may be the reason why it can't be asked.
+        // A node that only accepts connections counts as back: a certificate problem may be all that prevents a query.
         var back = record
             .Others.Where(other =>
                 record.AbsentAreOff.Contains(other.Name, StringComparer.Ordinal)

@@ -8,7 +8,7 @@ using Cpctl.Etcd.Membership;
 
 namespace Cpctl.Recovery.Quorum;
 
-/// <summary>Looks at this node's data, and asks at every address that it can know of; changes nothing.</summary>
+/// <summary>Reads this node's data and queries every known address; changes nothing.</summary>
 internal sealed class SituationReader(NodePaths paths, NodeIdentity node, EtcdMemberPool pool, TimeProvider time)
 {
     private static readonly string[] Loopback = ["127.0.0.1", "::1", "localhost"];
@@ -41,7 +41,7 @@ internal sealed class SituationReader(NodePaths paths, NodeIdentity node, EtcdMe
         }
     }
 
-    /// <summary>Looks once more at everybody, while a recovery is under way.</summary>
+    /// <summary>Queries all addresses again during a recovery.</summary>
     /// <exception cref="CpctlException">Refused (3): the others came back.</exception>
     public async Task CheckAsync(RecoveryRecord record, CancellationToken cancellationToken)
     {
@@ -77,7 +77,7 @@ internal sealed class SituationReader(NodePaths paths, NodeIdentity node, EtcdMe
         var survey = new EndpointSurvey(pool);
         var observations = await survey.AskAsync(clients, peers, cancellationToken);
 
-        // A member that answers may know of others that nothing here does.
+        // A member that responds may list members that this node does not know.
         var met = observations.Select(observation => observation.Url).ToHashSet(StringComparer.OrdinalIgnoreCase);
         var more = observations.SelectMany(observation => observation.Members?.Members ?? []).ToList();
         observations =
@@ -95,7 +95,7 @@ internal sealed class SituationReader(NodePaths paths, NodeIdentity node, EtcdMe
         return (stored, observations, serving);
     }
 
-    /// <summary>One of a later epoch has taken the place of this node's cluster already.</summary>
+    /// <summary>Detects a cluster of a later epoch that has already replaced this node's cluster.</summary>
     private async Task<string?> SuccessorAsync(
         IReadOnlyList<EndpointObservation> observations,
         ulong? cluster,

@@ -6,12 +6,12 @@ using Cpctl.StaticPods.Rendering;
 namespace Cpctl.Recovery.Quorum;
 
 /// <summary>
-/// The static pods that must not run while the node's data is exchanged: etcd, who stores in it, and who would start them again. Their
-/// manifests are kept beside and put back as they were.
+/// The static pods that must not run while the node's data is replaced: etcd, the API server, and the operator and agent, which would
+/// restart them. Their manifests are moved aside and later restored unchanged.
 /// </summary>
 internal sealed class StoppedManifests(NodePaths paths, RecoveryFiles files)
 {
-    /// <summary>Who would put back what is taken away goes first.</summary>
+    /// <summary>The stop order. Components that would restore the removed manifests come first.</summary>
     public static IReadOnlyList<string> Order { get; } =
     [ComponentNames.Agent, ComponentNames.Operator, ComponentNames.ApiServer, ComponentNames.Etcd];
 

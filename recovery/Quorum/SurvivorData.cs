@@ -3,7 +3,7 @@ using Cpctl.Api.Node;
 
 namespace Cpctl.Recovery.Quorum;
 
-/// <summary>What is told when the data that a survivor was to go on with is no good.</summary>
+/// <summary>The error for a survivor whose data is unusable.</summary>
 internal static class SurvivorData
 {
     /// <summary>The recovery can't go on with this node's data; another survivor's may be better.</summary>

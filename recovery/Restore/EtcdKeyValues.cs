@@ -2,9 +2,7 @@ using Cpctl.Etcd.Client;
 
 namespace Cpctl.Recovery.Restore;
 
-/// <summary>What an etcd that runs holds below some keys, all of one moment.</summary>
-/// <param name="Revision">Of that moment.</param>
-/// <param name="Values">By key.</param>
+/// <summary>The values under some key prefixes of a running etcd, all read at one revision.</summary>
 internal sealed record EtcdKeyValues(long Revision, IReadOnlyDictionary<string, byte[]> Values)
 {
     private const int Page = 500;

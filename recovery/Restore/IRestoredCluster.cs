@@ -8,37 +8,37 @@ using Cpctl.StaticPods.Revisions;
 
 namespace Cpctl.Recovery.Restore;
 
-/// <summary>A cluster that is brought back on a bare machine: its keys and its data, checked and held open.</summary>
+/// <summary>A cluster to restore on a bare machine: its keys and data, verified and held open.</summary>
 internal interface IRestoredCluster : IDisposable
 {
-    /// <summary>Names what it is brought back from, and no other one.</summary>
+    /// <summary>A description that uniquely identifies the backup.</summary>
     string Display { get; }
 
-    /// <summary>Of the old cluster's etcd.</summary>
+    /// <summary>The members of the old cluster's etcd.</summary>
     IReadOnlyList<MemberInfo> Members { get; }
 
     /// <summary>The authorities of its etcd.</summary>
     AuthorityKeyRing EtcdAuthorities { get; }
 
-    /// <summary>Of the KMS plugins that its keys need.</summary>
+    /// <summary>The endpoints of the KMS plugins that the cluster's keys need.</summary>
     IReadOnlyList<string> KmsEndpoints { get; }
 
-    /// <summary>Puts its keys on this machine. Repeated, it leaves what the first time made.</summary>
+    /// <summary>Saves the cluster's keys on this machine. A repeated call leaves the result of the first.</summary>
     void SaveSigners(NodePaths paths);
 
-    /// <summary>With which its nodes pulled images; null when they are not known.</summary>
+    /// <summary>The credentials with which the cluster's nodes pulled images; null if unknown.</summary>
     CredentialsFile? RegistryCredentials { get; }
 
-    /// <summary>What is about to be done, for a person.</summary>
+    /// <summary>Formats the plan for the user.</summary>
     string Plan(BootstrapRequest.Resolved request);
 
-    /// <summary>What components had from Secrets and ConfigMaps: their first pods need it before an API serves these.</summary>
+    /// <summary>The files that components got from Secrets and ConfigMaps. The first pods need them before the API serves.</summary>
     IReadOnlyList<RevisionFile> SourcedFiles { get; }
 
     /// <summary>Makes the data of the new cluster's first member.</summary>
     /// <param name="spec">What the new machine changes.</param>
-    /// <param name="directory">etcd's --data-dir; must not be there, or be empty.</param>
+    /// <param name="directory">etcd's --data-dir; must be absent or empty.</param>
     /// <exception cref="InvalidDataException">The backup is damaged.</exception>
-    /// <exception cref="IOException">It can't be read, or the directory not be written.</exception>
+    /// <exception cref="IOException">The backup can't be read, or the directory can't be written.</exception>
     void Build(RestoredSpec spec, string directory, FirstMember member, CancellationToken cancellationToken);
 }

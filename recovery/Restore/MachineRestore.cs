@@ -10,12 +10,12 @@ using Cpctl.Recovery.TakeOver;
 
 namespace Cpctl.Recovery.Restore;
 
-/// <summary><c>cpctl restore</c>: this machine becomes the first node of the cluster that a backup is of. What was begun goes on.</summary>
+/// <summary><c>cpctl restore</c>: makes this machine the first node of the cluster in a backup. Resumes an unfinished restore.</summary>
 public sealed class MachineRestore(BackupAccess access, IUserDialog dialog)
 {
     private readonly NodeServices _services = access.Services;
 
-    /// <returns>What to tell the user.</returns>
+    /// <returns>The message for the user.</returns>
     /// <exception cref="CpctlException">Bad input (2), refused (3), the store does not answer (4), or a phase failed (1).</exception>
     public async Task<string> RunAsync(RestoreArguments arguments, CancellationToken cancellationToken)
     {
@@ -56,7 +56,7 @@ public sealed class MachineRestore(BackupAccess access, IUserDialog dialog)
         return await RunAsync(arguments, request, backup, cri, cancellationToken);
     }
 
-    /// <summary>Nobody reads the plan, and this machine knows no authority to compare with.</summary>
+    /// <summary>The warning for --yes without a pin: the user never sees the plan, and this machine has no CA to compare with.</summary>
     private static string Unverified(BundleOrigin origin) =>
         $"nothing shows that this backup is of your cluster: its authority is {origin.Pin}. "
         + $"Compare that with your notes; in scripts, add --authority-pin {origin.Pin}.";
@@ -69,7 +69,7 @@ public sealed class MachineRestore(BackupAccess access, IUserDialog dialog)
         CancellationToken cancellationToken
     )
     {
-        // On a node, what was given would be compared with a cluster that it is not for.
+        // Refuse an existing node first, because errors about the supplied files would be misleading there.
         if (BootstrapRecord.TryLoad(_services.Paths) is null)
             RestoreRequest.RefuseMember(_services.Paths, isBundle: false);
         var config = await ConfigFile.ReadForeignClusterAsync(given.Config, cancellationToken);

@@ -8,15 +8,15 @@ using Cpctl.Pki.Signers;
 namespace Cpctl.Recovery.Restore;
 
 /// <summary>
-/// A cluster whose etcd still answers is not lost: beside a restored copy there would be two of it, with the same keys, and every client
-/// could meet either. A restore in a laboratory that can reach production ends here, too.
+/// Detects an old cluster whose etcd still responds. A restored copy would be a second cluster with the same keys, and clients could reach
+/// either. This also stops a test restore that can reach production.
 /// </summary>
 internal static class OldMembers
 {
     private static readonly TimeSpan Limit = TimeSpan.FromSeconds(3);
 
-    /// <param name="members">As the backup's data names them.</param>
-    /// <param name="authorities">Of the cluster's etcd: whoever else answers at an old address is no concern.</param>
+    /// <param name="members">The members listed in the backup.</param>
+    /// <param name="authorities">The cluster's etcd CAs. A server at an old address with another CA is ignored.</param>
     /// <param name="canYield">The old nodes run cpctl, so that --take-over works.</param>
     /// <exception cref="CpctlException">Refused (3): one of them answers.</exception>
     public static async Task RefuseLivingAsync(
@@ -46,7 +46,7 @@ internal static class OldMembers
         );
     }
 
-    /// <summary>At which of some URLs the cluster's etcd answers.</summary>
+    /// <summary>Returns the URLs at which the cluster's etcd responds.</summary>
     public static async Task<IReadOnlyList<Uri>> LivingAsync(
         IEnumerable<string> clientUrls,
         AuthorityKeyRing authorities,

@@ -14,7 +14,7 @@ using Cpctl.StaticPods.Revisions;
 
 namespace Cpctl.Recovery.Restore;
 
-/// <summary>The bundle that is restored, checked and held open, and what its data says.</summary>
+/// <summary>The verified, open bundle to restore, and the facts read from its snapshot.</summary>
 internal sealed record OpenedBackup(OpenedBundle Bundle, SnapshotFacts Facts) : IRestoredCluster
 {
     private BundleManifest Manifest => Bundle.Report.Manifest;
@@ -46,7 +46,7 @@ internal sealed record OpenedBackup(OpenedBundle Bundle, SnapshotFacts Facts) : 
         RestoredData.Build(Snapshot, Facts, spec, directory, member, cancellationToken);
 
     /// <exception cref="CpctlException">
-    /// Bad input (2): it can't be read or no key was given; failed (1): it is damaged or of other keys.
+    /// Bad input (2): the file can't be read, or no key was given. Failed (1): it is damaged, or encrypted to other keys.
     /// </exception>
     public static async Task<OpenedBackup> OpenAsync(string path, IReadOnlyList<string> identities, CancellationToken cancellationToken)
     {
@@ -89,7 +89,9 @@ internal sealed record OpenedBackup(OpenedBundle Bundle, SnapshotFacts Facts) : 
             ? FileSources.OfRevision(revision, Facts.ControlPlane.Spec)
             : [];
 
-    /// <summary>Where a KMS encrypts Secrets, the one that the node ran which made the backup.</summary>
+    /// <summary>
+    /// If a KMS encrypts Secrets, the stored revision is unreadable, so the bundle's copy of its node's revision is used.
+    /// </summary>
     private Revision? NewestRevision(CancellationToken cancellationToken) =>
         Bundle.Signers.Encryption.KmsEndpoints.Count == 0
             ? StoredSecrets.Revision(Snapshot, Facts.LatestRevision, Bundle.Signers.Encryption, cancellationToken)

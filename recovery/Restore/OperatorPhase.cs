@@ -4,7 +4,7 @@ using Cpctl.Bootstrap.Sequence;
 
 namespace Cpctl.Recovery.Restore;
 
-/// <summary>Starts the operator once the objects it goes by are those of the restored cluster.</summary>
+/// <summary>Starts the operator, once the objects that it reconciles are those of the restored cluster.</summary>
 internal sealed class OperatorPhase(Installation installation) : IPhase
 {
     private const string Step = "files";
@@ -13,7 +13,7 @@ internal sealed class OperatorPhase(Installation installation) : IPhase
 
     public Task RunAsync(IPhaseProgress progress, CancellationToken cancellationToken)
     {
-        // Once: afterwards its manifest is the agent's.
+        // Write the manifest only once; afterwards the agent manages it.
         if (!installation.Journal.IsDone(Name, Step))
         {
             FirstNodeFiles

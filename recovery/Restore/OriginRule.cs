@@ -5,12 +5,12 @@ using Cpctl.Recovery.Bundles;
 
 namespace Cpctl.Recovery.Restore;
 
-/// <summary>Whether a bundle is taken for one of the cluster it says it is of. Pure.</summary>
+/// <summary>Decides whether to trust that a bundle comes from the cluster that it claims. Pure.</summary>
 internal static class OriginRule
 {
-    /// <summary>On a bare machine nothing is known of the cluster but what a person noted.</summary>
-    /// <param name="pin">Of the authority that it has to be of; null leaves that to who reads the plan.</param>
-    /// <returns>Null when nothing speaks against it.</returns>
+    /// <summary>The check on a bare machine, where the user's pin is the only trust anchor.</summary>
+    /// <param name="pin">The pin of the required CA; null leaves the check to the user who reads the plan.</param>
+    /// <returns>Null if the bundle is accepted.</returns>
     public static CpctlException? Objection(BundleOrigin origin, AuthorityPin? pin) =>
         pin is not { } wanted || origin.IsOf(wanted)
             ? null
@@ -21,11 +21,11 @@ internal static class OriginRule
                 "Find out who created the backup. If the cluster CA was rotated, use the pin that it had at the time of the backup."
             );
 
-    /// <summary>In place the node knows its cluster's authority.</summary>
+    /// <summary>The check for an in-place restore, where the node knows its cluster's CA.</summary>
     /// <param name="own">This node's signers.</param>
-    /// <param name="pin">Of an authority of before, which made the bundle and is not trusted any more; null when nobody named one.</param>
-    /// <param name="allowUnsigned">Somebody vouches for a bundle of an earlier release.</param>
-    /// <returns>Null when nothing speaks against it.</returns>
+    /// <param name="pin">The pin of a former CA that signed the bundle and is no longer trusted; null if none was given.</param>
+    /// <param name="allowUnsigned">The user vouches for an unsigned bundle of an earlier release.</param>
+    /// <returns>Null if the bundle is accepted.</returns>
     public static CpctlException? InPlaceObjection(BundleOrigin origin, SignerSet own, AuthorityPin? pin, bool allowUnsigned)
     {
         if (Objection(origin, pin) is { } other)

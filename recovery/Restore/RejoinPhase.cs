@@ -5,12 +5,10 @@ using Cpctl.Etcd.Membership;
 namespace Cpctl.Recovery.Restore;
 
 /// <summary>
-/// Waits until the other nodes are voters of the new etcd. It is their agents' and the operator's work; who is off now joins when it boots.
+/// Waits until their agents and the operator have made the other nodes voters of the new etcd. A node that is off joins at boot.
 /// </summary>
-/// <param name="pool">Asks members.</param>
-/// <param name="ip">Of this node.</param>
-/// <param name="others">Names of those that are to be voters again.</param>
-/// <param name="time">Clock.</param>
+/// <param name="ip">This node's address.</param>
+/// <param name="others">The names of the nodes that must become voters again.</param>
 internal sealed class RejoinPhase(EtcdMemberPool pool, string ip, IReadOnlyList<string> others, TimeProvider time) : IPhase
 {
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(5);
@@ -18,7 +16,7 @@ internal sealed class RejoinPhase(EtcdMemberPool pool, string ip, IReadOnlyList<
 
     public string Name => RestorePhaseNames.Rejoin;
 
-    /// <summary>Who was not there again when the limit was reached.</summary>
+    /// <summary>The nodes that had not rejoined when the wait timed out.</summary>
     public IReadOnlyList<string> Missing { get; private set; } = [];
 
     public async Task RunAsync(IPhaseProgress progress, CancellationToken cancellationToken)

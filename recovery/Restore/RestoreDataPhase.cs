@@ -21,18 +21,18 @@ internal sealed class RestoreDataPhase(Installation installation, IRestoredClust
 
     public async Task RunAsync(IPhaseProgress progress, CancellationToken cancellationToken)
     {
-        // Once: as soon as etcd has started on it, it holds more than the backup.
+        // Run only once: as soon as etcd has started, its data is newer than the backup.
         if (installation.Journal.IsDone(Name, Step))
             return;
         progress.Say("keys");
         cluster.SaveSigners(installation.Paths);
 
-        // Credentials that somebody has put on this machine may be newer than the backup's.
+        // Credentials that are already on this machine may be newer than the backup's.
         if (!File.Exists(installation.Paths.RegistryCredentialsFile) && cluster.RegistryCredentials is { } credentials)
             new KubeletCredentials(installation.Paths, installation.Time).Add(credentials);
         var directory = installation.Paths.BootstrapEtcdDataDirectory;
 
-        // It gets its name when it is whole, and nothing starts on it before this is recorded.
+        // The data is renamed into place only when complete, and nothing starts on it before this step is recorded.
         if (!new DataDirectory(directory).HasLog)
         {
             progress.Say("etcd's data");

@@ -9,7 +9,7 @@ using Cpctl.StaticPods.Revisions;
 
 namespace Cpctl.Recovery.Restore;
 
-/// <summary>What <c>cpctl restore --patch</c> makes of a backup's spec, and what a restore can't change. Pure.</summary>
+/// <summary>Applies <c>cpctl restore --patch</c> to a backup's spec, and rejects what a restore can't change. Pure.</summary>
 internal static class RestorePatch
 {
     private const string Afterwards = "Remove it from the patch, and change it with kubectl when the cluster runs.";

@@ -28,7 +28,7 @@ internal static class RestorePhaseNames
         PhaseNames.HandOver,
     ];
 
-    /// <param name="takesOver">A cluster that runs is to yield.</param>
+    /// <param name="takesOver">Whether the restore takes over a running cluster.</param>
     public static IReadOnlyList<string> Of(bool takesOver) =>
         takesOver ? [.. Before, TakeOver, Rejoin, PhaseNames.Done] : [.. Before, PhaseNames.Done];
 }

@@ -8,7 +8,7 @@ using Cpctl.Recovery.Restore.Foreign;
 
 namespace Cpctl.Recovery.Restore;
 
-/// <summary>What <c>cpctl restore</c> is about to do, for a person.</summary>
+/// <summary>Formats the plan of <c>cpctl restore</c> for the user.</summary>
 internal static class RestorePlanText
 {
     public static string Of(BootstrapRequest.Resolved request, OpenedBackup backup)
@@ -56,7 +56,7 @@ internal static class RestorePlanText
             2
         );
 
-    /// <summary>The cluster of before may live and write to the same place.</summary>
+    /// <summary>Scheduled backups are paused, because the old cluster may still write to the same destination.</summary>
     private static IndentedText Backups(BackupSpec? backup) =>
         new(
             backup is { Schedule: not null } or { Drill: not null }

@@ -9,7 +9,7 @@ internal static class RestoreRemedy
     public static bool NamesSpec(CpctlException error) =>
         Mentions(error.Remedy) || (error.Code != ExitCode.BadInput && Mentions(error.Why));
 
-    /// <param name="error">Of a step that knows nothing of restores.</param>
+    /// <param name="error">An error from a step shared with bootstrap.</param>
     /// <param name="isBegun">The machine has recorded the restore, which can then only continue as it was.</param>
     public static CpctlException WithPatch(CpctlException error, bool isBegun) =>
         new(

@@ -14,12 +14,12 @@ using Cpctl.Recovery.TakeOver;
 
 namespace Cpctl.Recovery.Restore;
 
-/// <summary>Makes of the backup, what the machine says and what an earlier run recorded the one thing that is to be done.</summary>
+/// <summary>Resolves the restore request from the backup, this machine and the record of an earlier run.</summary>
 internal sealed class RestoreRequest(IHost host, ICri cri, NodePaths paths, SpecPatch? patch = null)
 {
-    /// <param name="old">The cluster that runs and is to yield; null when none is.</param>
+    /// <param name="old">The running cluster to take over; null if there is none.</param>
     /// <exception cref="CpctlException">
-    /// Bad input (2), or refused (3): something else was begun on this node, or the old cluster can't be taken over.
+    /// Bad input (2), or refused (3): this node has another unfinished command, or the old cluster can't be taken over.
     /// </exception>
     public Task<BootstrapRequest.Resolved> ResolveAsync(
         RestoreArguments arguments,
@@ -28,9 +28,8 @@ internal sealed class RestoreRequest(IHost host, ICri cri, NodePaths paths, Spec
         CancellationToken cancellationToken
     ) => ResolveAsync(arguments, backup.Display, backup.Facts, backup.Bundle.Signers.Generation, old, cancellationToken);
 
-    /// <param name="backup">Names the backup, and no other one.</param>
-    /// <param name="facts">What its data says.</param>
-    /// <param name="generation">Of its signers.</param>
+    /// <param name="backup">A description that uniquely identifies the backup.</param>
+    /// <param name="generation">The generation of the backup's signers.</param>
     internal async Task<BootstrapRequest.Resolved> ResolveAsync(
         RestoreArguments arguments,
         string backup,
@@ -128,7 +127,7 @@ internal sealed class RestoreRequest(IHost host, ICri cri, NodePaths paths, Spec
             && NetworkLink.Choose(address, spec.VirtualIP!.Interface, host.Links).Link is not null
         );
 
-    // Before anything else is looked at: on a node that runs, every port is taken, and that is not what is wrong.
+    // Checked first: on a running node preflight would report ports in use, which hides the real problem.
     public static void RefuseMember(NodePaths paths, bool isBundle)
     {
         if (NodeIdentity.TryLoad(paths) is not { } identity)
@@ -142,13 +141,13 @@ internal sealed class RestoreRequest(IHost host, ICri cri, NodePaths paths, Spec
         );
     }
 
-    // The image that the old cluster ran when this machine has it, else the one of the cpctl that restores; when that is not known, the old
-    // one is pulled. Without a runtime preflight says so.
+    // Prefers the old cluster's image if this machine has it, then the image of this cpctl. If that is unknown, the old one is pulled. A
+    // missing runtime is left for preflight to report.
     private async Task<string?> ImageAsync(string? old, ControlPlane restored, CancellationToken cancellationToken)
     {
         try
         {
-            // That release's agent does not know the temporary etcd as this program starts it, and would never take over from it.
+            // That release's agent does not recognize the temporary etcd that this program starts, and would never take over.
             if (EarlierOperator.Manages(restored))
                 return await CpctlImage.FindOtherAsync(cri, BuildInfo.Version, ReleasedImage.OfThisProgram, old, cancellationToken);
             var images = await cri.ListImagesAsync(cancellationToken);
@@ -173,7 +172,7 @@ internal sealed class RestoreRequest(IHost host, ICri cri, NodePaths paths, Spec
         }
     }
 
-    /// <summary>Workers stay in a restored cluster.</summary>
+    /// <summary>Workers remain in a restored cluster, so their names are taken.</summary>
     internal static void RefuseNameOfWorker(NodeNaming node, IEnumerable<string> workers)
     {
         if (!workers.Contains(node.Name, StringComparer.Ordinal))

@@ -12,11 +12,11 @@ using Cpctl.StaticPods.Agent.Slots;
 namespace Cpctl.Recovery.Restore;
 
 /// <summary>
-/// From a bare machine and a backup to the same cluster again, on one node: bootstrap's way, with the old cluster's keys and data.
+/// The phases that restore a backup on a bare machine as a single node: bootstrap's, with the old cluster's keys and data.
 /// </summary>
 internal sealed class RestoreSequence(NodeServices services, ICri cri)
 {
-    /// <returns>What to tell the user.</returns>
+    /// <returns>The message for the user.</returns>
     public async Task<string> RunAsync(
         BootstrapRequest.Resolved request,
         IRestoredCluster cluster,
@@ -54,7 +54,7 @@ internal sealed class RestoreSequence(NodeServices services, ICri cri)
             cancellationToken
         );
 
-        // Only now: without a record an installation that is not recorded as done could not be continued.
+        // Retire the record last, because an unfinished installation can't be resumed without it.
         BootstrapRecord.Retire(services.Paths, services.Time);
         return NextSteps.Text(installation, objects.Token, isRestored: true);
     }
@@ -68,8 +68,8 @@ internal sealed class RestoreSequence(NodeServices services, ICri cri)
                 new RejoinPhase(pool, installation.Record.NodeIp, old.Running, installation.Time),
             ];
 
-    /// <summary>Looks at the machine, and for the old cluster, without changing anything.</summary>
-    /// <param name="warn">Told what is not as it should be and no obstacle.</param>
+    /// <summary>Runs preflight on this machine and probes for the old cluster; changes nothing.</summary>
+    /// <param name="warn">Receives problems that do not block the restore.</param>
     /// <exception cref="Cpctl.Api.Contract.CpctlException">Failed (1) or refused (3).</exception>
     public async Task CheckAsync(
         BootstrapRequest.Resolved request,
@@ -85,11 +85,11 @@ internal sealed class RestoreSequence(NodeServices services, ICri cri)
             warn($"{warning.What} ({warning.Remedy})");
         report.ThrowIfBlocked();
 
-        // What is to yield answers, and serves at the endpoint.
+        // A cluster that is being taken over is expected to respond and to serve at the endpoint.
         if (request.IsResumed || request.Record.Restored?.TakenOver is not null)
             return;
 
-        // Side by side: each waits seconds for machines that are gone. The first refusal in this order is the one that is told.
+        // Run concurrently, since each check waits seconds for machines that are gone. The first refusal in list order is reported.
         Task[] refusals =
         [
             OldMembers.RefuseLivingAsync(cluster.Members, cluster.EtcdAuthorities, canYield: cluster is OpenedBackup, cancellationToken),

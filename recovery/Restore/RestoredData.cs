@@ -4,13 +4,13 @@ using Cpctl.Etcd.Restoration;
 
 namespace Cpctl.Recovery.Restore;
 
-/// <summary>Makes of a snapshot the data that a restored control plane begins with.</summary>
+/// <summary>Builds the initial etcd data directory of a restored control plane from a snapshot.</summary>
 internal static class RestoredData
 {
     /// <param name="snapshot">What <paramref name="facts"/> were read from.</param>
-    /// <param name="directory">etcd's --data-dir; must not be there, or be empty.</param>
+    /// <param name="directory">etcd's --data-dir; must be absent or empty.</param>
     /// <exception cref="InvalidDataException">The snapshot is damaged.</exception>
-    /// <exception cref="IOException">It can't be read, or the directory not be written.</exception>
+    /// <exception cref="IOException">The snapshot can't be read, or the directory can't be written.</exception>
     public static RestoredContent Build(
         IByteSource snapshot,
         SnapshotFacts facts,

@@ -1,14 +1,14 @@
 namespace Cpctl.Recovery.Restore;
 
-/// <summary>Where a restored cluster is reached.</summary>
+/// <summary>Chooses the endpoint of a restored cluster.</summary>
 internal static class RestoredEndpoint
 {
     /// <summary>
-    /// A name or a load balancer's address stays what it was: clients know it. One that was an old node's own address can't lead here, so
-    /// it becomes this node's.
+    /// Keeps a DNS name or a load balancer's address, because clients use it. An old node's own address can't reach this machine, so it is
+    /// replaced by this node's.
     /// </summary>
     /// <param name="old">host:port.</param>
-    /// <param name="oldAddresses">Of the control-plane nodes in the backup.</param>
+    /// <param name="oldAddresses">The addresses of the control-plane nodes in the backup.</param>
     /// <param name="own">This node's host:port.</param>
     public static string Choose(string? old, IEnumerable<string> oldAddresses, string own)
     {

@@ -11,9 +11,8 @@ using Cpctl.Pki.Joining;
 
 namespace Cpctl.Recovery.Restore;
 
-/// <summary>What becomes of each key of the old cluster in the restored one. Pure.</summary>
-/// <param name="facts">What the snapshot says.</param>
-/// <param name="spec">What of the spec the new machine changes.</param>
+/// <summary>Edits the old cluster's keys for a restore on a new machine. Pure.</summary>
+/// <param name="spec">The parts of the spec that change on the new machine.</param>
 internal sealed class RestoredObjects(SnapshotFacts facts, RestoredSpec spec)
 {
     private readonly HashSet<string> _lost = [.. facts.ControlPlaneNodes.Select(node => node.Metadata.Name ?? "")];
@@ -26,11 +25,13 @@ internal sealed class RestoredObjects(SnapshotFacts facts, RestoredSpec spec)
         if (ScrubRules.IsDropped(key, _lost))
             return KeyEdit.Drop;
 
-        // A worker stays what it was.
+        // The remaining ControlPlaneNodes are workers, which stay in the cluster.
         return RegistryKeys.IsBelow(key, RegistryKeys.ControlPlaneNodes) ? KeyEdit.Replace(Worker(value)) : KeyEdit.Keep;
     }
 
-    /// <summary>Members, nodes and conditions are of the old machines; an agent would look for etcd at their addresses.</summary>
+    /// <summary>
+    /// Resets the status, whose members, nodes and conditions describe the old machines; an agent would look for etcd there.
+    /// </summary>
     private byte[] ControlPlane(ReadOnlySpan<byte> value)
     {
         var stored = Parse(value);
@@ -47,13 +48,13 @@ internal sealed class RestoredObjects(SnapshotFacts facts, RestoredSpec spec)
         images["cpctl"] = spec.CpctlImage;
         if (fields["backup"] is JsonObject backup && (backup.ContainsKey("schedule") || backup.ContainsKey("drill")))
         {
-            // The cluster of before may live, and both would write to one place. A person knows.
+            // The old cluster may still write to the same destination. Only the user knows when resuming is safe.
             backup["paused"] = true;
         }
 
         if (stored["metadata"]?["annotations"] is JsonObject annotations)
         {
-            // With the status it forgets that the rotation was carried out: left here, it would be once more.
+            // The status that records the finished rotation is dropped, so the annotation would trigger it again.
             annotations.Remove(ClusterNames.RotateAnnotation);
             annotations.Remove(Successor.Annotation);
         }
@@ -69,7 +70,7 @@ internal sealed class RestoredObjects(SnapshotFacts facts, RestoredSpec spec)
             },
         };
 
-        // Which release runs, and which ones failed, nothing else tells.
+        // Keep status.updates: nothing else records which release runs and which ones failed.
         if (facts.ControlPlane.Status?.Updates is { } updates)
             status["updates"] = JsonSerializer.SerializeToNode(updates, ApiJson.Default.UpdatesStatus);
         stored["status"] = status;
@@ -84,8 +85,8 @@ internal sealed class RestoredObjects(SnapshotFacts facts, RestoredSpec spec)
         return Bytes(stored);
     }
 
-    /// <summary>A ControlPlaneNode without what it was asked to do.</summary>
-    /// <exception cref="InvalidDataException">It is none.</exception>
+    /// <summary>Returns a ControlPlaneNode without its pending requests.</summary>
+    /// <exception cref="InvalidDataException">The value is not a JSON object.</exception>
     internal static byte[] WithoutIntents(ReadOnlySpan<byte> value)
     {
         var stored = Parse(value);

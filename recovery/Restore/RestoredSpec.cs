@@ -1,10 +1,10 @@
 namespace Cpctl.Recovery.Restore;
 
-/// <summary>What of a cluster depends on where it runs, and on what ran before.</summary>
+/// <summary>The settings of a restored cluster that depend on the new machine and on the cluster's history.</summary>
 /// <param name="Endpoint">host:port of the API.</param>
 /// <param name="CpctlImage">The image of agent and operator.</param>
 /// <param name="LatestRevision">The highest number that any revision of the control plane has had.</param>
-/// <param name="Epoch">Of its etcd: higher than that of every etcd before.</param>
+/// <param name="Epoch">The new etcd's epoch, higher than every earlier one.</param>
 /// <param name="KeepsVirtualIP">False in a network that spec.virtualIP does not belong to.</param>
 internal sealed record RestoredSpec(string Endpoint, string CpctlImage, long LatestRevision, long Epoch, bool KeepsVirtualIP = true)
 {

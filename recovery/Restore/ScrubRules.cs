@@ -4,19 +4,19 @@ using Cpctl.Etcd.Database;
 namespace Cpctl.Recovery.Restore;
 
 /// <summary>
-/// Which keys a restored cluster begins without: what only the old machines knew, and what they were told to do. A restored intent would
-/// run again (a node that was asked to leave would leave once more), a restored address would be connected to.
+/// The keys that a restore drops: state of the old machines, and requests to them. A restored request would run again (a node would leave a
+/// second time), and clients would connect to restored addresses.
 /// </summary>
 internal static class ScrubRules
 {
-    /// <summary>Everything below these: addresses of API servers, leases, whose holders are gone or take them again, and backups.</summary>
+    /// <summary>Dropped prefixes: API server addresses, leases (whose holders are gone or will reacquire them), and backups.</summary>
     private static readonly string[] Folders =
     [
         RegistryKeys.ApiServerAddresses,
         RegistryKeys.NodeLeases,
         RegistryKeys.ComponentLeases,
         RegistryKeys.OperatorLeases,
-        // Made by machines that are gone, or still to be made by them. The bundles themselves tell what there is.
+        // These belong to machines that are gone. The bundles at the destination show which backups exist.
         RegistryKeys.EtcdBackups,
     ];
 
@@ -24,11 +24,11 @@ internal static class ScrubRules
     [
         RegistryKeys.KubernetesEndpoints,
         RegistryKeys.KubernetesEndpointSlice,
-        // Sealed to the old machines, and perhaps of another generation than the bundle's: made anew from those.
+        // Sealed to the old machines, and possibly of another generation. They are recreated from the bundle's signers.
         RegistryKeys.Signers,
     ];
 
-    /// <summary>What a control-plane node has in the API, by its name.</summary>
+    /// <summary>Prefixes of the objects that are named after a control-plane node.</summary>
     private static readonly string[] OfNode =
     [
         RegistryKeys.Nodes,
@@ -38,11 +38,10 @@ internal static class ScrubRules
         RegistryKeys.ClusterRoleBindings + "cpctl:agent:",
     ];
 
-    /// <param name="key">A key of etcd.</param>
     /// <param name="lostNodes">Names of the old control-plane nodes.</param>
     public static bool IsDropped(ReadOnlySpan<byte> key, IReadOnlyCollection<string> lostNodes)
     {
-        // Asked for every key of a database: a text and a closure for each would be most of what a restore allocates.
+        // This runs for every key. A string and a closure per call would dominate a restore's allocations.
         foreach (var dropped in Keys)
         {
             if (RegistryKeys.Is(key, dropped))

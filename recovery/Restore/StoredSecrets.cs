@@ -15,15 +15,14 @@ namespace Cpctl.Recovery.Restore;
 /// <summary>The Secrets in a backup that the first pods need before an API serves them.</summary>
 internal static class StoredSecrets
 {
-    /// <summary>It holds what components got from Secrets and ConfigMaps, also from those that were deleted since.</summary>
-    /// <param name="number">Of the revision.</param>
-    /// <param name="keys">Of encryption at rest.</param>
+    /// <summary>Reads a revision, which holds the files that components got from Secrets and ConfigMaps, even ones deleted since.</summary>
+    /// <param name="number">The revision number.</param>
     /// <returns>Null when there is none.</returns>
-    /// <exception cref="InvalidDataException">The backup, or the revision, is damaged; or no key opens it.</exception>
+    /// <exception cref="InvalidDataException">The backup or the revision is damaged, or no key decrypts it.</exception>
     public static Revision? Revision(IByteSource snapshot, long number, EncryptionKeys keys, CancellationToken cancellationToken) =>
         Find(snapshot, RevisionSecret.NameOf(number), keys, cancellationToken) is { } secret ? RevisionSecret.Read(secret) : null;
 
-    /// <returns>Null when the cluster had none, a KMS encrypts them, or they are no credentials: a pull that needs them says so.</returns>
+    /// <returns>Null if the credentials are absent, KMS-encrypted or invalid. A pull that needs them reports the problem.</returns>
     public static CredentialsFile? RegistryCredentials(SnapshotFacts facts, EncryptionKeys keys)
     {
         if (facts.RegistryCredentials is not { } stored)

@@ -9,7 +9,7 @@ using Microsoft.Extensions.Logging;
 
 namespace Cpctl.Recovery.Schedule;
 
-/// <summary>Gives each EtcdBackup to one node's agent, and ends it when no agent does.</summary>
+/// <summary>Assigns each EtcdBackup to one node's agent, and fails it if the agent does not run it.</summary>
 internal sealed partial class BackupAssignments(
     IKubernetesClient client,
     Informer<ControlPlaneNode> nodes,
@@ -18,7 +18,7 @@ internal sealed partial class BackupAssignments(
 )
 {
     /// <summary>
-    /// An agent takes up what it is given within seconds, unless it must first be replaced by one that sees a new destination.
+    /// An agent starts an assigned backup within seconds, unless its pod must first be replaced to mount a new destination.
     /// </summary>
     private static readonly TimeSpan TakeUpWithin = TimeSpan.FromMinutes(5);
 
@@ -53,7 +53,7 @@ internal sealed partial class BackupAssignments(
         await PatchAsync(backup, status, cancellationToken);
     }
 
-    /// <summary>Ends one whose agent is gone: another node can make another.</summary>
+    /// <summary>Ends a backup whose agent is gone or never started it, so that another node can try.</summary>
     public async Task WatchAsync(EtcdBackup backup, DateTimeOffset now, CancellationToken cancellationToken)
     {
         var node = nodes.Get(null, backup.Status!.Node ?? "");
@@ -71,7 +71,7 @@ internal sealed partial class BackupAssignments(
         }
     }
 
-    /// <summary>Writes the times that count instead of those of a wrong clock.</summary>
+    /// <summary>Persists corrected timestamps in place of those from a wrong clock.</summary>
     public Task CorrectAsync(EtcdBackup seen, EtcdBackupStatus corrected, CancellationToken cancellationToken)
     {
         LogCorrected(logger, seen.Metadata.Name!, seen.Status!.StartedAt, corrected.StartedAt);
@@ -83,7 +83,7 @@ internal sealed partial class BackupAssignments(
         return PatchAsync(seen, status, cancellationToken);
     }
 
-    /// <summary>One that is being restored for a trial is made all the same; only its drill has failed.</summary>
+    /// <summary>Ends a backup. One in its drill is already complete, so only the drill fails.</summary>
     private Task EndAsync(EtcdBackup backup, string why, CancellationToken cancellationToken)
     {
         if (backup.Status!.Phase != BackupPhases.Drilling)
@@ -92,8 +92,7 @@ internal sealed partial class BackupAssignments(
     }
 
     /// <summary>
-    /// Also one that no node was given has begun: the pause to the next attempt counts by this clock, not by that of the API server that
-    /// made the object.
+    /// Sets startedAt even on an unassigned backup, so that the retry delay counts by this clock and not by the API server's.
     /// </summary>
     private async Task FailAsync(EtcdBackup backup, string why, CancellationToken cancellationToken)
     {
@@ -104,7 +103,7 @@ internal sealed partial class BackupAssignments(
         await PatchAsync(backup, failed, cancellationToken);
     }
 
-    /// <summary>Only if it is still as it was seen: an agent may have gone on with it meanwhile.</summary>
+    /// <summary>Patches only the observed resource version, because an agent may have advanced the backup meanwhile.</summary>
     private Task<EtcdBackup> PatchAsync(EtcdBackup backup, JsonObject status, CancellationToken cancellationToken) =>
         BackupStatusPatch.WriteAsync(client, backup.Metadata.Name!, status, backup.Metadata.ResourceVersion, cancellationToken);
 

@@ -8,17 +8,17 @@ using Microsoft.Extensions.Logging;
 namespace Cpctl.Recovery.Schedule;
 
 /// <summary>
-/// Has backups made: by the schedule and for whoever asks, one at a time, each by one node's agent, and tells how they stand. Everything it
-/// goes by is in the objects, so whoever leads next goes on from there. Runs in the operator that leads.
+/// Runs scheduled and requested backups, one at a time and each on one node's agent, and reports their status. All state is in the API
+/// objects, so a new leader continues where the last one stopped. Runs in the leading operator.
 /// </summary>
 public sealed class BackupController : ControlPlaneController
 {
-    /// <summary>Failed ones of the schedule that are kept for people to read.</summary>
+    /// <summary>The number of failed scheduled backups that are kept for inspection.</summary>
     private const int KeptFailures = 10;
 
     private static readonly TimeSpan Debounce = TimeSpan.FromMilliseconds(250);
 
-    /// <summary>A chosen node's silence makes no event.</summary>
+    /// <summary>The poll interval while a backup is open, because an agent that goes silent causes no watch event.</summary>
     internal static readonly TimeSpan LookAfter = TimeSpan.FromSeconds(20);
 
     private readonly IKubernetesClient _client;
@@ -28,7 +28,7 @@ public sealed class BackupController : ControlPlaneController
     private readonly Informer<EtcdBackup> _backups;
     private readonly TimeProvider _time;
 
-    /// <summary>The informers are run by whoever composes the operator.</summary>
+    /// <summary>The caller runs the informers.</summary>
     public BackupController(
         IKubernetesClient client,
         EventRecorder recorder,
@@ -84,7 +84,7 @@ public sealed class BackupController : ControlPlaneController
         }
         catch (FormatException)
         {
-            // SpecValid says so.
+            // The SpecValid condition reports the invalid schedule.
             return null;
         }
     }

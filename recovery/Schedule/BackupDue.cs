@@ -10,14 +10,12 @@ internal static class BackupDue
     private static readonly TimeSpan LongestRetry = TimeSpan.FromMinutes(30);
 
     /// <summary>
-    /// However many moments passed without a backup, one makes up for all. Who has none yet gets one at once. A failed attempt is repeated
-    /// with growing pauses until it works; a new moment of the schedule ends the pause.
+    /// One backup makes up for any number of missed schedule times, and the first backup is due at once. A failed attempt is retried with
+    /// backoff until it succeeds; the next schedule time cuts the backoff short.
     /// </summary>
-    /// <param name="schedule">The moments.</param>
-    /// <param name="lastVerified">When the newest verified backup was begun; null when there is none.</param>
-    /// <param name="failures">Attempts since then that failed.</param>
-    /// <param name="lastFailure">When the last of them was begun.</param>
-    /// <param name="now">The clock.</param>
+    /// <param name="lastVerified">The start time of the newest verified backup; null if there is none.</param>
+    /// <param name="failures">The number of failed attempts since then.</param>
+    /// <param name="lastFailure">The start time of the last failed attempt.</param>
     public static BackupTiming Decide(
         CronSchedule schedule,
         DateTimeOffset? lastVerified,
@@ -41,15 +39,13 @@ internal static class BackupDue
         return retryAt <= now ? new BackupTiming(due, failures + 1, next) : new BackupTiming(null, 0, Earlier(retryAt, next));
     }
 
-    /// <summary>When a backup is too old: the first moment after it was missed, and another one passed without success.</summary>
-    /// <param name="lastVerified">When the newest verified backup was begun, or since when one could have been.</param>
+    /// <summary>When a backup becomes stale: at the second schedule time after it.</summary>
+    /// <param name="lastVerified">The start time of the newest verified backup, or the time since which one could have been made.</param>
     public static DateTimeOffset? StaleAt(CronSchedule schedule, DateTimeOffset lastVerified) =>
         schedule.Next(lastVerified) is { } first ? schedule.Next(first) : null;
 
-    /// <summary>The same without any, counted from the first look.</summary>
-    /// <param name="before">
-    /// What was found at an earlier look, perhaps by a clock that was ahead: never later than what is found now.
-    /// </param>
+    /// <summary>When backups become stale if none exists yet, counted from the first observation.</summary>
+    /// <param name="before">The previously reported time. It is capped at the one computed now, in case that clock was ahead.</param>
     public static DateTimeOffset? FirstStaleAt(CronSchedule schedule, DateTimeOffset? before, DateTimeOffset now) =>
         StaleAt(schedule, now) is var found && before < found ? before : found;
 
@@ -63,7 +59,7 @@ internal static class BackupDue
 }
 
 /// <summary>When to make the next scheduled backup.</summary>
-/// <param name="Due">The moment of the schedule that one is to be made for now; null when none is.</param>
-/// <param name="Attempt">Which attempt for that moment this is, from 1.</param>
+/// <param name="Due">The schedule time for which a backup is due now; null if none is.</param>
+/// <param name="Attempt">The attempt number for that time, from 1.</param>
 /// <param name="LookAt">When to decide again at the latest; null when the schedule has ended.</param>
 internal sealed record BackupTiming(DateTimeOffset? Due, int Attempt, DateTimeOffset? LookAt);

@@ -2,12 +2,11 @@ using Cpctl.Api.Contract.Resources;
 
 namespace Cpctl.Recovery.Schedule;
 
-/// <summary>What the EtcdBackups tell, newest first by when they were begun or asked for.</summary>
+/// <summary>The history of EtcdBackups, newest first by start time or, if not started, creation time.</summary>
 internal sealed class BackupHistory
 {
     private readonly EtcdBackup[] _newestFirst;
 
-    /// <param name="backups">As they are in the API.</param>
     /// <param name="now">The operator's clock.</param>
     public BackupHistory(IEnumerable<EtcdBackup> backups, DateTimeOffset now)
     {
@@ -25,31 +24,31 @@ internal sealed class BackupHistory
 
     public DrillHistory Drills { get; }
 
-    /// <summary>Those whose times can't be: as they are in the API, and as they count.</summary>
+    /// <summary>The backups with impossible timestamps, as stored and as corrected.</summary>
     public IReadOnlyList<(EtcdBackup Seen, EtcdBackup Corrected)> Corrected { get; }
 
-    /// <summary>Whose bundle is there: one that retention has removed gives nothing back.</summary>
+    /// <summary>The newest verified backup whose bundle still exists; a pruned one can't be restored.</summary>
     public EtcdBackup? LastVerified =>
         _newestFirst.FirstOrDefault(backup => backup.Status is { Phase: BackupPhases.Drilling or BackupPhases.Succeeded, Verified: true });
 
-    /// <summary>Since the newest verified one, newest first.</summary>
+    /// <summary>The failed backups since the newest verified one, newest first.</summary>
     public IReadOnlyList<EtcdBackup> Failed =>
         [.. _newestFirst.TakeWhile(backup => backup != LastVerified).Where(backup => backup.Status?.Phase == BackupPhases.Failed)];
 
-    /// <summary>The one that a node is making, or restores for a trial.</summary>
+    /// <summary>The backup that a node is creating or drilling.</summary>
     public EtcdBackup? UnderWay =>
         _newestFirst.LastOrDefault(backup =>
             backup.Status?.Phase is BackupPhases.Assigned or BackupPhases.Running or BackupPhases.Drilling
         );
 
-    /// <summary>The one that waits longest for a node.</summary>
+    /// <summary>The oldest backup that is not assigned to a node yet.</summary>
     public EtcdBackup? Waiting =>
         _newestFirst.LastOrDefault(backup => string.IsNullOrEmpty(backup.Status?.Phase) && backup.Metadata.DeletionTimestamp is null);
 
-    /// <summary>Whether the schedule's own is being made, or will be.</summary>
+    /// <summary>Whether a scheduled backup is waiting or running.</summary>
     public bool HasOpenScheduled => _newestFirst.Any(backup => backup.Spec.ScheduledFor is not null && !IsOver(backup));
 
-    /// <summary>When the schedule's next one is made.</summary>
+    /// <summary>When the next scheduled backup is due.</summary>
     public BackupTiming Timing(CronSchedule schedule, DateTimeOffset now)
     {
         var failed = Failed;
@@ -62,13 +61,13 @@ internal sealed class BackupHistory
         );
     }
 
-    /// <summary>When a node was last given one; null for never.</summary>
+    /// <summary>When a backup was last assigned to the node; null for never.</summary>
     public DateTimeOffset? LastUseOf(string node) =>
         _newestFirst.FirstOrDefault(backup => backup.Status?.Node == node) is { } used ? Began(used) : null;
 
     /// <summary>
-    /// The schedule's own that nobody needs any more: whose bundle is gone, and failed ones but for the newest. What tells of the last
-    /// drill that went well, or of those that failed since, is needed without its bundle.
+    /// The scheduled EtcdBackups to delete: pruned ones, and all but the newest failed ones. Those that record the last passed drill, or
+    /// failed drills since, are kept even without their bundles.
     /// </summary>
     public IEnumerable<EtcdBackup> Litter(int keepFailed) =>
         [

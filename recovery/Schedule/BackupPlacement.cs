@@ -7,9 +7,8 @@ namespace Cpctl.Recovery.Schedule;
 internal static class BackupPlacement
 {
     /// <summary>
-    /// A node whose agent answers and whose member votes and is healthy; rather one that has not failed since the last success, rather a
-    /// follower, so that the leader goes on leading; of those the one whose turn is longest ago, so that bundles lie on more than one
-    /// machine.
+    /// Chooses among nodes with a live agent and a healthy voter. Prefers, in order: a node that has not failed since the last success; a
+    /// follower, to keep load off the leader; the least recently used, to spread bundles over machines.
     /// </summary>
     /// <returns>Null when there is none.</returns>
     public static string? Choose(IEnumerable<ControlPlaneNode> nodes, EtcdClusterStatus? etcd, BackupHistory history, DateTimeOffset now)

@@ -4,7 +4,7 @@ using Cpctl.Api.Contract.Resources;
 
 namespace Cpctl.Recovery.Schedule;
 
-/// <summary>ControlPlane.status.backup, from what the EtcdBackups tell.</summary>
+/// <summary>Computes ControlPlane.status.backup from the EtcdBackups.</summary>
 internal static class BackupReport
 {
     /// <returns>Null when no backups are configured.</returns>
@@ -21,7 +21,7 @@ internal static class BackupReport
         var last = history.LastVerified;
         var failed = history.Failed;
 
-        // Without any, age counts from when this was first looked at; that moment is kept by what was reported then.
+        // Without a backup, staleness counts from the first observation, which the previously reported status preserves.
         var staleAt =
             schedule is null ? null
             : last is not null ? BackupDue.StaleAt(schedule, BackupHistory.Began(last))
@@ -50,7 +50,7 @@ internal static class BackupReport
         };
     }
 
-    /// <summary>What a merge makes of it: a field that is gone is written as null.</summary>
+    /// <summary>Builds the merge patch, in which an absent field must be written as null.</summary>
     public static JsonNode? Patch(BackupStatus? status)
     {
         if (status is null)

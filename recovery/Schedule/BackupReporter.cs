@@ -6,10 +6,10 @@ using Cpctl.Recovery.Status;
 
 namespace Cpctl.Recovery.Schedule;
 
-/// <summary>Tells how backups stand: in the ControlPlane's status, and by its Events.</summary>
+/// <summary>Reports the state of backups in the ControlPlane's status and in Events.</summary>
 internal sealed class BackupReporter(IKubernetesClient client, EventRecorder recorder)
 {
-    /// <summary>Writes the summary when it has changed, and says by Events what is new in it.</summary>
+    /// <summary>Writes the summary if it has changed, and records Events for what is new.</summary>
     public async Task ReportAsync(ControlPlane controlPlane, BackupStatus? status, CancellationToken cancellationToken)
     {
         var (before, patch) = (controlPlane.Status?.Backup, BackupReport.Patch(status));

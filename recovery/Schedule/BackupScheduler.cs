@@ -9,11 +9,11 @@ namespace Cpctl.Recovery.Schedule;
 /// <summary>Creates the EtcdBackups that are due by the schedules of backups and drills.</summary>
 internal sealed partial class BackupScheduler(IKubernetesClient client, ILogger logger)
 {
-    /// <param name="schedule">Of backups; null when there is none.</param>
-    /// <param name="drills">Of drills; null when there is none.</param>
-    /// <param name="history">As the operator's cache has it.</param>
+    /// <param name="schedule">The backup schedule; null if there is none.</param>
+    /// <param name="drills">The drill schedule; null if there is none.</param>
+    /// <param name="history">The history from the operator's cache.</param>
     /// <param name="now">The operator's clock.</param>
-    /// <returns>When to look again; null when the schedules have ended.</returns>
+    /// <returns>When to reconcile again; null if the schedules have ended.</returns>
     public async Task<ReconcileResult?> CreateDueAsync(
         CronSchedule? schedule,
         CronSchedule? drills,
@@ -25,7 +25,7 @@ internal sealed partial class BackupScheduler(IKubernetesClient client, ILogger 
         if (history.HasOpenScheduled)
             return ReconcileResult.After(BackupController.LookAfter);
 
-        // A drill's backup is one of the schedule's too: when both are due, one serves both.
+        // A drill's backup also counts as a scheduled backup, so one backup serves both when both are due.
         var (drill, backup) = (Drills(drills, history, now), Backups(schedule, history, now));
         if (
             (drill?.Due is not null && await CreateAsync("drill", current => Drills(drills, current, now), now, cancellationToken))
@@ -38,7 +38,7 @@ internal sealed partial class BackupScheduler(IKubernetesClient client, ILogger 
             return ReconcileResult.After(BackupController.LookAfter);
         }
 
-        // Timers are late rather than early; a moment too early would look once more.
+        // Wake up slightly late: waking just before the due time would cost another reconcile.
         return new[] { drill?.LookAt, backup?.LookAt }.Min() is { } at
             ? ReconcileResult.After(Shorter(at - now + TimeSpan.FromMilliseconds(100), TimeSpan.FromHours(1)))
             : null;
@@ -51,7 +51,7 @@ internal sealed partial class BackupScheduler(IKubernetesClient client, ILogger 
         CancellationToken cancellationToken
     )
     {
-        // Not from a cache: it may be from before the one that was created a moment ago.
+        // Bypass the cache, which may not yet contain a backup that was just created.
         var current = new BackupHistory(await client.ListAllAsync(ResourceTypes.EtcdBackups, null, null, cancellationToken), now);
         if (current.HasOpenScheduled || timing(current) is not { Due: { } due, Attempt: var attempt })
             return false;

@@ -4,18 +4,18 @@ using Cpctl.Api.Contract.Text;
 namespace Cpctl.Recovery.Schedule;
 
 /// <summary>
-/// The times in an EtcdBackup, by the clock of the operator that leads now. An operator that led before may have had a clock that is a day
-/// ahead, and the agent one of its own: a time that is still to come is not believed, for it would hold the schedule up until it has come,
-/// and make the backup newer than it is from then on. What it becomes is written once, when it is first seen, as with heartbeats. Pure.
+/// Corrects the timestamps of an EtcdBackup by the current leader's clock. An earlier leader's or an agent's clock may have been ahead, and
+/// a future timestamp would stall the schedule and make the backup look newer than it is. As with heartbeats, the correction is written
+/// once, when it is first observed. Pure.
 /// </summary>
 internal static class BackupTimes
 {
-    /// <summary>As with heartbeats: longer than a report is on its way.</summary>
+    /// <summary>The same tolerance as for heartbeats; longer than a report takes to arrive.</summary>
     public static readonly TimeSpan Tolerance = TimeSpan.FromMinutes(1);
 
     public static bool IsStillToCome(DateTimeOffset moment, DateTimeOffset now) => moment - now > Tolerance;
 
-    /// <returns>The same one when nothing has to be corrected.</returns>
+    /// <returns>The same instance if nothing needs correcting.</returns>
     public static EtcdBackup Correct(EtcdBackup backup, DateTimeOffset now)
     {
         if (backup.Status is not { Phase.Length: > 0 } status)
@@ -36,7 +36,7 @@ internal static class BackupTimes
         };
     }
 
-    /// <summary>Nothing is begun before it is asked for, so this makes a backup rather too old than too new.</summary>
+    /// <summary>A backup never starts before its object is created, so this errs towards too old rather than too new.</summary>
     private static DateTimeOffset Created(EtcdBackup backup, DateTimeOffset now) =>
         backup.Metadata.CreationTimestamp is { } created && !IsStillToCome(created, now) ? created : Rfc3339.WholeSecond(now);
 

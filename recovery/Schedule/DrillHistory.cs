@@ -2,7 +2,7 @@ using Cpctl.Api.Contract.Resources;
 
 namespace Cpctl.Recovery.Schedule;
 
-/// <summary>What the EtcdBackups tell about drills, newest first by when they ended.</summary>
+/// <summary>The drills recorded in the EtcdBackups, newest first by completion time.</summary>
 internal sealed class DrillHistory
 {
     private readonly EtcdBackup[] _newestFirst;
@@ -20,15 +20,15 @@ internal sealed class DrillHistory
         _withoutBackup = [.. backups.Where(backup => backup.Spec.Drill && backup.Status is { Phase: BackupPhases.Failed, Drill: null })];
     }
 
-    /// <summary>Also when retention has removed the bundle since.</summary>
+    /// <summary>The newest passed drill, even if retention has since removed its bundle.</summary>
     public EtcdBackup? LastPassed => _newestFirst.FirstOrDefault(backup => backup.Status!.Drill!.Passed);
 
-    /// <summary>Since the last one that went well, newest first.</summary>
+    /// <summary>The failed drills since the last passed one, newest first.</summary>
     public IReadOnlyList<EtcdBackup> Failed => [.. _newestFirst.TakeWhile(backup => !backup.Status!.Drill!.Passed)];
 
     /// <summary>
-    /// When each attempt since the last one that went well ended without a drill that did, newest first: drills that failed, and backups
-    /// for one that did.
+    /// The end times of unsuccessful attempts since the last passed drill, newest first: failed drills, and failed backups that were to be
+    /// drilled.
     /// </summary>
     public IReadOnlyList<DateTimeOffset> Attempts =>
         [
@@ -40,8 +40,8 @@ internal sealed class DrillHistory
         ];
 
     /// <summary>
-    /// When the next one is made. One that failed, whoever asked for it, is repeated with the pauses of backups, and does not wait for the
-    /// schedule's next moment.
+    /// When the next drill is due. A failed drill, scheduled or manual, is retried with the backoff of backups and does not wait for the
+    /// next schedule time.
     /// </summary>
     public BackupTiming Timing(CronSchedule schedule, DateTimeOffset now)
     {

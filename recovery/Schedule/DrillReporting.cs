@@ -2,7 +2,7 @@ using Cpctl.Api.Contract.Resources;
 
 namespace Cpctl.Recovery.Schedule;
 
-/// <summary>ControlPlane.status.backup.drill, from what the EtcdBackups tell.</summary>
+/// <summary>Computes ControlPlane.status.backup.drill from the EtcdBackups.</summary>
 internal static class DrillReporting
 {
     /// <returns>Null when no drill is scheduled and none was made.</returns>
@@ -12,7 +12,7 @@ internal static class DrillReporting
         if (schedule is null && last is null && failed.Count == 0)
             return null;
 
-        // Without any, age counts from when this was first looked at; that moment is kept by what was reported then.
+        // Without a passed drill, the deadline counts from the first observation, which the previously reported status preserves.
         var overdueAt =
             schedule is null ? null
             : last is not null ? BackupDue.StaleAt(schedule, DrillHistory.Ended(last))

@@ -5,7 +5,9 @@ using Cpctl.StaticPods.Status;
 
 namespace Cpctl.Recovery.Status;
 
-/// <summary>Whether the newest verified backup is as new as the schedule wants. Without a schedule there is nothing to say.</summary>
+/// <summary>
+/// Decides whether the newest verified backup is recent enough for the schedule. Without a schedule there is no condition.
+/// </summary>
 internal sealed class BackupCurrentRule : IConditionRule
 {
     private const string Type = BackupConditionTypes.BackupCurrent;

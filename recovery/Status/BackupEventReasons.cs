@@ -1,7 +1,7 @@
 namespace Cpctl.Recovery.Status;
 
 /// <summary>
-/// The reasons of Events about backups, of the ControlPlane, by the operator. They are public: scripts and documentation use them.
+/// The reasons of the backup Events that the operator records on the ControlPlane. They are public: scripts and documentation use them.
 /// </summary>
 public static class BackupEventReasons
 {

@@ -5,7 +5,7 @@ using Cpctl.Api.Kubernetes.Runtime;
 
 namespace Cpctl.Recovery.Status;
 
-/// <summary>How backups stand, as the operator that leads reports.</summary>
+/// <summary>The backup metrics, served by the leading operator.</summary>
 public static class BackupMetrics
 {
     private static readonly MetricDefinition LastVerified = new(
@@ -50,12 +50,10 @@ public static class BackupMetrics
         "Failed drills since the last successful one."
     );
 
-    /// <summary>For the reference.</summary>
+    /// <summary>All definitions, for the metrics reference.</summary>
     public static IReadOnlyList<MetricDefinition> All { get; } =
     [LastVerified, StaleAt, Failures, Size, DrillPassed, DrillOverdue, DrillFailures];
 
-    /// <param name="meter">What the metrics belong to.</param>
-    /// <param name="controlPlanes">Where backups are reported.</param>
     /// <param name="leads">Whether this operator leads; the others serve none of these.</param>
     public static void Observe(Meter meter, Informer<ControlPlane> controlPlanes, Func<bool> leads)
     {

@@ -6,13 +6,13 @@ using Cpctl.Recovery.Destinations;
 
 namespace Cpctl.Recovery.Status;
 
-/// <summary>What every writer of an EtcdBackup's status writes: the operator, the node's agent, and a person's drill.</summary>
+/// <summary>The status patches of an EtcdBackup, shared by the operator, the agent and manual drills.</summary>
 internal static class BackupStatusPatch
 {
     public static JsonObject Phase(string phase) => new() { ["phase"] = phase };
 
     /// <summary>The start time stays as the operator wrote it: the node's clock may differ.</summary>
-    /// <param name="isDrilled">A drill of it follows.</param>
+    /// <param name="isDrilled">Whether a drill follows.</param>
     public static JsonObject Verified(BundleRecord record, string location, bool isDrilled) =>
         new()
         {
@@ -36,14 +36,14 @@ internal static class BackupStatusPatch
             ["completedAt"] = Rfc3339.Seconds(now),
         };
 
-    /// <summary>A backup whose drill failed is made all the same.</summary>
+    /// <summary>The backup succeeds even if its drill failed.</summary>
     public static JsonObject Drilled(string? node, bool passed, string message, DateTimeOffset now) =>
         new() { ["phase"] = BackupPhases.Succeeded, ["drill"] = Drill(node, passed, message, now) };
 
-    /// <param name="node">Where it ran.</param>
+    /// <param name="node">The node that ran the drill.</param>
     /// <param name="passed">Whether the restored data is what the bundle says.</param>
     /// <param name="message">What was compared, or what went wrong.</param>
-    /// <param name="now">When it ended.</param>
+    /// <param name="now">The drill's completion time.</param>
     public static JsonObject Drill(string? node, bool passed, string message, DateTimeOffset now) =>
         new()
         {
@@ -53,11 +53,11 @@ internal static class BackupStatusPatch
             ["completedAt"] = Rfc3339.Seconds(now),
         };
 
-    /// <param name="client">The API.</param>
-    /// <param name="backup">Its name.</param>
+    /// <param name="backup">The name of the EtcdBackup.</param>
     /// <param name="status">The fields to change.</param>
-    /// <param name="seen">The resource version that the change is made for: a newer one is refused with Conflict. Null for any.</param>
-    /// <param name="cancellationToken">Ends the attempt.</param>
+    /// <param name="seen">
+    /// The expected resource version; the patch fails with Conflict if the object has changed. Null for any version.
+    /// </param>
     public static Task<EtcdBackup> WriteAsync(
         IKubernetesClient client,
         string backup,

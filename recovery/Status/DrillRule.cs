@@ -4,7 +4,7 @@ using Cpctl.StaticPods.Status;
 
 namespace Cpctl.Recovery.Status;
 
-/// <summary>Whether bundles have lately been restored for a trial, and gave what they hold.</summary>
+/// <summary>Reports failed and overdue drills.</summary>
 internal sealed class DrillRule : IConditionRule
 {
     /// <summary>Drills have no condition of their own.</summary>

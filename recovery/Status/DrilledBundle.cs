@@ -5,17 +5,15 @@ using Cpctl.Api.Kubernetes;
 
 namespace Cpctl.Recovery.Status;
 
-/// <summary>A bundle that a person had restored for a trial.</summary>
+/// <summary>Records the result of a manual drill.</summary>
 internal static class DrilledBundle
 {
-    /// <summary>Notes the result in the EtcdBackup of the very file, by its SHA-256: status, conditions and metrics go by that.</summary>
-    /// <param name="client">The API.</param>
+    /// <summary>Records the result in the EtcdBackup with the file's SHA-256, from which status, conditions and metrics derive.</summary>
     /// <param name="file">The bundle.</param>
     /// <param name="node">Where the drill ran.</param>
     /// <param name="passed">Whether the restored data is what the bundle says.</param>
     /// <param name="message">What was compared, or what went wrong.</param>
-    /// <param name="now">When it ended.</param>
-    /// <param name="cancellationToken">Ends the attempt.</param>
+    /// <param name="now">The drill's completion time.</param>
     /// <returns>The name of the EtcdBackup; null when the cluster has none for this file.</returns>
     public static async Task<string?> NoteAsync(
         IKubernetesClient client,

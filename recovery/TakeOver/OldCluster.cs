@@ -9,7 +9,7 @@ using Cpctl.Recovery.Restore;
 
 namespace Cpctl.Recovery.TakeOver;
 
-/// <summary>The cluster of a backup that still runs, as its etcd says; read with the backup's keys and changed in nothing.</summary>
+/// <summary>The state of a backup's cluster that is still running, read from its etcd with the backup's keys. Nothing is changed.</summary>
 /// <param name="Members">Where its etcd answers, https://host:port.</param>
 /// <param name="Living">Addresses at which voters answer.</param>
 /// <param name="Facts">Its settings and nodes.</param>
@@ -24,8 +24,8 @@ internal sealed record OldCluster(IReadOnlyList<string> Members, IReadOnlyList<s
         }
     }
 
-    /// <returns>Null when nobody answers: there is nothing to take over.</returns>
-    /// <exception cref="CpctlException">Refused (3): its etcd has no quorum, so nobody can tell its nodes.</exception>
+    /// <returns>Null if no member responds, so there is nothing to take over.</returns>
+    /// <exception cref="CpctlException">Refused (3): the old etcd has no quorum, so its nodes can't be told to yield.</exception>
     public static async Task<OldCluster?> ReadAsync(OpenedBackup backup, TimeProvider time, CancellationToken cancellationToken)
     {
         var living = await OldMembers.LivingAsync(
@@ -53,7 +53,7 @@ internal sealed record OldCluster(IReadOnlyList<string> Members, IReadOnlyList<s
                         .Distinct(StringComparer.OrdinalIgnoreCase),
                 ];
 
-                // Members may have come since the backup.
+                // Members may have joined since the backup.
                 var now = await OldMembers.LivingAsync(members, backup.EtcdAuthorities, cancellationToken);
                 return new OldCluster(members, [.. now.Select(one => one.Host.Trim('[', ']')).Distinct()], facts);
             }

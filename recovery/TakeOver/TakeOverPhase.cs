@@ -17,8 +17,8 @@ using Cpctl.Recovery.Restore;
 namespace Cpctl.Recovery.TakeOver;
 
 /// <summary>
-/// Makes the old cluster yield once the restored one serves: first its nodes are known here, then they are told. Until then it serves, and
-/// an interrupted restore has done it no harm.
+/// Makes the old cluster yield once the restored one serves: first copies its node objects, then signals its nodes. Until the signal the
+/// old cluster keeps serving, and an interrupted restore does not harm it.
 /// </summary>
 internal sealed class TakeOverPhase(Installation installation, TakenOver old, EtcdMemberPool pool) : IPhase
 {
@@ -39,7 +39,7 @@ internal sealed class TakeOverPhase(Installation installation, TakenOver old, Et
         var wasTelling = installation.Journal.Last(Name, Told) is not null;
         pool.Refresh();
 
-        // In this order: an agent whose node the API does not know leaves the cluster.
+        // Copy the nodes first: an agent whose node is missing from the API leaves the cluster.
         if (
             await StepAsync(Nodes, TakeNodesAsync, progress, cancellationToken)
             && await StepAsync(Told, TellAsync, progress, cancellationToken)
@@ -49,7 +49,7 @@ internal sealed class TakeOverPhase(Installation installation, TakenOver old, Et
         }
         if (wasTelling)
         {
-            // Nodes that yield take their members along. Whoever was not reached is named when the wait for them is over.
+            // Nodes that yield stop their old members. The rejoin phase names any node that missed the signal.
             progress.Say(
                 "the old cluster's etcd no longer answers: an earlier run was interrupted while its nodes were being told to yield"
             );
@@ -100,11 +100,15 @@ internal sealed class TakeOverPhase(Installation installation, TakenOver old, Et
         return false;
     }
 
-    /// <summary>One that has yielded answers at the same address as a member of the restored cluster.</summary>
+    /// <summary>
+    /// Compares cluster ids, because a node that has yielded responds at the same address as a member of the restored cluster.
+    /// </summary>
     private async Task<bool> IsOldAsync(EtcdMember member, CancellationToken cancellationToken) =>
         (await member.StatusAsync(cancellationToken)).ClusterId != (await pool.At(Own).StatusAsync(cancellationToken)).ClusterId;
 
-    /// <summary>What is here already stays: workers are what the backup says.</summary>
+    /// <summary>
+    /// Copies the old cluster's node objects. Existing keys are not overwritten, so workers stay as they are in the backup.
+    /// </summary>
     private async Task<bool> TakeNodesAsync(EtcdMember from, CancellationToken cancellationToken)
     {
         var values = (await EtcdKeyValues.ReadAsync(from, [.. TakenOverKeys.Folders, RegistryKeys.Signers], cancellationToken)).Values;
@@ -140,7 +144,7 @@ internal sealed class TakeOverPhase(Installation installation, TakenOver old, Et
         return true;
     }
 
-    /// <returns>False when somebody else wrote meanwhile.</returns>
+    /// <returns>False on a conflicting write.</returns>
     private async Task<bool> TellAsync(EtcdMember member, CancellationToken cancellationToken)
     {
         var successor = new Successor(installation.Record.Restored!.Epoch, Own, installation.Node.Endpoint(ComponentPorts.ApiServer));

@@ -8,12 +8,11 @@ namespace Cpctl.Recovery.TakeOver;
 /// <summary>Whether a restored cluster may take over the nodes of the one that still runs. Pure.</summary>
 internal static class TakeOverRule
 {
-    /// <param name="backup">What the backup says.</param>
-    /// <param name="generation">Of the backup's signers.</param>
-    /// <param name="running">What the cluster that runs says.</param>
-    /// <param name="name">Of the node that restores.</param>
+    /// <param name="generation">The generation of the backup's signers.</param>
+    /// <param name="running">The facts read from the running cluster.</param>
+    /// <param name="name">The name of the restoring node.</param>
     /// <param name="ip">Its address.</param>
-    /// <returns>Null when nothing speaks against it.</returns>
+    /// <returns>Null if the take-over may proceed.</returns>
     public static CpctlException? Objection(SnapshotFacts backup, long generation, SnapshotFacts running, string name, string ip) =>
         SameNode(running, name, ip) ?? OtherKeys(generation, running) ?? Newer(backup.ControlPlane.Spec, running.ControlPlane.Spec);
 
@@ -26,7 +25,7 @@ internal static class TakeOverRule
                 "Choose another name or address with --node-name and --node-ip."
             );
 
-    /// <summary>Nodes have the keys of now on their disks and would not trust the backup's.</summary>
+    /// <summary>The nodes have the current keys on disk and would not trust the backup's.</summary>
     private static CpctlException? OtherKeys(long generation, SnapshotFacts running) =>
         (running.ControlPlane.Status?.Keys?.Generation ?? generation) == generation
             ? null
@@ -40,7 +39,7 @@ internal static class TakeOverRule
                 "Use a newer backup. Or stop the nodes (run `cpctl reset` on each), restore without --take-over, and join them again."
             );
 
-    /// <summary>Nodes come along with the kubelet that they have, which must not be newer than the API server.</summary>
+    /// <summary>The nodes keep their kubelets, which must not be newer than the API server.</summary>
     private static CpctlException? Newer(ControlPlaneSpec backup, ControlPlaneSpec running)
     {
         const string remedy = "Stop the nodes (run `cpctl reset` on each), restore without --take-over, and join them again.";

@@ -4,14 +4,14 @@ using Cpctl.Recovery.Restore;
 namespace Cpctl.Recovery.TakeOver;
 
 /// <summary>
-/// What a restored cluster takes from the one that yields to it: its nodes, which come along as they are now, with their rights, and the
-/// numbers of revisions that they run. All else is the backup's. Pure.
+/// The keys that a restored cluster copies from the cluster it takes over: the current nodes, their RBAC, and the revisions that they run.
+/// Everything else comes from the backup. Pure.
 /// </summary>
 internal static class TakenOverKeys
 {
     /// <summary>
-    /// Everything below these, in the order in which it is put in: a ControlPlaneNode whose Node is missing counts as removed, and what has
-    /// an owner that is missing is collected as garbage.
+    /// The key prefixes, in write order: a ControlPlaneNode without its Node counts as removed, and an object without its owner is
+    /// garbage-collected.
     /// </summary>
     public static IReadOnlyList<string> Folders { get; } =
     [
@@ -24,7 +24,7 @@ internal static class TakenOverKeys
         RegistryKeys.ClusterRoleBindings + "cpctl:agent:",
     ];
 
-    /// <summary>What a value becomes in the restored cluster: nodes are not asked anything that they were asked before.</summary>
+    /// <summary>Returns the value for the restored cluster, without a node's pending requests.</summary>
     /// <exception cref="InvalidDataException">A ControlPlaneNode can't be read.</exception>
     public static byte[] Edit(string key, byte[] value) =>
         key.StartsWith(RegistryKeys.ControlPlaneNodes, StringComparison.Ordinal) ? RestoredObjects.WithoutIntents(value) : value;

@@ -15,9 +15,8 @@ internal sealed class AwsCredentialChain(string? authorities)
 {
     private const string InstanceRole = "the role of this instance";
 
-    /// <summary>Fetches the credentials once, so that a failure is not taken for one of the store.</summary>
+    /// <summary>Fetches the credentials once up front, so that a credential failure is not reported as a failure of the store.</summary>
     /// <param name="regionOf">Chooses the region; its argument is true if the credentials come from the instance's metadata.</param>
-    /// <param name="cancellationToken">Ends the wait.</param>
     public async Task<(S3Credentials Credentials, string Region)> ResolveAsync(
         Func<bool, string> regionOf,
         CancellationToken cancellationToken
@@ -49,7 +48,7 @@ internal sealed class AwsCredentialChain(string? authorities)
             BasicAWSCredentials or SessionAWSCredentials or RefreshingAWSCredentials =>
                 $"AWS profile {DefaultAWSCredentialsIdentityResolver.GetProfileName()}",
 
-            // The SDK's class for it is internal.
+            // The SDK's class for instance credentials is internal.
             _ => InstanceRole,
         };
 

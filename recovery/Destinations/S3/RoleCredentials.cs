@@ -10,8 +10,8 @@ namespace Cpctl.Recovery.Destinations.S3;
 /// </summary>
 /// <param name="source">Signs the request to STS.</param>
 /// <param name="region">The region of STS, unless an endpoint is configured.</param>
-/// <param name="authorities">PEM; null for those of this system.</param>
-/// <param name="assume">The request.</param>
+/// <param name="authorities">Trusted CAs as PEM; null for the system's.</param>
+/// <param name="assume">Sends the request to STS.</param>
 internal sealed class RoleCredentials(
     AWSCredentials source,
     string region,

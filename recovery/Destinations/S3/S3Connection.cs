@@ -3,17 +3,17 @@ using Amazon.S3;
 
 namespace Cpctl.Recovery.Destinations.S3;
 
-/// <summary>A store as it is called: what fails is told so that a person can remedy it.</summary>
+/// <summary>A connection to an S3 store that translates failures into errors with a remedy.</summary>
 internal sealed class S3Connection : IDisposable
 {
     private readonly S3HttpClients _http;
     private readonly AmazonS3Client _client;
     private readonly S3Errors _errors;
 
-    /// <param name="location">Which bucket.</param>
-    /// <param name="credentials">Of a key that may use it.</param>
-    /// <param name="handler">Carries the calls; becomes this one's.</param>
-    /// <param name="retries">How often a call is tried again, with waits that grow to twenty seconds; all of ours may be repeated.</param>
+    /// <param name="handler">The connection takes ownership.</param>
+    /// <param name="retries">
+    /// The number of retries per call, with a backoff of up to twenty seconds. All calls that cpctl makes are safe to repeat.
+    /// </param>
     public S3Connection(S3Location location, S3Credentials credentials, HttpMessageHandler handler, int retries)
     {
         Location = location;
@@ -34,7 +34,7 @@ internal sealed class S3Connection : IDisposable
                 RetryMode = RequestRetryMode.Standard,
                 MaxErrorRetry = retries,
 
-                // Asked of the network it would go to an address that only machines of Amazon's cloud have.
+                // A fixed mode keeps the SDK from querying the EC2 metadata address, which only exists on AWS.
                 DefaultConfigurationMode = DefaultConfigurationMode.Standard,
 
                 // Not every store knows Amazon's newer checksums. Every part is signed with its SHA-256, and what was stored is read back.
@@ -46,11 +46,9 @@ internal sealed class S3Connection : IDisposable
 
     public S3Location Location { get; }
 
-    /// <summary>One call, tried again while that can help.</summary>
-    /// <param name="purpose">What it is to do, as in "store b.tar".</param>
-    /// <param name="call">It.</param>
-    /// <param name="cancellationToken">Ends it.</param>
-    /// <exception cref="S3Exception">It can't be done, or could not be for as long as it was tried.</exception>
+    /// <summary>Runs one call, with retries for transient failures.</summary>
+    /// <param name="purpose">Describes the call in error messages, such as "store b.tar".</param>
+    /// <exception cref="S3Exception">The call failed permanently, or the retries ran out.</exception>
     public async Task<T> CallAsync<T>(
         string purpose,
         Func<AmazonS3Client, CancellationToken, Task<T>> call,

@@ -2,9 +2,9 @@ using Amazon.Runtime;
 
 namespace Cpctl.Recovery.Destinations.S3;
 
-/// <summary>What requests to a store are signed with.</summary>
+/// <summary>The credentials that sign requests to a store.</summary>
 /// <param name="identity">A fixed key, or temporary credentials that renew themselves.</param>
-/// <param name="source">Where a person finds them: for messages.</param>
+/// <param name="source">Where the credentials come from, for messages.</param>
 internal sealed class S3Credentials(AWSCredentials identity, string source)
 {
     public S3Credentials(string accessKeyId, string secretAccessKey, string source, string? sessionToken = null)

@@ -41,7 +41,7 @@ internal sealed class S3Deletion(S3Connection connection, string name)
         }
     }
 
-    /// <returns>Nothing if the store or the credentials do not allow it.</returns>
+    /// <returns>Empty if the store or the credentials do not allow listing versions.</returns>
     private async Task<List<S3ObjectVersion>> TryListAsync(CancellationToken cancellationToken)
     {
         var versions = new List<S3ObjectVersion>();

@@ -5,16 +5,13 @@ namespace Cpctl.Recovery.Destinations.S3;
 /// <summary>A folder of a bucket, at any store that speaks S3.</summary>
 internal sealed class S3Destination : IBackupDestination
 {
-    /// <summary>A store that restarts is waited for, a minute or so.</summary>
+    /// <summary>Enough retries to wait about a minute for a store that restarts.</summary>
     private const int LongRetries = 6;
 
     private readonly S3Connection _connection;
     private readonly TimeProvider _time;
 
-    /// <param name="location">Which bucket.</param>
-    /// <param name="credentials">Of a key that may use it.</param>
-    /// <param name="authorities">PEM, that the store's certificate is checked with; null for those of this system.</param>
-    /// <param name="time">Clock.</param>
+    /// <param name="authorities">CAs, as PEM, that verify the store's certificate; null for the system's.</param>
     public S3Destination(S3Location location, S3Credentials credentials, string? authorities, TimeProvider time)
         : this(location, credentials, S3HttpClients.Handler(authorities), LongRetries, time) { }
 

@@ -6,7 +6,7 @@ using Amazon.Runtime;
 
 namespace Cpctl.Recovery.Destinations.S3;
 
-/// <summary>What stores answer and networks do, for a person.</summary>
+/// <summary>Translates S3 and network failures into errors for the user.</summary>
 internal sealed class S3Errors(S3Location location, S3Credentials credentials)
 {
     private const string Permissions =
@@ -17,9 +17,9 @@ internal sealed class S3Errors(S3Location location, S3Credentials credentials)
 
     private string HostName => location.Endpoint.Authority;
 
-    /// <param name="purpose">What was to be done.</param>
-    /// <param name="cause">As the library throws it.</param>
-    /// <returns>Null when it is no failure of a store or of the way to it.</returns>
+    /// <param name="purpose">Describes the failed call.</param>
+    /// <param name="cause">The SDK's exception.</param>
+    /// <returns>Null if the cause is neither a store failure nor a network failure.</returns>
     public S3Exception? TryExplain(string purpose, Exception cause)
     {
         var chain = Chain(cause).ToList();
@@ -98,7 +98,7 @@ internal sealed class S3Errors(S3Location location, S3Credentials credentials)
             var code => ($"{answer.Message} ({code})", "Check the log of the store."),
         };
 
-    /// <summary>Without a document the library gives the status a name, and takes that for the code.</summary>
+    /// <summary>If the response has no error document, the SDK uses the name of the HTTP status as the error code.</summary>
     private static string CodeOf(AmazonServiceException answer) =>
         answer switch
         {
@@ -110,7 +110,7 @@ internal sealed class S3Errors(S3Location location, S3Credentials credentials)
             _ => $"status {(int)answer.StatusCode}",
         };
 
-    /// <summary>The library also wraps failures of connections in this kind, without a status.</summary>
+    /// <summary>The SDK also wraps connection failures in this exception type, but without a status.</summary>
     private static bool IsAnswer(AmazonServiceException exception) => exception.StatusCode != default;
 
     /// <summary>An exception and all its inner ones.</summary>

@@ -1,6 +1,6 @@
 namespace Cpctl.Recovery.Destinations.S3;
 
-/// <summary>The store can't be used as it was meant to be.</summary>
+/// <summary>An S3 operation failed.</summary>
 internal sealed class S3Exception : IOException
 {
     internal S3Exception(string what, string why, string remedy, Exception? inner)
@@ -12,12 +12,12 @@ internal sealed class S3Exception : IOException
 
     public string Remedy { get; }
 
-    /// <summary>Nothing answered, as against an answer that says no.</summary>
+    /// <summary>True if the store did not respond, false if it responded with an error.</summary>
     public bool IsUnreachable { get; internal init; }
 
     /// <summary>The store names Object Lock as its reason.</summary>
     internal bool IsLocked { get; init; }
 
-    /// <summary>As the store calls it; empty when it did not say.</summary>
+    /// <summary>The store's error code; empty if it sent none.</summary>
     internal string Code { get; init; } = "";
 }

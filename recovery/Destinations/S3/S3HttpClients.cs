@@ -4,15 +4,15 @@ using Cpctl.Api.Kubernetes.Proxies;
 
 namespace Cpctl.Recovery.Destinations.S3;
 
-/// <summary>Gives the library one client for all calls to a store; whoever made it disposes of it.</summary>
+/// <summary>Gives the SDK one HTTP client for all calls to a store. The creator disposes of it.</summary>
 internal sealed class S3HttpClients(HttpMessageHandler handler) : HttpClientFactory, IDisposable
 {
-    /// <summary>To an answer's beginning: a part of 8 MiB gets there in that time even at 70 kB/s.</summary>
+    /// <summary>Timeout until the response starts: enough to upload an 8 MiB part at 70 kB/s.</summary>
     private static readonly TimeSpan AnswerWithin = TimeSpan.FromMinutes(2);
 
     private readonly HttpClient _http = new(handler) { Timeout = AnswerWithin };
 
-    /// <param name="authorities">PEM; null for those of this system.</param>
+    /// <param name="authorities">Trusted CAs as PEM; null for the system's.</param>
     public static HttpMessageHandler Handler(string? authorities) => ProxyRules.OfProcess.Apply(Sockets(authorities));
 
     private static SocketsHttpHandler Sockets(string? authorities) =>
@@ -21,7 +21,7 @@ internal sealed class S3HttpClients(HttpMessageHandler handler) : HttpClientFact
             ConnectTimeout = TimeSpan.FromSeconds(10),
             UseCookies = false,
 
-            // Redirects are answers for people: another region, another host. Nothing signed for one is good for the other.
+            // Redirects are reported to the user: a request signed for one region or host is not valid for another.
             AllowAutoRedirect = false,
             SslOptions = TrustAnchors.FromPemOrSystem(authorities).ClientOptions(),
         };

@@ -2,15 +2,15 @@ using Amazon.S3.Model;
 
 namespace Cpctl.Recovery.Destinations.S3;
 
-/// <summary>Uploads of bundles that nobody finished or aborted: their agent was killed, or the store was away to the end.</summary>
+/// <summary>Aborts abandoned multipart uploads of bundles, left when an agent was killed or the store stayed unreachable.</summary>
 internal sealed class S3Leftovers(S3Connection connection, TimeProvider time)
 {
-    /// <summary>No upload of ours takes so long; a younger one may be somebody's who still works on it.</summary>
+    /// <summary>No upload by cpctl takes this long. A younger one may still be in progress.</summary>
     private static readonly TimeSpan Abandoned = TimeSpan.FromDays(1);
 
     private S3Location Place => connection.Location;
 
-    /// <summary>What can't be cleared now is cleared next time: it keeps no backup from being made.</summary>
+    /// <summary>Best effort: a failure never blocks a backup, and the next upload tries again.</summary>
     public async Task ClearAsync(CancellationToken cancellationToken)
     {
         try
@@ -39,7 +39,7 @@ internal sealed class S3Leftovers(S3Connection connection, TimeProvider time)
                     );
                 }
 
-                // A store that names the same place again would be asked for ever.
+                // Stop if the store repeats a marker, which would otherwise loop forever.
                 goesOn =
                     found.IsTruncated == true
                     && found.NextKeyMarker is { Length: > 0 }
@@ -49,7 +49,7 @@ internal sealed class S3Leftovers(S3Connection connection, TimeProvider time)
         }
         catch (S3Exception)
         {
-            // Not every store lists them, and not every key may.
+            // Not every store supports listing uploads, and not every access key is allowed to.
         }
     }
 

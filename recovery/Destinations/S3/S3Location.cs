@@ -2,25 +2,24 @@ namespace Cpctl.Recovery.Destinations.S3;
 
 /// <summary>A folder of a bucket.</summary>
 /// <param name="Endpoint">Scheme, host and port of the store.</param>
-/// <param name="Bucket">Its name.</param>
-/// <param name="Prefix">Without slashes at its ends; empty for the bucket's top.</param>
+/// <param name="Prefix">Without leading or trailing slashes; empty for the root of the bucket.</param>
 /// <param name="Region">Part of every signature.</param>
 /// <param name="PathStyle">False puts the bucket into the host's name.</param>
 internal sealed record S3Location(Uri Endpoint, string Bucket, string Prefix, string Region, bool PathStyle)
 {
-    /// <summary>What the keys of all files here begin with.</summary>
+    /// <summary>The common prefix of all object keys in this folder.</summary>
     internal string KeyPrefix => Prefix.Length == 0 ? "" : $"{Prefix}/";
 
-    /// <summary>As tools for S3 write it.</summary>
+    /// <summary>Formats the location as an s3:// URL.</summary>
     public override string ToString() => $"s3://{Bucket}{(Prefix.Length == 0 ? "" : "/")}{Prefix}";
 
-    /// <summary>Names come from records too, and a record is somebody's file.</summary>
-    /// <exception cref="IOException">It is none.</exception>
+    /// <summary>Returns the object key of a file. The name is validated because it may come from an untrusted record.</summary>
+    /// <exception cref="IOException">The name is not a plain file name.</exception>
     internal string KeyOf(string name) =>
         name.Length > 0 && !name.Contains('/', StringComparison.Ordinal) && name is not ("." or "..")
             ? KeyPrefix + name
             : throw new IOException($"\"{name}\" is not a file name");
 
-    /// <returns>Empty when it lies elsewhere, or is the folder itself, which some stores list.</returns>
+    /// <returns>Empty if the key is outside the folder, or is the folder itself, which some stores list.</returns>
     internal string NameOf(string key) => key.StartsWith(KeyPrefix, StringComparison.Ordinal) ? key[KeyPrefix.Length..] : "";
 }

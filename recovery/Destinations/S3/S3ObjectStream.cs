@@ -3,12 +3,10 @@ using Cpctl.Api.Kubernetes.Runtime;
 
 namespace Cpctl.Recovery.Destinations.S3;
 
-/// <summary>
-/// An object from its beginning to its end, also when connections break on the way: it goes on where it was, in the same object.
-/// </summary>
+/// <summary>Reads an object sequentially. After a broken connection it resumes at the same offset of the same object (by ETag).</summary>
 internal sealed class S3ObjectStream(S3Connection connection, string name, TimeProvider time) : Stream
 {
-    /// <summary>Without a byte in between.</summary>
+    /// <summary>The limit of consecutive reconnects that deliver no data.</summary>
     private const int MostBreaks = 5;
 
     private static readonly TimeSpan SilentFor = TimeSpan.FromMinutes(1);
@@ -32,7 +30,7 @@ internal sealed class S3ObjectStream(S3Connection connection, string name, TimeP
         set => throw new NotSupportedException();
     }
 
-    /// <summary>So that what is not there is told before anybody reads.</summary>
+    /// <summary>Sends the request. Calling this up front reports a missing object before the first read.</summary>
     public async Task OpenAsync(CancellationToken cancellationToken)
     {
         var request = new GetObjectRequest

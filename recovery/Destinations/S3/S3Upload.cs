@@ -12,12 +12,12 @@ namespace Cpctl.Recovery.Destinations.S3;
 /// </summary>
 internal sealed class S3Upload(S3Connection connection, TimeProvider time)
 {
-    /// <summary>Stores want at least 5 MiB, and at most 10,000 parts.</summary>
+    /// <summary>S3 requires parts of at least 5 MiB, and at most 10,000 of them.</summary>
     public const int SmallestPart = 8 << 20;
 
     private const int MostParts = 10_000;
 
-    /// <summary>Of a stream that does not tell its length: 625 GiB in all.</summary>
+    /// <summary>The part size for a stream of unknown length, which allows 625 GiB in total.</summary>
     private const int UnknownPart = 64 << 20;
 
     private static readonly TimeSpan AbortWithin = TimeSpan.FromSeconds(15);
@@ -56,7 +56,7 @@ internal sealed class S3Upload(S3Connection connection, TimeProvider time)
         }
     }
 
-    /// <returns>In bytes.</returns>
+    /// <returns>The part size in bytes.</returns>
     internal static int PartSize(long? length) =>
         length is null
             ? UnknownPart
@@ -147,7 +147,7 @@ internal sealed class S3Upload(S3Connection connection, TimeProvider time)
         }
         catch (S3Exception e) when (e.Code == "NoSuchUpload")
         {
-            // The answer to an earlier attempt was lost, or it is gone. Whoever stored it reads it back in any case.
+            // Either an earlier attempt succeeded and its response was lost, or the upload is gone. The caller verifies the object.
             var request = new GetObjectMetadataRequest { BucketName = Place.Bucket, Key = Place.KeyOf(name) };
             var there = await connection.CallAsync(
                 $"find {name}",
@@ -160,7 +160,7 @@ internal sealed class S3Upload(S3Connection connection, TimeProvider time)
     }
 
     /// <summary>
-    /// Parts of an unfinished upload cost room and are seen by nobody. What the first failure was matters more than that of this.
+    /// Aborts an upload, whose invisible parts would use up space. Errors are ignored so that the original failure surfaces.
     /// </summary>
     private async Task AbortAsync(string name, string upload)
     {

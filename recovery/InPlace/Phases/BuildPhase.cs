@@ -8,7 +8,8 @@ using Cpctl.Recovery.Restore;
 namespace Cpctl.Recovery.InPlace.Phases;
 
 /// <summary>
-/// Builds the new data beside the present, while the cluster serves. Until the record is written behind it nothing was begun.
+/// Builds the new data beside the current data while the cluster serves. The restore counts as started only once the record is written at
+/// the end of this phase.
 /// </summary>
 internal sealed class BuildPhase(RecoveryWork recovery, InPlaceOrder order, OpenedBackup backup) : IPhase
 {

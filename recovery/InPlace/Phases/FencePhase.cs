@@ -11,8 +11,8 @@ using Cpctl.StaticPods.Rendering;
 namespace Cpctl.Recovery.InPlace.Phases;
 
 /// <summary>
-/// Ends the old cluster for everybody, with all that it has acknowledged in this node's data: the other members are taken out, then this
-/// one stops. What stays as it is now is read in between.
+/// Shuts the old etcd cluster down so that this node's data holds every acknowledged write: removes the other members, reads the retained
+/// keys, then stops this member.
 /// </summary>
 internal sealed class FencePhase(RecoveryWork recovery, EtcdMemberPool pool) : IPhase
 {
@@ -32,12 +32,12 @@ internal sealed class FencePhase(RecoveryWork recovery, EtcdMemberPool pool) : I
         var stop = new ComponentStop(recovery);
         if (!File.Exists(recovery.Files.Present))
         {
-            // Who would bring members and manifests back.
+            // Stop these first, because they would add members and manifests back.
             await stop.RunAsync([ComponentNames.Agent, ComponentNames.Operator], progress, cancellationToken);
             await CloseAsync(progress, cancellationToken);
             await stop.RunAsync([ComponentNames.ApiServer], progress, cancellationToken);
 
-            // Again: another node's operator may have added somebody in the meantime.
+            // Fence again: another node's operator may have added a member in the meantime.
             await CloseAsync(progress, cancellationToken);
             var present = await ReadAsync(cancellationToken);
             NodeDirectory.Ensure(recovery.Paths.RecoveryDirectory, FileModes.SecretDirectory);
@@ -85,7 +85,7 @@ internal sealed class FencePhase(RecoveryWork recovery, EtcdMemberPool pool) : I
             cancellationToken
         );
 
-    /// <returns>Null when it is the only one.</returns>
+    /// <returns>Null once this node's member is the only one, otherwise the current step.</returns>
     private async Task<string?> CloserAsync(CancellationToken cancellationToken)
     {
         switch (await _fence.TakeAsync(cancellationToken))

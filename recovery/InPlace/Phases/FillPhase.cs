@@ -11,8 +11,8 @@ using Cpctl.StaticPods.Rendering;
 namespace Cpctl.Recovery.InPlace.Phases;
 
 /// <summary>
-/// Starts the new etcd and puts in what stays as it is now, before any API server reads. The ControlPlane object last: by it others know
-/// the cluster.
+/// Starts the new etcd and writes the retained keys before any API server reads it. The ControlPlane object is written last, because other
+/// nodes recognize the cluster by it.
 /// </summary>
 internal sealed class FillPhase(RecoveryWork recovery, InPlaceOrder order) : IPhase
 {
@@ -23,7 +23,7 @@ internal sealed class FillPhase(RecoveryWork recovery, InPlaceOrder order) : IPh
 
     public async Task RunAsync(IPhaseProgress progress, CancellationToken cancellationToken)
     {
-        // From then on API servers may have changed it.
+        // Never fill twice: API servers may have changed the keys since.
         if (File.Exists(recovery.Files.Filled))
             return;
         var manifests = new StoppedManifests(recovery.Paths, recovery.Files);

@@ -5,7 +5,7 @@ using Cpctl.Recovery.Quorum;
 
 namespace Cpctl.Recovery.InPlace.Phases;
 
-/// <summary>Archives the node's data and puts what was built in its place.</summary>
+/// <summary>Archives the node's etcd data and moves the prepared data into its place.</summary>
 internal sealed class SwapPhase(RecoveryWork recovery, long epoch) : IPhase
 {
     public string Name => InPlacePhaseNames.Swap;
@@ -22,7 +22,7 @@ internal sealed class SwapPhase(RecoveryWork recovery, long epoch) : IPhase
             recovery.RequireStoppedEtcd();
             BuiltData.Need(recovery);
 
-            // A rename each: what was built lies in the same directory, which may be a mount point of its own.
+            // Plain renames suffice: the prepared data is inside the data directory, which may be a mount point.
             progress.Say("moving the previous data away");
             NodeDirectory.Ensure(leaving, FileModes.SecretDirectory);
             if (Directory.Exists(data))

@@ -3,15 +3,13 @@ using Cpctl.Bootstrap.Sequence;
 
 namespace Cpctl.Recovery.Quorum.Phases;
 
-/// <summary>The only phase of giving up: the node gets back what was stopped. Safe to repeat.</summary>
+/// <summary>The only phase of an abort: restarts what was stopped on the node. Safe to repeat.</summary>
 internal static class AbortPhase
 {
     public const string Name = "give up";
 
-    /// <param name="recovery">What was begun.</param>
-    /// <param name="undo">Takes back what is to go before anything runs again.</param>
-    /// <param name="progress">Told what is done.</param>
-    /// <param name="cancellationToken">Ends it; the same again goes on.</param>
+    /// <param name="undo">Reverts the operation's changes before anything restarts.</param>
+    /// <param name="cancellationToken">A cancelled abort resumes when it is run again.</param>
     public static async Task RunAsync(RecoveryWork recovery, Func<Task> undo, IPhaseProgress progress, CancellationToken cancellationToken)
     {
         progress.Begin(Name);

@@ -6,7 +6,7 @@ using Cpctl.Etcd.Restoration;
 
 namespace Cpctl.Recovery.Quorum.Phases;
 
-/// <summary>Copies the node's data, and has the copy's whole log count. The data itself is only read.</summary>
+/// <summary>Copies the node's data and marks the copy's whole WAL as committed. The original is only read.</summary>
 internal sealed class CopyPhase(RecoveryWork recovery) : IPhase
 {
     private const string Step = "log";

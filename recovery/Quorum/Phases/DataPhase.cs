@@ -8,8 +8,8 @@ using Cpctl.Etcd.Launch;
 namespace Cpctl.Recovery.Quorum.Phases;
 
 /// <summary>Archives the node's data and puts the new cluster's in its place.</summary>
-/// <param name="knownEpoch">The epoch that is left.</param>
-/// <param name="check">Throws when the others came back: behind this there is no way back.</param>
+/// <param name="knownEpoch">The epoch of the old cluster.</param>
+/// <param name="check">Throws if the other members are back. This is the last check before the point of no return.</param>
 internal sealed class DataPhase(RecoveryWork recovery, long knownEpoch, Func<CancellationToken, Task> check) : IPhase
 {
     public string Name => RecoverPhaseNames.Data;
@@ -29,7 +29,7 @@ internal sealed class DataPhase(RecoveryWork recovery, long knownEpoch, Func<Can
             progress.Say("archiving the previous data");
             recovery.RequireStoppedEtcd();
 
-            // Also what is left of it when a run was killed while it was moved to another file system: the archive has it whole.
+            // Also archives the remains of a move across file systems that was killed; the archive already has the full copy.
             if (Directory.Exists(Path.Combine(directory, "member")))
                 Archived(recovery.Archive.Move(directory, "etcd", recovery.Paths.EtcdArchiveDirectory));
             NodeDirectory.Ensure(directory, FileModes.SecretDirectory);
@@ -46,14 +46,14 @@ internal sealed class DataPhase(RecoveryWork recovery, long knownEpoch, Func<Can
 
     private void Build(FileBytes database, long epoch, CancellationToken cancellationToken)
     {
-        // Of a run that was killed: nothing has ever started on it.
+        // Left by a killed run. No etcd has ever started on it, so it is safe to delete.
         if (Directory.Exists(recovery.Files.Building))
             Directory.Delete(recovery.Files.Building, recursive: true);
         var content = RecoveredData.Build(database, recovery.Files.Building, recovery.Member, epoch, cancellationToken);
         var served = long.Parse(File.ReadAllText(recovery.Files.Replayed), CultureInfo.InvariantCulture);
         if (content.OldRevision < served)
         {
-            // It was killed before it had written everything: it writes it again.
+            // The temporary etcd was killed before it had flushed everything, so the next run replays again.
             Directory.Delete(recovery.Files.Building, recursive: true);
             File.Delete(recovery.Files.Replayed);
             throw new CpctlException(

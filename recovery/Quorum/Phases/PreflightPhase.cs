@@ -4,8 +4,10 @@ using Cpctl.Bootstrap.Sequence;
 
 namespace Cpctl.Recovery.Quorum.Phases;
 
-/// <summary>Looks once more at the others, then notes what was confirmed: a plan may be minutes old when somebody agrees to it.</summary>
-/// <param name="check">Throws when the others are there; nothing is noted then.</param>
+/// <summary>
+/// Checks the other members again, since the plan may be minutes old when it is confirmed, then records the confirmation.
+/// </summary>
+/// <param name="check">Throws if the other members are back; nothing is recorded then.</param>
 internal sealed class PreflightPhase(RecoveryWork recovery, RecoveryRecord record, Func<CancellationToken, Task> check) : IPhase
 {
     public string Name => RecoverPhaseNames.Preflight;

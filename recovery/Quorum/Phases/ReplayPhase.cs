@@ -7,7 +7,7 @@ using Cpctl.StaticPods.Rendering;
 
 namespace Cpctl.Recovery.Quorum.Phases;
 
-/// <summary>Has an etcd put the copy's log into its database, and ends it.</summary>
+/// <summary>Runs a temporary etcd that applies the copy's WAL to its database, then stops it.</summary>
 internal sealed class ReplayPhase(RecoveryWork recovery) : IPhase
 {
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(15);
@@ -38,12 +38,12 @@ internal sealed class ReplayPhase(RecoveryWork recovery) : IPhase
             );
         }
 
-        // Killed between the two, an earlier run has left it.
+        // An earlier run that was killed may have left the manifest or the pod behind.
         File.Delete(manifest);
         await recovery.Stop.UntilGoneAsync([ReplayEtcd.PodName], Grace, progress.Say, cancellationToken);
     }
 
-    /// <returns>The revision when everything in the log was in the database.</returns>
+    /// <returns>The revision after the whole WAL was applied.</returns>
     private async Task<long> ServeAsync(IPhaseProgress progress, CancellationToken cancellationToken)
     {
         using var etcd = EtcdConnection.Connect(ReplayEtcd.ClientUrl, recovery.Paths);
@@ -55,7 +55,7 @@ internal sealed class ReplayPhase(RecoveryWork recovery) : IPhase
                 Limit,
                 async token =>
                 {
-                    // A read through the log has everything before it applied.
+                    // A linearizable read succeeds only after all earlier entries are applied.
                     if (await EtcdConnection.FaultAsync(etcd.Member, token) is not null)
                         return await recovery.Pods.DescribeAsync(ReplayEtcd.PodName, token);
                     try

@@ -4,7 +4,7 @@ using Cpctl.StaticPods.Rendering;
 
 namespace Cpctl.Recovery.Quorum.Phases;
 
-/// <summary>Gives the kubelet everything back that was stopped, and waits until the API serves.</summary>
+/// <summary>Restores the stopped manifests and waits until the API serves.</summary>
 internal sealed class StartPhase(RecoveryWork recovery) : IPhase
 {
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(10);

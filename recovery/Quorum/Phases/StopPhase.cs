@@ -3,7 +3,7 @@ using Cpctl.StaticPods.Agent.Execution;
 
 namespace Cpctl.Recovery.Quorum.Phases;
 
-/// <summary>Stops etcd, who stores in it, and the agent, which would start them again.</summary>
+/// <summary>Stops etcd, the API server, and the operator and agent, which would start them again.</summary>
 internal sealed class StopPhase(RecoveryWork recovery) : IPhase
 {
     public string Name => RecoverPhaseNames.Stop;
@@ -14,7 +14,7 @@ internal sealed class StopPhase(RecoveryWork recovery) : IPhase
             return;
         await new ComponentStop(recovery).RunAsync(StoppedManifests.Order, progress, cancellationToken);
 
-        // Without its etcd the node has had crashing pods for a while: a kubelet that begins anew starts them without making them wait.
+        // Pods have been crash-looping without etcd. Restarting the kubelet resets their back-off.
         KubeletRestart.Ask(recovery.Paths);
     }
 }

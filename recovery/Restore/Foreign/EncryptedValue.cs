@@ -3,20 +3,20 @@ using Cpctl.Pki;
 
 namespace Cpctl.Recovery.Restore.Foreign;
 
-/// <summary>A value that an API server encrypted says by what: "k8s:enc:PROVIDER:v1:KEY:".</summary>
-/// <param name="Prefix">All of it; bytes that are no UTF-8 stand as U+FFFD, so that its length is another than that of the bytes.</param>
-/// <param name="Length">Its bytes in the value.</param>
+/// <summary>The prefix of a value that an API server encrypted: "k8s:enc:PROVIDER:v1:KEY:".</summary>
+/// <param name="Prefix">The prefix as text. Invalid UTF-8 becomes U+FFFD, so its length may differ from that of the bytes.</param>
+/// <param name="Length">The length of the prefix in bytes.</param>
 internal readonly record struct EncryptedValue(string Prefix, int Length)
 {
-    /// <summary>Names of providers and keys are short; what is longer is something else.</summary>
+    /// <summary>Provider and key names are short, so anything longer is not a prefix.</summary>
     private const int LongestPrefix = 512;
 
     private const int Colons = 5;
 
     private static readonly byte[] Start = Encoding.ASCII.GetBytes(EncryptionConfiguration.EncryptedPrefix);
 
-    /// <exception cref="InvalidDataException">It begins as such a value and does not go on as one.</exception>
-    /// <returns>Null for one that is not encrypted.</returns>
+    /// <exception cref="InvalidDataException">The value starts like an encrypted one, but its prefix is incomplete.</exception>
+    /// <returns>Null if the value is not encrypted.</returns>
     public static EncryptedValue? Of(ReadOnlySpan<byte> value)
     {
         if (!value.StartsWith(Start))

@@ -6,17 +6,16 @@ using Cpctl.StaticPods.Rendering;
 
 namespace Cpctl.Recovery.Restore.Foreign;
 
-/// <summary>Whether a configuration fits the cluster that a snapshot is of, and every encrypted value can be read. Pure.</summary>
+/// <summary>Checks that a configuration fits the cluster in a snapshot, and that every encrypted value can be decrypted. Pure.</summary>
 internal static class ForeignConfigurationCheck
 {
     private const string Kms = $"{EncryptionConfiguration.EncryptedPrefix}kms:";
 
-    /// <param name="facts">What the snapshot says.</param>
-    /// <param name="writtenFor">The release of etcd that it is written for; null when it does not say.</param>
-    /// <param name="spec">Of the configuration, checked by itself.</param>
-    /// <param name="config">What messages call it.</param>
-    /// <param name="encryption">The file that keys of encryption at rest came from; null when none was given.</param>
-    /// <returns>A sentence for each reason why not; none when it does.</returns>
+    /// <param name="writtenFor">The etcd version that the data was written for; null if it is not recorded.</param>
+    /// <param name="spec">The configuration's spec, already validated by itself.</param>
+    /// <param name="config">The configuration's name in messages.</param>
+    /// <param name="encryption">The EncryptionConfiguration file; null if none was given.</param>
+    /// <returns>One sentence per problem; empty if the configuration fits.</returns>
     public static IReadOnlyList<string> Problems(
         ForeignFacts facts,
         ReleaseVersion? writtenFor,
@@ -41,7 +40,7 @@ internal static class ForeignConfigurationCheck
 
     private static IEnumerable<string> Services(ForeignFacts facts, ControlPlaneSpec spec, string config)
     {
-        // The second of two ranges, where there are two, is of no concern here.
+        // Only the first range of a dual-stack subnet matters here.
         var first = ServiceNetwork.Address(spec.Networking.ServiceSubnet, 1);
         if (facts.ServiceAddress is null)
         {
@@ -81,7 +80,8 @@ internal static class ForeignConfigurationCheck
             : [];
 
     /// <summary>
-    /// An older API server may not know what newer ones stored, and one that is two minor versions newer may have forgotten it.
+    /// An older API server may not understand the stored objects, and one that is two minor versions newer may have dropped their API
+    /// versions.
     /// </summary>
     private static IEnumerable<string> Kubernetes(ForeignFacts facts, ControlPlaneSpec spec, string config)
     {

@@ -4,15 +4,15 @@ using Cpctl.Pki.Signers;
 
 namespace Cpctl.Recovery.Restore.Foreign;
 
-/// <summary>Makes of the snapshot of a cluster that cpctl did not make the data that its control plane under cpctl begins with.</summary>
+/// <summary>Builds the initial etcd data directory from the snapshot of a cluster that cpctl did not create.</summary>
 internal static class ForeignData
 {
     /// <param name="snapshot">What <paramref name="facts"/> were read from.</param>
     /// <param name="prefix">kube-apiserver's --etcd-prefix.</param>
-    /// <param name="keys">Keys of encryption at rest that were given.</param>
-    /// <param name="directory">etcd's --data-dir; must not be there, or be empty.</param>
+    /// <param name="keys">The encryption keys that the user supplied.</param>
+    /// <param name="directory">etcd's --data-dir; must be absent or empty.</param>
     /// <exception cref="InvalidDataException">The snapshot is damaged.</exception>
-    /// <exception cref="IOException">It can't be read, or the directory not be written.</exception>
+    /// <exception cref="IOException">The snapshot can't be read, or the directory can't be written.</exception>
     public static RestoredContent Build(
         IByteSource snapshot,
         ForeignFacts facts,

@@ -94,12 +94,12 @@ internal sealed class ForeignFactsReader(ForeignKeys places, IReadOnlyList<Encry
 }
 
 /// <summary>What a snapshot says about a cluster that cpctl did not make.</summary>
-/// <param name="ServiceAddress">Of Service default/kubernetes; null when there is none.</param>
-/// <param name="Nodes">By name.</param>
-/// <param name="Kubeadm">Null when kubeadm left nothing, or did not make the cluster.</param>
-/// <param name="Encrypted">By prefix; empty when nothing is encrypted.</param>
-/// <param name="SecretKeys">Keys that Secrets are written with, in the order in which they were given.</param>
-/// <param name="IsOfCpctl">There is a ControlPlane object in it.</param>
+/// <param name="ServiceAddress">The cluster IP of Service default/kubernetes; null if it is missing.</param>
+/// <param name="Nodes">Sorted by name.</param>
+/// <param name="Kubeadm">Null if the cluster has no readable kubeadm-config.</param>
+/// <param name="Encrypted">One entry per encryption prefix; empty if nothing is encrypted.</param>
+/// <param name="SecretKeys">The keys that encrypt Secrets, in the order in which they were given.</param>
+/// <param name="IsOfCpctl">Whether the snapshot contains a ControlPlane object.</param>
 internal sealed record ForeignFacts(
     string? ServiceAddress,
     IReadOnlyList<ForeignNode> Nodes,
@@ -111,13 +111,13 @@ internal sealed record ForeignFacts(
 {
     private static readonly string[] ControlPlaneLabels = ["node-role.kubernetes.io/control-plane", "node-role.kubernetes.io/master"];
 
-    /// <summary>Nodes that a restore takes out: their etcd and control plane are what is lost.</summary>
+    /// <summary>The nodes that a restore removes, because their etcd and control plane are lost.</summary>
     public IEnumerable<ForeignNode> ControlPlaneNodes => Nodes.Where(node => node.IsControlPlane);
 
     public IEnumerable<ForeignNode> Workers => Nodes.Where(node => !node.IsControlPlane);
 
     /// <param name="prefix">kube-apiserver's --etcd-prefix.</param>
-    /// <param name="keys">Keys of encryption at rest that were given; each encrypted value is opened with them.</param>
+    /// <param name="keys">The encryption keys that the user supplied; they are tried on every encrypted value.</param>
     /// <exception cref="InvalidDataException">The snapshot is damaged.</exception>
     /// <exception cref="IOException">It can't be read.</exception>
     public static ForeignFacts Read(
@@ -136,14 +136,13 @@ internal sealed record ForeignFacts(
 }
 
 /// <summary>A Node of the old cluster.</summary>
-/// <param name="Name">Its name.</param>
-/// <param name="IsControlPlane">By the labels that kubeadm and OpenShift set.</param>
-/// <param name="KubeletVersion">As it reported last; null when it never did.</param>
+/// <param name="IsControlPlane">Determined by the labels that kubeadm and OpenShift set.</param>
+/// <param name="KubeletVersion">The last reported version; null if the kubelet never reported.</param>
 internal sealed record ForeignNode(string Name, bool IsControlPlane, string? KubeletVersion);
 
-/// <summary>How much of a snapshot one key of encryption at rest wrote.</summary>
-/// <param name="Prefix">As it stands before each value, "k8s:enc:PROVIDER:v1:KEY:".</param>
-/// <param name="Values">How many.</param>
+/// <summary>How many values of a snapshot one encryption key wrote.</summary>
+/// <param name="Prefix">The prefix of each value, "k8s:enc:PROVIDER:v1:KEY:".</param>
+/// <param name="Values">The number of values.</param>
 /// <param name="IsKeyKnown">A key of that provider and name was given.</param>
-/// <param name="Unreadable">How many of them no given key opens.</param>
+/// <param name="Unreadable">The number of values that no given key decrypts.</param>
 internal sealed record EncryptedUse(string Prefix, int Values, bool IsKeyKnown, int Unreadable);

@@ -3,13 +3,13 @@ using Cpctl.Etcd.Database;
 
 namespace Cpctl.Recovery.Restore.Foreign;
 
-/// <summary>Keys of a cluster whose API servers may have another prefix than the one of <see cref="RegistryKeys"/>.</summary>
+/// <summary>Maps the etcd keys of a cluster whose prefix may differ from that of <see cref="RegistryKeys"/>.</summary>
 /// <param name="prefix">kube-apiserver's --etcd-prefix.</param>
 internal sealed class ForeignKeys(string prefix)
 {
     private readonly string _prefix = "/" + prefix.Trim('/') + "/";
 
-    /// <summary>The key as it would be under the prefix that is the default; null for keys of somebody else.</summary>
+    /// <summary>Returns the key under the default prefix; null for a key outside the API server's prefix.</summary>
     public string? Normal(ReadOnlySpan<byte> key)
     {
         var text = Encoding.UTF8.GetString(key);

@@ -4,10 +4,10 @@ using Cpctl.Etcd.Restoration;
 
 namespace Cpctl.Recovery.Restore.Foreign;
 
-/// <summary>What becomes of each key of a cluster that cpctl did not make in the restored one. Pure.</summary>
+/// <summary>Edits the keys for the restore of a cluster that cpctl did not create. Pure.</summary>
 internal sealed class ForeignObjects(ForeignFacts facts, ForeignKeys places, ValueDecryptor decryptor)
 {
-    /// <summary>On the API's copy of a static pod.</summary>
+    /// <summary>The annotation of a mirror pod.</summary>
     private const string Mirror = "kubernetes.io/config.mirror";
 
     private readonly HashSet<string> _lost = [.. facts.ControlPlaneNodes.Select(node => node.Name)];
@@ -20,7 +20,7 @@ internal sealed class ForeignObjects(ForeignFacts facts, ForeignKeys places, Val
         if (ScrubRules.IsDropped(Encoding.UTF8.GetBytes(place), _lost))
             return KeyEdit.Drop;
 
-        // cpctl encrypts Secrets alone; whatever else was encrypted, its API servers would not read.
+        // cpctl only encrypts Secrets, so its API servers could not read other encrypted resources. Store those decrypted.
         if (!place.StartsWith(RegistryKeys.Secrets, StringComparison.Ordinal) && EncryptedValue.Of(value) is { } encrypted)
         {
             return KeyEdit.Replace(
@@ -31,7 +31,7 @@ internal sealed class ForeignObjects(ForeignFacts facts, ForeignKeys places, Val
         return place.StartsWith(RegistryKeys.Pods, StringComparison.Ordinal) && IsOfLostNode(value) ? KeyEdit.Drop : KeyEdit.Keep;
     }
 
-    /// <summary>The old control plane's own pods, which no kubelet runs any more.</summary>
+    /// <summary>Whether this is a mirror pod of an old control-plane node, which no kubelet runs any more.</summary>
     private bool IsOfLostNode(ReadOnlySpan<byte> pod) =>
         _lost.Contains(StoredObject.Text(pod, ObjectFields.NodeOfPod) ?? "")
         && StoredObject.Map(pod, ObjectFields.Annotations).ContainsKey(Mirror);

@@ -5,7 +5,7 @@ using Cpctl.Etcd.Restoration;
 
 namespace Cpctl.Recovery.Restore.Foreign;
 
-/// <summary>What <c>cpctl restore --pki</c> is about to do, for a person.</summary>
+/// <summary>Formats the plan of <c>cpctl restore --pki</c> for the user.</summary>
 internal static class ForeignPlanText
 {
     public static string Of(BootstrapRequest.Resolved request, ForeignSnapshot snapshot)
@@ -37,7 +37,7 @@ internal static class ForeignPlanText
         );
     }
 
-    /// <summary>Modes of the old etcd that nothing here uses, a line each.</summary>
+    /// <summary>One line for each mode of the old etcd that is not restored.</summary>
     internal static string LeftOut(IEnumerable<string> modes) =>
         string.Concat(modes.Select(mode => $"{Environment.NewLine}Left out: {mode} in the backup's etcd, and is not in the restored one."));
 

@@ -9,18 +9,16 @@ using Cpctl.Bootstrap.Nodes;
 
 namespace Cpctl.Recovery.Restore.Foreign;
 
-/// <summary>
-/// Makes of a snapshot, the configuration, what the machine says and what an earlier run recorded the one thing that is to be done.
-/// </summary>
+/// <summary>Resolves the restore request from the snapshot, the configuration, this machine and the record of an earlier run.</summary>
 internal sealed class ForeignRequest(IHost host, ICri cri, NodePaths paths)
 {
-    /// <summary>The epoch of a cluster that begins; its data is of one that had none.</summary>
+    /// <summary>The epoch of a new cluster; the snapshot's cluster had no epoch.</summary>
     private const long FirstEpoch = 1;
 
-    /// <param name="snapshot">Names the snapshot, and no other one.</param>
+    /// <param name="snapshot">A description that uniquely identifies the snapshot.</param>
     /// <param name="workers">Names of the old cluster's workers.</param>
-    /// <param name="config">As the user gave it, defaults of the schema applied.</param>
-    /// <exception cref="CpctlException">Bad input (2), or refused (3): something else was begun on this node.</exception>
+    /// <param name="config">The user's configuration, with schema defaults applied.</param>
+    /// <exception cref="CpctlException">Bad input (2), or refused (3): this node has another unfinished command.</exception>
     public async Task<BootstrapRequest.Resolved> ResolveAsync(
         RestoreArguments arguments,
         string snapshot,

@@ -16,10 +16,7 @@ using Cpctl.StaticPods.Revisions;
 
 namespace Cpctl.Recovery.Restore.Foreign;
 
-/// <summary>
-/// A snapshot of etcd alone, of a cluster that cpctl did not make, with what was given beside it: checked, fit for each other, and held
-/// open.
-/// </summary>
+/// <summary>An open etcd snapshot of a cluster that cpctl did not create, with the supplied files, verified to fit together.</summary>
 internal sealed class ForeignSnapshot : IRestoredCluster
 {
     private readonly FileBytes _file;
@@ -49,17 +46,17 @@ internal sealed class ForeignSnapshot : IRestoredCluster
                 + $"from the cluster with the CA {Signers.Cluster.Active.Pin}"
         );
 
-    /// <summary>What is switched on in its etcd and will not be in the restored one.</summary>
+    /// <summary>The modes that are enabled in the old etcd and will not be in the restored one.</summary>
     public IReadOnlyList<string> Modes => _report.Database.Modes;
 
     public IReadOnlyList<MemberInfo> Members => _report.Database.Members;
 
     public AuthorityKeyRing EtcdAuthorities => Signers.Etcd;
 
-    /// <summary>Its Secrets are read with keys that were given.</summary>
+    /// <summary>Empty, because Secrets are decrypted with the supplied local keys.</summary>
     public IReadOnlyList<string> KmsEndpoints => [];
 
-    /// <summary>The cluster's id and its new key of encryption are made anew by every run; those of the run that began count.</summary>
+    /// <summary>Every run generates a new cluster id and encryption key, so the ones saved by the first run are kept.</summary>
     public void SaveSigners(NodePaths paths)
     {
         if (SignerSet.TryLoad(paths)?.Cluster.Active.Fingerprint != Signers.Cluster.Active.Fingerprint)
@@ -68,7 +65,7 @@ internal sealed class ForeignSnapshot : IRestoredCluster
 
     public string Plan(BootstrapRequest.Resolved request) => ForeignPlanText.Of(request, this);
 
-    /// <summary>Its configuration names none: see <see cref="ConfigFile.ReadForeignClusterAsync"/>.</summary>
+    /// <summary>Empty, because the configuration can't name any: see <see cref="ConfigFile.ReadForeignClusterAsync"/>.</summary>
     public IReadOnlyList<RevisionFile> SourcedFiles => [];
 
     public CredentialsFile? RegistryCredentials => null;
@@ -78,10 +75,10 @@ internal sealed class ForeignSnapshot : IRestoredCluster
 
     public void Dispose() => _file.Dispose();
 
-    /// <param name="path">The snapshot, or the database of a member that does not run.</param>
-    /// <param name="spec">Of the configuration.</param>
+    /// <param name="path">The snapshot, or the database of a stopped member.</param>
+    /// <param name="spec">The configuration's spec.</param>
     /// <exception cref="CpctlException">
-    /// Bad input (2): something is missing or does not fit, everything of it at once; failed (1): the snapshot is damaged.
+    /// Bad input (2): inputs are missing or do not fit; all problems are listed at once. Failed (1): the snapshot is damaged.
     /// </exception>
     public static Task<ForeignSnapshot> OpenAsync(
         string path,

@@ -3,11 +3,11 @@ using Cpctl.Api.Contract.Configuration;
 
 namespace Cpctl.Recovery.Restore.Foreign;
 
-/// <summary>What kubeadm wrote down about its cluster, in ConfigMap kube-system/kubeadm-config; each null where it says nothing.</summary>
+/// <summary>The settings in ConfigMap kube-system/kubeadm-config; each is null if it is not set there.</summary>
 internal sealed record KubeadmSettings(string? Version, string? Endpoint, string? PodSubnet, string? ServiceSubnet, string? DnsDomain)
 {
     /// <param name="clusterConfiguration">YAML of kind ClusterConfiguration.</param>
-    /// <returns>Null when it is none: then nothing is compared with it.</returns>
+    /// <returns>Null if it can't be parsed; the comparison is skipped then.</returns>
     internal static KubeadmSettings? TryParse(string clusterConfiguration)
     {
         try

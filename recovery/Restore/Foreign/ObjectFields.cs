@@ -1,8 +1,8 @@
 namespace Cpctl.Recovery.Restore.Foreign;
 
 /// <summary>
-/// Paths to the few fields that a restore looks at. Source: generated.proto of k8s.io/api/core/v1 and k8s.io/apimachinery/pkg/apis/meta/v1;
-/// numbers never change.
+/// Paths to the few fields that a restore reads. Source: generated.proto of k8s.io/api/core/v1 and k8s.io/apimachinery/pkg/apis/meta/v1;
+/// field numbers never change.
 /// </summary>
 internal static class ObjectFields
 {
@@ -25,6 +25,6 @@ internal static class ObjectFields
 }
 
 /// <summary>A field of an object as API servers store it.</summary>
-/// <param name="Name">In JSON.</param>
-/// <param name="Number">In protobuf.</param>
+/// <param name="Name">The name in JSON.</param>
+/// <param name="Number">The field number in protobuf.</param>
 internal readonly record struct ObjectField(string Name, int Number);

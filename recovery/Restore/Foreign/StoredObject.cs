@@ -7,8 +7,8 @@ using Cpctl.Etcd.Database;
 namespace Cpctl.Recovery.Restore.Foreign;
 
 /// <summary>
-/// A value of an API server in etcd: protobuf in an envelope (runtime.Unknown behind "k8s" and a zero), or JSON where the server was told
-/// so and of custom resources. Only single fields are looked up, so that nothing has to be known of all the others.
+/// Reads single fields of an object stored in etcd, without knowing its full schema. The value is either protobuf (a runtime.Unknown after
+/// "k8s" and a zero byte) or JSON (custom resources, and servers configured to store JSON).
 /// </summary>
 internal static class StoredObject
 {
@@ -18,10 +18,10 @@ internal static class StoredObject
 
     private static ReadOnlySpan<byte> Magic => "k8s\0"u8;
 
-    /// <summary>Whether it begins as a value does that nobody encrypted.</summary>
+    /// <summary>Whether the value starts like an unencrypted object.</summary>
     public static bool IsPlain(ReadOnlySpan<byte> value) => value.StartsWith(Magic) || (value.Length > 0 && value[0] == '{');
 
-    /// <returns>A text; null when there is none.</returns>
+    /// <returns>The string field; null if it is absent.</returns>
     /// <exception cref="InvalidDataException">It is neither protobuf nor JSON.</exception>
     public static string? Text(ReadOnlySpan<byte> value, IReadOnlyList<ObjectField> path)
     {
@@ -31,7 +31,7 @@ internal static class StoredObject
         return found.IsEmpty ? null : Encoding.UTF8.GetString(found);
     }
 
-    /// <returns>Texts by name; none when there are none.</returns>
+    /// <returns>The string map; empty if it is absent.</returns>
     /// <exception cref="InvalidDataException">It is neither protobuf nor JSON.</exception>
     public static IReadOnlyDictionary<string, string> Map(ReadOnlySpan<byte> value, IReadOnlyList<ObjectField> path)
     {

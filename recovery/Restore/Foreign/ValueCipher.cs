@@ -7,7 +7,7 @@ using Org.BouncyCastle.Crypto.Parameters;
 
 namespace Cpctl.Recovery.Restore.Foreign;
 
-/// <summary>Opens what an API server encrypted. Source: k8s.io/apiserver/pkg/storage/value/encrypt (aes, secretbox).</summary>
+/// <summary>Decrypts values that an API server encrypted. Source: k8s.io/apiserver/pkg/storage/value/encrypt (aes, secretbox).</summary>
 internal static class ValueCipher
 {
     private const int Block = 16;
@@ -16,10 +16,9 @@ internal static class ValueCipher
     private const int BoxNonce = 24;
     private const int BoxKey = 32;
 
-    /// <param name="key">Of encryption at rest.</param>
-    /// <param name="payload">What stands behind the prefix.</param>
+    /// <param name="payload">The bytes after the prefix.</param>
     /// <param name="place">The value's key in etcd: aesgcm binds a value to it.</param>
-    /// <returns>Null when the key does not open it.</returns>
+    /// <returns>Null if the key does not decrypt the value.</returns>
     public static byte[]? TryOpen(EncryptionKey key, ReadOnlySpan<byte> payload, ReadOnlySpan<byte> place)
     {
         var opened = key.Provider switch
@@ -30,7 +29,7 @@ internal static class ValueCipher
             _ => null,
         };
 
-        // aescbc proves nothing: another key yields bytes of no meaning, now and then with a good padding.
+        // aescbc is not authenticated: a wrong key yields garbage, occasionally with valid padding.
         return opened is not null && StoredObject.IsPlain(opened) ? opened : null;
     }
 
@@ -67,7 +66,9 @@ internal static class ValueCipher
         }
     }
 
-    /// <summary>NaCl's secretbox: XSalsa20, whose first 32 bytes are the key of Poly1305, which comes first.</summary>
+    /// <summary>
+    /// NaCl's secretbox: the first 32 bytes of the XSalsa20 stream are the Poly1305 key, and the tag precedes the ciphertext.
+    /// </summary>
     private static byte[]? Box(byte[] secret, ReadOnlySpan<byte> payload)
     {
         if (payload.Length < BoxNonce + Tag)

@@ -11,7 +11,7 @@ internal sealed class ValueDecryptor(IReadOnlyList<EncryptionKey> keys)
     public bool Knows(EncryptedValue encrypted) => _keys.Contains(encrypted.Prefix);
 
     /// <param name="place">The value's key in etcd.</param>
-    /// <returns>What it holds, and the key that opened it; null when none does.</returns>
+    /// <returns>The plaintext and the key that decrypted it; both null if no key does.</returns>
     public (byte[]? Content, EncryptionKey? Key) Open(EncryptedValue encrypted, ReadOnlySpan<byte> place, ReadOnlySpan<byte> value)
     {
         var payload = value[encrypted.Length..];
