@@ -4,7 +4,7 @@ using Cpctl.Api.Node;
 
 namespace Cpctl.StaticPods.Agent;
 
-/// <summary>A socket to another machine that a relay of this node connects.</summary>
+/// <summary>Opens the connections from this node's relays to other machines.</summary>
 internal static class UpstreamSocket
 {
     private static readonly TimeSpan Unacknowledged = TimeSpan.FromSeconds(5);
@@ -15,7 +15,7 @@ internal static class UpstreamSocket
     {
         SocketException? last = null;
 
-        // One socket for each: .NET connects one with an option of its own kind to a single address only.
+        // One socket per address: after a raw option has been set, .NET lets a socket try only a single address.
         foreach (var address in await Dns.GetHostAddressesAsync(host, cancellationToken))
         {
             var socket = Create();

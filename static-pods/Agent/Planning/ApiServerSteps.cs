@@ -5,8 +5,9 @@ using Cpctl.StaticPods.Rendering;
 namespace Cpctl.StaticPods.Agent.Planning;
 
 /// <summary>
-/// The API server is replaced side by side: the new one comes up on the free slot and proves itself there, port 6443 is led to it, and only
-/// then the old manifest goes. One that never becomes ready costs nothing. The old one drains by itself; the next replacement waits for it.
+/// Replaces the API server side by side: the new one starts on the free slot and passes the proof, port 6443 is redirected to it, and only
+/// then is the old manifest removed. A server that never becomes ready causes no outage. The old one drains by itself, and the next
+/// replacement waits for that.
 /// </summary>
 internal static class ApiServerSteps
 {
@@ -27,7 +28,7 @@ internal static class ApiServerSteps
         return node.OldManifestsOf(pod).FirstOrDefault() is { } old ? new ApplyStep.RemoveManifest(old.PodName) : null;
     }
 
-    /// <summary>The wait for the target's API server while it runs and is not healthy; null also when it has yet to be started.</summary>
+    /// <summary>A wait step while the target's API server runs but is unhealthy; null when it is healthy or has not started.</summary>
     public static ApplyStep? Unready(NodeObservation node) =>
         node.Target.Pod(ComponentNames.ApiServer) is { } pod && node.IsWritten(pod) && node.RunOf(pod) is not null
             ? InPlaceSteps.Settling(node, pod)
@@ -35,11 +36,11 @@ internal static class ApiServerSteps
 
     private static ApplyStep Starting(NodeObservation node, TargetPod pod)
     {
-        // Somebody changed our file: put back without taking it away, for it may be the only one.
+        // The manifest was edited. Overwrite it instead of removing it, because this may be the only API server.
         if (node.Manifest(pod.PodName) is not null)
             return new ApplyStep.WriteManifest(pod);
 
-        // One keeps serving: the one that has the port, or, while none has, one that runs.
+        // Keep one server running: the one behind the redirect or, if there is none, a live one.
         var others = node.OldManifestsOf(pod)
             .OrderByDescending(manifest => manifest.Slot == node.Redirect)
             .ThenByDescending(manifest => node.IsAlive(manifest.PodName))
@@ -58,9 +59,9 @@ internal static class ApiServerSteps
     }
 
     /// <summary>
-    /// Waits for the plugin. But a reboot has closed the port, and no server gets ready that could be given it: one that runs gets it as it
-    /// is. It serves everything that the KMS did not encrypt, which the plugin may need to come back, and people to change the spec. A
-    /// revision that changes the kubelet may have stopped the plugin's pod: that one can fail of it.
+    /// Waits for the KMS plugin. After a reboot there is no redirect and no server can become ready, so a running one gets the port anyway:
+    /// it serves everything that the KMS did not encrypt, which the plugin may need to recover and users need to change the spec. The wait
+    /// can fail only a revision that changed the kubelet, which may have stopped the plugin's pod.
     /// </summary>
     private static ApplyStep WithoutKms(NodeObservation node, KmsPluginStatus silent)
     {
@@ -73,8 +74,8 @@ internal static class ApiServerSteps
     }
 
     /// <summary>
-    /// A server from before the target's has proved itself. It may start later after a reboot, and only when it does not start at all the
-    /// target's gets the port.
+    /// The slot of a running server. Prefers one from before the target, which has passed the proof; the target's server is used only if
+    /// the older one does not start within the timeout.
     /// </summary>
     private static int? SlotThatRuns(NodeObservation node)
     {
@@ -86,7 +87,7 @@ internal static class ApiServerSteps
         bool IsAlive(ManifestFile manifest) => node.IsAlive(manifest.PodName);
     }
 
-    /// <summary>An API server does not get ready without it, through no fault of the revision.</summary>
+    /// <summary>A required KMS plugin that is failing. It keeps the API server unready, through no fault of the revision.</summary>
     private static KmsPluginStatus? SilentKms(NodeObservation node) =>
         node.KmsPlugins.FirstOrDefault(plugin =>
             plugin.Problem is not null && node.Target.KmsEndpoints.Contains(plugin.Endpoint, StringComparer.Ordinal)

@@ -3,10 +3,10 @@ using Cpctl.StaticPods.Rendering;
 namespace Cpctl.StaticPods.Agent.Planning;
 
 /// <summary>
-/// Decides the next step that brings a node to its target revision. Invariants, tested as properties: the manifest of the API server that
-/// port 6443 leads to is never taken away before another has proved itself and been given the port,
-/// or the node leaves and others serve, or the node's member is gone; etcd's data directory has one owner and
-/// at most one waiting successor; what runs and is unchanged is not touched; from wherever a run was cut short the next one converges.
+/// Decides the next step that brings a node to its target revision. Invariants, tested as properties: the API server behind port 6443 is
+/// removed only after another has passed the proof and taken the port, or the node leaves while others serve, or the node's member is gone;
+/// etcd's data directory has one owner and at most one waiting successor; unchanged pods are not touched; the plan converges after an
+/// interruption at any step.
 /// </summary>
 internal static class ApplyPlan
 {
@@ -15,7 +15,7 @@ internal static class ApplyPlan
         if (node.IsShuttingDown)
             return ShutdownSteps.Next(node);
 
-        // Two of a component would stand in each other's way whatever comes next.
+        // Two copies of a component conflict with each other, so remove the stray one before anything else.
         if (node.Strays.FirstOrDefault(stray => stray.Component is not null) is { } copy)
             return new ApplyStep.ArchiveManifest(copy);
 
@@ -36,7 +36,7 @@ internal static class ApplyPlan
         if (node.MissingImages.Order(StringComparer.Ordinal).FirstOrDefault() is not { } image)
             return null;
 
-        // Pulled before anything is touched: an image that can't be had never stops what runs.
+        // Pull images before changing anything, so that an unavailable image never stops a running pod.
         if (Waits.IsOver(node, Waits.Image(image)))
         {
             return new ApplyStep.FallBack(
@@ -58,8 +58,8 @@ internal static class ApplyPlan
         image == node.Target.KubeletProgram?.Image ? $"the kubelet can't be taken out of image {image}" : $"image {image} can't be pulled";
 
     /// <summary>
-    /// In this order: each is settled before the next is touched. Controller manager and scheduler need nothing of each other, and other
-    /// nodes have both.
+    /// Each component must be healthy before the next is changed. Controller manager and scheduler change together, because they are
+    /// independent and other nodes run both.
     /// </summary>
     private static ApplyStep? Applying(NodeObservation node) =>
         KubeletSteps.Next(node)
@@ -73,7 +73,7 @@ internal static class ApplyPlan
     {
         if (!node.IsCommitted)
         {
-            // With nothing to fall back to there is nothing to weigh: a first revision is good once everything is healthy.
+            // A first revision has no fallback, so it is committed as soon as everything is healthy.
             return node.LastGood is null || Waits.For(node, Waits.Settled) >= node.Settings.MinReady
                 ? new ApplyStep.Commit(node.Target.Number)
                 : new ApplyStep.Wait(
@@ -85,7 +85,7 @@ internal static class ApplyPlan
         return TidyingUp(node) ?? EncryptionSteps.Next(node) ?? RestartSteps.Next(node) ?? new ApplyStep.Idle();
     }
 
-    /// <summary>What a bootstrap that was killed after the hand-over has left.</summary>
+    /// <summary>Cleans up after a bootstrap that was killed after the hand-over.</summary>
     private static ApplyStep? TidyingUp(NodeObservation node)
     {
         if (node is not { HasBootstrapLeftovers: true, Etcd.BootstrapMemberIsGone: true })
@@ -98,7 +98,8 @@ internal static class ApplyPlan
     }
 
     /// <summary>
-    /// A component that does not become healthy in time, or plainly never will, where there is a good revision to go back to.
+    /// Why the revision must fall back: a component timed out or is crash-looping. Null otherwise, and when there is no good revision to
+    /// return to.
     /// </summary>
     private static string? WhyLost(ApplyStep.Wait wait, NodeObservation node) =>
         node is not { LastGood: not null, IsCommitted: false } || !Waits.CanFail(wait.Key) ? null

@@ -1,38 +1,38 @@
 namespace Cpctl.StaticPods.Agent.Planning;
 
-/// <summary>The one thing to do next. Every step can be repeated: it is decided anew from a fresh observation.</summary>
+/// <summary>The next step of a plan. Every step can be repeated, because each is decided from a fresh observation.</summary>
 internal abstract record ApplyStep
 {
     private ApplyStep() { }
 
-    /// <summary>What the journal and the log call it.</summary>
+    /// <summary>The step's description in the journal and the log.</summary>
     public abstract string Text { get; }
 
-    /// <summary>It changes something, and is recorded.</summary>
+    /// <summary>Whether the step changes something and is recorded in the journal.</summary>
     public bool IsAction => this is not (Idle or Wait or Left or ShutDown);
 
-    /// <summary>The node is as wanted.</summary>
+    /// <summary>The node is in the desired state.</summary>
     public sealed record Idle : ApplyStep
     {
         public override string Text => "nothing to do";
     }
 
     /// <summary>Nothing to do until something changes.</summary>
-    /// <param name="Key">Waits of one key count together.</param>
-    /// <param name="Reason">A clause for people.</param>
-    /// <param name="Component">What is waited for; null when it is no component.</param>
+    /// <param name="Key">Waits with the same key share one timer.</param>
+    /// <param name="Reason">A human-readable clause.</param>
+    /// <param name="Component">The awaited component; null when the wait is for something else.</param>
     public sealed record Wait(string Key, string Reason, string? Component = null) : ApplyStep
     {
         public override string Text => $"wait: {Reason}";
     }
 
-    /// <summary>Takes certificates, encryption configuration and the launcher's files up to date.</summary>
+    /// <summary>Updates certificates, encryption configuration and the launcher's files.</summary>
     public sealed record Prepare : ApplyStep
     {
         public override string Text => "prepare certificates and programs";
     }
 
-    /// <summary>Gives the target's API server the other slot: its own is in use.</summary>
+    /// <summary>Moves the target's API server to the other slot, because its own is in use.</summary>
     public sealed record Restage(int Slot) : ApplyStep
     {
         public override string Text => $"stage the API server on slot {Slot}";
@@ -44,26 +44,27 @@ internal abstract record ApplyStep
     }
 
     /// <summary>
-    /// Writes the kubelet's files and has it restarted. <paramref name="OnTrial"/>: the ones before are kept until these are proved.
+    /// Writes the kubelet's files and restarts it. With <paramref name="OnTrial"/>, the previous files are kept until the new ones are
+    /// proved.
     /// </summary>
     public sealed record WriteKubeletFiles(bool OnTrial) : ApplyStep
     {
         public override string Text => "write the kubelet's configuration";
     }
 
-    /// <summary>Forgets the kubelet's files from before: those that are there are proved, or are the ones from before.</summary>
+    /// <summary>Discards the saved kubelet files, because the files on disk are proved or have been reverted.</summary>
     public sealed record EndKubeletTrial : ApplyStep
     {
         public override string Text => "keep the kubelet's configuration";
     }
 
-    /// <summary>Has the kubelet start a pod, which shows that it can with its new configuration.</summary>
+    /// <summary>Starts a test pod to prove that the kubelet can run pods with its new configuration.</summary>
     public sealed record StartKubeletProof : ApplyStep
     {
         public override string Text => "check that the kubelet starts pods";
     }
 
-    /// <summary>Notes that the kubelet has.</summary>
+    /// <summary>Records that the kubelet has started the test pod.</summary>
     public sealed record NoteKubeletProof : ApplyStep
     {
         public override string Text => "note that the kubelet starts pods";
@@ -75,16 +76,19 @@ internal abstract record ApplyStep
         public override string Text => $"start {Pod.PodName}";
     }
 
-    /// <summary>Takes a manifest away, upon which the kubelet stops the pod.</summary>
+    /// <summary>Removes a manifest, which makes the kubelet stop the pod.</summary>
     public sealed record RemoveManifest(string PodName) : ApplyStep
     {
-        /// <summary>The container of an etcd that every request waits for: the agent stops it sooner than the kubelet would.</summary>
+        /// <summary>
+        /// The container of an etcd that has no failover. Requests wait while it stops, so the agent stops it faster than the kubelet
+        /// would.
+        /// </summary>
         public string? DrainedContainer { get; init; }
 
         public override string Text => $"stop {PodName}";
     }
 
-    /// <summary>Puts a copy of one of the manifests, which the kubelet runs as well, into the archive.</summary>
+    /// <summary>Archives a stray copy of a manifest, which the kubelet would run as a second pod.</summary>
     public sealed record ArchiveManifest(StrayManifest Stray) : ApplyStep
     {
         public override string Text => $"archive {Stray.FileName}, a copy of the manifest of {Stray.Component} that the kubelet also runs";
@@ -102,7 +106,7 @@ internal abstract record ApplyStep
         public override string Text => "note that the etcd member has run";
     }
 
-    /// <summary>Has the member start without comparing itself with its peers first, or compare itself again.</summary>
+    /// <summary>Disables or re-enables the member's startup comparison of its data with its peers'.</summary>
     public sealed record SkipContentCheck(bool Skip, string Reason) : ApplyStep
     {
         public override string Text =>
@@ -141,7 +145,7 @@ internal abstract record ApplyStep
         public override string Text => "connect the API server to its own etcd again";
     }
 
-    /// <summary>Takes away the temporary etcd's address and manifest.</summary>
+    /// <summary>Removes the temporary etcd's endpoint file and manifest.</summary>
     public sealed record ForgetBootstrapEtcd : ApplyStep
     {
         public override string Text => "stop the temporary etcd";
@@ -159,16 +163,16 @@ internal abstract record ApplyStep
         public override string Text => $"delete the encryption configuration {Name}, which no API server uses any more";
     }
 
-    /// <summary>Lets go of the node: the agent's successor takes over.</summary>
+    /// <summary>Releases the node's lock, so that the agent's successor takes over.</summary>
     public sealed record HandOver(string PodName) : ApplyStep
     {
         public override string Text => $"hand over to {PodName}";
     }
 
-    /// <summary>Stops a component's container, upon which the kubelet starts it again. Null: there is none to stop.</summary>
+    /// <summary>Stops a component's container, so that the kubelet restarts it. The container id is null if none is running.</summary>
     public sealed record Restart(string Component, string? ContainerId) : ApplyStep
     {
-        /// <summary>It is an etcd that every request waits for, and gets no more time than its writes need.</summary>
+        /// <summary>The component is an etcd without a failover, so it is killed as soon as its pending writes are done.</summary>
         public bool Drains { get; init; }
 
         public override string Text => $"restart {Component}";
@@ -200,8 +204,8 @@ internal abstract record ApplyStep
 
     /// <summary>Records the target as failed and goes back to the last good revision.</summary>
     /// <param name="Revision">The target.</param>
-    /// <param name="Component">Whose fault it was; null when it was no component's.</param>
-    /// <param name="Reason">A clause for people.</param>
+    /// <param name="Component">The component that failed; null when the cause was not a component.</param>
+    /// <param name="Reason">A human-readable clause.</param>
     public sealed record FallBack(long Revision, string? Component, string Reason) : ApplyStep
     {
         /// <summary>The image that could not be pulled, if that was the cause.</summary>
@@ -210,7 +214,7 @@ internal abstract record ApplyStep
         public override string Text => $"fall back from revision {Revision}: {Reason}";
     }
 
-    /// <summary>The node's member has left etcd: nothing is touched any more.</summary>
+    /// <summary>The node's member has left etcd, and the agent makes no more changes.</summary>
     public sealed record Left : ApplyStep
     {
         public override string Text => "the node has left";

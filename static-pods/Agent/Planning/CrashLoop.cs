@@ -1,27 +1,27 @@
 namespace Cpctl.StaticPods.Agent.Planning;
 
 /// <summary>
-/// Tells a component that ends again and again from one that is slow: the first will not become healthy however long it is waited for, the
-/// second must not be given up before its time.
+/// Distinguishes a crash-looping component, which will never become healthy, from a slow one, which must get its full timeout.
 /// </summary>
 internal static class CrashLoop
 {
-    /// <summary>As many in a row, all with one exit code: twice may be bad luck.</summary>
+    /// <summary>The number of consecutive exits with the same code. Two could be chance.</summary>
     internal const int Ends = 3;
 
     /// <summary>
-    /// From the first start to the last end: what it needs may come up meanwhile. The kubelet waits 10 and 20 s between three starts.
+    /// The minimum time from the first start to the last exit, so that dependencies can come up. The kubelet waits 10 and 20 s between
+    /// three starts.
     /// </summary>
     internal static readonly TimeSpan Span = TimeSpan.FromSeconds(30);
 
-    /// <summary>One that runs for longer gets somewhere each time.</summary>
+    /// <summary>A container that runs for longer than this is assumed to make progress.</summary>
     internal static readonly TimeSpan LongRun = TimeSpan.FromMinutes(1);
 
-    /// <summary>SIGKILL and SIGTERM come from outside: from a probe of a slow start, the memory's limit, or a person.</summary>
+    /// <summary>SIGKILL and SIGTERM have external causes: a probe during a slow start, the memory limit, or a user.</summary>
     private static readonly int[] FromOutside = [137, 143];
 
-    /// <param name="ends">Of one pod of one revision, oldest first.</param>
-    /// <returns>A clause for people; null while there is hope.</returns>
+    /// <param name="ends">The exits of one pod of one revision, oldest first.</param>
+    /// <returns>A clause that describes the crash loop; null if there is none.</returns>
     public static string? Of(IReadOnlyList<ContainerEnd> ends)
     {
         if (ends.Count < Ends)

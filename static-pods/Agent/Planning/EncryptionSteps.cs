@@ -3,16 +3,15 @@ using Cpctl.StaticPods.Rendering;
 namespace Cpctl.StaticPods.Agent.Planning;
 
 /// <summary>
-/// Takes away encryption configurations for sockets of KMS plugins that no API server of this node sees any more: they hold keys. Asked
-/// only when the target is committed, so that the target is the last good revision, too. The revision before that one needs no
-/// configuration of its own: a node goes back to it only where both have the same keys, and with them the same sockets
-/// (<see cref="Undoing.UndoRule"/>).
+/// Deletes KMS encryption configurations that no API server of this node uses any more, because they contain keys. Runs only after the
+/// target is committed and is therefore the last good revision. The previous revision needs no configuration of its own: a node returns to
+/// it only if both have the same keys and thus the same sockets (<see cref="Undoing.UndoRule"/>).
 /// </summary>
 internal static class EncryptionSteps
 {
     public static ApplyStep? Next(NodeObservation node)
     {
-        // The wanted revision is tried again when a person asks for it. An API server that drains may read its files to the end.
+        // Keep them while a failed revision may be retried, and while a draining API server may still read its files.
         if (node.IsFallenBack || node.StoppingRunOf(ComponentNames.ApiServer) is not null)
             return null;
 

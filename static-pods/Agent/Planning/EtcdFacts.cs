@@ -4,7 +4,7 @@ using Cpctl.Etcd.Membership;
 
 namespace Cpctl.StaticPods.Agent.Planning;
 
-/// <summary>What matters about this node's etcd member, from its files and from the members themselves.</summary>
+/// <summary>The state of this node's etcd member, from its files and from the cluster.</summary>
 internal sealed record EtcdFacts
 {
     /// <summary>membership.json is there.</summary>
@@ -19,28 +19,28 @@ internal sealed record EtcdFacts
     /// <summary>The data directory holds a raft log.</summary>
     public bool HasData { get; init; }
 
-    /// <summary>The release that the database is written for; null while there is none, or it cannot be read.</summary>
+    /// <summary>The etcd release that the database was written for; null if there is no database or it can't be read.</summary>
     public ReleaseVersion? WrittenFor { get; init; }
 
     public MemberState State { get; init; }
 
-    /// <summary>Which change of the members the operator says it waits with, and for what; null when none.</summary>
+    /// <summary>The membership change that the operator reports as pending, and what it waits for; null if there is none.</summary>
     public string? Pending { get; init; }
 
-    /// <summary>membership.json names other members than the list: a first start would be refused by etcd.</summary>
+    /// <summary>The members in membership.json differ from the live list, so etcd would refuse a first start.</summary>
     public bool IdentityIsStale { get; init; }
 
-    /// <summary>What the launcher said last, since membership.json was written.</summary>
+    /// <summary>Why etcd or its launcher last refused the data, since membership.json was written.</summary>
     public EtcdRefusal Refusal { get; init; }
 
-    /// <summary>etcd's own words when its data is damaged.</summary>
+    /// <summary>The log line in which etcd reported damaged data.</summary>
     public string? Damage { get; init; }
 
-    /// <summary>Which side of the difference this member is on, when etcd ended because of one.</summary>
+    /// <summary>Whether this member agrees with the majority, after etcd exited because of inconsistent data.</summary>
     public ContentVerdict? Content { get; init; }
 
     /// <summary>
-    /// Members hold different keys and no majority holds the same: whose data is put aside now may be the only one that was right.
+    /// The members' data differs and no majority agrees. Archiving any member's data could discard the only correct copy.
     /// </summary>
     public bool HasNoMajority { get; init; }
 
@@ -49,15 +49,15 @@ internal sealed record EtcdFacts
 
     public bool IsLeader { get; init; }
 
-    /// <summary>Others could take leadership over.</summary>
+    /// <summary>Another voter could take over leadership.</summary>
     public bool HasOtherVoters { get; init; }
 
-    /// <summary>Where other voters that are healthy serve clients, the leader first: who could stand in for this member.</summary>
+    /// <summary>The client URLs of the other healthy voters, leader first. These are the candidates for a failover.</summary>
     public IReadOnlyList<string> Backends { get; init; } = [];
 
     public bool IsHealthyVoter => Health.IsHealthy && State == MemberState.Voter;
 
-    /// <summary>It serves, and nobody could stand in for it: requests wait from the moment it stops.</summary>
+    /// <summary>The member is healthy and has no failover, so requests wait as soon as it stops.</summary>
     public bool ServesAlone => IsHealthyVoter && Backends.Count == 0;
 
     /// <summary>Whether the member may go down now.</summary>
@@ -66,11 +66,11 @@ internal sealed record EtcdFacts
     /// <summary>The temporary member of a first install is the leader.</summary>
     public bool BootstrapMemberLeads { get; init; }
 
-    /// <summary>The temporary member of a first install is gone from the list of a quorum.</summary>
+    /// <summary>A quorum confirms that the temporary member of a first install has been removed.</summary>
     public bool BootstrapMemberIsGone { get; init; }
 }
 
-/// <summary>Why etcd's launcher did not start etcd on the data it found.</summary>
+/// <summary>Why etcd or its launcher refused the data directory.</summary>
 internal enum EtcdRefusal
 {
     None,
@@ -81,14 +81,14 @@ internal enum EtcdRefusal
     /// <summary>The member has run before and its data is absent or damaged: it must not run again under this id.</summary>
     LostData,
 
-    /// <summary>etcd started and gave up before it served, for its log or database is damaged: it would do so at every start.</summary>
+    /// <summary>etcd exited before serving because its WAL or database is damaged. It would do so at every start.</summary>
     DamagedData,
 
-    /// <summary>etcd started and gave up before it served, for its content differs from a peer's: one of the two is wrong.</summary>
+    /// <summary>etcd exited before serving because its data differs from a peer's. Either of the two may be wrong.</summary>
     InconsistentData,
 }
 
-/// <summary>How this node's etcd member stands in the cluster's own list.</summary>
+/// <summary>The state of this node's etcd member in the cluster's member list.</summary>
 internal enum MemberState
 {
     /// <summary>No quorum answers: nothing may be concluded.</summary>
@@ -97,13 +97,13 @@ internal enum MemberState
     /// <summary>A quorum says that neither this node's identity nor its peer URL is in the list.</summary>
     NotListed,
 
-    /// <summary>This node's peer URL is listed for a member that has never started: it is ours to start.</summary>
+    /// <summary>This node's peer URL is listed for a member that has never started, so this node may start it.</summary>
     Invited,
 
-    /// <summary>This node's peer URL is listed for a member that has started and that this node knows nothing of.</summary>
+    /// <summary>This node's peer URL is listed for a started member whose identity this node does not have.</summary>
     Foreign,
 
-    /// <summary>membership.json is gone, but the data says which member it is, and nobody contradicts.</summary>
+    /// <summary>membership.json is missing, but the data identifies its member and no quorum contradicts that.</summary>
     Remembered,
 
     /// <summary>Listed under this node's identity, without a vote yet.</summary>

@@ -3,8 +3,8 @@ using Cpctl.Etcd.Database;
 namespace Cpctl.StaticPods.Agent.Planning;
 
 /// <summary>
-/// Whether the target's etcd can read what is on this node's disk. An older minor release can only until the cluster's version has been
-/// raised, which happens when every member runs the newer one: an upgrade can be taken back in the middle, not at its end.
+/// Checks whether the target's etcd can read this node's data. An older minor release can do so only until the cluster version is raised,
+/// which happens when every member runs the newer one. An upgrade can therefore be reverted only before it completes.
 /// </summary>
 internal static class EtcdReturn
 {

@@ -5,8 +5,8 @@ using Cpctl.StaticPods.Rendering;
 namespace Cpctl.StaticPods.Agent.Planning;
 
 /// <summary>
-/// etcd: first whose member this node is, then the pod. A changed one is replaced by a successor that is started beside it and waits in
-/// the launcher for ports and data; taking the old manifest away is all that is left to do then.
+/// Plans etcd: first this node's membership, then the pod. A replacement starts beside the old pod and waits in the launcher for the ports
+/// and the data, so removing the old manifest completes the switch.
 /// </summary>
 internal static class EtcdSteps
 {
@@ -18,8 +18,8 @@ internal static class EtcdSteps
             : null;
 
     /// <summary>
-    /// The present etcd stays: the target's could not read its data. On the way back from a failed revision everything else goes back all
-    /// the same; a new target of that kind is refused as a whole.
+    /// Keeps the current etcd, because the target's could not read its data. During a fallback all other components still revert; a new
+    /// target with this problem fails as a whole.
     /// </summary>
     private static ApplyStep? Staying(NodeObservation node, string problem) =>
         !node.IsCommitted && node.LastGood is not null ? new ApplyStep.FallBack(node.Target.Number, ComponentNames.Etcd, problem)
@@ -30,8 +30,8 @@ internal static class EtcdSteps
         );
 
     /// <summary>
-    /// A first install's container starts at once, and its launcher waits for the identity: the member catches up while the API server
-    /// starts.
+    /// In a first install the container starts at once and its launcher waits for the identity, so that the member catches up while the API
+    /// server starts.
     /// </summary>
     private static ApplyStep.WriteManifest? Early(NodeObservation node, TargetPod pod) =>
         node is { LastGood: null, Failover: EtcdFailoverState.Temporary, Etcd: { HasIdentity: false, HasData: false } }
@@ -61,7 +61,7 @@ internal static class EtcdSteps
         switch (etcd.State)
         {
             case MemberState.Unknown:
-                // Without a quorum's word nothing is put aside, whatever the launcher says.
+                // Never archive data unless a quorum answers, whatever the launcher reports.
                 return etcd.Refusal == EtcdRefusal.None
                     ? null
                     : Waits.ForOthers(
@@ -95,7 +95,7 @@ internal static class EtcdSteps
     }
 
     /// <summary>
-    /// Put aside only when a majority of voters holds something else: the peer that it differs from may be the one that is wrong.
+    /// Archives the data only if a majority of voters disagrees with it, because the differing peer may be the wrong one.
     /// </summary>
     private static ApplyStep Inconsistent(NodeObservation node) =>
         node.Etcd.Content switch
@@ -123,7 +123,7 @@ internal static class EtcdSteps
             ),
         };
 
-    /// <summary>Nothing is moved from under a running etcd: manifests first, then wait, then the archive.</summary>
+    /// <summary>Never moves the data of a running etcd: removes the manifests, waits for the pods to stop, then archives.</summary>
     private static ApplyStep Archive(NodeObservation node, bool identity, string reason)
     {
         if (identity && WithoutMember(node) is { } stop)
@@ -138,9 +138,9 @@ internal static class EtcdSteps
     }
 
     /// <summary>
-    /// An API server whose member is gone serves nobody, and holds up its node's kubelet, which asks it before it does anything else: 34 s
-    /// for each request that it gives up. One that is not there is refused at once. It comes back with the new member. A first install's
-    /// serves from the temporary etcd, and nothing goes on without it.
+    /// Stops an API server whose member is gone. It can't serve, and it blocks the node's kubelet for 34 s per request, whereas a closed
+    /// port fails at once. It is started again with the new member. In a first install it stays, because it uses the temporary etcd and the
+    /// install depends on it.
     /// </summary>
     private static ApplyStep.RemoveManifest? WithoutMember(NodeObservation node) =>
         node.Failover != EtcdFailoverState.Temporary && node.ManifestsOf(ComponentNames.ApiServer).FirstOrDefault() is { } manifest
@@ -175,7 +175,7 @@ internal static class EtcdSteps
             : Guarded(node, owner, (others.Find(manifest => manifest.PodName != owner) ?? others[0]).PodName);
     }
 
-    /// <summary>Takes a manifest away; when it is the running etcd's, only with the members' consent and without leadership.</summary>
+    /// <summary>Removes a manifest. For the running etcd, the quorum gate must allow it and leadership must move first.</summary>
     private static ApplyStep Guarded(NodeObservation node, string? owner, string podName)
     {
         if (podName != owner)
@@ -186,8 +186,7 @@ internal static class EtcdSteps
     }
 
     /// <summary>
-    /// What comes before a running etcd is stopped: the members' consent, another leader, another etcd for the API server. Null: it may be
-    /// stopped.
+    /// The next step before a running etcd may stop: pass the quorum gate, move leadership, open the failover. Null when it may stop.
     /// </summary>
     public static ApplyStep? GoingDown(NodeObservation node) =>
         !node.Etcd.Gate.IsAllowed
@@ -196,8 +195,7 @@ internal static class EtcdSteps
         : FailoverSteps.Open(node);
 
     /// <summary>
-    /// The pod whose container holds ports and data: with one running and one waiting that is the older container, for whichever came later
-    /// found them taken.
+    /// The pod that holds the ports and the data. Of two running containers that is the older; the newer waits in the launcher.
     /// </summary>
     private static string? OwnerOf(NodeObservation node) =>
         node.LiveRunsOf(ComponentNames.Etcd).Where(run => run.IsRunning).MinBy(run => run.RunningSince)?.PodName;

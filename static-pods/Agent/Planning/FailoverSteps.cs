@@ -4,20 +4,20 @@ using Cpctl.StaticPods.Rendering;
 namespace Cpctl.StaticPods.Agent.Planning;
 
 /// <summary>
-/// Before this node's etcd goes down on purpose, its API server is led to another member; when the node's own serves again, back. Decided
-/// from what is seen alone: whatever interrupts an agent, the next one opens or closes the failover as the state of etcd wants it.
+/// Redirects the API server to another member before this node's etcd is stopped, and back once it serves again. Decides from the
+/// observation alone, so that after an interruption the next agent opens or closes the failover as needed.
 /// </summary>
 internal static class FailoverSteps
 {
-    /// <returns>Null when the failover is open, or there is nobody to lead or to lead to.</returns>
+    /// <returns>Null when the failover is already open, or there is no running API server or no other healthy voter.</returns>
     public static ApplyStep? Open(NodeObservation node) =>
         node.Failover != EtcdFailoverState.Open && node.Etcd.Backends.Count > 0 && node.HasLiveRunOf(ComponentNames.ApiServer)
             ? new ApplyStep.OpenFailover(node.Etcd.Backends)
             : null;
 
     /// <summary>
-    /// A node that joins starts its API server while its learner catches up. Port 6443 leads to it only when the member has a vote. The
-    /// first node has the temporary etcd for that.
+    /// Lets a joining node start its API server while its learner catches up. Port 6443 is redirected only once the member is a voter. The
+    /// first node uses the temporary etcd instead.
     /// </summary>
     public static ApplyStep? OpenForLearner(NodeObservation node) =>
         node is { LastGood: null, HasBootstrapData: false, Failover: EtcdFailoverState.Closed or EtcdFailoverState.Left }
@@ -27,7 +27,7 @@ internal static class FailoverSteps
             ? new ApplyStep.OpenFailover(node.Etcd.Backends)
             : null;
 
-    /// <returns>Null when it is closed already, or is a first install's and has to stay.</returns>
+    /// <returns>Null when the failover is already closed, or a first install still needs it.</returns>
     public static ApplyStep? Close(NodeObservation node) =>
         node.Failover switch
         {
@@ -37,14 +37,14 @@ internal static class FailoverSteps
         };
 
     /// <summary>
-    /// Closes it when this node's etcd is as wanted, or the node is no member any more: then it must not write through others.
+    /// Closes the failover when this node's etcd is back, or when the node is no longer a member and must not write through others.
     /// </summary>
     public static ApplyStep? CloseWhenDone(NodeObservation node) => !IsMember(node) || IsBack(node) ? Close(node) : null;
 
     /// <summary>
-    /// Not before the node's own member has a vote: nobody else has the data. And right after the controller manager got its manifest:
-    /// the kubelet asks the API server before it starts a pod, and would wait a second while that connects again. A temporary member that
-    /// has left is nothing to wait in.
+    /// Requires that the node's own member is a voter, because no other has the data. Also waits for the controller manager's manifest,
+    /// unless the temporary member has left: the kubelet calls the API server before it starts a pod, and would wait a second while that
+    /// reconnects.
     /// </summary>
     private static bool MayLeaveTemporary(NodeObservation node) =>
         node.Etcd.IsHealthyVoter && (node.ManifestsOf(ComponentNames.ControllerManager).Any() || node.Etcd.BootstrapMemberIsGone);
@@ -53,8 +53,8 @@ internal static class FailoverSteps
         !node.IsLeaving && node.Etcd.State is not (MemberState.NotListed or MemberState.Invited or MemberState.Foreign);
 
     /// <summary>
-    /// A restart of etcd that a person asked for is still to come, but not before the commit, and so not before a first install's redirect
-    /// is gone.
+    /// Whether the target's etcd serves and no requested restart of it is pending. In a first install such a restart is ignored: it happens
+    /// only after the commit, which needs the redirect to be gone.
     /// </summary>
     private static bool IsBack(NodeObservation node) =>
         node.Target.Pod(ComponentNames.Etcd) is { } pod

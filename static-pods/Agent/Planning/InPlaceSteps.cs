@@ -1,12 +1,12 @@
 namespace Cpctl.StaticPods.Agent.Planning;
 
 /// <summary>
-/// A pod with one name: manifest away, wait until the runtime says that the old container is gone, then the new manifest. Kubelets before
-/// 1.22 would start a changed static pod while the old one still stops.
+/// Replaces a pod that has a fixed name: removes the manifest, waits until the runtime reports the old container gone, then writes the new
+/// manifest. Kubelets before 1.22 would start a changed static pod while the old one is still stopping.
 /// </summary>
 internal static class InPlaceSteps
 {
-    /// <summary>Of components that are replaced at the same time: what can be done for any of them goes before waiting.</summary>
+    /// <summary>The next step for components that are replaced together. An action for any of them takes precedence over a wait.</summary>
     public static ApplyStep? Next(NodeObservation node, IReadOnlyList<string> components)
     {
         var steps = components.Select(component => Next(node, component)).OfType<ApplyStep>().ToArray();

@@ -4,13 +4,13 @@ using Cpctl.StaticPods.Rendering.Components;
 namespace Cpctl.StaticPods.Agent.Planning;
 
 /// <summary>
-/// The kubelet: files and a restart, no pod. It goes first, for it has to start everything else. One that answers may still start no pod
-/// with its new configuration (a resolvConf that is not there), which nobody would see before the next boot, when it starts no agent
-/// either: so it starts one now.
+/// Updates the kubelet's files and restarts it. The kubelet goes first, because it starts everything else. A healthy kubelet may still be
+/// unable to start pods (with a missing resolvConf, for example), which would show only at the next boot, when the agent does not start
+/// either. So it must start a test pod.
 /// </summary>
 internal static class KubeletSteps
 {
-    /// <summary>The file that asks for the restart goes a moment before the old kubelet ends.</summary>
+    /// <summary>The file that requests the restart is deleted shortly before the old kubelet exits.</summary>
     private static readonly TimeSpan RestartTakes = TimeSpan.FromSeconds(3);
 
     public static ApplyStep? Next(NodeObservation node)
@@ -35,7 +35,7 @@ internal static class KubeletSteps
         if (node.KubeletTrialIsOpen && (node.IsCommitted || node.KubeletIsProved))
             return new ApplyStep.EndKubeletTrial();
 
-        // One that was ill before it got anything of this revision says nothing about the revision.
+        // An unhealthy kubelet counts against the revision only if its files were rewritten.
         if (!node.Kubelet.IsHealthy)
         {
             return node.KubeletIsRewritten
@@ -43,7 +43,7 @@ internal static class KubeletSteps
                 : Waits.ForKubelet($"the kubelet is not healthy, and no pod can be started or stopped without it: {node.Kubelet.Message}");
         }
 
-        // What was committed has proved itself before, and there is nothing to go back to.
+        // A committed revision needs no proof: it has passed one, and has no fallback.
         var isOpen = canGoBack && node is { KubeletIsRewritten: true, KubeletIsProved: false };
         return isOpen ? Proving(node)
             : node.Manifest(KubeletProofManifest.PodName) is null ? null
@@ -51,13 +51,12 @@ internal static class KubeletSteps
     }
 
     /// <summary>
-    /// The kubelet runs from another program than the revision says: its restart takes a while, or the machine was replaced and began with
-    /// its own.
+    /// Whether the kubelet runs from another binary than the revision's: its restart is pending, or a replaced machine started its own.
     /// </summary>
     private static bool IsOtherProgram(NodeObservation node) =>
         node is { Target.KubeletProgram: { } wanted, StartedKubelet: { } started } && started.Path != wanted.Path;
 
-    /// <summary>Why the revision's program can't be the node's kubelet, known without waiting for it.</summary>
+    /// <summary>Why the revision's kubelet binary can't run on this node, if that is known without waiting.</summary>
     private static string? ProgramFault(NodeObservation node) =>
         node.Target.KubeletProgram is not { } wanted ? null
         : node.StartedKubelet is { } started ? started.Fault(wanted)

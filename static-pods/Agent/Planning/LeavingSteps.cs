@@ -4,9 +4,9 @@ using Cpctl.StaticPods.Rendering;
 namespace Cpctl.StaticPods.Agent.Planning;
 
 /// <summary>
-/// A node that leaves stops its API server while that can still store, so that it drains and its address is taken back; then the operator
-/// takes the member out. Then everything but the agent stops: an operator, a controller manager or a scheduler of a node that is none any
-/// more must not lead the cluster.
+/// Plans a node's departure. The API server stops first, while its etcd still works, so that it drains and withdraws its address. The
+/// operator then removes the member. Finally everything but the agent stops, so that no operator, controller manager or scheduler of a
+/// removed node can lead.
 /// </summary>
 internal static class LeavingSteps
 {
@@ -20,7 +20,7 @@ internal static class LeavingSteps
                 ?? Waits.ForOthers("the operator has not removed this node's etcd member yet", ComponentNames.Etcd),
         };
 
-    /// <summary>Nothing that others cannot take over is left in the way of the member's removal.</summary>
+    /// <summary>Whether the member may be removed: the API server has stopped, or has to stay because no other can take over.</summary>
     public static bool IsReady(NodeObservation node) => StoppingApiServer(node) is null;
 
     private static ApplyStep? StoppingApiServer(NodeObservation node) =>
@@ -30,7 +30,8 @@ internal static class LeavingSteps
         : null;
 
     /// <summary>
-    /// Otherwise the member cannot be taken out for now, and its API server may be the last. Of two voters one may go for good.
+    /// Whether other members can take over. If not, the member can't be removed yet and its API server may be the last. One of two voters
+    /// may leave permanently.
     /// </summary>
     private static bool OthersGoOn(NodeObservation node) =>
         node.Etcd.Backends.Count > 0 && (node.Etcd.Gate.IsAllowed || node.Etcd.Gate.Rule == GateRule.NoVoterToSpare);

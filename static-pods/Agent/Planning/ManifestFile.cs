@@ -7,13 +7,12 @@ namespace Cpctl.StaticPods.Agent.Planning;
 
 /// <summary>A manifest in the kubelet's directory.</summary>
 /// <param name="PodName">File name without ".yaml".</param>
-/// <param name="Text">The content.</param>
 internal sealed partial record ManifestFile(string PodName, string Text)
 {
-    /// <summary>The etcd a new cluster begins with: a member of its own, no older version of this node's.</summary>
+    /// <summary>The temporary etcd of a first install. It is a separate member, not an older revision of this node's etcd.</summary>
     public const string BootstrapEtcd = "bootstrap-etcd";
 
-    /// <summary>The component it runs, or null when it is none of ours.</summary>
+    /// <summary>The component that the manifest runs; null when it is not one of cpctl's components.</summary>
     public string? Component { get; } = ComponentOf(PodName);
 
     /// <summary>The port an API server listens on; null for others.</summary>

@@ -3,10 +3,10 @@ using Cpctl.StaticPods.Agent.Failover;
 
 namespace Cpctl.StaticPods.Agent.Planning;
 
-/// <summary>Everything <see cref="ApplyPlan"/> decides from. Taken anew before every step.</summary>
+/// <summary>The input of <see cref="ApplyPlan"/>, observed afresh before every step.</summary>
 internal sealed record NodeObservation
 {
-    /// <summary>The revision to run: what the operator asked for, or the last good one when that has failed.</summary>
+    /// <summary>The revision to run: the operator's target, or the last good one if that has failed.</summary>
     public required TargetRevision Target { get; init; }
 
     /// <summary>The revision this node committed last; null before the first.</summary>
@@ -23,7 +23,7 @@ internal sealed record NodeObservation
 
     public bool HoldsVirtualAddress { get; init; }
 
-    /// <summary>The component that a person wants restarted next; null when none.</summary>
+    /// <summary>The next component of a requested restart; null if there is none.</summary>
     public string? RestartNext { get; init; }
 
     /// <summary>Certificates, encryption configuration and the launcher's files have been brought up to date for this target.</summary>
@@ -32,38 +32,38 @@ internal sealed record NodeObservation
     /// <summary>Images of the target's pods that the node does not have.</summary>
     public IReadOnlyCollection<string> MissingImages { get; init; } = [];
 
-    /// <summary>Why one of them could not be pulled last; null when that has not been tried, or worked.</summary>
+    /// <summary>The last failure to pull one of the missing images; null if there was none.</summary>
     public ImageProblem? ImageProblem { get; init; }
 
-    /// <summary>It is too early to try that image again.</summary>
+    /// <summary>It is too early to retry the failed pull.</summary>
     public bool IsRegistryLeftAlone { get; init; }
 
     /// <summary>The kubelet's files on disk are not the target's.</summary>
     public bool KubeletFilesDiffer { get; init; }
 
-    /// <summary>This revision has changed the kubelet's files on this node, or another has, and nothing has proved them yet.</summary>
+    /// <summary>This revision has changed the kubelet's files, or another revision has left unproved ones.</summary>
     public bool KubeletIsRewritten { get; init; }
 
     /// <summary>The kubelet has started a pod with the files of this revision.</summary>
     public bool KubeletIsProved { get; init; }
 
-    /// <summary>The kubelet's files from before the present ones are kept.</summary>
+    /// <summary>The kubelet's previous files are saved for a fallback.</summary>
     public bool KubeletTrialIsOpen { get; init; }
 
-    /// <summary>The host took this revision's files back: they were not proved in time, and no agent gave them up.</summary>
+    /// <summary>The host has reverted this revision's kubelet files, because they were not proved in time and no agent fell back.</summary>
     public bool KubeletWasPutBack { get; init; }
 
-    /// <summary>What the host started the kubelet from last; null when it does not tell.</summary>
+    /// <summary>The binary from which the host last started the kubelet; null if the host has not recorded one.</summary>
     public StartedKubelet? StartedKubelet { get; init; }
 
-    /// <summary>The kubelet was asked to restart, and its supervisor has not taken that up yet.</summary>
+    /// <summary>A restart of the kubelet was requested, and its supervisor has not acted on it yet.</summary>
     public bool KubeletRestartIsPending { get; init; }
 
     public PodHealth Kubelet { get; init; } = PodHealth.Good;
 
     public IReadOnlyList<ManifestFile> Manifests { get; init; } = [];
 
-    /// <summary>What else the kubelet runs although nobody meant it to.</summary>
+    /// <summary>Stray files in the manifest directory that the kubelet also runs.</summary>
     public IReadOnlyList<StrayManifest> Strays { get; init; } = [];
 
     public IReadOnlyList<PodRun> Pods { get; init; } = [];
@@ -75,22 +75,22 @@ internal sealed record NodeObservation
     public IReadOnlyDictionary<string, IReadOnlyList<ContainerEnd>> Ends { get; init; } =
         new Dictionary<string, IReadOnlyList<ContainerEnd>>(StringComparer.Ordinal);
 
-    /// <summary>When all this was seen, by the node's clock, which also dates <see cref="Ends"/>.</summary>
+    /// <summary>The time of the observation by the node's clock, which also dates <see cref="Ends"/>.</summary>
     public DateTimeOffset ObservedAt { get; init; }
 
-    /// <summary>Where port 6443 leads; null when nowhere.</summary>
+    /// <summary>The slot to which port 6443 is redirected; null if there is no redirect.</summary>
     public int? Redirect { get; init; }
 
     public EtcdFacts Etcd { get; init; } = new();
 
-    /// <summary>Whose etcd this node's API server finds.</summary>
+    /// <summary>Where the etcd connections of this node's API server go.</summary>
     public EtcdFailoverState Failover { get; init; }
 
-    /// <summary>Of <see cref="TargetRevision.KnownKmsEndpoints"/>, in their order.</summary>
+    /// <summary>The status of each of <see cref="TargetRevision.KnownKmsEndpoints"/>, in the same order.</summary>
     public IReadOnlyList<KmsPluginStatus> KmsPlugins { get; init; } = [];
 
     /// <summary>
-    /// Directories on disk with the encryption configuration of API servers that see sockets of KMS plugins: their names, ordered. See
+    /// The sorted names of the directories that hold encryption configurations for KMS plugins. See
     /// <see cref="Cpctl.Api.Node.NodePaths.EncryptionConfigs"/>.
     /// </summary>
     public IReadOnlyList<string> KmsEncryptionConfigs { get; init; } = [];
@@ -98,10 +98,10 @@ internal sealed record NodeObservation
     /// <summary>The pod this agent runs in; null outside a pod.</summary>
     public string? SelfPodName { get; init; }
 
-    /// <summary>The agent pod that has started and waits for this one to let go; null when there is none.</summary>
+    /// <summary>The agent pod that is standing by for this one's lock; null when there is none.</summary>
     public string? StandbyPodName { get; init; }
 
-    /// <summary>Something of the temporary etcd is still on this node, and no bootstrap process is at work that would see to it.</summary>
+    /// <summary>Files of the temporary etcd remain on this node, and no bootstrap process is running to remove them.</summary>
     public bool HasBootstrapLeftovers { get; init; }
 
     /// <summary>The temporary etcd's data directory is still there.</summary>
@@ -137,7 +137,7 @@ internal sealed record NodeObservation
     public IEnumerable<PodRun> LiveRunsOf(string component) =>
         Pods.Where(run => run.IsAlive && ManifestFile.ComponentOf(run.PodName) == component);
 
-    /// <summary>A live pod of the component that no manifest asks for: it is stopping.</summary>
+    /// <summary>A live pod of the component whose manifest is gone, and which is therefore stopping.</summary>
     public PodRun? StoppingRunOf(string component) => LiveRunsOf(component).FirstOrDefault(run => Manifest(run.PodName) is null);
 
     /// <summary>The target's own container, not one of an earlier revision under the same name.</summary>

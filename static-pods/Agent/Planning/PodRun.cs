@@ -1,9 +1,9 @@
 namespace Cpctl.StaticPods.Agent.Planning;
 
-/// <summary>One static pod as the container runtime has it.</summary>
-/// <param name="PodName">Without the node's name at its end.</param>
+/// <summary>One static pod as the container runtime reports it.</summary>
+/// <param name="PodName">The pod's name without the node-name suffix.</param>
 /// <param name="Revision">Its label cpctl.dev/revision; null when it has none.</param>
-/// <param name="RunningSince">When the container that runs now was made; null when none runs.</param>
+/// <param name="RunningSince">When the running container was created; null when none runs.</param>
 /// <param name="IsAlive">A container runs or is about to: the pod is not gone yet.</param>
 /// <param name="ContainerId">The live container; null when there is none.</param>
 /// <param name="Restarts">How often the kubelet has started its container again.</param>
@@ -22,13 +22,13 @@ internal sealed record PodRun(
 }
 
 /// <summary>A container that has ended.</summary>
-/// <param name="ContainerId">As the runtime calls it.</param>
-/// <param name="CreatedAt">When it was made.</param>
+/// <param name="ContainerId">The runtime's id of the container.</param>
+/// <param name="CreatedAt">When the container was created.</param>
 internal sealed record ContainerExit(string ContainerId, DateTimeOffset CreatedAt);
 
 /// <summary>How one container of a pod ended.</summary>
-/// <param name="ContainerId">As the runtime calls it.</param>
-/// <param name="ExitCode">128 and the signal's number when it was killed.</param>
+/// <param name="ContainerId">The runtime's id of the container.</param>
+/// <param name="ExitCode">128 plus the signal's number if the container was killed.</param>
 /// <param name="StartedAt">When it began to run.</param>
 /// <param name="EndedAt">When it ended.</param>
 internal sealed record ContainerEnd(string ContainerId, int ExitCode, DateTimeOffset StartedAt, DateTimeOffset EndedAt)
@@ -36,8 +36,8 @@ internal sealed record ContainerEnd(string ContainerId, int ExitCode, DateTimeOf
     public TimeSpan Ran => EndedAt - StartedAt;
 }
 
-/// <summary>What a pod answers about its own health.</summary>
-/// <param name="IsHealthy">It does its work.</param>
+/// <summary>The result of a pod's health probe.</summary>
+/// <param name="IsHealthy">Whether the probe succeeded.</param>
 /// <param name="Message">Why not, in a clause; null when healthy.</param>
 internal sealed record PodHealth(bool IsHealthy, string? Message)
 {

@@ -3,8 +3,8 @@ using Cpctl.StaticPods.Rendering;
 namespace Cpctl.StaticPods.Agent.Planning;
 
 /// <summary>
-/// Restarts what a person asked for, one component at a time and only on a node where everything else is as wanted. The kubelet starts the
-/// container that was stopped again. etcd goes down only with the members' consent and without leadership.
+/// Performs requested restarts, one component at a time and only when the node is otherwise in the desired state. The kubelet restarts the
+/// stopped container. etcd stops only if the quorum gate allows it, and after leadership has moved.
 /// </summary>
 internal static class RestartSteps
 {

@@ -3,13 +3,13 @@ using Cpctl.StaticPods.Rendering;
 namespace Cpctl.StaticPods.Agent.Planning;
 
 /// <summary>
-/// Before the machine goes down, other nodes take its work over: the operator's lease, so that the next leader takes this API server out of
-/// the Service; then the API server's clients, while it can still store; then the virtual address and etcd's leadership. The kubelet
-/// has stopped or is ending these pods itself, so containers stay stopped, and manifests stay for the next boot.
+/// Hands the node's work over before a shutdown: first the operator's lease, so that the next leader removes this API server from the
+/// Service; then the API server's clients, while its etcd still works; then the virtual address and etcd's leadership. The kubelet has
+/// stopped or is terminating these pods, so containers stay stopped. Manifests stay for the next boot.
 /// </summary>
 internal static class ShutdownSteps
 {
-    /// <summary>For requests in flight. Watches would keep an API server for a minute.</summary>
+    /// <summary>Time for requests in flight. Watches would keep an API server running for a minute.</summary>
     private static readonly TimeSpan Grace = TimeSpan.FromSeconds(3);
 
     private static readonly string[] InOrder =
@@ -22,7 +22,7 @@ internal static class ShutdownSteps
 
     public static ApplyStep Next(NodeObservation node)
     {
-        // Nobody could take over.
+        // No other node could take over.
         if (node.Etcd.Backends.Count == 0)
             return new ApplyStep.ShutDown();
 

@@ -3,30 +3,30 @@ using Cpctl.StaticPods.Rendering;
 namespace Cpctl.StaticPods.Agent.Planning;
 
 /// <summary>
-/// The kubelet waits longer before each start of a container that ended, up to five minutes. An API server that ended because etcd was away
-/// would come back minutes after etcd.
+/// Cuts the kubelet's restart back-off short, which grows to five minutes. Otherwise an API server that exited because etcd was down would
+/// return minutes after etcd.
 /// </summary>
 internal static class StartBackOff
 {
     /// <summary>
-    /// A component waits no longer than this, and then until the kubelet looks at the pod again: 5 to 15 s, from 1.35 on at most 90 s after
-    /// the end (https://github.com/kubernetes/kubernetes/pull/133066).
+    /// The longest back-off allowed. The kubelet's next sync of the pod adds 5 to 15 s; from 1.35 on it comes at most 90 s after the exit
+    /// (https://github.com/kubernetes/kubernetes/pull/133066).
     /// </summary>
     internal static readonly TimeSpan Longest = TimeSpan.FromSeconds(30);
 
-    /// <summary>They end when no API server answers. One that does not come back must not keep the others down.</summary>
+    /// <summary>These components exit when no API server answers. One that does not recover must not keep the others down.</summary>
     private static readonly string[] Clients = [ComponentNames.ControllerManager, ComponentNames.Scheduler, ComponentNames.Operator];
 
     /// <summary>
-    /// Null while the wait is short enough. Ends of a revision on trial stay, because it is judged by them, and those of etcd, which say
-    /// what is wrong with its data. A node's first revision is not on trial: there is none to go back to.
+    /// The step that ends a back-off; null while none is too long. Keeps the exited containers of a revision on trial, which reveal a crash
+    /// loop, and those of etcd, which reveal problems with its data. A node's first revision is not on trial, because it has no fallback.
     /// </summary>
     public static ApplyStep? End(ApplyStep.Wait wait, NodeObservation node) =>
         (node.IsCommitted || node.LastGood is null) && Startable(wait, node).FirstOrDefault(pod => IsHeldBack(pod, node)) is { } held
             ? new ApplyStep.EndBackOff(held.PodName)
             : null;
 
-    /// <summary>What has everything that it needs.</summary>
+    /// <summary>The pods whose dependencies are healthy.</summary>
     private static IEnumerable<TargetPod> Startable(ApplyStep.Wait wait, NodeObservation node) =>
         wait.Component == ComponentNames.Etcd ? []
         : Clients.Contains(wait.Component, StringComparer.Ordinal)

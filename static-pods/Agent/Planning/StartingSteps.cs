@@ -4,8 +4,8 @@ using Cpctl.StaticPods.Rendering;
 namespace Cpctl.StaticPods.Agent.Planning;
 
 /// <summary>
-/// What does not run at all is started at once and together: there is nothing to protect, and first installs, joins and repairs are fast.
-/// etcd is not here: whether it may start is a question of membership.
+/// Starts all components that are not running at once: there is nothing to disrupt, and installs, joins and repairs are faster. etcd is
+/// excluded, because its start depends on membership.
 /// </summary>
 internal static class StartingSteps
 {
@@ -28,16 +28,16 @@ internal static class StartingSteps
         {
             ComponentNames.Etcd => false,
 
-            // An API server whose etcd does not answer exits, and the kubelet then lets it wait.
+            // An API server exits if its etcd does not answer, and the kubelet then backs off.
             ComponentNames.ApiServer => node.Failover == EtcdFailoverState.Temporary
                 || node is { LastGood: null, Failover: EtcdFailoverState.Open, Etcd.Refusal: EtcdRefusal.None }
                 || node.Etcd is { State: MemberState.Voter or MemberState.Unknown, Health.IsHealthy: true },
 
-            // Its successor is a matter of handing over, not of starting.
+            // A running agent is replaced by a hand-over, not started here.
             ComponentNames.Agent => node.SelfPodName is not null,
 
-            // While it starts, it ends at the first write that fails, and its successor waits 15 s for the lease. Writes fail when etcd's
-            // leader changes, and when the API server leaves the temporary etcd, which it does in the turn after this step.
+            // A starting controller manager exits at the first failed write, and the next one waits 15 s for the lease. Writes fail when
+            // etcd's leader changes, and when the API server leaves the temporary etcd, which is the step after this one.
             ComponentNames.ControllerManager when node.Failover == EtcdFailoverState.Temporary => node.Etcd
                 is { IsHealthyVoter: true, BootstrapMemberLeads: false }
                 && ApiServerSteps.Unready(node) is null,
@@ -46,7 +46,7 @@ internal static class StartingSteps
             _ => node.Redirect is not null || IsAboutToServe(node),
         };
 
-    /// <summary>The API server runs, and does not wait for a learner: that can take minutes.</summary>
+    /// <summary>Whether the API server is running and is not waiting for a learner, which can take minutes.</summary>
     private static bool IsAboutToServe(NodeObservation node) =>
         (node.LastGood is not null || node.Failover == EtcdFailoverState.Temporary || node.Etcd.State == MemberState.Voter)
         && node.Target.Pod(ComponentNames.ApiServer) is { } server

@@ -5,17 +5,17 @@ using Cpctl.StaticPods.Rendering;
 namespace Cpctl.StaticPods.Agent.Planning;
 
 /// <summary>
-/// A file in the kubelet's directory that should not be there. Kubelets run every file whose name begins with no dot, whatever its suffix:
-/// a copy that somebody put beside a manifest is a second pod (kubernetes/kubeadm#2823).
+/// An unintended file in the kubelet's manifest directory. The kubelet runs every file without a leading dot, whatever its suffix, so a
+/// backup copy of a manifest becomes a second pod (kubernetes/kubeadm#2823).
 /// </summary>
 /// <param name="FileName">Its name in the directory.</param>
-/// <param name="Component">The component of cpctl's whose manifest it is a copy of; null when it is none of cpctl's.</param>
+/// <param name="Component">The cpctl component whose manifest the file copies; null for any other file.</param>
 internal sealed partial record StrayManifest(string FileName, string? Component)
 {
-    /// <summary>What the kubelet takes for a pod by its name as well: others may put static pods of their own there.</summary>
+    /// <summary>The usual suffixes of manifests. Users may put their own static pods in the directory.</summary>
     private static readonly string[] Usual = [".yaml", ".yml", ".json", ".manifest"];
 
-    /// <summary>Null for a manifest of cpctl's under its own name, for another's pod, and for what the kubelet ignores.</summary>
+    /// <summary>Null for a cpctl manifest under its proper name, for a user's static pod, and for files that the kubelet ignores.</summary>
     public static StrayManifest? Of(string fileName, string text)
     {
         if (!MayBeOne(fileName))
@@ -27,7 +27,7 @@ internal sealed partial record StrayManifest(string FileName, string? Component)
             : new(fileName, null);
     }
 
-    /// <summary>False where the name is enough to tell, and the file need not be read.</summary>
+    /// <summary>False if the name alone rules out a stray, so that the file need not be read.</summary>
     public static bool MayBeOne(string fileName) =>
         !fileName.StartsWith('.')
         && !(Path.GetExtension(fileName) == ".yaml" && ManifestFile.IsOurs(Path.GetFileNameWithoutExtension(fileName)));

@@ -9,25 +9,25 @@ namespace Cpctl.StaticPods.Agent.Planning;
 /// <param name="Number">The revision.</param>
 /// <param name="Slot">The port its API server was given when it was staged.</param>
 /// <param name="Pods">Its static pods.</param>
-/// <param name="Files">What is no manifest: configuration that pods mount, the kubelet's files. Paths are absolute, as on the node.</param>
+/// <param name="Files">The other files: configuration that pods mount, and the kubelet's files. Paths are absolute, as on the node.</param>
 internal sealed record TargetRevision(long Number, int Slot, IReadOnlyList<TargetPod> Pods, IReadOnlyList<RevisionFile> Files)
 {
     private ControlPlaneSpec? Settings { get; } =
         Files.FirstOrDefault(file => file.Component == ComponentNames.Settings) is { } settings ? NodeSettings.Read(settings.Text) : null;
 
-    /// <summary>Tells what the node's pool lays over the kubelet's settings; null for nothing.</summary>
+    /// <summary>Identifies the pool's overrides of the kubelet's settings; null if there are none.</summary>
     public string? PoolKubeletId { get; } = PoolKubelet.IdIn(Files);
 
-    /// <summary>The kubelet that the node takes out of an image; null for the machine's own.</summary>
+    /// <summary>The kubelet that the node extracts from an image; null for the one installed on the machine.</summary>
     public KubeletProgram? KubeletProgram { get; } = KubeletProgram.In(Files);
 
-    /// <summary>Of the KMS plugins without which its API server does not get ready.</summary>
+    /// <summary>The endpoints of the KMS plugins that the API server needs to become ready.</summary>
     public IReadOnlyList<string> KmsEndpoints { get; } = RevisionKeys.KmsEndpoints(Files);
 
     /// <summary>The KMS plugin that the spec names; null for none.</summary>
     public KmsSpec? Kms => Settings?.Encryption.Kms;
 
-    /// <summary>With the one that the spec names: keys need it only once it answers on every node. None on a worker.</summary>
+    /// <summary>The required KMS endpoints plus the spec's, which keys use only once it answers on every node. Empty on a worker.</summary>
     public IReadOnlyList<string> KnownKmsEndpoints =>
         Pod(ComponentNames.ApiServer) is null ? []
         : Kms is { } kms ? [.. KmsEndpoints.Union([kms.Endpoint], StringComparer.Ordinal)]
@@ -49,9 +49,8 @@ internal sealed record TargetRevision(long Number, int Slot, IReadOnlyList<Targe
     /// <summary>The pod of a component, or null for one that this revision does not run.</summary>
     public TargetPod? Pod(string component) => Pods.FirstOrDefault(pod => pod.Component == component);
 
-    /// <summary>A pod that only shows that pods start. Its image is that of the agent, which every node has.</summary>
-    /// <param name="podName">Of the pod.</param>
-    /// <param name="revision">Tells it from earlier pods of that name.</param>
+    /// <summary>A test pod that proves that the kubelet starts pods. It uses the agent's image, which every node has.</summary>
+    /// <param name="revision">Distinguishes the pod from earlier ones of the same name.</param>
     public TargetPod ProofPod(string podName, long revision)
     {
         var image = Pod(ComponentNames.Agent)!.Images[0];
@@ -65,11 +64,11 @@ internal sealed record TargetRevision(long Number, int Slot, IReadOnlyList<Targe
 
 /// <summary>A static pod as a revision wants it on this node.</summary>
 /// <param name="Component">One of <see cref="Rendering.ComponentNames"/>.</param>
-/// <param name="PodName">The name in its manifest, and of its manifest.</param>
+/// <param name="PodName">The pod's name, which is also its manifest's file name.</param>
 /// <param name="Revision">The revision in which the component last changed: the pod's label cpctl.dev/revision.</param>
 /// <param name="Manifest">The manifest's text.</param>
 /// <param name="Images">Every image it names.</param>
-/// <param name="User">The number of the user that its container runs as; 0 is root.</param>
+/// <param name="User">The uid that the container runs as; 0 is root.</param>
 internal sealed record TargetPod(
     string Component,
     string PodName,

@@ -8,22 +8,24 @@ internal static class Waits
     /// <summary>Everything is healthy and has to stay so for a while.</summary>
     public const string Settled = "settled";
 
-    /// <summary>Others have to act first (operator, other members): no fault of the revision, however long it takes.</summary>
+    /// <summary>A wait for the operator or other members. It never fails the revision.</summary>
     public const string Others = "others";
 
-    /// <summary>The kubelet, with the configuration it had before, has to come back: no fault of the revision either.</summary>
+    /// <summary>A wait for a kubelet whose configuration is unchanged. It never fails the revision.</summary>
     public const string Kubelet = "kubelet";
 
-    /// <summary>The kubelet was asked to restart, and answers: for a moment it may still be the old one.</summary>
+    /// <summary>The pause after a restart was requested, during which the old kubelet may still be the one that answers.</summary>
     public const string KubeletRestart = "kubelet-restart";
 
-    /// <summary>A kubelet that restarts is back sooner. Later the node is held up, and others need not wait for it.</summary>
+    /// <summary>
+    /// Longer than a restart of the kubelet. After this time the node counts as blocked, and other nodes need not wait for it.
+    /// </summary>
     private static readonly TimeSpan KubeletTimeout = TimeSpan.FromSeconds(30);
 
     private const string ComponentPrefix = "component/";
     private const string ImagePrefix = "image/";
 
-    /// <summary>A component has to start, become healthy or stop: a fault of the revision when it takes too long.</summary>
+    /// <summary>The key of a wait for a component to start, become healthy or stop. Its timeout fails the revision.</summary>
     public static string Component(string component) => ComponentPrefix + component;
 
     public static string Image(string image) => ImagePrefix + image;
@@ -35,7 +37,7 @@ internal static class Waits
     public static bool IsOver(NodeObservation node, string key) =>
         node.LastGood is not null && !node.IsCommitted && For(node, key) >= node.Settings.VerifyTimeout;
 
-    /// <summary>The node can do nothing for the time being, through no fault of the revision.</summary>
+    /// <summary>Whether the node is blocked by an unhealthy kubelet, through no fault of the revision.</summary>
     public static bool IsHeldUp(NodeObservation node, ApplyStep? step) =>
         step is ApplyStep.Wait { Key: Kubelet } && For(node, Kubelet) >= KubeletTimeout;
 

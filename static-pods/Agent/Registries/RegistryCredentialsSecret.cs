@@ -10,10 +10,10 @@ namespace Cpctl.StaticPods.Agent.Registries;
 /// <summary>Secret cpctl-system/registry-credentials: credentials for registries, for every node of the cluster.</summary>
 public static class RegistryCredentialsSecret
 {
-    /// <summary>Workers may read no other Secret: their role names it, too.</summary>
+    /// <summary>The workers' role also names this Secret; it is the only one that they may read.</summary>
     public const string Name = "registry-credentials";
 
-    /// <summary>Of the type that kubectl create secret docker-registry makes.</summary>
+    /// <summary>The key that kubectl create secret docker-registry uses.</summary>
     private const string Key = ".dockerconfigjson";
 
     /// <summary>The object to apply.</summary>

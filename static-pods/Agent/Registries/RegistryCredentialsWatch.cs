@@ -19,11 +19,9 @@ internal sealed class RegistryCredentialsWatch : IController
     private readonly Action _changed;
     private readonly ILogger _logger;
 
-    /// <param name="client">The API as this node's agent.</param>
-    /// <param name="credentials">The node's.</param>
-    /// <param name="changed">Called when the node has others than before.</param>
-    /// <param name="time">Clock.</param>
-    /// <param name="logger">Told what is wrong with the Secret.</param>
+    /// <param name="client">A client with the agent's identity.</param>
+    /// <param name="changed">Called when the node's credentials have changed.</param>
+    /// <param name="logger">Logs problems with the Secret.</param>
     public RegistryCredentialsWatch(
         IKubernetesClient client,
         KubeletCredentials credentials,
@@ -46,7 +44,7 @@ internal sealed class RegistryCredentialsWatch : IController
 
     public Task RunAsync(CancellationToken cancellationToken) => _secrets.RunAsync(cancellationToken);
 
-    /// <summary>What can't be used leaves the node as it is.</summary>
+    /// <summary>Applies the Secret. An invalid Secret leaves the node's credentials unchanged.</summary>
     internal void TakeUp(Secret secret)
     {
         try

@@ -5,19 +5,19 @@ using Microsoft.Extensions.Logging;
 
 namespace Cpctl.StaticPods.Agent.Registries;
 
-/// <summary>Keeps containerd's settings for registries as the cluster has them. What can't be done is told, and holds nothing up.</summary>
+/// <summary>Keeps containerd's registry settings in line with the cluster's. Problems are reported and do not block other work.</summary>
 internal sealed class RegistryHostsKeeper(RegistryHosts hosts, ICri cri, TimeProvider time, ILogger logger)
 {
-    /// <summary>While the cluster changes nothing: somebody may have changed files or containerd's configuration.</summary>
+    /// <summary>The resync interval for an unchanged spec, which catches edits to the files or to containerd's configuration.</summary>
     private static readonly TimeSpan LookEvery = TimeSpan.FromMinutes(1);
 
     private NodeRegistries? _kept;
     private long _lookedAt;
 
-    /// <summary>Why containerd does not use all of them; null when it does.</summary>
+    /// <summary>Why containerd does not use all registry settings; null when it does.</summary>
     public string? Problem { get; private set; }
 
-    /// <returns>Whether images that could not be pulled may be had now.</returns>
+    /// <returns>Whether the settings changed, so that failed pulls are worth a retry.</returns>
     public async Task<bool> KeepAsync(NodeRegistries wanted, CancellationToken cancellationToken)
     {
         if (wanted == _kept && time.GetElapsedTime(_lookedAt) < LookEvery)
@@ -55,7 +55,7 @@ internal sealed class RegistryHostsKeeper(RegistryHosts hosts, ICri cri, TimePro
         }
         catch (CriException)
         {
-            // Whoever looks at the pods says so.
+            // The observation of pods reports a runtime that does not answer.
             return true;
         }
     }

@@ -6,8 +6,8 @@ using Cpctl.Etcd.Membership;
 namespace Cpctl.StaticPods.Agent.Reporting;
 
 /// <summary>
-/// A control-plane node's own API server first, then any that is ready by the local endpoint, then the cluster's endpoint. Last the one of
-/// the cluster that has taken over: until those that yield have their new members, the others may lead to them alone.
+/// Orders the agent's API endpoints: a control-plane node's own API server, the local endpoint, then the cluster's endpoint. A successor
+/// cluster's endpoint comes last, because until the old nodes have rejoined, the other endpoints may reach only them.
 /// </summary>
 internal static class AgentAccess
 {

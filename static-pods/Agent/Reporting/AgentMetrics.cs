@@ -5,7 +5,7 @@ using Cpctl.StaticPods.Agent.LocalApi;
 
 namespace Cpctl.StaticPods.Agent.Reporting;
 
-/// <summary>How the node is, derived from what the agent reports.</summary>
+/// <summary>Metrics about the node, derived from the agent's report.</summary>
 internal static class AgentMetrics
 {
     private static readonly MetricDefinition Info = new(
@@ -90,11 +90,10 @@ internal static class AgentMetrics
         "name"
     );
 
-    /// <summary>For the reference.</summary>
+    /// <summary>All definitions, for the generated metrics reference.</summary>
     public static IReadOnlyList<MetricDefinition> All { get; } =
     [Info, Target, Current, LastGood, Failed, Phase, ApiReachable, LastTurn, Ready, Revision, Restarts, Expiry, RenewalDue];
 
-    /// <param name="meter">What the metrics belong to.</param>
     /// <param name="look">The newest report; null before the first.</param>
     public static void Observe(Meter meter, Func<NodeReport?> look)
     {

@@ -1,11 +1,9 @@
 namespace Cpctl.StaticPods.Agent.Reporting;
 
-/// <summary>The words of status.phase.</summary>
+/// <summary>The values of status.phase.</summary>
 internal static class AgentPhases
 {
-    /// <summary>
-    /// The operator has not said yet what to run, or the revision cannot be had, or the kubelet is down and nothing can be applied.
-    /// </summary>
+    /// <summary>The operator has not assigned a revision yet, the revision can't be fetched, or the kubelet is down.</summary>
     public const string Waiting = "Waiting";
 
     /// <summary>The node is being brought to its target.</summary>
@@ -17,7 +15,7 @@ internal static class AgentPhases
     /// <summary>The node runs its target.</summary>
     public const string Ready = "Ready";
 
-    /// <summary>The node runs its target, but something is not as it should be.</summary>
+    /// <summary>The node has committed its target, but a component is unhealthy or the agent is waiting for something.</summary>
     public const string Degraded = "Degraded";
 
     /// <summary>The target failed: the node goes back to its last good revision.</summary>
@@ -35,7 +33,7 @@ internal static class AgentPhases
     /// <summary>The node leaves the cluster and waits for the operator to take its etcd member out.</summary>
     public const string Leaving = "Leaving";
 
-    /// <summary>The node's etcd member is out: the node may be reset.</summary>
+    /// <summary>The node's etcd member has been removed, and the node may be reset.</summary>
     public const string Left = "Left";
 
     /// <summary>Whether the machine goes down, before or after the node has handed its work over.</summary>

@@ -8,19 +8,16 @@ using Cpctl.StaticPods.Rendering;
 
 namespace Cpctl.StaticPods.Agent.Reporting;
 
-/// <summary>What the agent does, as Events of its ControlPlaneNode and as metrics.</summary>
-/// <param name="identity">This node.</param>
-/// <param name="look">Its object as last seen; null before the first time.</param>
-/// <param name="events">Where events go.</param>
-/// <param name="metrics">Where it is counted.</param>
+/// <summary>Records the agent's actions as Events of its ControlPlaneNode and as metrics.</summary>
+/// <param name="look">The node's last observed object; null until one has been read.</param>
 internal sealed class NodeEvents(NodeIdentity identity, Func<ControlPlaneNode?> look, EventQueue events, WorkMetrics metrics)
 {
     private string? _refusal;
 
     public void Target(long revision) => metrics.Target(revision);
 
-    /// <param name="wait">What is waited for; null when there is nothing to wait for.</param>
-    /// <param name="node">What was seen.</param>
+    /// <param name="wait">The current wait; null when there is none.</param>
+    /// <param name="node">The current observation.</param>
     public void Waiting(ApplyStep.Wait? wait, NodeObservation? node)
     {
         var refusal =
@@ -49,7 +46,7 @@ internal sealed class NodeEvents(NodeIdentity identity, Func<ControlPlaneNode?> 
         Tell(EventText.Warning(EventReasons.StepFailed, $"{step.Text}: failed and will be retried: {error.Message}"));
     }
 
-    /// <summary>Returns at once.</summary>
+    /// <summary>Queues an Event without blocking.</summary>
     public void Tell(EventText news) =>
         events.Tell(
             look() ?? new ControlPlaneNode { Metadata = new ObjectMeta { Name = identity.Name } },

@@ -9,9 +9,7 @@ using Microsoft.Extensions.Logging;
 
 namespace Cpctl.StaticPods.Agent.Reporting;
 
-/// <summary>
-/// Tells everybody how the node is and what happens to it: the API, whoever asks on the node, the log. Each piece of news once.
-/// </summary>
+/// <summary>Reports the node's state and actions to the API, the local socket and the log. Logs a repeated message only once.</summary>
 internal sealed class NodeStatusReporter(
     NodeIdentity identity,
     NodeParts parts,
@@ -27,8 +25,8 @@ internal sealed class NodeStatusReporter(
     private string? _lastFailure;
     private long? _lastTarget;
 
-    /// <param name="node">What was seen; null when there is nothing to run yet.</param>
-    /// <param name="step">What was decided from it.</param>
+    /// <param name="node">The observation; null when there is no revision to run yet.</param>
+    /// <param name="step">The step planned from the observation.</param>
     public void Seen(NodeObservation? node, ApplyStep step)
     {
         var status = StatusBuilder.Build(
@@ -115,8 +113,7 @@ internal sealed class NodeStatusReporter(
         }
     }
 
-    /// <param name="step">What was attempted; null when not even looking worked.</param>
-    /// <param name="error">Why it failed.</param>
+    /// <param name="step">The step that failed; null when the failure came before a step was planned.</param>
     public void Failed(ApplyStep? step, Exception error)
     {
         var text = step?.Text ?? "look at the node";
@@ -132,7 +129,7 @@ internal sealed class NodeStatusReporter(
             Note(step, error.Message);
     }
 
-    /// <summary>A disk that is full is often what failed: it must not fail the telling of it.</summary>
+    /// <summary>Records the failure in the journal. A full disk is a common cause, and must not also break the report.</summary>
     private void Note(ApplyStep step, string why)
     {
         try
@@ -146,11 +143,11 @@ internal sealed class NodeStatusReporter(
     }
 }
 
-/// <summary>What a node's status says of its agent, beside what runs on the node.</summary>
+/// <summary>Sources for the parts of a node's status that describe its agent.</summary>
 /// <param name="Operator">What the node's operator reports; null when it does not answer.</param>
 /// <param name="VirtualIP">Null without a virtual address.</param>
 /// <param name="Endpoints">Whether the node reaches the cluster's endpoint.</param>
-/// <param name="Machine">Null while it is not known.</param>
+/// <param name="Machine">The machine's status; null while it is unknown.</param>
 /// <param name="Capabilities">As in <see cref="Rendering.AgentCapabilities"/>.</param>
 /// <param name="Version">The agent's own.</param>
 internal sealed record AgentStatusSources(
@@ -162,7 +159,7 @@ internal sealed record AgentStatusSources(
     string Version
 )
 {
-    /// <summary>A container's cgroup file system has the version of its machine. Null where there is none.</summary>
+    /// <summary>The machine's cgroup version, read from the container's cgroup file system; null if there is none.</summary>
     public int? CgroupVersion { get; } =
         File.Exists("/sys/fs/cgroup/cgroup.controllers") ? 2
         : Directory.Exists("/sys/fs/cgroup/memory") ? 1

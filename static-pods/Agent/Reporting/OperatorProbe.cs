@@ -4,14 +4,14 @@ using Cpctl.Api.Contract.Resources;
 
 namespace Cpctl.StaticPods.Agent.Reporting;
 
-/// <summary>Asks this node's operator, on loopback, how it stands.</summary>
+/// <summary>Fetches the status of this node's operator over loopback.</summary>
 internal sealed class OperatorProbe : IDisposable
 {
     private static readonly string Url = $"http://127.0.0.1:{ComponentPorts.Operator}/standing";
 
     private readonly HttpClient _http = new(new SocketsHttpHandler { UseProxy = false }) { Timeout = TimeSpan.FromSeconds(3) };
 
-    /// <summary>Never throws but for cancellation: an operator that does not answer has a problem.</summary>
+    /// <summary>Throws only on cancellation. An operator that does not answer is reported as a problem.</summary>
     public async Task<OperatorStatus> AskAsync(CancellationToken cancellationToken)
     {
         try

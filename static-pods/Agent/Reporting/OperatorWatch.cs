@@ -8,15 +8,13 @@ using Microsoft.Extensions.Logging;
 namespace Cpctl.StaticPods.Agent.Reporting;
 
 /// <summary>
-/// Sees whether any operator works: whether the ControlPlane's status is renewed, by this node's own clock, and what this node's operator
-/// says of itself. When nobody renews it and the API answers, says so in the conditions in the operators' place: who reads only these must
-/// see it too.
+/// Detects that no operator is working, from the renewals of the ControlPlane's status (timed by this node's clock) and the local
+/// operator's own status. If renewals stop while the API answers, updates the conditions in the operators' place, so that readers of the
+/// conditions see it.
 /// </summary>
-/// <param name="client">With the agent's rights.</param>
-/// <param name="look">The ControlPlane as last seen; null before the first time.</param>
-/// <param name="ask">This node's operator.</param>
-/// <param name="time">Clock.</param>
-/// <param name="logger">Where it is told.</param>
+/// <param name="client">A client with the agent's identity.</param>
+/// <param name="look">The last observed ControlPlane; null until one has been read.</param>
+/// <param name="ask">Fetches the status of this node's operator.</param>
 internal sealed partial class OperatorWatch(
     IKubernetesClient client,
     Func<ControlPlane?> look,
@@ -25,7 +23,7 @@ internal sealed partial class OperatorWatch(
     ILogger logger
 ) : IController
 {
-    /// <summary>Of the metric, for the reference.</summary>
+    /// <summary>The metric of the time since the last renewal.</summary>
     public static readonly MetricDefinition Age = new(
         "cpctl_agent_status_renewal_age_seconds",
         MetricKind.Gauge,
@@ -34,7 +32,7 @@ internal sealed partial class OperatorWatch(
 
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(5);
 
-    /// <summary>From now on the API itself is asked: this agent's watch may be what is broken.</summary>
+    /// <summary>After this long without a renewal, read from the API directly: this agent's watch may be broken.</summary>
     private static readonly TimeSpan Doubt = TimeSpan.FromSeconds(15);
 
     private (DateTimeOffset? At, string? By) _renewed;
@@ -43,10 +41,10 @@ internal sealed partial class OperatorWatch(
 
     public string Name => "operator-watch";
 
-    /// <summary>What this node's operator says of itself; null before it was asked.</summary>
+    /// <summary>The status that this node's operator reports; null before the first probe.</summary>
     public OperatorStatus? Status { get; private set; }
 
-    /// <summary>For how long no renewal was seen.</summary>
+    /// <summary>The time since the last observed renewal.</summary>
     public TimeSpan Silence => time.GetElapsedTime(Interlocked.Read(ref _since));
 
     public async Task RunAsync(CancellationToken cancellationToken)
@@ -58,7 +56,7 @@ internal sealed partial class OperatorWatch(
         }
     }
 
-    /// <summary>One look.</summary>
+    /// <summary>Runs one check.</summary>
     internal async Task LookAsync(CancellationToken cancellationToken)
     {
         Status = await ask(cancellationToken);
@@ -75,7 +73,7 @@ internal sealed partial class OperatorWatch(
         }
         catch (KubernetesTransportException)
         {
-            // Nothing is known of operators while the API is away; they have their time when it is back.
+            // Operators can't be judged while the API is down. Restart the timer, so that they get the full limit when it returns.
             _isAway = true;
             Begin();
         }
@@ -95,7 +93,7 @@ internal sealed partial class OperatorWatch(
         }
     }
 
-    /// <returns>Whether it was renewed since the last look.</returns>
+    /// <returns>Whether the status was renewed since the last check.</returns>
     private bool Note(ControlPlane? seen)
     {
         var now = (seen?.Status?.RenewedAt, seen?.Status?.RenewedBy);

@@ -5,7 +5,7 @@ using Cpctl.StaticPods.Rendering;
 
 namespace Cpctl.StaticPods.Agent.Reporting;
 
-/// <summary>Puts an observation and the step decided from it into the words of the API.</summary>
+/// <summary>Builds the node's API status from an observation and the step planned from it.</summary>
 internal static class StatusBuilder
 {
     public static ControlPlaneNodeStatus Build(
@@ -31,7 +31,7 @@ internal static class StatusBuilder
 
             StrayManifests = node is null ? [] : [.. node.Strays.Select(stray => stray.FileName)],
 
-            // A node that has nothing to run yet must not be invited: nothing would start the member, and it would block others.
+            // A node without a revision must not ask to join: nothing would start its member, which would block other joins.
             Etcd = etcd is null
                 ? null
                 : etcd with

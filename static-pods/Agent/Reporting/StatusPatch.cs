@@ -4,7 +4,9 @@ using Cpctl.Api.Contract.Resources;
 
 namespace Cpctl.StaticPods.Agent.Reporting;
 
-/// <summary>The merge patch of a status. What has no value any more is named with null, or it would stay.</summary>
+/// <summary>
+/// Builds the merge patch for a status. Fields without a value are set to null, because they would otherwise keep the old one.
+/// </summary>
 internal static class StatusPatch
 {
     private static readonly string[] Clearable =
@@ -19,7 +21,7 @@ internal static class StatusPatch
         "virtualIP",
     ];
 
-    /// <summary>Of what is merged field by field as well.</summary>
+    /// <summary>The clearable fields of nested objects, which a merge patch also merges field by field.</summary>
     private static readonly (string Part, string[] Names)[] ClearableParts =
     [
         ("etcd", ["memberId", "clusterId", "epoch", "wantsToJoin", "wantsToLeave", "peerURL", "dbSize", "raftIndex", "receivedBytes"]),
@@ -35,7 +37,7 @@ internal static class StatusPatch
     {
         var patch = JsonSerializer.SerializeToNode(status, ApiJson.Default.ControlPlaneNodeStatus)!.AsObject();
         Clear(patch, Clearable);
-        // An agent that has just started has tried no endpoint yet. Without the last report, a worker counts as one from a backup.
+        // A new agent has not probed any endpoint yet. Keep the last report: a worker without one counts as restored from a backup.
         if (status.Endpoints.Count == 0)
             patch.Remove("endpoints");
         foreach (var (name, names) in ClearableParts)
@@ -47,7 +49,7 @@ internal static class StatusPatch
         return new JsonObject { ["status"] = patch };
     }
 
-    /// <summary>What makes a status worth sending at once: not the heartbeat and not what grows all the time.</summary>
+    /// <summary>The fields whose change is reported at once: all but the heartbeat and values that grow continuously.</summary>
     public static string Essence(ControlPlaneNodeStatus status) =>
         JsonSerializer.Serialize(
             status with

@@ -5,8 +5,8 @@ using Microsoft.Extensions.Logging;
 namespace Cpctl.StaticPods.Agent.Reporting;
 
 /// <summary>
-/// Sends the newest status whenever it has changed, and now and then as a sign of life. In the background: an API that does not answer
-/// must not hold up work on the node.
+/// Sends the status whenever it changes, and periodically as a heartbeat. Runs in the background, so that an unresponsive API does not
+/// block work on the node.
 /// </summary>
 internal sealed class StatusReporter(IAgentApi api, TimeProvider time, ILogger logger)
 {
@@ -17,7 +17,7 @@ internal sealed class StatusReporter(IAgentApi api, TimeProvider time, ILogger l
     private volatile ControlPlaneNodeStatus? _latest;
     private volatile string? _problem = "no answer yet";
 
-    /// <summary>Why the API did not take the last status; null when it did.</summary>
+    /// <summary>Why the last status report failed; null when it succeeded.</summary>
     public string? Problem => _problem;
 
     public void Publish(ControlPlaneNodeStatus status)

@@ -3,12 +3,11 @@ using Cpctl.StaticPods.Events;
 
 namespace Cpctl.StaticPods.Agent.Reporting;
 
-/// <summary>What is told of a step that was done. Preparing and taking away are parts of what is told anyway.</summary>
+/// <summary>Maps a completed step to an Event. Preparations and removals get none, because other Events cover them.</summary>
 internal static class StepEvents
 {
-    /// <param name="step">Done.</param>
     /// <param name="revision">The target.</param>
-    /// <param name="failure">Why the node gave its target up, if it did.</param>
+    /// <param name="failure">Why the target failed, if it did.</param>
     public static EventText? Of(ApplyStep step, long revision, string? failure) =>
         step switch
         {

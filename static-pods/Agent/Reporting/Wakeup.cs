@@ -1,6 +1,6 @@
 namespace Cpctl.StaticPods.Agent.Reporting;
 
-/// <summary>Ends a pause early. Setting it while nobody pauses makes the next pause none.</summary>
+/// <summary>Ends a pause early. If it is set outside a pause, the next pause returns at once.</summary>
 internal sealed class Wakeup(TimeProvider time)
 {
     private readonly Lock _gate = new();
@@ -15,7 +15,7 @@ internal sealed class Wakeup(TimeProvider time)
     /// <summary>Returns after <paramref name="pause"/>, or when set.</summary>
     public async Task PauseAsync(TimeSpan pause, CancellationToken cancellationToken)
     {
-        // A pause usually runs out, and an exception for that costs more than the turn that follows.
+        // Most pauses time out, and throwing an exception would cost more than the iteration that follows.
         var set = _set.Task;
         await set.WaitAsync(pause, time, cancellationToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         cancellationToken.ThrowIfCancellationRequested();

@@ -2,7 +2,7 @@ using Cpctl.Api.Kubernetes.Runtime;
 
 namespace Cpctl.StaticPods.Agent.Reporting;
 
-/// <summary>How an agent watches: one object by name, and soon again after a failure, for a first install waits for it.</summary>
+/// <summary>Informer options for watching one object by name. The back-off is short, because a first install waits for the watch.</summary>
 internal static class WatchedObject
 {
     public static InformerOptions Named(string name) =>

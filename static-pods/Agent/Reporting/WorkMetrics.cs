@@ -5,7 +5,7 @@ using Cpctl.StaticPods.Agent.Planning;
 
 namespace Cpctl.StaticPods.Agent.Reporting;
 
-/// <summary>What the agent does to its node, counted.</summary>
+/// <summary>Metrics about the steps that the agent executes.</summary>
 internal sealed class WorkMetrics
 {
     private static readonly MetricDefinition Steps = new(
@@ -46,7 +46,7 @@ internal sealed class WorkMetrics
         _refusals = Refusals.CreateCounter(meter);
     }
 
-    /// <summary>For the reference.</summary>
+    /// <summary>All definitions, for the generated metrics reference.</summary>
     public static IReadOnlyList<MetricDefinition> All { get; } = [Steps, Applied, Refusals];
 
     public void Target(long revision)
@@ -55,7 +55,7 @@ internal sealed class WorkMetrics
             (_target, _since) = (revision, _time.GetTimestamp());
     }
 
-    /// <param name="gate">The rule by which the node waits; none when it does not.</param>
+    /// <param name="gate">The rule that blocks the node; None when it is not blocked.</param>
     public void Gate(GateRule gate)
     {
         if (gate != _refusing && gate != GateRule.None)

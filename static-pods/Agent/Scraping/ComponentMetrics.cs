@@ -7,10 +7,10 @@ using Cpctl.StaticPods.Rendering;
 
 namespace Cpctl.StaticPods.Agent.Scraping;
 
-/// <summary>Passes on what the node's components serve on loopback, without keeping it: a large cluster's is many megabytes.</summary>
+/// <summary>Proxies the metrics that the node's components serve on loopback. Streams them, because they can be many megabytes.</summary>
 internal sealed class ComponentMetrics : IDisposable
 {
-    /// <summary>What Prometheus says of formats and compression is between it and the component.</summary>
+    /// <summary>Request headers that are forwarded, so that Prometheus negotiates format and compression with the component.</summary>
     private static readonly string[] PassedOn = ["Accept", "Accept-Encoding"];
 
     private static readonly byte[] LineEnd = "\r\n"u8.ToArray();
@@ -18,7 +18,7 @@ internal sealed class ComponentMetrics : IDisposable
 
     private readonly HttpClient _http;
 
-    /// <param name="tls">With the agent's certificate: controller manager and scheduler ask who wants to know.</param>
+    /// <param name="tls">Provides the agent's certificate, because controller manager and scheduler require authentication.</param>
     public ComponentMetrics(ScrapeTls tls) =>
         _http = new HttpClient(
             new SocketsHttpHandler
@@ -26,11 +26,11 @@ internal sealed class ComponentMetrics : IDisposable
                 UseProxy = false,
                 AllowAutoRedirect = false,
 
-                // A component judges the certificate that was shown when the connection was made.
+                // Reconnect periodically: a component keeps validating the certificate with which the connection was opened.
                 PooledConnectionLifetime = TimeSpan.FromMinutes(5),
                 SslOptions = new SslClientAuthenticationOptions
                 {
-                    // They make their certificates themselves, and are told nothing secret.
+                    // The components use self-signed certificates, and no secret is sent to them.
                     RemoteCertificateValidationCallback = (_, _, _, _) => true,
                     LocalCertificateSelectionCallback = (_, _, _, _, _) => tls.Own().TargetCertificate,
                 },
@@ -40,10 +40,10 @@ internal sealed class ComponentMetrics : IDisposable
             Timeout = Timeout.InfiniteTimeSpan,
         };
 
-    /// <summary>What is longer is broken off.</summary>
+    /// <summary>A longer response is aborted.</summary>
     internal long MaxBytes { get; init; } = 64 << 20;
 
-    /// <summary>By path.</summary>
+    /// <summary>The URL of each component's metrics, by request path.</summary>
     public static IReadOnlyDictionary<string, Uri> Sources { get; } =
         new Dictionary<string, Uri>(StringComparer.Ordinal)
         {
@@ -53,12 +53,11 @@ internal sealed class ComponentMetrics : IDisposable
             [$"/metrics/{ComponentNames.Scheduler}"] = Loopback("https", ComponentPorts.Scheduler),
         };
 
-    /// <param name="source">Where the component serves.</param>
-    /// <param name="request">The client's.</param>
-    /// <param name="client">Gets the whole answer.</param>
-    /// <param name="cancellationToken">Ends it.</param>
-    /// <returns>What to answer instead, when the component gave nothing.</returns>
-    /// <exception cref="IOException">It broke off. Without the last chunk, the client knows that something is missing.</exception>
+    /// <param name="source">The URL of the component's metrics.</param>
+    /// <param name="request">The client's request.</param>
+    /// <param name="client">The stream that receives the response.</param>
+    /// <returns>An error reply if the component returned no metrics; null once the response has been sent.</returns>
+    /// <exception cref="IOException">The transfer was aborted. The client detects this from the missing last chunk.</exception>
     public async Task<HttpReply?> CopyAsync(Uri source, HttpRequest request, Stream client, CancellationToken cancellationToken)
     {
         using var question = new HttpRequestMessage(HttpMethod.Get, source);

@@ -2,9 +2,9 @@ using System.Net;
 
 namespace Cpctl.StaticPods.Agent.Scraping;
 
-/// <summary>That of one client.</summary>
+/// <summary>One client's place among the limited connections.</summary>
 /// <param name="from">The client's address.</param>
-/// <param name="since">When it was taken, as a timestamp.</param>
+/// <param name="since">The timestamp at which the place was taken.</param>
 internal sealed class ConnectionPlace(IPAddress from, long since)
 {
     private readonly TaskCompletionSource _lost = new(TaskCreationOptions.RunContinuationsAsynchronously);
@@ -13,10 +13,10 @@ internal sealed class ConnectionPlace(IPAddress from, long since)
 
     public long Since => since;
 
-    /// <summary>The client may read metrics, and keeps the place until all is sent.</summary>
+    /// <summary>The client is authorized, and keeps the place until the response is sent.</summary>
     public bool IsLetIn { get; set; }
 
-    /// <summary>Completes when somebody else has got the place.</summary>
+    /// <summary>Completes when another client has taken the place.</summary>
     public Task Lost => _lost.Task;
 
     public void Lose() => _lost.SetResult();

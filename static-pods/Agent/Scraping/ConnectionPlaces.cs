@@ -3,22 +3,21 @@ using System.Net;
 namespace Cpctl.StaticPods.Agent.Scraping;
 
 /// <summary>
-/// How many clients are served at the same moment: few, for the agent has more important things to do. While all places are taken, a client
-/// gets that of the oldest one who has not been let in, so that nobody without credentials keeps others out.
+/// Limits concurrent clients, to protect the agent's other work. When all places are taken, a new client replaces the oldest one that is
+/// not authorized, so that clients without credentials can't lock others out.
 /// </summary>
 internal sealed class ConnectionPlaces(TimeProvider time)
 {
     internal const int All = 32;
 
     /// <summary>
-    /// Of clients who have not been let in, while all places are taken: whoever comes more often than places become free must not make
-    /// others wait behind him.
+    /// The most unauthorized connections from one address while all places are taken, so that a flood from it can't delay other clients.
     /// </summary>
     internal const int ForOneAddress = 12;
 
     /// <summary>
-    /// Enough for a handshake, a request and the API server's word. Who is refused keeps his place for as long, so that whoever tries again
-    /// and again costs neither the agent nor the API server more than some tries a second.
+    /// The minimum time for which a client keeps its place: enough for a handshake, a request and the access review. A rejected client
+    /// holds its place for as long, which limits the rate of attempts at the agent and the API server.
     /// </summary>
     internal static readonly TimeSpan Least = TimeSpan.FromMilliseconds(500);
 
@@ -30,7 +29,7 @@ internal sealed class ConnectionPlaces(TimeProvider time)
     private readonly List<ConnectionPlace> _taken = [];
 
     /// <summary>Waits until there is a place.</summary>
-    /// <returns>Null for a client whose address has its share.</returns>
+    /// <returns>Null if the client's address has reached its limit.</returns>
     public async Task<ConnectionPlace?> TakeAsync(IPAddress from, CancellationToken cancellationToken)
     {
         while (true)
@@ -43,7 +42,7 @@ internal sealed class ConnectionPlaces(TimeProvider time)
         }
     }
 
-    /// <summary>Does nothing when somebody else has it by now.</summary>
+    /// <summary>Releases a place. Does nothing if another client has already taken it.</summary>
     public void GiveBack(ConnectionPlace place)
     {
         lock (_gate)

@@ -2,10 +2,10 @@ using Cpctl.Api.Contract.Resources;
 
 namespace Cpctl.StaticPods.Agent.Scraping;
 
-/// <summary>Asks the API server. Errors are those of <see cref="Api.Kubernetes.IKubernetesClient"/>.</summary>
+/// <summary>Reviews tokens and permissions at the API server. Errors are those of <see cref="Api.Kubernetes.IKubernetesClient"/>.</summary>
 internal interface IAccessReviews
 {
-    /// <summary>Whose token it is; null for nobody's.</summary>
+    /// <summary>The user that the token authenticates; null if it is invalid.</summary>
     Task<UserInfo?> IdentifyAsync(string token, CancellationToken cancellationToken);
 
     Task<bool> MayReadMetricsAsync(UserInfo user, CancellationToken cancellationToken);

@@ -7,20 +7,21 @@ using Cpctl.StaticPods.Agent.LocalApi;
 
 namespace Cpctl.StaticPods.Agent.Scraping;
 
-/// <summary>Who may read metrics: whom the API server allows to. Nobody else, and nobody new while it does not answer.</summary>
+/// <summary>
+/// Delegates authorization for metrics to the API server. While that does not answer, only cached decisions allow access.
+/// </summary>
 internal sealed class ScrapeAccess(IAccessReviews reviews, TimeProvider time)
 {
-    /// <summary>Only what was allowed is remembered: a role that somebody has just been given counts at once.</summary>
+    /// <summary>Only successful reviews are cached, so a newly granted role takes effect at once.</summary>
     private static readonly TimeSpan Remembered = TimeSpan.FromMinutes(1);
 
     private static readonly TimeSpan ReviewLimit = TimeSpan.FromSeconds(5);
 
     private readonly ConcurrentDictionary<string, DateTimeOffset> _allowed = new(StringComparer.Ordinal);
 
-    /// <param name="holder">Whom the client's certificate names; null without one.</param>
+    /// <param name="holder">The user named by the client's certificate; null without one.</param>
     /// <param name="token">The client's bearer token; null without one.</param>
-    /// <param name="cancellationToken">Ends it.</param>
-    /// <returns>The refusal; null for who may.</returns>
+    /// <returns>The reply that rejects the client; null if it is authorized.</returns>
     public async Task<HttpReply?> RefusalAsync(UserInfo? holder, string? token, CancellationToken cancellationToken)
     {
         if (holder is null && token is null)
@@ -56,7 +57,9 @@ internal sealed class ScrapeAccess(IAccessReviews reviews, TimeProvider time)
         return null;
     }
 
-    /// <summary>A token is not kept. The first word keeps one that reads like a certificate's names from counting as it.</summary>
+    /// <summary>
+    /// The cache key, hashed so that no token is stored. The prefix keeps a token from colliding with a certificate's names.
+    /// </summary>
     private static string KeyOf(UserInfo? holder, string? token) =>
         Convert.ToHexString(
             SHA256.HashData(

@@ -8,7 +8,7 @@ using Cpctl.StaticPods.Agent.LocalApi;
 
 namespace Cpctl.StaticPods.Agent.Scraping;
 
-/// <summary>What happens on a connection: TLS, one request, who asks, the answer.</summary>
+/// <summary>Serves one connection: TLS handshake, one request, authorization and the response.</summary>
 internal sealed class ScrapeConnection : IDisposable
 {
     private const string Scheme = "Bearer ";
@@ -16,7 +16,7 @@ internal sealed class ScrapeConnection : IDisposable
     /// <summary>For the handshake and the request: Prometheus sends both at once.</summary>
     private static readonly TimeSpan RequestLimit = TimeSpan.FromSeconds(3);
 
-    /// <summary>Prometheus waits ten seconds if nobody told it otherwise.</summary>
+    /// <summary>Prometheus's default scrape timeout is ten seconds.</summary>
     private static readonly TimeSpan AnswerLimit = TimeSpan.FromSeconds(30);
 
     private readonly ScrapeTls _tls;
@@ -26,8 +26,8 @@ internal sealed class ScrapeConnection : IDisposable
     private readonly TimeProvider _time;
 
     /// <param name="paths">Where the certificates are.</param>
-    /// <param name="reviews">Say who may.</param>
-    /// <param name="own">The agent's metrics, made when asked.</param>
+    /// <param name="reviews">Authenticates and authorizes clients.</param>
+    /// <param name="own">Renders the agent's own metrics.</param>
     /// <param name="time">Limits slow clients.</param>
     public ScrapeConnection(NodePaths paths, IAccessReviews reviews, Func<string> own, TimeProvider time)
     {
@@ -37,9 +37,7 @@ internal sealed class ScrapeConnection : IDisposable
         _components = new ComponentMetrics(_tls);
     }
 
-    /// <param name="socket">The client's.</param>
-    /// <param name="letIn">Called when the client may read metrics, before he gets them.</param>
-    /// <param name="cancellationToken">Ends the connection.</param>
+    /// <param name="letIn">Called once the client is authorized, before the metrics are sent.</param>
     public async Task ServeAsync(Socket socket, Action letIn, CancellationToken cancellationToken)
     {
         using var limit = new CancellationTokenSource(RequestLimit, _time);
@@ -66,7 +64,7 @@ internal sealed class ScrapeConnection : IDisposable
 
     public void Dispose() => _components.Dispose();
 
-    /// <returns>Null when all is sent already.</returns>
+    /// <returns>Null when the response has already been streamed.</returns>
     private async Task<HttpReply?> AnswerAsync(HttpRequest request, Stream client, CancellationToken cancellationToken) =>
         request is not { Method: "GET" } ? HttpReply.NotFound
         : request.Path == "/metrics" ? new HttpReply(200, MetricExporter.ContentType, Encoding.UTF8.GetBytes(_own()))

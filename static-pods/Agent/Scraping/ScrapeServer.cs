@@ -6,12 +6,10 @@ using Microsoft.Extensions.Logging;
 
 namespace Cpctl.StaticPods.Agent.Scraping;
 
-/// <summary>The node's metrics for a Prometheus elsewhere, while spec.metrics says so.</summary>
-/// <param name="address">The node's.</param>
-/// <param name="isEnabled">Asked every few seconds.</param>
+/// <summary>Serves the node's metrics to a remote Prometheus while spec.metrics enables that.</summary>
+/// <param name="address">The node's address and metrics port.</param>
+/// <param name="isEnabled">Polled every few seconds.</param>
 /// <param name="connection">Serves a client.</param>
-/// <param name="time">Clock.</param>
-/// <param name="logger">Where faults are told.</param>
 internal sealed partial class ScrapeServer(
     IPEndPoint address,
     Func<bool> isEnabled,
@@ -39,7 +37,7 @@ internal sealed partial class ScrapeServer(
             }
             catch (SocketException e)
             {
-                // Somebody else has the port, or the address is not there yet.
+                // Another process has the port, or the address is not configured yet.
                 if (_told != e.Message)
                     LogNotListening(logger, address, e.Message);
                 _told = e.Message;
@@ -50,7 +48,7 @@ internal sealed partial class ScrapeServer(
 
     public void Dispose() => connection.Dispose();
 
-    /// <summary>Until it is disabled.</summary>
+    /// <summary>Listens until metrics are disabled.</summary>
     private async Task ListenAsync(CancellationToken cancellationToken)
     {
         using var listener = new Socket(address.AddressFamily, SocketType.Stream, ProtocolType.Tcp);
@@ -111,7 +109,7 @@ internal sealed partial class ScrapeServer(
         }
         catch (Exception e) when (e is SocketException or IOException or AuthenticationException or OperationCanceledException)
         {
-            // The client went away, said nothing or speaks no TLS; or a component broke off, which the client has noticed.
+            // The client disconnected, timed out or does not speak TLS; or a component aborted its response, which the client can detect.
         }
         catch (Exception e)
         {

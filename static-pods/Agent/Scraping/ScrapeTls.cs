@@ -9,8 +9,8 @@ using Cpctl.Api.Node;
 namespace Cpctl.StaticPods.Agent.Scraping;
 
 /// <summary>
-/// The agent's certificate, which it shows to Prometheus and to the node's components, and the authorities of clients. Files are read for
-/// each connection, so that what was renewed counts at once.
+/// Loads the agent's certificate, which it presents to Prometheus and to the node's components, and the client CAs. The files are read for
+/// each connection, so a renewal takes effect at once.
 /// </summary>
 internal sealed class ScrapeTls(NodePaths paths)
 {
@@ -40,15 +40,15 @@ internal sealed class ScrapeTls(NodePaths paths)
             }
             catch (Exception e) when (e is CryptographicException or ArgumentException && _own is not null)
             {
-                // Both files were replaced after the first was read: the next connection gets the new pair.
+                // The pair was replaced between the two reads. The next connection loads the new one.
             }
 
             return _own;
         }
     }
 
-    /// <summary>A client need not show a certificate; one that nobody vouches for counts as none.</summary>
-    /// <param name="known">Takes whom a good certificate names.</param>
+    /// <summary>A client certificate is optional, and an untrusted one is ignored.</summary>
+    /// <param name="known">Receives the user named by a valid certificate.</param>
     /// <exception cref="IOException">A file is missing.</exception>
     public SslServerAuthenticationOptions ServerOptions(Action<UserInfo> known)
     {
@@ -64,7 +64,7 @@ internal sealed class ScrapeTls(NodePaths paths)
             }
             catch (AuthenticationException)
             {
-                // A token may still say who it is.
+                // The client may still authenticate with a token.
             }
 
             return true;
@@ -72,8 +72,8 @@ internal sealed class ScrapeTls(NodePaths paths)
         return options;
     }
 
-    /// <summary>As API servers read client certificates: of several common names, the last one counts.</summary>
-    /// <returns>Null for a subject that is written in another way than usual.</returns>
+    /// <summary>Reads the user from a certificate as the API server does: the last of several common names wins.</summary>
+    /// <returns>Null if the subject has a multi-valued RDN.</returns>
     internal static UserInfo? Holder(X509Certificate2 certificate)
     {
         var parts = certificate.SubjectName.EnumerateRelativeDistinguishedNames(reversed: false).ToArray();

@@ -5,22 +5,20 @@ using Cpctl.StaticPods.Agent.Failover;
 namespace Cpctl.StaticPods.Agent.Slots;
 
 /// <summary>
-/// The redirect of this node's API server port to one of two slots, as an nftables table of our own. The kernel's rules are what
-/// counts: whoever asks (agent, bootstrap, a person with nft) sees the same. They vanish with the network namespace, that is at a reboot.
+/// Redirects this node's API server port to one of two slots, in cpctl's own nftables table. The kernel's rules are the only state, so the
+/// agent, bootstrap and a user of nft all see the same. They are lost with the network namespace, that is at a reboot.
 /// </summary>
 public sealed class ApiServerSlots : IApiServerSlots
 {
     public const int First = ComponentPorts.ApiServerFirstSlot;
     public const int Second = ComponentPorts.ApiServerSecondSlot;
 
-    /// <summary>
-    /// Who reads the slot and then writes rules has the table to itself: otherwise a renewal puts back what a redirect has just changed.
-    /// </summary>
+    /// <summary>Serializes reading the slot and writing the rules. Otherwise a renewal could revert a concurrent redirect.</summary>
     private static readonly SemaphoreSlim Table = new(1, 1);
 
     /// <summary>
-    /// A redirect that was seen is taken to be there for so long, for each look starts a program. An agent that has nothing to do looks as
-    /// often: what somebody else changed is put right within this time, whatever the agent does.
+    /// How long an observed redirect is cached, because each read starts a process. It equals an idle agent's poll interval, so an external
+    /// change is always corrected within this time.
     /// </summary>
     private static readonly TimeSpan Remembered = TimeSpan.FromSeconds(5);
 
@@ -30,7 +28,6 @@ public sealed class ApiServerSlots : IApiServerSlots
     private Sighting? _last;
 
     /// <param name="paths">Where the node's settings are.</param>
-    /// <param name="time">Clock.</param>
     public ApiServerSlots(NodePaths paths, TimeProvider time)
         : this(["nft"], () => ServiceRoute.TryRead(paths), time) { }
 
@@ -62,11 +59,12 @@ public sealed class ApiServerSlots : IApiServerSlots
     }
 
     /// <summary>
-    /// Writes the redirect as this release does, to the slot it leads to already: an earlier release had fewer rules. Without a redirect
-    /// there is nothing to do.
+    /// Rewrites the rules for the current slot, which also upgrades a table that an earlier release wrote with fewer rules. Does nothing
+    /// without a redirect.
     /// </summary>
-    /// <param name="leadsService">The node's clients of the Service kubernetes get the same slot; false leaves them to kube-proxy.</param>
-    /// <param name="cancellationToken">Ends nft.</param>
+    /// <param name="leadsService">
+    /// Also sends the node's clients of the kubernetes Service to the slot; false leaves them to kube-proxy.
+    /// </param>
     /// <returns>False without a redirect.</returns>
     /// <exception cref="SlotException">nft could not be run or refused; the old redirect still holds.</exception>
     public Task<bool> RenewAsync(bool leadsService, CancellationToken cancellationToken) =>
@@ -110,7 +108,9 @@ public sealed class ApiServerSlots : IApiServerSlots
         return slot;
     }
 
-    /// <summary>What the kernel made of it is looked at again: an API server may be taken away because of it.</summary>
+    /// <summary>
+    /// Writes the rules and clears the cache. The result must be read back, because an API server may be stopped based on it.
+    /// </summary>
     private async Task ApplyAsync(int slot, bool leadsService, CancellationToken cancellationToken)
     {
         var service = _service();

@@ -1,6 +1,6 @@
 namespace Cpctl.StaticPods.Agent.Slots;
 
-/// <summary>Which of the two API server ports this node's port 6443 leads to.</summary>
+/// <summary>Controls to which of the two API server slots this node's port 6443 is redirected.</summary>
 public interface IApiServerSlots
 {
     /// <summary>
@@ -9,15 +9,12 @@ public interface IApiServerSlots
     /// <exception cref="SlotException">nft could not be run or refused.</exception>
     Task<int?> CurrentAsync(CancellationToken cancellationToken);
 
-    /// <summary>
-    /// Leads new connections to <paramref name="slot"/>, in one transaction; established ones stay where they are. Nothing is touched when
-    /// it is so already.
-    /// </summary>
-    /// <returns>False when it was so already.</returns>
+    /// <summary>Atomically redirects new connections to <paramref name="slot"/>; established ones are not affected. Idempotent.</summary>
+    /// <returns>False if the redirect already pointed to that slot.</returns>
     /// <exception cref="SlotException">nft could not be run or refused; the old redirect still holds.</exception>
     Task<bool> RedirectAsync(int slot, CancellationToken cancellationToken);
 
-    /// <summary>Takes the redirect away, and that of etcd's port, for a node that leaves its cluster.</summary>
+    /// <summary>Removes the redirects of the API server's and etcd's ports, for a node that leaves its cluster.</summary>
     /// <exception cref="SlotException">nft could not be run or refused.</exception>
     Task RemoveAsync(CancellationToken cancellationToken);
 }

@@ -20,7 +20,6 @@ internal sealed partial class Nft(IReadOnlyList<string> program, TimeProvider ti
     private static readonly TimeSpan Limit = TimeSpan.FromSeconds(10);
 
     /// <param name="script">Changes one table of the family inet, in one transaction.</param>
-    /// <param name="cancellationToken">Ends nft.</param>
     internal Task ApplyAsync(string script, CancellationToken cancellationToken) =>
         ChangeAsync($"{script}\nlist {FirstTable().Match(script).Value}\n", script, cancellationToken);
 
@@ -60,7 +59,6 @@ internal sealed partial class Nft(IReadOnlyList<string> program, TimeProvider ti
 
     /// <param name="confined">The change, with the listing that confines nft to one table.</param>
     /// <param name="plain">The same change without it, for an nft before 1.0.1 that fails on the listing.</param>
-    /// <param name="cancellationToken">Ends nft.</param>
     private async Task ChangeAsync(string confined, string plain, CancellationToken cancellationToken)
     {
         var first = await RunAsync(["-f", "-"], confined, cancellationToken);

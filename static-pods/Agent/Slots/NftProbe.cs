@@ -11,7 +11,7 @@ public static class NftProbe
     public static IReadOnlyList<string> Modules { get; } =
     ["nf_tables", "nft_chain_nat", "nft_nat", "nft_redir", "nft_fib_inet", "nft_reject_inet"];
 
-    /// <summary>The node's own scripts, each with a table that no node has. The addresses are reserved for documentation.</summary>
+    /// <summary>The node's real scripts, each renamed to an unused table. The addresses are reserved for documentation.</summary>
     public static string Script =>
         string.Concat(
             new[]

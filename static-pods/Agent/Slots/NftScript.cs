@@ -5,17 +5,17 @@ using Cpctl.Api.Contract.Text;
 namespace Cpctl.StaticPods.Agent.Slots;
 
 /// <summary>
-/// The text nft is given, and the reading of what it lists. The table has no sets, not even anonymous ones: both the host's nft and the
-/// image's write it, and the older of the two may crash on the other's sets.
+/// Builds nft scripts and parses nft's listings. The table has no sets, not even anonymous ones: both the host's nft and the image's write
+/// it, and the older of the two may crash on the other's sets.
 /// </summary>
 internal static partial class NftScript
 {
     internal const string Table = "cpctl";
 
     /// <summary>
-    /// Replaces the whole table in one transaction: declaring it first makes its deletion valid when there is none. "prerouting" is for
-    /// what comes in, "output" for what this node itself sends; "fib" keeps connections to other hosts' port 6443 (the load balancer's) out
-    /// of it. Both come before kube-proxy's rules (-100).
+    /// Replaces the whole table in one transaction; declaring it first lets the deletion succeed when it does not exist. "prerouting"
+    /// handles incoming connections, "output" the node's own, and "fib" excludes connections to port 6443 of other hosts, such as the load
+    /// balancer. Both chains run before kube-proxy's rules (-100).
     /// </summary>
     internal static string Redirect(int port, int slot, ServiceRoute? service = null) =>
         $$"""
@@ -39,8 +39,8 @@ internal static partial class NftScript
             """;
 
     /// <summary>
-    /// Other machines get no refusal from a slot on which nothing listens: the kernel refuses with a reset whose sequence number is 0 (RFC
-    /// 9293, 3.10.7.1). Holds until the table is written again.
+    /// Drops the resets with which the kernel refuses remote connections to a slot without a listener; their sequence number is 0 (RFC
+    /// 9293, 3.10.7.1). Lasts until the table is rewritten.
     /// </summary>
     internal static string DropRefusals =>
         $$"""
@@ -53,9 +53,7 @@ internal static partial class NftScript
 
             """;
 
-    /// <summary>
-    /// The slot that both chains of a listing lead <paramref name="port"/> to; null when either is missing or they differ.
-    /// </summary>
+    /// <summary>The slot to which both chains redirect <paramref name="port"/>; null when either rule is missing or they differ.</summary>
     internal static int? ReadSlot(string listing, int port)
     {
         var targets = Rule()

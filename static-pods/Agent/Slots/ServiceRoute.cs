@@ -9,9 +9,8 @@ using Cpctl.StaticPods.Rendering;
 namespace Cpctl.StaticPods.Agent.Slots;
 
 /// <summary>
-/// Leads this node's own connections to the service default/kubernetes to this node's API server. kube-proxy would lead some to port 6443
-/// of this node, where nothing listens: the kernel changes a connection's destination only once, so that the redirect to a slot no longer
-/// applies.
+/// Sends this node's connections to the Service default/kubernetes to its own API server. kube-proxy would send some to this node's port
+/// 6443, where nothing listens: the kernel rewrites a connection's destination only once, so the redirect to a slot would not apply.
 /// </summary>
 /// <param name="Node">The node's address.</param>
 /// <param name="Service">The service's address, of the same family; null to leave the service to kube-proxy.</param>
@@ -24,11 +23,11 @@ internal sealed record ServiceRoute(IPAddress Node, IPAddress? Service)
     /// </summary>
     public IPAddress? Second { get; init; }
 
-    /// <summary>What the node may have besides: at most one of each family.</summary>
+    /// <summary>The virtual addresses that the node may hold, at most one per family.</summary>
     public IReadOnlyList<IPAddress> Virtual { get; init; } = [];
 
     /// <summary>
-    /// From the settings on the node's disk; null when they are not there or can't be read: the redirect itself must not depend on them.
+    /// Reads the route from the settings on disk. Null when they are missing or unreadable, because the redirect must work without them.
     /// </summary>
     public static ServiceRoute? TryRead(NodePaths paths)
     {
@@ -53,8 +52,8 @@ internal sealed record ServiceRoute(IPAddress Node, IPAddress? Service)
     }
 
     /// <summary>
-    /// The rule for each address family. It is for the node's address, too: "redirect" drops what comes from an interface without an
-    /// address, as some network plugins give to pods.
+    /// The DNAT rules for each address family. The node's own address gets one too, because "redirect" drops packets from an interface
+    /// without an address, which some network plugins give to pods.
     /// </summary>
     public IEnumerable<string> Rules(int slot) =>
         [
@@ -67,7 +66,7 @@ internal sealed record ServiceRoute(IPAddress Node, IPAddress? Service)
             select WhileHere(address, node, slot),
         ];
 
-    /// <summary>While another node has the address, connections to it leave this one.</summary>
+    /// <summary>A rule that applies only while this node holds the address, so that connections otherwise reach its holder.</summary>
     private static string WhileHere(IPAddress address, IPAddress node, int slot) =>
         $"{Family(node)} daddr {address} tcp dport {ComponentPorts.ApiServer} "
         + $"fib daddr type local dnat {Family(node)} to {new IPEndPoint(node, slot)}";

@@ -1,15 +1,14 @@
 namespace Cpctl.StaticPods.Agent.Slots;
 
 /// <summary>
-/// Leads this node's clients of the Service kubernetes to its own API server, as <see cref="ServiceRoute"/> says, but only while that one
-/// is ready: otherwise kube-proxy leads them to those of other nodes.
+/// Applies <see cref="ServiceRoute"/> only while this node's API server is ready. Otherwise kube-proxy sends the clients of the kubernetes
+/// Service to other nodes.
 /// </summary>
-/// <param name="isReady">Whether the node's API server is; null while nobody has looked.</param>
-/// <param name="renew">Writes the rules, with the Service's or without.</param>
-/// <param name="time">Clock.</param>
+/// <param name="isReady">Whether the node's API server is ready; null before the first observation.</param>
+/// <param name="renew">Writes the rules, with or without the one for the Service.</param>
 internal sealed class ServiceRouteWatch(Func<bool?> isReady, Func<bool, CancellationToken, Task> renew, TimeProvider time)
 {
-    /// <summary>A rollout changes API servers within this time.</summary>
+    /// <summary>Enough polls to outlast the switch of API servers in a rollout.</summary>
     private const int LooksBeforeItYields = 3;
 
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(3);
@@ -37,7 +36,7 @@ internal sealed class ServiceRouteWatch(Func<bool?> isReady, Func<bool, Cancella
         }
         catch (SlotException)
         {
-            // The rules that were there still hold. The agent's loop finds what is wrong with nft, and tells.
+            // The old rules still apply. The agent's loop detects and reports problems with nft.
             return false;
         }
     }

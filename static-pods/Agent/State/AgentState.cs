@@ -7,21 +7,18 @@ using Cpctl.Etcd.Membership;
 namespace Cpctl.StaticPods.Agent.State;
 
 /// <summary>
-/// What an agent remembers between its lives, in agent-state.json. With it a node comes back without any API. Properties with an initial
-/// value have setters and not <c>init</c>, so that it holds for a file of an earlier release too, which lacks them (see
-/// <see cref="ApiJson"/>).
+/// The agent's persistent state in agent-state.json, which lets a node recover without an API. Properties with an initial value have
+/// setters instead of <c>init</c>, so that the value also applies to an older file that lacks them (see <see cref="ApiJson"/>).
 /// </summary>
 internal sealed record AgentState
 {
-    /// <summary>The target revision last heard of; null before the first.</summary>
+    /// <summary>The last observed target revision; null before the first.</summary>
     public long? Desired { get; init; }
 
-    /// <summary>
-    /// The highest target that was ever heard of: no other revision may get its number, whatever becomes of the API's objects.
-    /// </summary>
+    /// <summary>The highest revision ever observed. Its number must not be reused, even if the API's objects are lost.</summary>
     public long? Highest { get; init; }
 
-    /// <summary>spec.retry last heard of.</summary>
+    /// <summary>The last observed spec.retry.</summary>
     public int? Retry { get; init; }
 
     /// <summary>The revision committed last.</summary>
@@ -30,19 +27,19 @@ internal sealed record AgentState
     /// <summary>The revision committed before <see cref="LastGood"/>; null when this node knows of none, or has gone back to it.</summary>
     public long? Previous { get; init; }
 
-    /// <summary>Since <see cref="LastGood"/> was committed no operator has been seen to lead yet.</summary>
+    /// <summary>No operator has been seen leading since <see cref="LastGood"/> was committed.</summary>
     public bool IsUnconfirmed { get; init; }
 
-    /// <summary>The revision given up last; not tried again until another target or a higher <see cref="Retry"/> comes.</summary>
+    /// <summary>The last failed revision. It is not retried until the target changes or <see cref="Retry"/> increases.</summary>
     public long? Failed { get; init; }
 
-    /// <summary>Why it was given up.</summary>
+    /// <summary>Why that revision failed.</summary>
     public string? FailureReason { get; init; }
 
     /// <summary>The image that could not be pulled, if that was the cause.</summary>
     public string? MissingImage { get; init; }
 
-    /// <summary><see cref="Retry"/> when it was given up.</summary>
+    /// <summary>The value of <see cref="Retry"/> when the revision failed.</summary>
     public int? FailedAtRetry { get; init; }
 
     /// <summary>The revision that changed the kubelet's files last; null before the first.</summary>
@@ -56,34 +53,34 @@ internal sealed record AgentState
     /// <summary>The node was asked to leave the cluster.</summary>
     public bool IsLeaving { get; init; }
 
-    /// <summary>The cluster has removed the node: neither the API nor etcd knows it any more. Final until the machine is reset.</summary>
+    /// <summary>The cluster has removed the node: neither the API nor etcd lists it. Final until the machine is reset.</summary>
     public bool HasLeft { get; init; }
 
-    /// <summary>The restart of components that was asked for last; null before the first.</summary>
+    /// <summary>The progress of the last requested restart; null before the first.</summary>
     public RestartProgress? Restart { get; init; }
 
     /// <summary>Id of the request to renew certificates that was carried out last; null before the first.</summary>
     public string? RenewedCertificates { get; init; }
 
-    /// <summary>The request to make the Node again that was carried out last; null before the first.</summary>
+    /// <summary>Id of the last completed request to register the Node again; null before the first.</summary>
     public string? RegisteredNode { get; init; }
 
-    /// <summary>spec.pool last heard of.</summary>
+    /// <summary>The last observed spec.pool.</summary>
     public string? Pool { get; init; }
 
-    /// <summary>spec.poolKubelet last heard of; a worker renders with it.</summary>
+    /// <summary>The last observed spec.poolKubelet, from which a worker renders its kubelet's files.</summary>
     public string? PoolKubelet { get; init; }
 
-    /// <summary>Where etcd members answered last: how a node finds the others while no API is up.</summary>
+    /// <summary>The last known client URLs of the etcd members, for finding them while no API is up.</summary>
     public IReadOnlyList<string> EtcdEndpoints { get; set; } = [];
 
     /// <summary>The epoch of the etcd cluster.</summary>
     public long Epoch { get; set; } = 1;
 
-    /// <summary>The cluster that this one has to yield to; null when there is none, or this node belongs to it.</summary>
+    /// <summary>The cluster that has taken over from this one; null when there is none, or this node has joined it.</summary>
     public Successor? Successor { get; init; }
 
-    /// <summary>The desired revision was given up before and is attempted once more: it has not failed again yet.</summary>
+    /// <summary>The desired revision failed before and is being retried.</summary>
     [JsonIgnore]
     public bool IsRetrying => Failed is not null && Failed == Desired && (Retry ?? 0) > (FailedAtRetry ?? 0);
 
@@ -91,7 +88,7 @@ internal sealed record AgentState
     [JsonIgnore]
     public long? Effective => Desired is { } desired && desired == Failed && !IsRetrying ? LastGood ?? desired : Desired;
 
-    /// <summary>A revision has proved itself. An older failure is history when the node got where it was told to go.</summary>
+    /// <summary>The state after a commit. An earlier failure is cleared if the committed revision is the desired one.</summary>
     public AgentState Committed(long revision)
     {
         var state =
@@ -99,7 +96,7 @@ internal sealed record AgentState
         return revision == Desired ? state with { Failed = null, FailureReason = null, MissingImage = null, FailedAtRetry = null } : state;
     }
 
-    /// <summary>Back from the revision that was committed last to the one before, which is good.</summary>
+    /// <summary>The state after undoing the last commit: that revision counts as failed, and the previous one as the last good.</summary>
     public AgentState Undone(string reason) =>
         FailedWith(LastGood!.Value, reason) with
         {
@@ -108,11 +105,11 @@ internal sealed record AgentState
             IsUnconfirmed = false,
         };
 
-    /// <summary>Takes up which cluster has taken this one's place. One of an epoch that was heard of before is no news.</summary>
+    /// <summary>Records the cluster that has taken over, unless its epoch is not newer than the known ones.</summary>
     public AgentState Hearing(Successor? successor) =>
         successor is not null && successor.Epoch > Math.Max(Epoch, Successor?.Epoch ?? 0) ? this with { Successor = successor } : this;
 
-    /// <summary>The node's member has a vote in the cluster of an epoch: whatever that cluster took over is behind it.</summary>
+    /// <summary>Clears the successor once the node's member is a voter in its epoch or a later one.</summary>
     public AgentState Arrived(long epoch) =>
         Successor is { } successor && epoch >= successor.Epoch ? this with { Successor = null, Epoch = Math.Max(Epoch, epoch) } : this;
 
@@ -125,8 +122,8 @@ internal sealed record AgentState
             FailedAtRetry = Retry ?? 0,
         };
 
-    /// <summary>An empty state when there is none.</summary>
-    /// <exception cref="InvalidDataException">The file holds something else.</exception>
+    /// <summary>Loads the state; returns an empty one when there is no file.</summary>
+    /// <exception cref="InvalidDataException">The file is malformed.</exception>
     public static AgentState Load(NodePaths paths)
     {
         if (!File.Exists(paths.AgentStateFile))

@@ -2,7 +2,7 @@ using Cpctl.Api.Node;
 
 namespace Cpctl.StaticPods.Agent.State;
 
-/// <summary>Which revision a node runs, by what its agent remembers.</summary>
+/// <summary>Reads a node's last committed revision from its agent's state.</summary>
 public static class AppliedRevision
 {
     /// <returns>Null before the first.</returns>

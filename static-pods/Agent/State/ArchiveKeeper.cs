@@ -11,16 +11,12 @@ using Microsoft.Extensions.Logging;
 namespace Cpctl.StaticPods.Agent.State;
 
 /// <summary>
-/// Applies spec.archives to the node's archive: one entry at a time, decided anew before each, journaled before and after.
+/// Prunes the node's archive according to spec.archives. Removes one entry at a time, decides afresh before each, and journals each
+/// removal.
 /// </summary>
-/// <param name="paths">The node.</param>
-/// <param name="look">What the agent saw last.</param>
-/// <param name="controlPlane">As last seen.</param>
-/// <param name="journal">The agent's.</param>
-/// <param name="tell">Takes an event of this node.</param>
-/// <param name="meter">What its metrics belong to.</param>
-/// <param name="time">Clock.</param>
-/// <param name="logger">Where it is told.</param>
+/// <param name="look">The agent's latest report.</param>
+/// <param name="controlPlane">The last observed ControlPlane.</param>
+/// <param name="tell">Records an Event for this node.</param>
 internal sealed partial class ArchiveKeeper(
     NodePaths paths,
     Func<NodeReport?> look,
@@ -32,7 +28,7 @@ internal sealed partial class ArchiveKeeper(
     ILogger logger
 ) : IController
 {
-    /// <summary>Of the metrics, for the reference.</summary>
+    /// <summary>The metric that counts removed entries.</summary>
     public static readonly MetricDefinition Removed = new(
         "cpctl_agent_archives_removed_total",
         MetricKind.Counter,
@@ -55,10 +51,10 @@ internal sealed partial class ArchiveKeeper(
 
     public string Name => "archive-keeper";
 
-    /// <summary>As last counted; null before the first time.</summary>
+    /// <summary>The archive's size as last measured; null before the first measurement.</summary>
     public double? TotalBytes => Interlocked.Read(ref _bytes) is >= 0 and var bytes ? bytes : null;
 
-    /// <summary>The file system of a directory; replaced by tests.</summary>
+    /// <summary>Measures the file system of a directory; replaced by tests.</summary>
     internal Func<string, FileSystemSpace> SpaceOf { get; init; } = FileSystemSpace.Of;
 
     public async Task RunAsync(CancellationToken cancellationToken)
@@ -70,14 +66,14 @@ internal sealed partial class ArchiveKeeper(
         }
     }
 
-    /// <summary>One look: removes what may go.</summary>
+    /// <summary>Removes all entries that may be pruned now.</summary>
     internal void Look(CancellationToken cancellationToken)
     {
         try
         {
             while (_contents.HasUnfinishedRemovals || Next() is not null)
             {
-                // Held for one entry only: a command of a person that comes meanwhile is not to be refused for long.
+                // Hold the lock for one entry only, so that a user's command is not locked out for long.
                 using var only = NodeWorkLock.TryTake(paths);
                 if (only is null)
                     return;
@@ -129,7 +125,7 @@ internal sealed partial class ArchiveKeeper(
         );
     }
 
-    /// <summary>Null when the spec holds what its rules refuse.</summary>
+    /// <summary>Null when the spec's durations are invalid.</summary>
     private static ArchiveLimits? Limits(ArchivesSpec spec) =>
         GoDuration.TryParse(spec.MinAge, out var min) && GoDuration.TryParse(spec.MaxAge, out var max)
             ? new ArchiveLimits(spec.Keep, min, max < min ? min : max, spec.MaxCount, spec.MaxTotalBytes)

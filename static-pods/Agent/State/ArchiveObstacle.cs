@@ -7,22 +7,21 @@ using Cpctl.StaticPods.Status;
 namespace Cpctl.StaticPods.Agent.State;
 
 /// <summary>
-/// Why nothing of a node's archive may be removed now: while anything is amiss, what is archived may be what somebody needs. Pure.
+/// Decides whether pruning a node's archive must wait. While anything is wrong, the archived data may still be needed. Pure.
 /// </summary>
 internal static class ArchiveObstacle
 {
-    /// <summary>The agent looks every few seconds; an older report tells of another time.</summary>
+    /// <summary>The agent reports every few seconds, so an older report is stale.</summary>
     private static readonly TimeSpan Stale = TimeSpan.FromMinutes(1);
 
-    /// <summary>Between this node's clock and the operator's, with the time between two renewals.</summary>
+    /// <summary>The tolerated skew between this node's clock and the operator's, including the interval between status renewals.</summary>
     private static readonly TimeSpan ClockDifference = TimeSpan.FromMinutes(5);
 
-    /// <param name="report">What the agent saw last.</param>
-    /// <param name="controlPlane">As last seen.</param>
+    /// <param name="report">The agent's latest report.</param>
+    /// <param name="controlPlane">The last observed ControlPlane.</param>
     /// <param name="hasData">Whether etcd's data directory holds a member's data.</param>
     /// <param name="isRecovering">A recovery or restore was begun on this node and is not finished.</param>
-    /// <param name="now">The clock.</param>
-    /// <returns>Null when there is none.</returns>
+    /// <returns>Why pruning must wait; null when it may proceed.</returns>
     public static string? Of(NodeReport? report, ControlPlane? controlPlane, bool hasData, bool isRecovering, DateTimeOffset now)
     {
         if (report?.Node.Status is not { } status || now - report.Time > Stale)

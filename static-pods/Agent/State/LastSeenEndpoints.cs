@@ -2,13 +2,12 @@ using Cpctl.Api.Node;
 
 namespace Cpctl.StaticPods.Agent.State;
 
-/// <summary>
-/// Where this node's agent saw members of etcd last: in agent-state.json, for commands that look for them while no agent runs.
-/// </summary>
+/// <summary>Reads the last known etcd endpoints from agent-state.json, for commands that run while no agent does.</summary>
 public static class LastSeenEndpoints
 {
     /// <returns>
-    /// https://host:port of clients; empty when there is no such file, or it can't be read: the agent says so, and other sources are left.
+    /// Client URLs, https://host:port. Empty when the file is missing or unreadable: the agent reports that, and callers have other
+    /// sources.
     /// </returns>
     public static IReadOnlyList<string> Read(NodePaths paths)
     {

@@ -4,12 +4,12 @@ using Cpctl.Api.Contract.Configuration;
 
 namespace Cpctl.StaticPods.Agent.State;
 
-/// <summary>What an agent has to know of a static pod's manifest before the kubelet reads it.</summary>
+/// <summary>The fields of a static pod's manifest that the agent needs before it starts the pod.</summary>
 /// <param name="Images">Every image it names.</param>
-/// <param name="User">The number of the user that its first container runs as; 0 when it names none.</param>
+/// <param name="User">The uid that its first container runs as; 0 when it names none.</param>
 internal sealed record ManifestFacts(IReadOnlyList<string> Images, int User)
 {
-    /// <exception cref="InvalidDataException">The text is no pod's manifest.</exception>
+    /// <exception cref="InvalidDataException">The text is not a pod manifest.</exception>
     public static ManifestFacts Read(string manifest)
     {
         try

@@ -3,10 +3,10 @@ using Cpctl.Api.Node;
 
 namespace Cpctl.StaticPods.Agent.State;
 
-/// <summary>What a control-plane node's disk knows of its own ControlPlaneNode.</summary>
+/// <summary>Reconstructs a control-plane node's ControlPlaneNode from the agent's state on disk.</summary>
 public static class RememberedNode
 {
-    /// <summary>What the object said when the agent heard of it last; null when it never did, or the node is leaving its cluster.</summary>
+    /// <summary>The last observed spec; null if the agent has never observed one, or the node is leaving its cluster.</summary>
     /// <exception cref="InvalidDataException">The agent's state cannot be read.</exception>
     public static ControlPlaneNodeSpec? SpecOf(NodePaths paths, NodeIdentity node) =>
         AgentState.Load(paths) is { Desired: { } desired, IsLeaving: false, Successor: null } state
@@ -21,8 +21,8 @@ public static class RememberedNode
             : null;
 
     /// <summary>
-    /// Whether the cluster has removed the node. Its kubelet still has a certificate, and would register the machine again when it boots:
-    /// it gets no API server any more.
+    /// Whether the cluster has removed the node. The local endpoint then offers no API server, because the kubelet still has a certificate
+    /// and would register the machine again at boot.
     /// </summary>
     internal static bool HasLeft(NodePaths paths)
     {

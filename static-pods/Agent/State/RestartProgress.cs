@@ -4,19 +4,19 @@ using Cpctl.StaticPods.Rendering;
 
 namespace Cpctl.StaticPods.Agent.State;
 
-/// <summary>How far the request to restart components that came last has got.</summary>
-/// <param name="Id">The request's.</param>
+/// <summary>The progress of the latest request to restart components.</summary>
+/// <param name="Id">The request's id.</param>
 /// <param name="Remaining">Components that have yet to be restarted, in order.</param>
 internal sealed record RestartProgress(string Id, IReadOnlyList<string> Remaining)
 {
     [JsonIgnore]
     public string? Next => Remaining is [var first, ..] ? first : null;
 
-    /// <summary>The request, once it was carried out; null while it is under way.</summary>
+    /// <summary>The request's id once it is complete; null while it is in progress.</summary>
     [JsonIgnore]
     public string? DoneId => Remaining.Count == 0 ? Id : null;
 
-    /// <summary>Takes a new request up; one that is known already goes on.</summary>
+    /// <summary>Starts tracking a new request, or keeps the progress of a known one.</summary>
     public static RestartProgress? Follow(RestartProgress? known, RestartRequest? request) =>
         request is null || request.Id == known?.Id
             ? known

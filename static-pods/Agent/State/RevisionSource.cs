@@ -8,7 +8,7 @@ using Microsoft.Extensions.Logging;
 
 namespace Cpctl.StaticPods.Agent.State;
 
-/// <summary>Gives a revision as staged on this node: from disk, else from the API, which is then staged.</summary>
+/// <summary>Provides a staged revision: loads it from disk, or fetches it from the API and stages it.</summary>
 internal sealed class RevisionSource(
     StagedRevisions store,
     IAgentApi api,
@@ -18,7 +18,7 @@ internal sealed class RevisionSource(
     ILogger logger
 )
 {
-    /// <summary>Why the last one could not be had.</summary>
+    /// <summary>Why the last fetch failed; null if it succeeded.</summary>
     public string? Problem { get; private set; }
 
     public async Task<TargetRevision?> TryGetAsync(long number, CancellationToken cancellationToken)
@@ -44,7 +44,9 @@ internal sealed class RevisionSource(
         }
     }
 
-    /// <summary>Of the revision's API server when it is there already: bootstrap has started the first one.</summary>
+    /// <summary>
+    /// The slot of the revision's API server if its manifest already exists, as it does after bootstrap started the first one.
+    /// </summary>
     private int? SlotOf(Revision revision) =>
         revision.ComponentRevisions.TryGetValue(ComponentNames.ApiServer, out var number)
             ? manifests.Read().FirstOrDefault(manifest => manifest.PodName == StaticPod.ApiServer.PodName(number))?.Slot

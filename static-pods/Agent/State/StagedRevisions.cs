@@ -8,32 +8,30 @@ using Cpctl.StaticPods.Revisions;
 namespace Cpctl.StaticPods.Agent.State;
 
 /// <summary>
-/// The revisions on this node's disk: each as it was published (revision.json), and filled in for this node as a tree of files. What is
-/// filled in once stays: another version of this program that fills in differently must not restart what is unchanged.
+/// The revisions on this node's disk, each as published (revision.json) and as a tree of files with this node's placeholders filled in.
+/// Filled files are reused, so that a cpctl version that fills them differently does not restart unchanged components.
 /// </summary>
 internal sealed class StagedRevisions(NodePaths paths, NodeIdentity node)
 {
-    /// <summary>Enough to look back; all of them are in the API too.</summary>
+    /// <summary>Enough for troubleshooting; the API has all revisions.</summary>
     private const int Kept = 10;
 
     private const string IndexName = "staged.json";
 
     private readonly RevisionFiles _sources = new(paths);
 
-    /// <summary>The last one asked for: it is asked for several times a second.</summary>
+    /// <summary>Caches the last loaded revision, which is requested several times a second.</summary>
     private TargetRevision? _loaded;
 
-    /// <summary>A staged revision, or null when it is not (wholly) here.</summary>
-    /// <exception cref="InvalidDataException">It is here and damaged.</exception>
+    /// <summary>A staged revision, or null when it is missing or incomplete.</summary>
+    /// <exception cref="InvalidDataException">The revision's files are damaged.</exception>
     public TargetRevision? TryLoad(long number) => _loaded?.Number == number ? _loaded : _loaded = Load(number);
 
     /// <summary>A revision as it was published, or null when it is not here.</summary>
-    /// <exception cref="InvalidDataException">It is here and damaged.</exception>
+    /// <exception cref="InvalidDataException">The revision's file is damaged.</exception>
     public Revision? ReadSource(long number) => _sources.TryRead(number);
 
-    /// <summary>
-    /// Stages a revision. Components that <paramref name="previous"/> has in the same revision are taken from there as they are.
-    /// </summary>
+    /// <summary>Stages a revision. Components that are unchanged since <paramref name="previous"/> keep the files staged there.</summary>
     /// <param name="slot">The port for its API server, if that is new.</param>
     public void Stage(Revision revision, int slot, long? previous)
     {
@@ -65,7 +63,7 @@ internal sealed class StagedRevisions(NodePaths paths, NodeIdentity node)
         Write(revision, slot, files);
     }
 
-    /// <summary>Fills the API server's files of a staged revision in anew, for another slot.</summary>
+    /// <summary>Restages the API server's files for another slot.</summary>
     /// <exception cref="InvalidDataException">The revision is not here, or damaged.</exception>
     public void Restage(long number, int slot)
     {
@@ -81,7 +79,7 @@ internal sealed class StagedRevisions(NodePaths paths, NodeIdentity node)
         Write(source, slot, files);
     }
 
-    /// <summary>Deletes old revisions but the newest ones and those in <paramref name="keep"/>; the API still has them.</summary>
+    /// <summary>Deletes all revisions except the newest ones and those in <paramref name="keep"/>; the API still has them.</summary>
     public void Prune(IReadOnlyCollection<long> keep)
     {
         if (!Directory.Exists(paths.RevisionsDirectory))
@@ -120,7 +118,7 @@ internal sealed class StagedRevisions(NodePaths paths, NodeIdentity node)
     }
 
     /// <summary>
-    /// Fills everything in anew for a node whose address has changed, and notes the present address where none was noted.
+    /// Restages all files after the node's address has changed. For an index without an address, only records the current one.
     /// </summary>
     private StagedIndex Readdress(StagedIndex index, Revision source)
     {
@@ -146,7 +144,7 @@ internal sealed class StagedRevisions(NodePaths paths, NodeIdentity node)
 
     private void Write(Revision revision, int slot, List<RevisionFile> files)
     {
-        // The index goes first and comes last: a directory without one counts as absent.
+        // Delete the index first and write it last: a directory without one counts as absent.
         _loaded = null;
         var directory = paths.Revision(revision.Number);
         NodeDirectory.Ensure(paths.RevisionsDirectory, FileModes.SecretDirectory);
@@ -199,7 +197,5 @@ internal sealed class StagedRevisions(NodePaths paths, NodeIdentity node)
 /// <summary>staged.json of a revision's directory: written last, so that a directory with one is complete.</summary>
 /// <param name="Slot">The port its API server was given.</param>
 /// <param name="Components">The component of each file, by its path on the node.</param>
-/// <param name="Address">
-/// The node's address, or both, that its files were filled in for; null in one from before addresses could change.
-/// </param>
+/// <param name="Address">The node's addresses for which the files were filled in; null in an index of an older format.</param>
 internal sealed record StagedIndex(int Slot, IReadOnlyDictionary<string, string> Components, string? Address = null);

@@ -1,24 +1,22 @@
 namespace Cpctl.StaticPods.Agent.Undoing;
 
 /// <summary>
-/// Weighs whether operators can lead since a revision was committed on this node. Only time during which the API answered counts: that it
-/// is down, or takes no writes, is no fault of the revision.
+/// Decides whether operators can lead since this node committed a revision. Counts only time during which the API works, because an API
+/// that is down or rejects writes is not the revision's fault.
 /// </summary>
 /// <param name="timeout">
-/// How long nobody may lead. Nodes have different ones, so that they go back one by one: when the first has, its operator leads.
+/// How long the cluster may be without a leader. It differs by node, so that nodes revert one at a time; the operator of the first to
+/// revert can then lead.
 /// </param>
 internal sealed class LeaderDeadline(TimeSpan timeout)
 {
-    /// <summary>
-    /// An operator goes on through the API server that was replaced for as long as that one drains, so signs before this say nothing.
-    /// </summary>
+    /// <summary>An operator keeps using the replaced API server while that drains, so renewals before this time prove nothing.</summary>
     public static readonly TimeSpan Draining = TimeSpan.FromMinutes(2);
 
     private TimeSpan _counted;
     private TimeSpan _silent;
 
-    /// <param name="sign">What was seen.</param>
-    /// <param name="since">The time since the last look.</param>
+    /// <param name="since">The time since the last observation.</param>
     public LeaderVerdict Look(LeaderObservation sign, TimeSpan since)
     {
         if (sign == LeaderObservation.Unknown)

@@ -1,12 +1,12 @@
 namespace Cpctl.StaticPods.Agent.Undoing;
 
-/// <summary>What the API says about whether an operator leads.</summary>
+/// <summary>What the operators' lease shows about whether an operator leads.</summary>
 internal enum LeaderObservation
 {
-    /// <summary>It does not say: no answer, no right to ask, or it takes no writes from this agent either.</summary>
+    /// <summary>The lease can't be read, or the API also rejects this agent's writes.</summary>
     Unknown,
 
-    /// <summary>The lease was renewed since the last look.</summary>
+    /// <summary>The lease was renewed since the last check.</summary>
     Renewed,
 
     /// <summary>The API answers, and the lease was not renewed.</summary>

@@ -1,6 +1,6 @@
 namespace Cpctl.StaticPods.Agent.Undoing;
 
-/// <summary>What has come out.</summary>
+/// <summary>Whether operators can lead with the committed revision.</summary>
 internal enum LeaderVerdict
 {
     Open,

@@ -8,13 +8,11 @@ using Microsoft.Extensions.Logging;
 namespace Cpctl.StaticPods.Agent.Undoing;
 
 /// <summary>
-/// After this node has committed a revision: watches whether an operator leads, and has the node go back when none has for some minutes.
-/// Without it, a revision with which nobody can lead stays for ever, for nobody is there to carry out the edit that takes it back.
+/// After a commit, watches the operators' lease and reverts the node if no operator leads for several minutes. Otherwise a revision that
+/// prevents leadership would be permanent, because no operator could roll out the fix.
 /// </summary>
-/// <param name="ownRank">This node's place among the control plane's, from 0.</param>
-/// <param name="canWrite">
-/// The agent's own reports are taken: a database that takes no writes keeps operators from leading under every revision.
-/// </param>
+/// <param name="ownRank">This node's zero-based rank among the control-plane nodes.</param>
+/// <param name="canWrite">Whether the agent's own reports succeed. If etcd rejects writes, no operator can lead under any revision.</param>
 internal sealed class LeaderWatch(
     IKubernetesClient client,
     AgentMemory memory,
@@ -29,7 +27,7 @@ internal sealed class LeaderWatch(
     private static readonly TimeSpan Pause = TimeSpan.FromSeconds(15);
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(5);
 
-    /// <summary>Going back, and a lease that is taken over, take less than two.</summary>
+    /// <summary>The delay between nodes. Reverting and taking over the lease take less than two minutes.</summary>
     private static readonly TimeSpan Stagger = TimeSpan.FromMinutes(3);
 
     private LeaderDeadline? _deadline;
@@ -46,7 +44,7 @@ internal sealed class LeaderWatch(
         }
     }
 
-    /// <summary>One look.</summary>
+    /// <summary>Runs one check.</summary>
     internal async Task LookAsync(CancellationToken cancellationToken)
     {
         if (!memory.State.IsUnconfirmed || memory.State.LastGood is not { } revision)
@@ -78,7 +76,7 @@ internal sealed class LeaderWatch(
         const string reason = "no operator has led since it was committed here, although the API answers";
         if (undo.Undo(reason) is { } refusal)
         {
-            // Said once, and not asked again: it would be the same.
+            // Log the refusal once and stop watching: a retry would be refused too.
             AgentLog.NotUndone(logger, revision, reason, refusal);
             memory.Update(state => state.LastGood == revision ? state with { IsUnconfirmed = false } : state);
             return;

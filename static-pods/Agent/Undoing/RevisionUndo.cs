@@ -5,17 +5,15 @@ using Cpctl.StaticPods.Agent.State;
 namespace Cpctl.StaticPods.Agent.Undoing;
 
 /// <summary>
-/// Has this node go back to the revision before the one it has committed. One node is enough: its operator can lead then, and carries out
-/// the edit that corrects the spec on all of them. The revision counts as failed here, so that nobody gets it meanwhile and the status says
-/// so.
+/// Reverts this node to the revision before its committed one. One node is enough: its operator can then lead and roll out the corrected
+/// spec. The revision is marked as failed here, so that the status shows it and no other node receives it meanwhile.
 /// </summary>
-/// <param name="memory">The agent's.</param>
-/// <param name="staged">Used by this alone: it is no object for several threads.</param>
+/// <param name="staged">Must not be shared, because it is not thread-safe.</param>
 internal sealed class RevisionUndo(AgentMemory memory, StagedRevisions staged)
 {
     private readonly Lock _gate = new();
 
-    /// <param name="reason">Why, as a clause; what the node tells as the failure's reason.</param>
+    /// <param name="reason">A clause that the node reports as the reason of the failure.</param>
     /// <returns>Null when the node goes back, else why it does not.</returns>
     public string? Undo(string reason)
     {

@@ -5,12 +5,12 @@ using Cpctl.StaticPods.Rendering;
 namespace Cpctl.StaticPods.Agent.Undoing;
 
 /// <summary>
-/// Whether a node may go from the revision it has committed back to the one before, without an operator. Only where nothing that is stored
-/// can be in a newer form, and where etcd and keys stay as they are: these go forward alone.
+/// Decides whether a node may revert its committed revision without an operator. It may only if no stored data can be in a newer format and
+/// etcd and the keys are unchanged, because these can't be rolled back.
 /// </summary>
 internal static class UndoRule
 {
-    /// <returns>Null when it may, else why not: a clause for people.</returns>
+    /// <returns>Why the node may not revert, as a clause; null when it may.</returns>
     /// <param name="state">What the agent remembers.</param>
     /// <param name="present">The revision committed last, as staged; null when it is not on this node's disk.</param>
     /// <param name="before">The one committed before, as staged; null when it is not on this node's disk.</param>

@@ -7,16 +7,15 @@ using Microsoft.Extensions.Logging;
 
 namespace Cpctl.StaticPods.Agent.VirtualIP;
 
-/// <summary>Takes part in the election of the node that has the virtual address, and keeps the address while it is this one.</summary>
+/// <summary>Takes part in the election for the virtual address, and keeps the address configured while this node is the holder.</summary>
 /// <param name="node">This node's name.</param>
 /// <param name="wanted">spec.virtualIP; null for none.</param>
-/// <param name="open">The address on this machine.</param>
-/// <param name="lease">What the nodes share.</param>
+/// <param name="open">Creates the handle for the address on this machine.</param>
+/// <param name="lease">The election's record, shared by all control-plane nodes.</param>
 /// <param name="server">The node's own API server.</param>
-/// <param name="isLeaving">The node leaves its cluster.</param>
-/// <param name="tell">Takes an event of this node.</param>
-/// <param name="time">Clock.</param>
-/// <param name="logger">Told of each move.</param>
+/// <param name="isLeaving">Whether the node is leaving its cluster.</param>
+/// <param name="tell">Records an Event for this node.</param>
+/// <param name="logger">Logs each move of the address.</param>
 internal sealed class AddressHolder(
     string node,
     Func<VirtualIPSpec?> wanted,
@@ -35,21 +34,21 @@ internal sealed class AddressHolder(
         "1 if the node has the virtual address of spec.virtualIP, 0 if another node should have it."
     );
 
-    /// <summary>Between two turns.</summary>
+    /// <summary>The time between two iterations.</summary>
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(250);
 
-    /// <summary>An election in etcd or the restart of a member is over sooner, and is no problem to report.</summary>
+    /// <summary>Shorter failures, such as an etcd election or the restart of a member, are not reported.</summary>
     private static readonly TimeSpan FailureTolerance = TimeSpan.FromSeconds(10);
 
-    /// <summary>Without a virtual address, and after a problem that a person has to correct.</summary>
+    /// <summary>The poll interval without a virtual address, and after a problem that a user has to fix.</summary>
     private static readonly TimeSpan Idle = TimeSpan.FromSeconds(5);
 
-    /// <summary>For freeing the record when the process ends.</summary>
+    /// <summary>The timeout for releasing the record when the process exits.</summary>
     private static readonly TimeSpan FreeingLimit = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan BetweenTries = TimeSpan.FromMilliseconds(50);
 
     /// <summary>
-    /// The first renewals announce the address again, for frames get lost; later, every tenth does, and checks for conflicts.
+    /// The first renewals repeat the announcement, because frames can be lost. Later every tenth does, and checks for conflicts.
     /// </summary>
     private const int FirstAnnouncements = 5;
     private const int BetweenAnnouncements = 10;
@@ -84,8 +83,8 @@ internal sealed class AddressHolder(
         }
     }
 
-    /// <summary>One turn.</summary>
-    /// <returns>From its beginning to that of the next.</returns>
+    /// <summary>Runs one iteration.</summary>
+    /// <returns>The time from the start of this iteration to the start of the next.</returns>
     internal async Task<TimeSpan> TurnAsync(CancellationToken cancellationToken)
     {
         try
@@ -97,14 +96,16 @@ internal sealed class AddressHolder(
         }
         catch (Exception e) when (e is EtcdException or IOException or InvalidDataException or UnauthorizedAccessException)
         {
-            // It passes, or the kernel removes the address and another node takes it.
+            // Either the failure is transient, or the address expires in the kernel and another node takes it.
             _failingSince ??= time.GetTimestamp();
             Report(_problem ?? (time.GetElapsedTime(_failingSince.Value) >= FailureTolerance ? e.Message : null));
             return Interval;
         }
     }
 
-    /// <summary>Lets another node take the address at once. For when this agent has ended and no other one of the node goes on.</summary>
+    /// <summary>
+    /// Releases the address, so that another node can take it at once. Call it when the agent stops without a successor on this node.
+    /// </summary>
     public async Task LetGoAsync()
     {
         if (_address is null || !HasAddress)
@@ -115,13 +116,13 @@ internal sealed class AddressHolder(
         {
             GiveUp(_address, "its agent ends");
 
-            // When the machine shuts down, its own etcd ends, too: another member is asked then.
+            // During a shutdown the local etcd stops too, so retry at another member.
             while (!await TryFreeAsync(limit.Token))
                 await Task.Delay(BetweenTries, time, limit.Token);
         }
         catch (Exception e) when (e is IOException or OperationCanceledException)
         {
-            // The others wait until the record is old.
+            // The other nodes take over once the record is stale.
             AgentLog.VirtualIPNotFreed(logger, e.Message);
         }
     }
@@ -135,7 +136,7 @@ internal sealed class AddressHolder(
             if (await lease.WriteAsync(record.For(null), cancellationToken) is not null)
                 return true;
 
-            // A renewal that was given up may have been written all the same.
+            // A renewal that timed out may still have been written.
             _record = await lease.ReadAsync(cancellationToken);
             return _record.Holder != node;
         }
@@ -145,7 +146,7 @@ internal sealed class AddressHolder(
         }
     }
 
-    /// <summary>Takes up a changed spec.</summary>
+    /// <summary>Applies a changed spec.</summary>
     private async Task FollowAsync(CancellationToken cancellationToken)
     {
         var spec = wanted();
@@ -202,7 +203,8 @@ internal sealed class AddressHolder(
         }
         catch (EtcdException e) when (e.IsNoSpace)
         {
-            // The holder can't write either. It should be the first to write when there is room: that may not last.
+            // etcd is full, so the holder can't write either. Back off, so that the holder writes first when there is space, which may not
+            // last.
             return Idle;
         }
     }
@@ -213,7 +215,9 @@ internal sealed class AddressHolder(
             (_record, _recordSince) = (record, time.GetTimestamp());
     }
 
-    /// <param name="isHandedOver">Another node had it a moment ago: clients need not wait until the network is asked.</param>
+    /// <param name="isHandedOver">
+    /// Another node has just released the address, so the conflict probe is skipped to spare clients the wait.
+    /// </param>
     private async Task<TimeSpan> TakeAsync(
         IVirtualAddress address,
         HolderRecord record,
@@ -226,7 +230,7 @@ internal sealed class AddressHolder(
             { } problem
         )
         {
-            // Another node was faster: the network knows it by its announcement.
+            // If the record has changed, another node won the election and the probe found that node.
             if (await lease.ReadAsync(cancellationToken) != record)
                 return Interval;
             Report(problem);
@@ -256,7 +260,7 @@ internal sealed class AddressHolder(
         address.Renew(lifetime);
         if (time.GetElapsedTime(start) + lifetime > Election.Term)
         {
-            // This process stood still before the kernel heard of it: another node may have the address.
+            // The process was paused before the kernel call, so another node may already hold the address.
             Drop(address);
             return false;
         }
@@ -267,7 +271,7 @@ internal sealed class AddressHolder(
         return true;
     }
 
-    /// <returns>The record, which names this node; null when somebody has changed it.</returns>
+    /// <returns>The record, which names this node; null when another node has changed it.</returns>
     private async Task<HolderRecord?> ConfirmAsync(HolderRecord record, CancellationToken cancellationToken)
     {
         try
@@ -276,12 +280,14 @@ internal sealed class AddressHolder(
         }
         catch (EtcdException e) when (e.IsNoSpace && record == record.For(node))
         {
-            // People need the address to make room. A read is enough: whoever challenges the record later waits for the term to end.
+            // Users need the address to free space in etcd. A read is safe, because a later challenger waits for the term to end.
             return await lease.ReadAsync(cancellationToken) == record ? record : null;
         }
     }
 
-    /// <summary>A machine that takes the address later is reported, and the cluster keeps the address (RFC 5227, 2.4 c).</summary>
+    /// <summary>
+    /// Announces the address and probes for conflicts. A conflict is reported, and the cluster keeps the address (RFC 5227, 2.4 c).
+    /// </summary>
     private async Task DefendAsync(IVirtualAddress address, CancellationToken cancellationToken)
     {
         Report(_conflictProbe is { IsCompletedSuccessfully: true } ? await _conflictProbe : null);
@@ -292,7 +298,7 @@ internal sealed class AddressHolder(
             _conflictProbe = address.FindConflictAsync(cancellationToken);
     }
 
-    /// <summary>The address goes first: whoever reads the free record takes it.</summary>
+    /// <summary>Removes the address before it frees the record, because another node takes a free record at once.</summary>
     private async Task ReleaseAsync(IVirtualAddress address, HolderRecord record, string why, CancellationToken cancellationToken)
     {
         GiveUp(address, why);

@@ -6,15 +6,15 @@ using Cpctl.StaticPods.Rendering;
 namespace Cpctl.StaticPods.Agent.VirtualIP;
 
 /// <summary>
-/// spec.virtualIP as the node's revision has it, from the node's disk: the address must not depend on the API behind it. The file is read
-/// again when it has changed.
+/// Reads spec.virtualIP from the revision's settings on disk, because the address must not depend on the API behind it. Reloads the file
+/// when it changes.
 /// </summary>
 internal sealed class AddressSettings(NodePaths paths)
 {
     private DateTime _written;
     private VirtualIPSpec? _spec;
 
-    /// <summary>Null for none. A file that can't be read changes nothing.</summary>
+    /// <summary>The spec; null for none. If the file can't be read, returns the previous value.</summary>
     public VirtualIPSpec? Read()
     {
         var written = File.GetLastWriteTimeUtc(paths.At(NodeSettings.FilePath));
@@ -28,7 +28,7 @@ internal sealed class AddressSettings(NodePaths paths)
         }
         catch (Exception e) when (e is InvalidDataException or IOException or UnauthorizedAccessException)
         {
-            // Whoever writes it is not done yet, or the agent's loop tells what is wrong with it.
+            // The file is still being written, or is damaged, which the agent's loop reports.
         }
 
         return _spec;

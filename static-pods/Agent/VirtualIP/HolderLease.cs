@@ -3,15 +3,15 @@ using Cpctl.Etcd.Client;
 
 namespace Cpctl.StaticPods.Agent.VirtualIP;
 
-/// <summary>The record as a key of etcd: reading and writing it takes a quorum, and no API server.</summary>
-/// <param name="pool">With <see cref="Deadlines"/>.</param>
-/// <param name="others">Where other members answer, for the time in which this node's own restarts.</param>
+/// <summary>Stores the holder's record in an etcd key, so that access needs a quorum but no API server.</summary>
+/// <param name="pool">Connections that use <see cref="Deadlines"/>.</param>
+/// <param name="others">The client URLs of other members, used while this node's member restarts.</param>
 internal sealed class HolderLease(EtcdMemberPool pool, Func<IEnumerable<string>> others) : IHolderLease
 {
     /// <summary>Outside the API server's prefix.</summary>
     private const string Key = "cpctl.dev/virtual-ip";
 
-    /// <summary>Follows the holder's name, which has no space.</summary>
+    /// <summary>A suffix of the holder's name, which can't contain a space.</summary>
     private const string Challenged = " challenged";
 
     private int _failures;

@@ -8,10 +8,9 @@ internal interface IHolderLease
     /// <exception cref="EtcdException">No quorum, or this member does not answer; the next call asks another one.</exception>
     Task<HolderRecord> ReadAsync(CancellationToken cancellationToken);
 
-    /// <summary>Writes the record unless somebody has written it since it was read.</summary>
-    /// <param name="record">What it is to be, with the revision that was read.</param>
-    /// <param name="cancellationToken">Ends it.</param>
-    /// <returns>Null when somebody was faster.</returns>
+    /// <summary>Writes the record unless it has changed since it was read.</summary>
+    /// <param name="record">The new record, with the revision that was read.</param>
+    /// <returns>The written record; null when another node wrote first.</returns>
     /// <exception cref="EtcdException">As in <see cref="ReadAsync"/>. The record may have been written all the same.</exception>
     Task<HolderRecord?> WriteAsync(HolderRecord record, CancellationToken cancellationToken);
 }

@@ -6,25 +6,25 @@ internal interface IVirtualAddress
     /// <summary>False while the interface that has it is down.</summary>
     bool IsConnected { get; }
 
-    /// <summary>Whether the machine had it at the last <see cref="Locate"/>, as when one agent follows another.</summary>
+    /// <summary>Whether the machine had the address at the last <see cref="Locate"/>, as it does after an agent was replaced.</summary>
     bool IsPresent { get; }
 
-    /// <summary>Finds the interface for it.</summary>
-    /// <returns>Why this machine has none; null when it has.</returns>
+    /// <summary>Finds the network interface for the address.</summary>
+    /// <returns>Why there is no suitable interface; null when one was found.</returns>
     string? Locate();
 
     /// <summary>
-    /// Asks the network whether another machine has it, which takes half a second. To be called after <see cref="Locate"/>.
+    /// Probes the network for another machine with the address, which takes half a second. Call <see cref="Locate"/> first.
     /// </summary>
-    /// <returns>Who has it; null when nobody does.</returns>
+    /// <returns>A description of the conflict; null when there is none.</returns>
     Task<string?> FindConflictAsync(CancellationToken cancellationToken);
 
-    /// <summary>Adds it, or lets it live on. To be called after <see cref="Locate"/>.</summary>
-    /// <param name="lifetime">Whole seconds, after which the kernel removes it, whatever becomes of the process.</param>
+    /// <summary>Adds the address or extends its lifetime. Call <see cref="Locate"/> first.</summary>
+    /// <param name="lifetime">Whole seconds, after which the kernel removes the address even if this process has died.</param>
     /// <exception cref="IOException">The kernel refused.</exception>
     void Renew(TimeSpan lifetime);
 
-    /// <summary>Tells the network that it is here now. What can't be sent is left out: this is called again and again.</summary>
+    /// <summary>Announces the address to the network. Failures are ignored, because announcements are repeated.</summary>
     void Announce();
 
     /// <exception cref="IOException">The kernel refused.</exception>
