@@ -5,10 +5,10 @@ using Cpctl.Api.Contract.Text;
 
 namespace Cpctl.StaticPods.Status;
 
-/// <summary>What is said when nobody renews the ControlPlane's status: nothing of it is known to be so any more.</summary>
+/// <summary>Builds the status to report when no operator renews the ControlPlane's status, which makes all of it stale.</summary>
 public static class SilentOperator
 {
-    /// <summary>Why, from what the agents hear from their operators; a clause.</summary>
+    /// <summary>Explains, as a clause, why no operator works, from the operator states that the agents report.</summary>
     public static string Why(IEnumerable<ControlPlaneNode> nodes)
     {
         var told = nodes
@@ -32,8 +32,11 @@ public static class SilentOperator
         };
     }
 
-    /// <summary>Degraded with the reason, everything else unknown. What is remembered of the time of transition stays as it was.</summary>
-    /// <returns>A merge patch, refused when the operator writes meanwhile; null when all of this is said already.</returns>
+    /// <summary>
+    /// Sets Degraded with the reason, and every other condition to Unknown. A condition whose status does not change keeps its transition
+    /// time.
+    /// </summary>
+    /// <returns>A merge patch that fails if an operator writes meanwhile; null if the status already says this.</returns>
     public static JsonObject? Patch(ControlPlane controlPlane, string why, DateTimeOffset now)
     {
         var status = controlPlane.Status ?? new ControlPlaneStatus();

@@ -2,7 +2,7 @@ using Cpctl.Api.Contract.Configuration;
 
 namespace Cpctl.StaticPods.Status;
 
-/// <summary>Whether a revision can be made of the spec.</summary>
+/// <summary>Decides the SpecValid condition.</summary>
 internal static class SpecRule
 {
     public static Verdict Decide(StatusInputs inputs) =>

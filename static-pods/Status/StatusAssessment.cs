@@ -6,16 +6,15 @@ using Cpctl.StaticPods.Rollouts;
 namespace Cpctl.StaticPods.Status;
 
 /// <summary>
-/// Puts what the API or an agent says into one report: a pure function of it and the time. The operator has judged the cluster, in its
-/// conditions; only where none keeps them up to date are nodes judged here, by the same rules.
+/// Builds the status report from the API's or an agent's data. Pure. It normally relies on the operator's conditions, and applies the same
+/// rules to the nodes itself only if no operator keeps them up to date.
 /// </summary>
 public static class StatusAssessment
 {
-    /// <param name="controlPlane">As the API gives it.</param>
-    /// <param name="nodes">All of them.</param>
-    /// <param name="now">By this machine's clock.</param>
+    /// <param name="nodes">All nodes.</param>
+    /// <param name="now">This machine's time.</param>
     /// <param name="silence">Why no operator renews the status; null when one does.</param>
-    /// <param name="local">What the agent of the node that is asked from says; null when there is none.</param>
+    /// <param name="local">The report of the agent on this machine; null if there is none.</param>
     public static StatusReport OfCluster(
         ControlPlane controlPlane,
         IReadOnlyList<ControlPlaneNode> nodes,
@@ -69,7 +68,7 @@ public static class StatusAssessment
         };
     }
 
-    /// <summary>One node's view, given by its agent because the API is down: degraded by that alone.</summary>
+    /// <summary>Builds the report from one node's agent while the API is down; it is always degraded.</summary>
     public static StatusReport OfNode(NodeReport report, string apiFault)
     {
         var summary = Summarise(report.Node, report.Etcd?.Members ?? []);
@@ -143,7 +142,7 @@ public static class StatusAssessment
                 $"manifests without running pods: {Text(condition)}",
             ("NodePoolsApplied", ConditionStatus.False) => $"node pools are not applied: {Text(condition)}",
             ("EtcdConsistent", ConditionStatus.False) => $"etcd's members differ: {Text(condition)}",
-            // After an outage of the API, nodes first deliver what they found during it.
+            // Allow a minute: after an API outage, nodes first report the failures that they observed during it.
             ("EndpointReachable", _)
                 when condition.Reason == ConditionReasons.Unreachable && now - condition.LastTransitionTime > TimeSpan.FromMinutes(1) =>
                 Text(condition),
@@ -151,17 +150,17 @@ public static class StatusAssessment
             _ => null,
         };
 
-        // An agent says it in the operators' place, and that is no older than what it says.
+        // An OperatorSilent condition is written by an agent, so it is current even if the rest of the status is stale.
         return told is not null && isStale && condition.Reason != ConditionReasons.OperatorSilent
             ? $"at the last renewal of the status: {told}"
             : told;
     }
 
-    /// <summary>Degraded names what other conditions are about as well: nobody wants to read it twice.</summary>
+    /// <summary>Whether Degraded already contains the condition's message, which would otherwise be shown twice.</summary>
     private static bool IsPartOf(Condition condition, Condition? degraded) =>
         condition.Message is { Length: > 0 } message && degraded?.Message?.Contains(message, StringComparison.Ordinal) == true;
 
-    /// <summary>What an agent says of itself and of its operator that may not have come to the API.</summary>
+    /// <summary>The problems of an agent and its operator that may not have reached the API.</summary>
     private static IEnumerable<string> ReportsOf(NodeReport? report) =>
         report is null
             ? []

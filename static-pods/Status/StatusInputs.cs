@@ -13,16 +13,16 @@ internal sealed record StatusInputs
     /// <summary>The control-plane nodes as their agents report.</summary>
     public required IReadOnlyList<ControlPlaneNode> Nodes { get; init; }
 
-    /// <summary>The same as the rollout sees them.</summary>
+    /// <summary>The same nodes, as the rollout sees them.</summary>
     public required IReadOnlyList<RolloutNode> Rollout { get; init; }
 
     /// <summary>What the rollout decided last; null before its first decision.</summary>
     public RolloutStep? Step { get; init; }
 
-    /// <summary>Why the spec makes no revision; empty when it does.</summary>
+    /// <summary>The spec's validation problems; empty if it is valid.</summary>
     public IReadOnlyList<ConfigProblem> Problems { get; init; } = [];
 
-    /// <summary>Why the newest revision is not that of the present spec; null when it is, or when the spec makes none.</summary>
+    /// <summary>Why the newest revision does not match the spec; null if it does, or if the spec is invalid.</summary>
     public string? Unrevised { get; init; }
 
     /// <summary>The newest revision that was ever made; null while there is none.</summary>
@@ -43,7 +43,7 @@ internal sealed record StatusInputs
     /// <summary>How far a node's clock is ahead of the operator's, by the node's name; null while they agree.</summary>
     public Func<string, TimeSpan?> ClockOffset { get; init; } = _ => null;
 
-    /// <summary>Of other features.</summary>
+    /// <summary>The condition rules of other features.</summary>
     public IReadOnlyList<IConditionRule> Rules { get; init; } = [];
 
     public required DateTimeOffset Now { get; init; }

@@ -15,7 +15,7 @@ public sealed record StatusReport
 
     public ClusterSummary? Cluster { get; init; }
 
-    /// <summary>When the operator that leads renewed the status last, by its clock.</summary>
+    /// <summary>When the leading operator last renewed the status, by its own clock.</summary>
     public DateTimeOffset? RenewedAt { get; init; }
 
     /// <summary>The node of that operator.</summary>
@@ -36,11 +36,11 @@ public sealed record StatusReport
 /// <summary>The cluster in one line.</summary>
 /// <param name="Name">spec.clusterName.</param>
 /// <param name="Endpoint">host:port of the API.</param>
-/// <param name="WantedVersion">Of Kubernetes, by the spec.</param>
-/// <param name="Version">Of Kubernetes, that every node runs at least.</param>
+/// <param name="WantedVersion">The Kubernetes version in the spec.</param>
+/// <param name="Version">The lowest Kubernetes version that any node runs.</param>
 /// <param name="LatestRevision">The newest revision.</param>
 /// <param name="PendingGeneration">
-/// The generation of the spec that has no revision yet: what is told is about the one before. Null when there is none.
+/// The generation of the spec that has no revision yet, so the report describes an earlier one; null if there is none.
 /// </param>
 public sealed record ClusterSummary(
     string Name,
@@ -51,7 +51,7 @@ public sealed record ClusterSummary(
     long? PendingGeneration
 );
 
-/// <summary>One node: which revision it should run, which it runs, and how its components are.</summary>
+/// <summary>One node's target revision, current revision and component health.</summary>
 public sealed record NodeSummary
 {
     public required string Name { get; init; }
@@ -72,10 +72,10 @@ public sealed record NodeSummary
 
     public string? Phase { get; init; }
 
-    /// <summary>voter, learner, or null for none.</summary>
+    /// <summary>Its etcd role: leader, voter, learner, or member if the role is unknown; null if it has no member.</summary>
     public string? Etcd { get; init; }
 
-    /// <summary>Whether it had the virtual address at its last heartbeat; null without one.</summary>
+    /// <summary>Whether it held the virtual address at its last heartbeat; null if the cluster has none.</summary>
     public bool? HasVirtualIP { get; init; }
 
     public IReadOnlyList<ComponentStatus> Components { get; init; } = [];
@@ -100,7 +100,7 @@ public enum Health
     Degraded,
 }
 
-/// <summary>Who answered.</summary>
+/// <summary>The source of a status report.</summary>
 [JsonConverter(typeof(JsonStringEnumConverter<StatusSource>))]
 public enum StatusSource
 {

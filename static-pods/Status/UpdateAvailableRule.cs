@@ -3,7 +3,7 @@ using Cpctl.StaticPods.Updates;
 
 namespace Cpctl.StaticPods.Status;
 
-/// <summary>Whether there is a newer release. Without spec.updates nobody looks.</summary>
+/// <summary>Decides the UpdateAvailable condition, which is absent without spec.updates.</summary>
 internal sealed class UpdateAvailableRule : IConditionRule
 {
     private const string Type = ConditionTypes.UpdateAvailable;
@@ -34,7 +34,7 @@ internal sealed class UpdateAvailableRule : IConditionRule
                 ),
             };
 
-    /// <summary>The control plane is well without it; alerts tell of vulnerabilities.</summary>
+    /// <summary>An available update never degrades the control plane; alerts report vulnerabilities.</summary>
     public IEnumerable<(string Reason, string Message)> Problems(ControlPlane controlPlane, DateTimeOffset now) => [];
 
     private static string Fixes(AvailableRelease release) =>

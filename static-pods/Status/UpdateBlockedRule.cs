@@ -2,7 +2,7 @@ using Cpctl.Api.Contract.Resources;
 
 namespace Cpctl.StaticPods.Status;
 
-/// <summary>What keeps the operator from installing a release. Without spec.updates it installs none.</summary>
+/// <summary>Decides the UpdateBlocked condition, which is absent without spec.updates.</summary>
 internal sealed class UpdateBlockedRule : IConditionRule
 {
     private const string Type = ConditionTypes.UpdateBlocked;
@@ -18,6 +18,6 @@ internal sealed class UpdateBlockedRule : IConditionRule
                 : $"spec.updates.automatic is {updates.Automatic}: you install releases by changing the versions of the spec"
         );
 
-    /// <summary>An update that waits harms nobody.</summary>
+    /// <summary>A blocked update never degrades the control plane.</summary>
     public IEnumerable<(string Reason, string Message)> Problems(ControlPlane controlPlane, DateTimeOffset now) => [];
 }

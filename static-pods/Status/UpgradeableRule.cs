@@ -2,13 +2,13 @@ using Cpctl.StaticPods.Versions;
 
 namespace Cpctl.StaticPods.Status;
 
-/// <summary>Whether now is a time to ask for another version.</summary>
+/// <summary>Decides the Upgradeable condition: whether a version change may be requested now.</summary>
 internal static class UpgradeableRule
 {
     /// <param name="version">spec.version.</param>
-    /// <param name="spec">Whether the spec is valid.</param>
-    /// <param name="degraded">Whether something is wrong.</param>
-    /// <param name="progressing">Whether the last change is everywhere.</param>
+    /// <param name="spec">The SpecValid condition.</param>
+    /// <param name="degraded">The Degraded condition.</param>
+    /// <param name="progressing">The Progressing condition.</param>
     public static Verdict Decide(string version, Verdict spec, Verdict degraded, Verdict progressing)
     {
         if (!spec.IsTrue)

@@ -3,7 +3,7 @@ using Cpctl.Api.Contract.Text;
 
 namespace Cpctl.StaticPods.Status;
 
-/// <summary>A condition before it is put beside its predecessor.</summary>
+/// <summary>A condition without its transition time and generation, which <see cref="After"/> adds.</summary>
 /// <param name="Type">One of <see cref="ConditionTypes"/>, or another feature's.</param>
 /// <param name="Status">One of <see cref="ConditionStatus"/>.</param>
 /// <param name="Reason">One word for programs.</param>
@@ -16,7 +16,7 @@ public sealed record Verdict(string Type, string Status, string Reason, string M
 
     public static Verdict False(string type, string reason, string message) => new(type, ConditionStatus.False, reason, message);
 
-    /// <summary>The time of transition is kept while the status stays.</summary>
+    /// <summary>Builds the condition, keeping the previous transition time if the status is unchanged.</summary>
     public Condition After(Condition? previous, long? generation, DateTimeOffset now) =>
         new()
         {

@@ -4,7 +4,7 @@ using Cpctl.StaticPods.Rendering;
 
 namespace Cpctl.StaticPods.Upgrades;
 
-/// <summary>What to know about a change of etcd's version that is allowed.</summary>
+/// <summary>Warnings and notes about an allowed change of etcd's version.</summary>
 internal static class EtcdFindings
 {
     private const int NeedsConsent = 2;

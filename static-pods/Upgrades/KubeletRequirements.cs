@@ -4,7 +4,7 @@ using Cpctl.StaticPods.Rendering;
 
 namespace Cpctl.StaticPods.Upgrades;
 
-/// <summary>What the kubelet of a release needs from its machine. The control plane itself runs without it.</summary>
+/// <summary>Checks a kubelet release's requirements on its machine. They do not apply to the control-plane components.</summary>
 internal static class KubeletRequirements
 {
     public static IEnumerable<UpgradeFinding> Unmet(UpgradeFacts facts, ReleaseVersion server)

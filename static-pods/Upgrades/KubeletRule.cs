@@ -5,13 +5,12 @@ using Cpctl.Api.Contract.Text;
 namespace Cpctl.StaticPods.Upgrades;
 
 /// <summary>
-/// No step to a minor version that some kubelet is too old for: its pods would go on, and what the kubelet asks of the API server would
-/// fail in ways that nobody has tested. Only the step is held up: a cluster that runs with such a kubelet already can change everything
-/// else.
+/// Rejects an upgrade to a minor version for which any kubelet is too old: its pods would keep running, but its API requests could fail in
+/// untested ways. Only the upgrade is blocked; a cluster that already has such a kubelet can change everything else.
 /// </summary>
 internal static class KubeletRule
 {
-    /// <summary>An image that is named in full may be left behind by spec.version.</summary>
+    /// <summary>Rejects an explicit kubelet image that has become too old for spec.version.</summary>
     public static IEnumerable<ConfigProblem> CheckSource(ControlPlaneSpec spec) =>
         spec.Kubelet?.Source?.Image is { } image
         && ImageTag.Version(image) is { } kubelet

@@ -9,11 +9,11 @@ internal static class KubeletSkew
 {
     private const int WiderSince = 28;
 
-    /// <returns>Null when it is not.</returns>
+    /// <returns>Why the kubelet is too new; null if it is not.</returns>
     public static string? TooNew(ReleaseVersion kubelet, ReleaseVersion server) =>
         !kubelet.IsNewerMinorThan(server) ? null : $"a kubelet must not be newer than the API server, and this one is v{kubelet}";
 
-    /// <returns>Null when it is not.</returns>
+    /// <returns>Why the kubelet is too old; null if it is not.</returns>
     public static string? TooOld(ReleaseVersion kubelet, ReleaseVersion server)
     {
         var allowed = server.Minor >= WiderSince ? 3 : 2;

@@ -4,12 +4,12 @@ using Cpctl.StaticPods.Rendering;
 
 namespace Cpctl.StaticPods.Upgrades;
 
-/// <summary>What becomes of a node's kubelet after the API servers have another version.</summary>
+/// <summary>Predicts the version of a node's kubelet after the API servers are upgraded.</summary>
 internal static class KubeletUpgrade
 {
-    /// <param name="node">What its pool has given it tells where its kubelet comes from.</param>
-    /// <param name="wanted">The spec with the versions that are asked for.</param>
-    /// <returns>As in v1.20.2; null for a kubelet that is the machine's own.</returns>
+    /// <param name="node">Its pool settings determine the kubelet's source.</param>
+    /// <param name="wanted">The spec with the requested versions.</param>
+    /// <returns>A version such as v1.20.2; null if the node uses the host's own kubelet.</returns>
     public static string? Next(UpgradeNode node, ControlPlaneSpec wanted) =>
         NextImage(node, wanted) is { } image && ImageTag.Version(image) is { } version ? $"v{version}" : null;
 

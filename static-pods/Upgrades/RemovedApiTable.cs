@@ -45,7 +45,7 @@ internal static class RemovedApiTable
         new("flowcontrol.apiserver.k8s.io", "v1beta3", "prioritylevelconfigurations", 32, "flowcontrol.apiserver.k8s.io/v1"),
     ];
 
-    /// <summary>Those that a release of one minor number still serves and one of another no longer does.</summary>
+    /// <summary>The APIs that minor <paramref name="from"/> still serves and minor <paramref name="to"/> does not.</summary>
     public static IEnumerable<RemovedApi> Between(int from, int to) => All.Where(api => api.RemovedIn > from && api.RemovedIn <= to);
 }
 
@@ -54,10 +54,10 @@ internal static class RemovedApiTable
 /// ask for this one fail.
 /// </summary>
 /// <param name="Group">API group.</param>
-/// <param name="Version">The version that goes.</param>
+/// <param name="Version">The removed version.</param>
 /// <param name="Resource">Plural name, as in URLs.</param>
 /// <param name="RemovedIn">The first minor release of 1.x without it.</param>
-/// <param name="Instead">What to use; null when there is nothing.</param>
+/// <param name="Instead">The replacement API version; null if there is none.</param>
 public sealed record RemovedApi(string Group, string Version, string Resource, int RemovedIn, string? Instead)
 {
     public string ApiVersion => $"{Group}/{Version}";

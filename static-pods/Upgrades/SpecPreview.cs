@@ -7,13 +7,13 @@ using Cpctl.StaticPods.Revisions.History;
 
 namespace Cpctl.StaticPods.Upgrades;
 
-/// <summary>What nodes would do with a spec that is not applied yet: what <c>cpctl diff</c> shows; also its JSON and YAML form.</summary>
-/// <param name="Possible">False when the operator would make no revision of it.</param>
+/// <summary>The effect that an unapplied spec would have on nodes, as <c>cpctl diff</c> shows it; also its JSON and YAML form.</summary>
+/// <param name="Possible">False if the operator would reject the spec.</param>
 /// <param name="Restarts">Components that restart on each node, in this order.</param>
 /// <param name="Nodes">Control-plane nodes, which change one after the other.</param>
 /// <param name="Changes">Each changed setting of a component, with both values.</param>
-/// <param name="Findings">What to know, gravest first.</param>
-/// <param name="Files">Files of nodes that differ.</param>
+/// <param name="Findings">The findings, most severe first.</param>
+/// <param name="Files">The node files that differ.</param>
 public sealed record SpecPreview(
     bool Possible,
     IReadOnlyList<string> Restarts,
@@ -23,11 +23,11 @@ public sealed record SpecPreview(
     IReadOnlyList<FileDiff> Files
 )
 {
-    /// <summary>Both sides are rendered with the same: only the spec makes a difference, and what it takes from objects.</summary>
+    /// <summary>Both sides are rendered with these same facts, so that only the spec and its file sources cause differences.</summary>
     private static readonly ClusterFacts Facts = new(Guid.Empty, "", "");
 
-    /// <param name="present">The spec as it is applied.</param>
-    /// <param name="facts">With the spec that is not.</param>
+    /// <param name="present">The applied spec.</param>
+    /// <param name="facts">Carries the new spec.</param>
     public static SpecPreview Of(ControlPlaneSpec present, UpgradeFacts facts)
     {
         var plan = UpgradePlan.Of(facts);
@@ -74,7 +74,7 @@ public sealed record SpecPreview(
     private static string Text(KmsSpec? kms) => kms is null ? "none" : $"{kms.Name} at {kms.Endpoint}";
 
     /// <summary>
-    /// <paramref name="present"/> with the settings of a file, as <c>kubectl apply</c> leaves it: what the file does not name stays.
+    /// Merges a file's settings into <paramref name="present"/> as <c>kubectl apply</c> would: omitted fields keep their values.
     /// </summary>
     public static ControlPlaneSpec Over(ControlPlaneSpec present, JsonObject fields) =>
         JsonTree

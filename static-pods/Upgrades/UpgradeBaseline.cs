@@ -3,15 +3,14 @@ using Cpctl.Api.Contract.Resources;
 namespace Cpctl.StaticPods.Upgrades;
 
 /// <summary>
-/// What a change of versions is measured from: the oldest release that any node runs. In the middle of an upgrade that forbids the step
-/// after the next one, and allows to go back to what other nodes still run: as long as one does, nothing has been stored that it could not
-/// read.
+/// The baseline for validating a version change: the oldest release that any node runs. During an upgrade this forbids a further step, and
+/// allows a return to the release that other nodes still run: while one does, nothing has been stored that it can't read.
 /// </summary>
 internal static class UpgradeBaseline
 {
     /// <summary>The newest settings with the oldest versions; null when nothing runs yet.</summary>
     /// <param name="running">The settings that nodes run, newest first.</param>
-    /// <param name="wanted">The spec that is to follow them.</param>
+    /// <param name="wanted">The requested spec.</param>
     public static ControlPlaneSpec? Of(IReadOnlyList<ControlPlaneSpec> running, ControlPlaneSpec wanted) =>
         running.Count == 0
             ? null
@@ -21,7 +20,9 @@ internal static class UpgradeBaseline
                 Etcd = running[0].Etcd with { Version = Etcd(running, wanted) },
             };
 
-    /// <summary>A downgrade is measured from the newest: in the middle of one, that forbids the next.</summary>
+    /// <summary>
+    /// A downgrade is measured from the newest running etcd, which forbids a second downgrade while the first is in progress.
+    /// </summary>
     private static string Etcd(IReadOnlyList<ControlPlaneSpec> running, ControlPlaneSpec wanted)
     {
         var versions = running.Select(settings => settings.EtcdVersion).OrderBy(ReleaseVersion.Parse).ToArray();

@@ -3,7 +3,7 @@ using Cpctl.StaticPods.Rendering;
 
 namespace Cpctl.StaticPods.Upgrades;
 
-/// <summary>From which version to which each component goes.</summary>
+/// <summary>Computes each component's current and target versions.</summary>
 internal static class UpgradeChanges
 {
     public static IReadOnlyList<VersionChange> Of(UpgradeFacts facts)

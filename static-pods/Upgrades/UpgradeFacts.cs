@@ -3,19 +3,19 @@ using Cpctl.StaticPods.Revisions;
 
 namespace Cpctl.StaticPods.Upgrades;
 
-/// <summary>Everything an upgrade is judged from.</summary>
+/// <summary>The inputs of an upgrade plan.</summary>
 public sealed record UpgradeFacts
 {
-    /// <summary>The spec with the versions that are asked for.</summary>
+    /// <summary>The spec with the requested versions.</summary>
     public required ControlPlaneSpec Wanted { get; init; }
 
-    /// <summary>The spec that is applied, with the versions to which updates have raised it.</summary>
+    /// <summary>The applied spec, with the versions that automatic updates have set.</summary>
     public ControlPlaneSpec Present { get; init; } = new();
 
-    /// <summary>What components get from Secrets and ConfigMaps by the wanted spec.</summary>
+    /// <summary>The files from Secrets and ConfigMaps for the requested spec.</summary>
     public SourcedFiles WantedFiles { get; init; } = SourcedFiles.None;
 
-    /// <summary>The same by the present one.</summary>
+    /// <summary>The files from Secrets and ConfigMaps for the applied spec.</summary>
     public SourcedFiles PresentFiles { get; init; } = SourcedFiles.None;
 
     /// <summary>The settings that control-plane nodes run, newest first.</summary>
@@ -23,7 +23,7 @@ public sealed record UpgradeFacts
 
     public required IReadOnlyList<UpgradeNode> Nodes { get; init; }
 
-    /// <summary>Of the APIs that the wanted version no longer serves.</summary>
+    /// <summary>The uses of APIs that the requested version no longer serves.</summary>
     public IReadOnlyList<ApiUse> ApiUses { get; init; } = [];
 
     /// <summary>Why the condition Upgradeable is not True; null when it is.</summary>
@@ -43,10 +43,10 @@ public sealed record UpgradeNode
     /// <summary>etcd's version, as in the spec of the revision it runs.</summary>
     public string? Etcd { get; init; }
 
-    /// <summary>As its kubelet reports; null when it does not.</summary>
+    /// <summary>The version that its kubelet reports; null if it reports none.</summary>
     public string? Kubelet { get; init; }
 
-    /// <summary>Its container runtime, as in containerd://1.6.20; null when its kubelet does not tell.</summary>
+    /// <summary>Its container runtime, as in containerd://1.6.20; null if its kubelet does not report it.</summary>
     public string? Runtime { get; init; }
 
     /// <summary>1 or 2; null when its agent does not report it.</summary>
@@ -61,7 +61,7 @@ public sealed record UpgradeNode
     /// <summary>Names of images on it.</summary>
     public IReadOnlyCollection<string> Images { get; init; } = [];
 
-    /// <summary>Kubelets name 50 images at most: with that many, an absent one may be there all the same.</summary>
+    /// <summary>Whether the image list is complete. A kubelet reports at most 50 images, so a full list may omit some.</summary>
     public bool NamesAllImages { get; init; }
 }
 
@@ -73,10 +73,10 @@ public sealed record NodeKubelet(string Node, string Version)
     /// <summary>The node's pool; null for none.</summary>
     public string? Pool { get; init; }
 
-    /// <summary>What the pool has given it, as in <see cref="ControlPlaneNodeSpec.PoolKubelet"/>; null for nothing.</summary>
+    /// <summary>The kubelet settings from the pool, as in <see cref="ControlPlaneNodeSpec.PoolKubelet"/>; null if there are none.</summary>
     public string? PoolSettings { get; init; }
 
-    /// <summary>Of all that have reported one.</summary>
+    /// <summary>The kubelets of all nodes that have reported a version.</summary>
     internal static IReadOnlyList<NodeKubelet> Of(IReadOnlyList<KubeNode> nodes, IReadOnlyList<ControlPlaneNode> members) =>
         [
             .. from node in nodes
@@ -91,10 +91,9 @@ public sealed record NodeKubelet(string Node, string Version)
         ];
 }
 
-/// <summary>Who uses an API that is about to go.</summary>
-/// <param name="Api">The API.</param>
-/// <param name="Objects">Objects that somebody else than Kubernetes' own components has written in this version.</param>
-/// <param name="Requested">The API server that was asked has had requests for it since it started; by whom, it does not say.</param>
+/// <summary>The use of an API that is about to be removed.</summary>
+/// <param name="Objects">The number of objects that clients other than Kubernetes' own components have written in this version.</param>
+/// <param name="Requested">Whether the queried API server has had requests for it since it started; the clients are unknown.</param>
 public sealed record ApiUse(RemovedApi Api, int Objects, bool Requested)
 {
     /// <summary>The field managers that wrote these objects, such as helm.</summary>
@@ -123,7 +122,5 @@ public sealed record ApiUse(RemovedApi Api, int Objects, bool Requested)
 }
 
 /// <summary>Whether a node has an image of the wanted versions.</summary>
-/// <param name="Node">The node.</param>
-/// <param name="Image">The image.</param>
-/// <param name="Present">Null when its kubelet does not tell.</param>
+/// <param name="Present">Null if the kubelet's list of images is incomplete.</param>
 public sealed record ImagePresence(string Node, string Image, bool? Present);

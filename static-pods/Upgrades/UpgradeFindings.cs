@@ -7,7 +7,7 @@ using Cpctl.StaticPods.Versions;
 namespace Cpctl.StaticPods.Upgrades;
 
 /// <summary>
-/// What to know before an upgrade. What is refused here for its versions is refused by the operator too: both ask <see cref="SpecRules"/>.
+/// Collects the findings for an upgrade. The operator refuses the same versions, because both use <see cref="SpecRules"/>.
 /// </summary>
 internal static class UpgradeFindings
 {
@@ -33,7 +33,7 @@ internal static class UpgradeFindings
                 findings.Add(new(UpgradeFindingLevel.Warning, ComponentNames.ApiServer, unknown, UnknownRelease.Remedy));
         }
 
-        // A version that nobody can read was refused above.
+        // An unparsable version was refused above.
         if (ReleaseVersion.TryParse(facts.Wanted.Version) is { } server)
         {
             findings.AddRange(

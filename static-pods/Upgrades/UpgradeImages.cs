@@ -6,7 +6,7 @@ namespace Cpctl.StaticPods.Upgrades;
 /// <summary>Which control-plane nodes have the images of the wanted versions.</summary>
 internal static class UpgradeImages
 {
-    /// <summary>How a runtime names an image whose registry, or whose whole path, was left to it.</summary>
+    /// <summary>The prefixes that a runtime adds to an image name without a registry or path.</summary>
     private static readonly string[] Implied = ["", "docker.io/", "docker.io/library/"];
 
     public static IReadOnlyList<ImagePresence> Of(UpgradeFacts facts)
@@ -35,7 +35,7 @@ internal static class UpgradeImages
         ];
     }
 
-    /// <summary>A kubelet names an image by its digest without the tag that may stand before it.</summary>
+    /// <summary>Also matches the canonical name, because a kubelet reports an image with a digest without its tag.</summary>
     private static bool Has(UpgradeNode node, string image) =>
         node.Images.Contains(ImageName.Canonical(image)) || Implied.Any(prefix => node.Images.Contains(prefix + image));
 }

@@ -1,10 +1,10 @@
 namespace Cpctl.StaticPods.Upgrades;
 
-/// <summary>What an upgrade would do, and whether it is done at all.</summary>
-/// <param name="Components">From which version to which.</param>
+/// <summary>What an upgrade would do, and whether it is allowed.</summary>
+/// <param name="Components">Each component's current and target versions.</param>
 /// <param name="Images">Which nodes have the images already.</param>
 /// <param name="Apis">APIs that the wanted version no longer serves.</param>
-/// <param name="Findings">What to know, gravest first.</param>
+/// <param name="Findings">The findings, most severe first.</param>
 public sealed record UpgradePlan(
     IReadOnlyList<VersionChange> Components,
     IReadOnlyList<ImagePresence> Images,
@@ -12,7 +12,7 @@ public sealed record UpgradePlan(
     IReadOnlyList<UpgradeFinding> Findings
 )
 {
-    /// <summary>Nothing forbids it.</summary>
+    /// <summary>Whether no finding refuses the upgrade.</summary>
     public bool IsPossible => Findings.All(finding => finding.Level != UpgradeFindingLevel.Refused);
 
     /// <summary>Some component gets another version.</summary>

@@ -1,10 +1,10 @@
 namespace Cpctl.StaticPods.Upgrades;
 
-/// <summary>A component's way.</summary>
-/// <param name="Component">As its program is called.</param>
+/// <summary>The version change of one component.</summary>
+/// <param name="Component">The name of the component's binary.</param>
 /// <param name="From">The versions that run, oldest first.</param>
-/// <param name="To">The version it will have; null for one that is not cpctl's to change.</param>
-/// <param name="Nodes">Where.</param>
+/// <param name="To">The target version; null if cpctl does not manage the component's version.</param>
+/// <param name="Nodes">The nodes that run the component.</param>
 public sealed record VersionChange(string Component, IReadOnlyList<string> From, string? To, IReadOnlyList<string> Nodes)
 {
     public bool Changes => To is not null && (From.Count != 1 || From[0] != To);

@@ -5,16 +5,16 @@ using Cpctl.StaticPods.Rendering;
 
 namespace Cpctl.StaticPods.Verification;
 
-/// <summary>Something that a verification does with the API, and so a permission that it needs.</summary>
+/// <summary>An RBAC permission that a verification needs.</summary>
 /// <param name="Group">API group; empty for core.</param>
 /// <param name="Resource">As in <c>pods</c> or <c>pods/log</c>.</param>
 /// <param name="Verbs">As RBAC names them.</param>
-/// <param name="Names">The only objects that it needs; null for any.</param>
+/// <param name="Names">The object names to which it is limited; null for all objects.</param>
 internal sealed record AccessRule(string Group, string Resource, IReadOnlyList<string> Verbs, IReadOnlyList<string>? Names = null)
 {
     /// <summary>
-    /// All of them. Namespaces have random names, so none can be named here. Secrets, ConfigMaps and Services can: the permission does not
-    /// extend to others. An exec by WebSocket needs "get", and from Kubernetes 1.35 on "create" as well.
+    /// All required permissions. Namespace names are random, so their rule can't be limited by name; reads of Secrets, ConfigMaps and
+    /// Services are. Exec over WebSocket needs "get", and from Kubernetes 1.35 on "create" as well.
     /// </summary>
     public static IReadOnlyList<AccessRule> All { get; } =
     [
@@ -34,7 +34,7 @@ internal sealed record AccessRule(string Group, string Resource, IReadOnlyList<s
         new("apps", "deployments", ["create"]),
     ];
 
-    /// <summary>The ClusterRole that holds exactly these.</summary>
+    /// <summary>The ClusterRole with exactly these permissions.</summary>
     public static JsonObject Role() =>
         new()
         {
@@ -44,7 +44,7 @@ internal sealed record AccessRule(string Group, string Resource, IReadOnlyList<s
             ["rules"] = new JsonArray([.. All.Select(rule => rule.ToRbac())]),
         };
 
-    /// <summary>Asks the API server whether the user has them.</summary>
+    /// <summary>Checks with the API server that the user has all required permissions.</summary>
     /// <exception cref="CpctlException">Refused (3): some are missing; the reason names them all.</exception>
     public static async Task RequireAllAsync(IKubernetesClient api, CancellationToken cancellationToken)
     {

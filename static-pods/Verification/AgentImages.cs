@@ -3,16 +3,16 @@ using Cpctl.Api.Contract.Resources;
 
 namespace Cpctl.StaticPods.Verification;
 
-/// <summary>The image of cpctl that each node has: its agent runs from it. In a rollout they differ.</summary>
+/// <summary>The cpctl image that is present on each node because its agent runs from it. The images differ during a rollout.</summary>
 internal sealed class AgentImages
 {
     private readonly Dictionary<string, string> _byNode;
 
     /// <param name="agents">The mirror pods of all agents.</param>
-    /// <exception cref="CpctlException">Failed (1): there are none.</exception>
+    /// <exception cref="CpctlException">Failed (1): no agent runs.</exception>
     public AgentImages(IEnumerable<Pod> agents)
     {
-        // While an agent is replaced there are two; the older one's image is certainly there.
+        // A node has two agent pods during a replacement; the older one's image is certain to be present.
         _byNode = agents
             .Where(pod => pod is { Spec.NodeName: not null, Spec.Containers: [{ Image: not null }, ..] })
             .GroupBy(pod => pod.Spec!.NodeName!, StringComparer.Ordinal)

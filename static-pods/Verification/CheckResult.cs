@@ -9,7 +9,7 @@ namespace Cpctl.StaticPods.Verification;
 public sealed record CheckResult(string Name, CheckOutcome Outcome, TimeSpan Time, string Detail, IReadOnlyList<CheckProblem> Problems);
 
 /// <summary>Something that does not work, and what to do about it.</summary>
-/// <param name="Node">The node that it concerns; null when it is none or all of them.</param>
+/// <param name="Node">The affected node; null if the problem is not specific to one.</param>
 /// <param name="What">What does not work and why, as a clause.</param>
 /// <param name="Remedy">What to do, as a sentence.</param>
 public sealed record CheckProblem(string? Node, string What, string Remedy);
@@ -20,7 +20,7 @@ public enum CheckOutcome
     Passed,
     Failed,
 
-    /// <summary>The cluster does not have what the check is for.</summary>
+    /// <summary>The cluster lacks the feature that the check tests.</summary>
     Skipped,
 }
 

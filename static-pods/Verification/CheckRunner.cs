@@ -3,14 +3,14 @@ using Cpctl.Api.Kubernetes.Resilience;
 
 namespace Cpctl.StaticPods.Verification;
 
-/// <summary>Runs checks, with their times and the limit of each.</summary>
+/// <summary>Runs and times checks, each within a time limit.</summary>
 internal sealed class CheckRunner(TimeProvider time, TimeSpan limit)
 {
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(200);
 
     public TimeSpan Limit => limit;
 
-    /// <summary>Runs one check. Requests that fail are what is wrong.</summary>
+    /// <summary>Runs one check. A failed API request becomes the check's problem.</summary>
     public async Task<CheckResult> CheckAsync(string name, Func<Task<CheckVerdict>> check)
     {
         var started = time.GetTimestamp();
@@ -27,9 +27,9 @@ internal sealed class CheckRunner(TimeProvider time, TimeSpan limit)
         return new CheckResult(name, verdict.Outcome, time.GetElapsedTime(started), verdict.Detail, verdict.Problems);
     }
 
-    /// <summary>Looks again and again.</summary>
-    /// <returns>What was seen last: what is waited for, or what there was when time was up.</returns>
-    /// <exception cref="KubernetesTransportException">The API did not answer until then.</exception>
+    /// <summary>Polls until a result is sufficient or the time limit is reached.</summary>
+    /// <returns>The last result, which may be insufficient if the limit was reached.</returns>
+    /// <exception cref="KubernetesTransportException">The API was still unreachable at the limit.</exception>
     public async Task<T> UntilAsync<T>(Func<Task<T>> look, Func<T, bool> isEnough, CancellationToken cancellationToken)
     {
         var started = time.GetTimestamp();
@@ -43,7 +43,7 @@ internal sealed class CheckRunner(TimeProvider time, TimeSpan limit)
             }
             catch (Exception e) when (!isOver && TemporaryFailure.Is(e))
             {
-                // An API server that is replaced, or a kubelet that has just started: time is not up.
+                // Retry until the limit: an API server may be in replacement, or a kubelet may have just started.
             }
 
             await Task.Delay(Interval, time, cancellationToken);

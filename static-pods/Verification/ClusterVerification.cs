@@ -7,16 +7,15 @@ using Cpctl.StaticPods.Rendering;
 
 namespace Cpctl.StaticPods.Verification;
 
-/// <summary>A self-test of the whole cluster: does what users of a cluster do, in a namespace of its own, and deletes that.</summary>
+/// <summary>A self-test of the whole cluster. It does what users do, in a temporary namespace that it deletes afterwards.</summary>
 /// <param name="api">With the permissions of <see cref="Role"/>.</param>
 /// <param name="exec">Runs programs in pods.</param>
-/// <param name="time">For times and limits.</param>
 /// <param name="limit">How long each check may wait for the cluster.</param>
 public sealed class ClusterVerification(IKubernetesClient api, PodExec exec, TimeProvider time, TimeSpan limit)
 {
     private readonly CheckRunner _runner = new(time, limit);
 
-    /// <summary>How long each check waits unless somebody asks for another time.</summary>
+    /// <summary>The default time limit of each check.</summary>
     public static TimeSpan DefaultLimit { get; } = TimeSpan.FromSeconds(30);
 
     /// <summary>The ClusterRole with the permissions that a verification needs, and no others.</summary>
@@ -27,7 +26,7 @@ public sealed class ClusterVerification(IKubernetesClient api, PodExec exec, Tim
     /// stops.
     /// </summary>
     /// <exception cref="KubernetesTransportException">The API does not answer the first requests.</exception>
-    /// <exception cref="KubernetesApiException">It refuses them.</exception>
+    /// <exception cref="KubernetesApiException">The API server refuses the first requests.</exception>
     /// <exception cref="CpctlException">
     /// Refused (3): permissions are missing. Failed (1): there is no image for test pods. Nothing was created.
     /// </exception>
@@ -68,8 +67,8 @@ public sealed class ClusterVerification(IKubernetesClient api, PodExec exec, Tim
     {
         var manifests = new TestManifests(ns);
 
-        // Its own, and not "default": that one exists only once the controller manager has created it, and its failure is to be one
-        // check's.
+        // Use a dedicated service account. "default" exists only once the controller manager has created it, and a broken controller
+        // manager should fail only one check.
         await api.CreateAsync(TestObjects.ServiceAccounts, manifests.ServiceAccount, cancellationToken);
         var controlPlane = new ControlPlaneChecks(api, _runner, manifests, ns, images);
         var each = new NodeChecks(api, _runner, manifests, ns, images);

@@ -8,12 +8,11 @@ using Cpctl.StaticPods.Rollouts;
 namespace Cpctl.StaticPods.Verification;
 
 /// <summary>
-/// Runs Kubernetes' own conformance suite in a pod, as test/conformance/image/conformance-e2e.yaml of its source does. The suite takes
-/// hours, so it outlives the command: the next one finds it and waits for it.
+/// Runs Kubernetes' conformance suite in a pod, like test/conformance/image/conformance-e2e.yaml in its source. The suite takes hours and
+/// outlives the command; running the command again resumes waiting for it.
 /// </summary>
 /// <param name="api">As an administrator: the suite needs every permission.</param>
-/// <param name="time">Clock.</param>
-/// <param name="news">Told what is waited for.</param>
+/// <param name="news">Receives progress messages.</param>
 public sealed class ConformanceRun(IKubernetesClient api, TimeProvider time, TextWriter news)
 {
     private const string Name = "cpctl-conformance";
@@ -23,11 +22,11 @@ public sealed class ConformanceRun(IKubernetesClient api, TimeProvider time, Tex
 
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(2);
 
-    /// <param name="image">Null for the one of the version that runs, from spec.imageRepository.</param>
+    /// <param name="image">The suite's image; null to derive it from spec.imageRepository and the running version.</param>
     /// <param name="focus">A regular expression for the names of tests; null for all conformance tests.</param>
     /// <param name="cancellationToken">Ends the wait, and not the suite.</param>
     /// <returns>Whether every test passed, and the suite's log.</returns>
-    /// <exception cref="CpctlException">Failed (1): the suite can't start. Nothing is left.</exception>
+    /// <exception cref="CpctlException">Failed (1): the suite can't start. Its namespace is deleted.</exception>
     public async Task<(bool HasPassed, string Log)> RunAsync(string? image, string? focus, CancellationToken cancellationToken)
     {
         var cluster = await new RolloutObjects(api).ControlPlaneAsync(cancellationToken);
@@ -101,7 +100,9 @@ public sealed class ConformanceRun(IKubernetesClient api, TimeProvider time, Tex
         }
     }
 
-    /// <summary>It belongs to the namespace, so that the permission ends with it, whoever deletes it.</summary>
+    /// <summary>
+    /// Builds the suite's ClusterRoleBinding. The namespace owns it, so deleting the namespace in any way revokes the permission.
+    /// </summary>
     private static TestObject Binding(Namespace space)
     {
         var binding = TestObjects.New(TestObjects.ClusterRoleBindings, null, $"{Name}-{space.Metadata.Uid}", null);

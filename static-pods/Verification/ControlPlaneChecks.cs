@@ -38,7 +38,7 @@ internal sealed class ControlPlaneChecks(IKubernetesClient api, CheckRunner runn
             );
     }
 
-    /// <summary>Creates a ConfigMap, and waits until a watch that began before has it.</summary>
+    /// <summary>Creates a ConfigMap and waits until a watch from an earlier resource version delivers it.</summary>
     public async Task<CheckVerdict> WatchAsync(CancellationToken cancellationToken)
     {
         var selector = $"metadata.name={TestManifests.Name}";
@@ -63,7 +63,7 @@ internal sealed class ControlPlaneChecks(IKubernetesClient api, CheckRunner runn
         );
     }
 
-    /// <summary>Creates a Deployment: controllers make a ReplicaSet of it, and a pod of that.</summary>
+    /// <summary>Creates a Deployment and waits until the controllers have created its ReplicaSet and pod.</summary>
     public async Task<CheckVerdict> ControllersAsync(CancellationToken cancellationToken)
     {
         await api.CreateAsync(TestObjects.Deployments, manifests.Deployment(Deployed, images.Any), cancellationToken);

@@ -1,11 +1,10 @@
 namespace Cpctl.StaticPods.Verification;
 
-/// <summary>What is wrong when a node's pod does not reach something.</summary>
+/// <summary>Turns failed network probes into problems with remedies.</summary>
 internal static class NetworkVerdicts
 {
-    /// <param name="from">The node whose pod tried.</param>
-    /// <param name="peer">The pod that it tried to reach.</param>
-    /// <param name="result">What came of it.</param>
+    /// <param name="from">The node of the probing pod.</param>
+    /// <param name="peer">The pod that was probed.</param>
     public static CheckProblem? OfPeer(string from, NodePod peer, ProbeResult result) =>
         result.Problem is null
             ? null
@@ -15,8 +14,7 @@ internal static class NetworkVerdicts
                 $"Check the network plugin on {from} and {peer.Node}, and the firewall between them."
             );
 
-    /// <param name="node">The node whose pod tried.</param>
-    /// <param name="result">What came of it.</param>
+    /// <param name="node">The node of the probing pod.</param>
     public static CheckProblem? OfService(string node, ProbeResult result) =>
         result.Problem is null
             ? null
@@ -26,9 +24,8 @@ internal static class NetworkVerdicts
                 $"Check kube-proxy, or what replaces it, on {node}, and kube-controller-manager, which maintains the endpoints."
             );
 
-    /// <param name="node">The node whose pod asked for the name of the API's Service.</param>
+    /// <param name="node">The node whose pod resolved the name of the API's Service.</param>
     /// <param name="expected">The Service's address.</param>
-    /// <param name="result">What came of it.</param>
     public static CheckProblem? OfName(string node, string expected, ProbeResult result) =>
         result.Problem is not null
             ? new(

@@ -26,7 +26,7 @@ internal sealed class NodeChecks(IKubernetesClient api, CheckRunner runner, Test
         var problems = nodes.Select(PodProblem.OfNode).OfType<CheckProblem>().ToList();
         if (pods.Count > Running.Count)
         {
-            // A kubelet that has stopped is noticed after a while: by now its Node may tell.
+            // Fetch the Nodes again: a stopped kubelet is detected with a delay, so its Node may show it by now.
             var events = await api.ListAllAsync(ResourceTypes.Events, ns, null, cancellationToken);
             var now = await api.ListAllAsync(ResourceTypes.Nodes, null, null, cancellationToken);
             var silent = pods.Where(pod => !IsRunning(pod));

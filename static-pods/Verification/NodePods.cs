@@ -2,15 +2,15 @@ using Cpctl.Api.Kubernetes;
 
 namespace Cpctl.StaticPods.Verification;
 
-/// <summary>The test pods that run, one on a node, ordered by node.</summary>
+/// <summary>The running test pods, one per node, ordered by node.</summary>
 internal sealed class NodePods(IReadOnlyList<NodePod> all)
 {
-    /// <summary>Each pod tries so many others: enough to find a node that is cut off, and few in a large cluster.</summary>
+    /// <summary>The number of peers that each pod probes: enough to find an isolated node, and still cheap in a large cluster.</summary>
     private const int MostPeers = 3;
 
     public int Count => all.Count;
 
-    /// <summary>Checks every pod at the same time. Requests that fail are a problem of that node.</summary>
+    /// <summary>Checks all pods concurrently. A failed request becomes a problem of that pod's node.</summary>
     public async Task<CheckVerdict> CheckAsync(Func<NodePod, Task<IEnumerable<CheckProblem>>> check)
     {
         if (all.Count == 0)
@@ -43,7 +43,7 @@ internal sealed class NodePods(IReadOnlyList<NodePod> all)
         [.. all.Concat(all).SkipWhile(other => other != pod).Skip(1).Take(Math.Min(MostPeers, all.Count - 1))];
 }
 
-/// <summary>A test pod that runs.</summary>
+/// <summary>A running test pod.</summary>
 /// <param name="Node">Where it runs.</param>
 /// <param name="Name">Its name.</param>
 /// <param name="Ip">Its address in the pod network.</param>

@@ -7,16 +7,15 @@ using Cpctl.StaticPods.Rendering;
 
 namespace Cpctl.StaticPods.Verification;
 
-/// <summary>Has test pods try what they reach, by exec.</summary>
+/// <summary>Runs network probes inside test pods through exec.</summary>
 internal sealed class PodProbes(PodExec exec, string run, TimeProvider time)
 {
-    /// <summary>For the way through API server and kubelet, and for the program's start.</summary>
+    /// <summary>Extra time for the exec request through API server and kubelet, and for the program to start.</summary>
     private static readonly TimeSpan Grace = TimeSpan.FromSeconds(10);
 
-    /// <param name="from">The pod that tries.</param>
+    /// <param name="from">The pod that probes.</param>
     /// <param name="limit">How long it tries each target; whole seconds.</param>
     /// <param name="targets">All are tried at the same time.</param>
-    /// <param name="cancellationToken">Ends the wait.</param>
     /// <returns>One result for each target, in their order.</returns>
     /// <exception cref="KubernetesTransportException">The program could not be run.</exception>
     public async Task<IReadOnlyList<ProbeResult>> TryAsync(

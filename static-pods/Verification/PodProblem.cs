@@ -3,11 +3,10 @@ using Cpctl.Api.Contract.Resources;
 
 namespace Cpctl.StaticPods.Verification;
 
-/// <summary>Why a test pod does not run, from what scheduler, kubelet and runtime have said.</summary>
+/// <summary>Explains why a test pod does not run, from the reports of scheduler, kubelet and runtime.</summary>
 internal static class PodProblem
 {
-    /// <param name="pod">As the API has it.</param>
-    /// <param name="events">Of its namespace.</param>
+    /// <param name="events">The Events of the pod's namespace.</param>
     /// <param name="node">Its node; null while it has none.</param>
     public static CheckProblem Of(Pod pod, IEnumerable<KubeEvent> events, KubeNode? node = null)
     {
@@ -46,7 +45,7 @@ internal static class PodProblem
             );
     }
 
-    /// <summary>What a Node says of itself; null when it is ready.</summary>
+    /// <summary>The problem in a Node's Ready condition; null if the node is ready.</summary>
     public static CheckProblem? OfNode(KubeNode? node)
     {
         var ready = node?.Status?.Conditions.FirstOrDefault(condition => condition.Type == "Ready");

@@ -2,8 +2,8 @@ using System.Net;
 
 namespace Cpctl.StaticPods.Verification;
 
-/// <summary>What a pod is to reach, as its command line has it: <c>answer=10.0.0.5:8080</c>.</summary>
-/// <param name="Kind">How to tell that it was reached.</param>
+/// <summary>The target of a pod's probe, written on its command line as <c>answer=10.0.0.5:8080</c>.</summary>
+/// <param name="Kind">The probe's success criterion.</param>
 /// <param name="Name">HOST:PORT, or a host name for <see cref="ProbeKind.Resolve"/>.</param>
 internal sealed record ProbeTarget(ProbeKind Kind, string Name)
 {
@@ -18,7 +18,7 @@ internal sealed record ProbeTarget(ProbeKind Kind, string Name)
     public override string ToString() => $"{Kind.ToString().ToLowerInvariant()}={Name}";
 }
 
-/// <summary>How to tell that a target was reached.</summary>
+/// <summary>The success criterion of a probe.</summary>
 internal enum ProbeKind
 {
     /// <summary>A TCP connection can be opened.</summary>

@@ -9,19 +9,19 @@ internal sealed class ServiceChecks(IKubernetesClient api, PodProbes probes, Tes
     public const string ApiService = "kubernetes";
     public const string DnsService = "kube-dns";
 
-    /// <summary>Without the cluster's domain, which the pods' search list has.</summary>
+    /// <summary>The cluster domain is omitted, because the pods' search list supplies it.</summary>
     private const string ApiName = "kubernetes.default.svc";
 
     private const string SystemNamespace = "kube-system";
     private const int HttpsPort = 443;
 
-    /// <summary>What exists already answers at once.</summary>
+    /// <summary>The limit for a target that already exists, and so should answer at once.</summary>
     private static readonly TimeSpan ExistingLimit = TimeSpan.FromSeconds(2);
 
     /// <summary>A new Service takes a moment to reach every node: on busy ones, kube-proxy needs more than ten seconds.</summary>
     private static readonly TimeSpan NewLimit = TimeSpan.FromSeconds(30);
 
-    /// <summary>Runs a program in every pod, which has that pod answer.</summary>
+    /// <summary>Tests exec by running a probe in every pod against that pod's own address.</summary>
     public Task<CheckVerdict> ExecAsync(CancellationToken cancellationToken) =>
         TryAsync(AddressOf, ExistingLimit, (pod, result) => NetworkVerdicts.OfPeer(pod.Node, pod, result), cancellationToken);
 
@@ -66,8 +66,8 @@ internal sealed class ServiceChecks(IKubernetesClient api, PodProbes probes, Tes
     }
 
     /// <summary>
-    /// If something is installed that provides or needs Services, they have to work. If not, whatever replaces kube-proxy shows itself by
-    /// one that answers.
+    /// Whether Services are expected to work: kube-proxy or DNS is installed, or the API's Service answers, which reveals a replacement for
+    /// kube-proxy.
     /// </summary>
     private async Task<bool> HasServiceNetworkAsync(CancellationToken cancellationToken)
     {
@@ -89,7 +89,7 @@ internal sealed class ServiceChecks(IKubernetesClient api, PodProbes probes, Tes
         return silent.Problems.Count < pods.Count;
     }
 
-    /// <summary>Has every pod try one target.</summary>
+    /// <summary>Probes one target from every pod.</summary>
     private Task<CheckVerdict> TryAsync(
         Func<NodePod, ProbeTarget> target,
         TimeSpan limit,

@@ -17,10 +17,10 @@ internal sealed class TestManifests(string run)
 
     public const int ServicePort = 80;
 
-    /// <summary>nobody.</summary>
+    /// <summary>The user "nobody".</summary>
     private const int User = 65534;
 
-    /// <summary>When a pod ends by itself, in seconds, should nobody be left to delete it.</summary>
+    /// <summary>A pod's deadline in seconds, in case the verification never deletes it.</summary>
     private const int LongestRun = 15 * 60;
 
     private static readonly Dictionary<string, string> Labels = new() { ["app"] = Name };
@@ -56,7 +56,7 @@ internal sealed class TestManifests(string run)
             }
         );
 
-    /// <summary>Leads to the pods of <see cref="PodOn"/> and <see cref="ScheduledPod"/>.</summary>
+    /// <summary>A Service that selects the pods of <see cref="PodOn"/> and <see cref="ScheduledPod"/>.</summary>
     public TestObject Service =>
         TestObjects.New(
             TestObjects.Services,
@@ -80,7 +80,7 @@ internal sealed class TestManifests(string run)
         return TestObjects.New(TestObjects.Pods, run, name, spec, Labels);
     }
 
-    /// <summary>A new cluster may have no other nodes.</summary>
+    /// <summary>Tolerates the control-plane taint, because a new cluster may have no other nodes.</summary>
     private static JsonArray OnControlPlane() =>
         new(
             new JsonObject

@@ -4,16 +4,16 @@ using Cpctl.Api.Kubernetes.Runtime;
 
 namespace Cpctl.StaticPods.Verification;
 
-/// <summary>The namespace in which a verification has everything that it creates.</summary>
+/// <summary>The temporary namespace that holds all objects of a verification.</summary>
 internal sealed class TestNamespace(IKubernetesClient api, Namespace own, TimeProvider time)
 {
     private const string Prefix = "cpctl-verify-";
     private const string Label = "cpctl.dev/verify";
 
-    /// <summary>Nobody runs a verification for so long.</summary>
+    /// <summary>The age at which a namespace counts as abandoned; no verification takes this long.</summary>
     private static readonly TimeSpan Abandoned = TimeSpan.FromHours(1);
 
-    /// <summary>Also after Ctrl-C, when the process has ten seconds to end.</summary>
+    /// <summary>Short enough to finish after Ctrl-C, when the process has ten seconds to exit.</summary>
     private static readonly TimeSpan DeletionLimit = TimeSpan.FromSeconds(5);
 
     public string Name => own.Metadata.Name!;
@@ -32,7 +32,7 @@ internal sealed class TestNamespace(IKubernetesClient api, Namespace own, TimePr
         );
     }
 
-    /// <summary>Deletes it, and what earlier runs have left. The cluster then deletes everything in it by itself.</summary>
+    /// <summary>Deletes the namespace and any that earlier runs abandoned. Kubernetes then deletes their contents.</summary>
     public async Task<CheckVerdict> DeleteAsync()
     {
         using var limited = new TimeoutToken(DeletionLimit, time, CancellationToken.None);
@@ -57,7 +57,7 @@ internal sealed class TestNamespace(IKubernetesClient api, Namespace own, TimePr
     }
 
     /// <summary>
-    /// Namespaces of runs that can't have been going on when <paramref name="own"/> was created. Both times are of the API server's clock.
+    /// The namespaces that were already abandoned when <paramref name="own"/> was created. Both times come from the API server's clock.
     /// </summary>
     internal static IReadOnlyList<string> LeftBehind(IEnumerable<Namespace> all, Namespace own) =>
         [

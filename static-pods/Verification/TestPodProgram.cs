@@ -21,15 +21,14 @@ public static class TestPodProgram
     private static readonly TimeSpan Again = TimeSpan.FromMilliseconds(100);
 
     /// <summary>
-    /// For one connection. The kernel decides at the first packet where a connection goes: one that began before a new Service's rules were
-    /// there never gets an answer.
+    /// The timeout of one connection attempt. The kernel routes a connection at its first packet, so one that started before a new
+    /// Service's rules existed never gets an answer.
     /// </summary>
     private static readonly TimeSpan OneTry = TimeSpan.FromSeconds(1);
 
     /// <param name="arguments">What follows "verify-pod".</param>
     /// <param name="output">Standard output: the pod's log, or what exec returns.</param>
-    /// <param name="time">For limits.</param>
-    /// <returns>The exit code: 0 when every target was tried, whatever came of it.</returns>
+    /// <returns>The exit code: 0 if every target was probed, whatever the results.</returns>
     public static async Task<int> RunAsync(IReadOnlyList<string> arguments, TextWriter output, TimeProvider time)
     {
         switch (arguments)
@@ -63,7 +62,7 @@ public static class TestPodProgram
         }
         catch (OperationCanceledException) when (stop.IsCancellationRequested)
         {
-            // A signal is the regular end.
+            // A signal is the normal way to stop.
         }
 
         void Stop(PosixSignalContext signal)
@@ -73,7 +72,7 @@ public static class TestPodProgram
         }
     }
 
-    /// <summary>The line in the log of a pod that answers.</summary>
+    /// <summary>The line that a pod logs once it is listening.</summary>
     internal static string ReadyLine(string run) => $"{run} answers";
 
     /// <summary>Answers every connection with the name of the run.</summary>
@@ -94,7 +93,7 @@ public static class TestPodProgram
                 }
                 catch (SocketException)
                 {
-                    // It did not wait for the answer.
+                    // The client closed the connection without waiting for the answer.
                 }
             }
         }
@@ -120,7 +119,7 @@ public static class TestPodProgram
             }
             catch (OperationCanceledException)
             {
-                // One that was cut short by the limit says less than the one before it.
+                // If the overall limit cut this attempt short, keep the previous attempt's error, which says more.
                 problem = timer.IsCancellationRequested ? problem : null;
             }
 
@@ -140,7 +139,7 @@ public static class TestPodProgram
     {
         if (target.Kind == ProbeKind.Resolve)
         {
-            // The resolver of the C library does not let itself be interrupted.
+            // The C library's resolver can't be cancelled.
             var addresses = await Dns.GetHostAddressesAsync(target.Name, cancellationToken).WaitAsync(cancellationToken);
             return [.. addresses.Select(address => address.ToString())];
         }
@@ -166,11 +165,10 @@ public static class TestPodProgram
 }
 
 /// <summary>
-/// What a pod found out about one target. The writer is the cpctl of the cluster, the reader may be any other version: add fields, never
-/// change one.
+/// The result of probing one target. The cluster's cpctl writes it and any other version may read it: add fields, never change one.
 /// </summary>
-/// <param name="Target">As it was asked for.</param>
-/// <param name="Milliseconds">Until it answered, or was given up.</param>
-/// <param name="Problem">Why it did not; null when it did.</param>
+/// <param name="Target">The target as given on the command line.</param>
+/// <param name="Milliseconds">The time until the target answered or the probe gave up.</param>
+/// <param name="Problem">Why the probe failed; null if it succeeded.</param>
 /// <param name="Addresses">What a name resolves to.</param>
 internal sealed record ProbeResult(string Target, double Milliseconds, string? Problem, IReadOnlyList<string>? Addresses = null);

@@ -4,8 +4,8 @@ using Cpctl.StaticPods.Rendering;
 namespace Cpctl.StaticPods.Versions;
 
 /// <summary>
-/// Which flags each component has in which minor release. A component ends at once when it is given another. Sources: what the programs of
-/// the oldest and the newest release take, and the source of those between.
+/// Which flags each component has in which minor release. A component exits at once on an unknown flag. Sources: the binaries of the oldest
+/// and the newest release, and the source code of those between.
 /// </summary>
 internal static class ComponentFlagTable
 {
@@ -35,9 +35,9 @@ internal static class ComponentFlagTable
 }
 
 /// <summary>A flag, with minor releases of Kubernetes 1.x or of etcd 3.x.</summary>
-/// <param name="Program">The component that has it.</param>
+/// <param name="Program">The component that has the flag.</param>
 /// <param name="Name">Without leading dashes.</param>
-/// <param name="First">The first release that has it; the oldest supported one also for older flags.</param>
+/// <param name="First">The first release that has it, or the oldest supported release for older flags.</param>
 /// <param name="Last">The last release that has it; null: it is still there.</param>
 internal sealed record ComponentFlag(string Program, string Name, int First, int? Last)
 {

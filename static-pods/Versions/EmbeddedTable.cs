@@ -3,7 +3,7 @@ namespace Cpctl.StaticPods.Versions;
 /// <summary>A text file in this assembly with a row on each line. Blanks separate fields; lines that begin with # are comments.</summary>
 internal static class EmbeddedTable
 {
-    /// <exception cref="InvalidOperationException">The build did not embed it.</exception>
+    /// <exception cref="InvalidOperationException">The resource is not embedded.</exception>
     public static IEnumerable<string[]> Rows(string resource)
     {
         using var stream = typeof(EmbeddedTable).Assembly.GetManifestResourceStream(resource)

@@ -3,9 +3,9 @@ using System.Globalization;
 namespace Cpctl.StaticPods.Versions;
 
 /// <summary>
-/// Which feature gates each Kubernetes minor has. A program ends at once when it is given a gate that it does not have, or another value
-/// for a locked one. Sources: the lists of gates in the source of each release up to <see cref="LastCompleteMinor"/> (1.22 and 1.24: what
-/// their neighbours have), and the changelog of the next.
+/// Which feature gates each Kubernetes minor has. A component exits at once on an unknown gate, or on a different value for a locked one.
+/// Sources: the lists of gates in the source of each release up to <see cref="LastCompleteMinor"/> (1.22 and 1.24 are inferred from their
+/// neighbours), and the changelog of the next.
 /// </summary>
 internal static class FeatureGateTable
 {
@@ -37,8 +37,8 @@ internal static class FeatureGateTable
 /// <param name="Name">As --feature-gates takes it.</param>
 /// <param name="First">The first release that has it; 20 also for older gates.</param>
 /// <param name="Last">The last release that has it; null: it is still there.</param>
-/// <param name="LockedSince">From this release on it has only one value; null: never.</param>
-/// <param name="LockedValue">That value.</param>
+/// <param name="LockedSince">The first release in which its value is locked; null if it never is.</param>
+/// <param name="LockedValue">The value to which it is locked.</param>
 internal sealed record FeatureGate(string Name, int First, int? Last, int? LockedSince, bool LockedValue)
 {
     public bool IsIn(int minor) => minor >= First && minor <= (Last ?? int.MaxValue);

@@ -80,19 +80,19 @@ public static class KubernetesVersionTable
         new(Kubelet, ConfigField, "registerWithTaints", null, Since: 23, null, "the flag is deprecated"),
     ];
 
-    /// <summary>The flags of <paramref name="program"/> that have one value in this release.</summary>
+    /// <summary>The flags of <paramref name="program"/> that cpctl sets to a fixed value in this release.</summary>
     public static IEnumerable<KeyValuePair<string, string>> FixedFlags(string program, ReleaseVersion version) =>
         from row in Rows
         where row.Program == program && row.Kind == Flag && row.Value is not null && row.AppliesTo(version)
         select KeyValuePair.Create(row.Name, row.Value!);
 
-    /// <summary>The configuration fields of <paramref name="program"/> that have one value in this release.</summary>
+    /// <summary>The configuration fields of <paramref name="program"/> that cpctl sets to a fixed value in this release.</summary>
     public static IEnumerable<KeyValuePair<string, string>> FixedFields(string program, ReleaseVersion version) =>
         from row in Rows
         where row.Program == program && row.Kind == ConfigField && row.Value is not null && row.AppliesTo(version)
         select KeyValuePair.Create(row.Name, row.Value!);
 
-    /// <summary>False only for a setting that the table lists for other releases: what it does not list, every release has.</summary>
+    /// <summary>Whether a release accepts a setting. A setting that the table does not list is accepted by every release.</summary>
     public static bool Takes(string program, SettingKind kind, string name, ReleaseVersion version)
     {
         var rows = Rows.Where(row => row.Program == program && row.Kind == kind && row.Name == name).ToArray();

@@ -4,14 +4,14 @@ using Cpctl.Api.Kubernetes;
 namespace Cpctl.StaticPods.Upgrades.Facts;
 
 /// <summary>
-/// Finds out who uses APIs that are about to go: objects remember in which version they were written, and the API server counts requests.
+/// Finds the users of APIs that are about to be removed, from objects' managed fields and the API server's request metrics.
 /// </summary>
 internal sealed class ApiUseReader(IKubernetesClient api)
 {
-    /// <summary>They are upgraded together with the API.</summary>
+    /// <summary>Field managers that are upgraded together with the API.</summary>
     private static readonly string[] OwnComponents = ["kube-apiserver", "kube-controller-manager", "kube-scheduler", "kubelet", "cpctl"];
 
-    /// <summary>Objects that API servers keep up to date by themselves.</summary>
+    /// <summary>The annotation of objects that the API server updates itself.</summary>
     private const string KeptByServer = "apf.kubernetes.io/autoupdate-spec";
 
     private const int MostWritersNamed = 5;
@@ -33,18 +33,18 @@ internal sealed class ApiUseReader(IKubernetesClient api)
         return uses;
     }
 
-    /// <returns>Null when this cluster does not serve it even now.</returns>
+    /// <returns>Null if the cluster does not serve this API version.</returns>
     private async Task<ApiUse?> UseAsync(RemovedApi removed, CancellationToken cancellationToken)
     {
         if (await _served.VerbsAsync(removed.ApiVersion, removed.Resource, cancellationToken) is not { } verbs)
             return null;
 
-        // Reviews are asked and never stored.
+        // Resources that can't be listed, such as reviews, are never stored.
         if (!verbs.Contains("list", StringComparer.Ordinal))
             return new(removed, 0, Requested: false);
 
-        // An object tells in every version in which one it was written; asked for in the newer one, this look is no use of the old one
-        // itself.
+        // Managed fields are visible in every API version. List through the newer one, so that this request does not count as a use of the
+        // old one.
         var version =
             removed.Instead is { } instead && await _served.VerbsAsync(instead, removed.Resource, cancellationToken) is not null
                 ? instead

@@ -4,7 +4,7 @@ using Cpctl.Api.Contract.Text;
 namespace Cpctl.StaticPods.Upgrades.Facts;
 
 /// <summary>
-/// Reads <c>apiserver_requested_deprecated_apis</c> out of an API server's metrics: one line for each deprecated API that was asked for.
+/// Parses <c>apiserver_requested_deprecated_apis</c> from an API server's metrics, which has one line per requested deprecated API.
 /// </summary>
 internal static partial class DeprecatedRequests
 {

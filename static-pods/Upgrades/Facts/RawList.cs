@@ -4,15 +4,13 @@ using Cpctl.Api.Kubernetes;
 
 namespace Cpctl.StaticPods.Upgrades.Facts;
 
-/// <summary>Lists of kinds that cpctl has no record for.</summary>
+/// <summary>Lists objects of kinds for which cpctl has no typed record.</summary>
 internal static class RawList
 {
     private const int PageSize = 500;
 
     /// <summary>Every object of all pages.</summary>
-    /// <param name="api">The cluster.</param>
     /// <param name="path">As in <c>/api/v1/nodes</c>.</param>
-    /// <param name="cancellationToken">Stops reading.</param>
     public static async IAsyncEnumerable<JsonObject> ItemsAsync(
         IKubernetesClient api,
         string path,

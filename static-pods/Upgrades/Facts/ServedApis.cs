@@ -4,12 +4,12 @@ using Cpctl.Api.Kubernetes;
 
 namespace Cpctl.StaticPods.Upgrades.Facts;
 
-/// <summary>What a cluster serves, by its own discovery: asking that counts as no use of a deprecated API.</summary>
+/// <summary>Reads which APIs a cluster serves from discovery, which does not count as a use of a deprecated API.</summary>
 internal sealed class ServedApis(IKubernetesClient api)
 {
     private readonly Dictionary<string, JsonArray> _resources = new(StringComparer.Ordinal);
 
-    /// <returns>What can be done with the resource, as in "list"; null when this version of it is not served.</returns>
+    /// <returns>The resource's verbs, such as "list"; null if this version of it is not served.</returns>
     public async Task<IReadOnlyList<string>?> VerbsAsync(string apiVersion, string resource, CancellationToken cancellationToken)
     {
         if (!_resources.TryGetValue(apiVersion, out var served))

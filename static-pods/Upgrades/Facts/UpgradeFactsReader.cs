@@ -10,21 +10,19 @@ using Cpctl.StaticPods.Status;
 
 namespace Cpctl.StaticPods.Upgrades.Facts;
 
-/// <summary>Reads from the API what an upgrade is judged from.</summary>
+/// <summary>Fetches the inputs of an upgrade plan from the API.</summary>
 public sealed class UpgradeFactsReader(IKubernetesClient api)
 {
-    /// <summary>A kubelet's own limit, nodeStatusMaxImages.</summary>
+    /// <summary>The kubelet's default for nodeStatusMaxImages.</summary>
     private const int MostImagesNamed = 50;
 
-    /// <param name="change">Puts the versions that are asked for into the spec.</param>
-    /// <param name="cancellationToken">Stops reading.</param>
+    /// <param name="change">Applies the requested versions to the spec.</param>
     /// <exception cref="CpctlException">Failed (1): the cluster is not one of cpctl's.</exception>
     public Task<UpgradeFacts> ReadAsync(Func<ControlPlaneSpec, ControlPlaneSpec> change, CancellationToken cancellationToken) =>
         ReadAsync(change, null, cancellationToken);
 
-    /// <param name="change">Puts the versions that are asked for into the spec.</param>
-    /// <param name="next">The release that updates would choose; null for the one that they have chosen.</param>
-    /// <param name="cancellationToken">Stops reading.</param>
+    /// <param name="change">Applies the requested versions to the spec.</param>
+    /// <param name="next">A candidate target of automatic updates; null to use their current target.</param>
     /// <exception cref="CpctlException">Failed (1): the cluster is not one of cpctl's.</exception>
     internal async Task<UpgradeFacts> ReadAsync(
         Func<ControlPlaneSpec, ControlPlaneSpec> change,
