@@ -1,8 +1,8 @@
 namespace Cpctl.Pki.Rotation;
 
 /// <summary>
-/// The generations of one kind of key, as published to every node: an authority, the keys of service-account tokens, those of encryption
-/// at rest. What "produce" means is signing for the first two and encrypting for the last; to "accept" is to trust, or to be able to read.
+/// The active, next and retired keys of a CA, of service-account tokens or of encryption at rest, as published to every node. To "produce"
+/// means to sign or encrypt with a key; to "accept" means to trust it or decrypt with it.
 /// </summary>
 /// <param name="Active">The key that produces. Keys are named by fingerprint or id; a name never comes back.</param>
 /// <param name="Next">Accepted, not producing yet; null unless a rotation has begun.</param>
@@ -14,12 +14,12 @@ internal sealed record KeyRing(string Active, string? Next = null, string? Retir
         : Retired is not null ? RotationPhase.Replacing
         : RotationPhase.Stable;
 
-    /// <summary>What a node accepts that has taken this ring up.</summary>
+    /// <summary>The keys that a node accepts once it has loaded this ring.</summary>
     internal IEnumerable<string> Accepted =>
         [Active, .. Next is null ? Array.Empty<string>() : [Next], .. Retired is null ? Array.Empty<string>() : [Retired]];
 
-    /// <summary>A rotation begins: everybody is to accept the next key before anything is produced with it.</summary>
-    /// <exception cref="InvalidOperationException">One is under way.</exception>
+    /// <summary>Begins a rotation: every node must accept the next key before anything is produced with it.</summary>
+    /// <exception cref="InvalidOperationException">A rotation is already in progress.</exception>
     internal KeyRing Publish(string next) =>
         Phase == RotationPhase.Stable && next != Active
             ? this with
@@ -35,8 +35,8 @@ internal sealed record KeyRing(string Active, string? Next = null, string? Retir
             ? new KeyRing(Next!, Next: null, Retired: Active)
             : throw new InvalidOperationException($"there is no next key to activate: {Phase}");
 
-    /// <summary>The rotation ends: the key before is accepted no more.</summary>
-    /// <exception cref="InvalidOperationException">There is none.</exception>
+    /// <summary>Ends the rotation: the retired key is no longer accepted.</summary>
+    /// <exception cref="InvalidOperationException">There is no retired key.</exception>
     internal KeyRing Drop() =>
         Phase == RotationPhase.Replacing
             ? this with

@@ -7,10 +7,8 @@ using Microsoft.Extensions.Logging;
 
 namespace Cpctl.Pki.Rotation;
 
-/// <summary>
-/// Takes a rotation to its next step, if every node is ready for it: publishes the signers of that step, and tells of it.
-/// </summary>
-/// <param name="allHooks">By <see cref="RotationName"/>: what some keys need beside that.</param>
+/// <summary>Advances a rotation when every node is ready: publishes the signers of the next step and reports it.</summary>
+/// <param name="allHooks">The extra hooks that some keys need, by <see cref="RotationName"/>.</param>
 internal sealed partial class KeyRotator(
     IReadOnlyDictionary<string, IRotationHooks> allHooks,
     RotationObserver observer,
@@ -21,15 +19,15 @@ internal sealed partial class KeyRotator(
     ILogger logger
 )
 {
-    /// <summary>While a rotation runs; what nodes report is looked at as it comes.</summary>
+    /// <summary>The poll interval during a rotation. Nodes' reports also trigger a reconcile as they arrive.</summary>
     internal static readonly TimeSpan LookAfter = TimeSpan.FromSeconds(2);
 
     private static readonly TimeSpan LookSeldom = TimeSpan.FromSeconds(30);
 
-    /// <param name="controlPlane">As it is in the API.</param>
-    /// <param name="rotation">The one that has its turn.</param>
-    /// <param name="signers">As published.</param>
-    /// <param name="secret">From which they were read.</param>
+    /// <param name="controlPlane">The current ControlPlane.</param>
+    /// <param name="rotation">The rotation to advance.</param>
+    /// <param name="signers">The published signers.</param>
+    /// <param name="secret">The Secret from which the signers were read.</param>
     internal async Task<ReconcileResult> ContinueAsync(
         ControlPlane controlPlane,
         KeyRotationStatus rotation,
@@ -79,7 +77,7 @@ internal sealed partial class KeyRotator(
         {
             if (!await published.ReplaceAsync(secret, signers, moved, cancellationToken))
             {
-                // Somebody joined or left meanwhile: decided anew, with him.
+                // A node joined or left meanwhile; decide again with the new set of nodes.
                 return ReconcileResult.After(TimeSpan.FromMilliseconds(100));
             }
 
@@ -87,7 +85,7 @@ internal sealed partial class KeyRotator(
             LogMoved(logger, rotation.Name, context.KeyRing.Phase.ToString(), moved.Generation);
         }
 
-        // Published, by this operator or by one that was killed then.
+        // The step is published now, by this operator or by a predecessor that died before it finished the following work.
         await nextSigners.ForgetProvidedAsync(context, cancellationToken);
         await hooks.PublishAsync(context, cancellationToken);
         var (step, waiting) = RotationPlan.Stage(context.KeyRing, nodes, remaining);
@@ -111,7 +109,7 @@ internal sealed partial class KeyRotator(
         return step == RotationSteps.Complete ? ReconcileResult.Done : ReconcileResult.After(LookAgain(next, remaining));
     }
 
-    /// <summary>What ends by itself is looked at seldom before, for that may take days.</summary>
+    /// <summary>The delay before the next reconcile. It is longer while waiting for an expiry, which may take days.</summary>
     private TimeSpan LookAgain(RotationStep next, IReadOnlyCollection<RemainingUse> remaining) =>
         next is RotationStep.Wait
         && remaining.Min(use => use.Until) is { } until

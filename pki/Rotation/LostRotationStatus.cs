@@ -5,18 +5,18 @@ using Cpctl.Pki.Signers;
 namespace Cpctl.Pki.Rotation;
 
 /// <summary>
-/// What is to be said of rotations after the ControlPlane was deleted and made again: its annotation brings the last request along, its
-/// status does not know that it was carried out. The signers remember, and revisions tell which keys were published.
+/// Reconstructs the rotation status after the ControlPlane was deleted and recreated. The new object may carry the last request's
+/// annotation without the status that marks it done. The signers record the request, and revisions record which keys were published.
 /// </summary>
 internal static class LostRotationStatus
 {
-    /// <summary>Nodes hold keys that were rotated, and the status knows of none.</summary>
+    /// <summary>Whether nodes report rotated keys while the ControlPlane's status has none.</summary>
     public static bool HasForgotten(ControlPlane controlPlane, IEnumerable<ControlPlaneNode> nodes) =>
         controlPlane.Status?.Keys is null && nodes.Any(node => node.Status?.Keys is not null);
 
     /// <summary>
-    /// The rotation to tell of as done; without a name when only keys are to be told. Null when there is nothing of the kind, or one is to
-    /// go on.
+    /// The rotation to report as complete; one without a name when only the keys need reporting. Null when no status was lost, or a
+    /// rotation must continue.
     /// </summary>
     public static KeyRotationStatus? Of(
         ControlPlane controlPlane,
@@ -49,7 +49,9 @@ internal static class LostRotationStatus
         return HasForgotten(controlPlane, nodes) ? controlPlane.Status?.Rotation ?? new KeyRotationStatus() : null;
     }
 
-    /// <summary>Names of the keys that revisions tell nodes of: what was once rotated. Agents report on all there are.</summary>
+    /// <summary>
+    /// The names of the keys listed in the nodes' revisions, which are those ever rotated. Agents' reports list all keys instead.
+    /// </summary>
     /// <param name="nodes">Every ControlPlaneNode.</param>
     /// <param name="keysOf">The keys that a revision was made for.</param>
     public static IEnumerable<string> PublishedKeys(IEnumerable<ControlPlaneNode> nodes, Func<long, KeysStatus?> keysOf) =>

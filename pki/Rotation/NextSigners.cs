@@ -20,7 +20,7 @@ internal sealed class NextSigners(IKubernetesClient client, Informer<ControlPlan
     public string? Objection(RotationStep next, RotationContext context) =>
         KmsReadiness.Objection(next, context, () => Settings(context), nodes.List());
 
-    /// <returns>The next generation, null when they stay as they are; or why the CA that was provided can't be used.</returns>
+    /// <returns>The next generation of the signers (null when unchanged), or why the provided CA cannot be used.</returns>
     public async Task<(SignerSet? Moved, string? Problem)> DecideAsync(
         RotationStep next,
         RotationContext context,
@@ -36,7 +36,7 @@ internal sealed class NextSigners(IKubernetesClient client, Informer<ControlPlan
         return (isAsked ? moved?.BegunFor(context.Rotation.Id) : moved, problem);
     }
 
-    /// <summary>Takes the provided CA away from the API, if the rotation was to begin with one.</summary>
+    /// <summary>Deletes the Secret with the provided CA, if this rotation was requested with one.</summary>
     public Task ForgetProvidedAsync(RotationContext context, CancellationToken cancellationToken) =>
         ProvidedFor(context) is null ? Task.CompletedTask : _provided.RemoveAsync(cancellationToken);
 
@@ -51,7 +51,7 @@ internal sealed class NextSigners(IKubernetesClient client, Informer<ControlPlan
                 time
             ),
 
-            // Of one that is under way, a stable ring says that the old key was dropped.
+            // Only for a new rotation: in a running one, a stable ring means that the old key was already dropped.
             RotationStep.Nothing when !isRunning => rotated.Publish(context.Signers, Settings(context), time),
             RotationStep.Activate when isRunning => rotated.Activate(context.Signers),
             RotationStep.Drop when isRunning => rotated.Drop(context.Signers),
@@ -60,8 +60,8 @@ internal sealed class NextSigners(IKubernetesClient client, Informer<ControlPlan
     }
 
     /// <summary>
-    /// By the spec. But the next key encrypts other resources than the present one, or by a KMS, only when every API server can work with
-    /// that: agents take keys up without a revision, so that nothing else would refuse a spec that is invalid.
+    /// The spec's settings for a new key. Changed resources or a changed KMS apply only when every API server can work with them: agents
+    /// load keys without a revision, so nothing else would reject an invalid spec.
     /// </summary>
     private PkiSettings Settings(RotationContext context)
     {
@@ -77,8 +77,8 @@ internal sealed class NextSigners(IKubernetesClient client, Informer<ControlPlan
     }
 
     /// <summary>
-    /// The request to begin with a CA that is provided, until status tells of the rotation. A request that was answered may have the same
-    /// id as one by schedule.
+    /// The pending request with a provided CA, until the status reports the rotation. It must be pending, because a scheduled rotation may
+    /// reuse a completed request's id.
     /// </summary>
     private static RotationRequest? ProvidedFor(RotationContext context) =>
         RotationQueue.Running(context.ControlPlane) is null
@@ -88,7 +88,9 @@ internal sealed class NextSigners(IKubernetesClient client, Informer<ControlPlan
             ? request
             : null;
 
-    /// <summary>Looked at again, with all that is known here: whoever asked may have known less, or have let time pass.</summary>
+    /// <summary>
+    /// Publishes the provided CA after validating it again: the requester could not see all CAs, and time may have passed.
+    /// </summary>
     private async Task<(SignerSet? Moved, string? Problem)> WithProvidedAsync(
         RotationContext context,
         RotatedAuthority rotated,

@@ -8,12 +8,12 @@ using Microsoft.Extensions.Logging;
 
 namespace Cpctl.Pki.Rotation;
 
-/// <summary>The published signers as an operator takes them: judged by the set on its own disk.</summary>
-/// <param name="client">With the operator's rights.</param>
-/// <param name="recorder">Hears of what is refused.</param>
+/// <summary>The operator's access to the published signers, which it verifies against those on its own disk.</summary>
+/// <param name="client">A client with the operator's permissions.</param>
+/// <param name="recorder">Records an Event when the signers are rejected.</param>
 /// <param name="nodes">Every ControlPlaneNode.</param>
 /// <param name="node">The operator's own node.</param>
-/// <param name="logger">Says what is refused.</param>
+/// <param name="logger">Logs why the signers are rejected.</param>
 internal sealed partial class PublishedSigners(
     IKubernetesClient client,
     EventRecorder recorder,
@@ -27,8 +27,8 @@ internal sealed partial class PublishedSigners(
     private bool _isJudged;
 
     /// <summary>
-    /// Once in each leadership: signs what an older cpctl sealed, with the set on this disk; seals them to this node when somebody took its
-    /// box away.
+    /// Verifies the Secret once per leadership term. Signs boxes that an older cpctl left unsigned, and restores this node's box if it was
+    /// removed.
     /// </summary>
     internal async Task JudgeAsync(ControlPlane controlPlane, CancellationToken cancellationToken)
     {
@@ -63,7 +63,9 @@ internal sealed partial class PublishedSigners(
     internal async Task<bool> ReplaceAsync(Secret secret, SignerSet signers, SignerSet next, CancellationToken cancellationToken) =>
         await _sealed.ReplaceAsync(secret, signers, next, await _evicted.ListAsync(cancellationToken), cancellationToken);
 
-    /// <summary>What is published, when it was sealed by who held what is on this disk; null when it was not, and that is told.</summary>
+    /// <summary>
+    /// Opens the published signers. Records an Event and returns null when they fail verification against this node's signers.
+    /// </summary>
     internal async Task<SignerSet?> OpenAsync(Secret secret, ControlPlane controlPlane, CancellationToken cancellationToken)
     {
         try

@@ -6,16 +6,15 @@ using Cpctl.Pki.Signers;
 
 namespace Cpctl.Pki.Rotation;
 
-/// <summary><c>cpctl certs rotate</c>: checks whether the operator may be asked for a rotation, and asks it.</summary>
+/// <summary><c>cpctl certs rotate</c>: validates a rotation request and submits it to the operator.</summary>
 /// <param name="api">The cluster.</param>
 /// <param name="name">What to rotate.</param>
 /// <param name="provided">The authority to rotate to; null lets the operator make one.</param>
 public sealed class RequestedRotation(IKubernetesClient api, string name, Authority? provided)
 {
-    /// <param name="controlPlane">As it is now.</param>
-    /// <param name="cancellationToken">Ends the requests.</param>
+    /// <param name="controlPlane">The current ControlPlane.</param>
     /// <returns>What the rotation would touch, in lines.</returns>
-    /// <exception cref="CpctlException">Bad input (2) or refused (3): it may not be asked for.</exception>
+    /// <exception cref="CpctlException">Bad input (2) or refused (3): the rotation is not allowed.</exception>
     public async Task<IReadOnlyList<string>> CheckAsync(ControlPlane controlPlane, CancellationToken cancellationToken)
     {
         var nodes = await ClusterErrors.ExplainAsync(() =>
@@ -30,11 +29,10 @@ public sealed class RequestedRotation(IKubernetesClient api, string name, Author
         return [.. RotationForecast.Of(name, nodes), ProvidedAuthorityFiles.Text(provided)];
     }
 
-    /// <param name="controlPlane">As it was checked.</param>
-    /// <param name="now">Makes the request's id.</param>
-    /// <param name="cancellationToken">Ends the requests.</param>
+    /// <param name="controlPlane">The ControlPlane that was checked.</param>
+    /// <param name="now">The time from which the request's id is derived.</param>
     /// <returns>The request's id, by which the rotation is known in the status.</returns>
-    /// <exception cref="CpctlException">The cluster does not take it.</exception>
+    /// <exception cref="CpctlException">The cluster rejected the request.</exception>
     public async Task<string> SendAsync(ControlPlane controlPlane, DateTimeOffset now, CancellationToken cancellationToken)
     {
         var request = RotationRequest.At(now, name, provided?.Fingerprint);
@@ -42,7 +40,7 @@ public sealed class RequestedRotation(IKubernetesClient api, string name, Author
         return request.Id;
     }
 
-    /// <summary>A provided authority is there before anybody asks for it, and does not stay when nobody does.</summary>
+    /// <summary>Stores a provided CA before submitting the request, and removes it again if the submission fails.</summary>
     private async Task<ControlPlane> AskAsync(ControlPlane controlPlane, RotationRequest request, CancellationToken cancellationToken)
     {
         var secret = new ProvidedAuthority(api);

@@ -3,9 +3,9 @@ using Cpctl.Pki.Signers;
 
 namespace Cpctl.Pki.Rotation;
 
-/// <summary>One look at a rotation.</summary>
-/// <param name="ControlPlane">As it is in the API.</param>
+/// <summary>The inputs of one reconcile of a rotation.</summary>
+/// <param name="ControlPlane">The current ControlPlane.</param>
 /// <param name="Rotation">The rotation that is carried out.</param>
-/// <param name="Signers">As published.</param>
-/// <param name="KeyRing">Its ring among them.</param>
+/// <param name="Signers">The published signers.</param>
+/// <param name="KeyRing">The ring of the key that is rotated.</param>
 internal sealed record RotationContext(ControlPlane ControlPlane, KeyRotationStatus Rotation, SignerSet Signers, KeyRing KeyRing);

@@ -10,9 +10,8 @@ using Microsoft.Extensions.Logging;
 namespace Cpctl.Pki.Rotation;
 
 /// <summary>
-/// Finds the rotation that has its turn, one at a time, and has it continued. Where one stands is in the sealed signers themselves, which
-/// change in one write for all nodes; status only tells of it. So whoever leads next goes on from there, killed anywhere. Runs in the
-/// operator that leads.
+/// Selects the next rotation, one at a time, and advances it. Progress is stored in the sealed signers, which change in one write for all
+/// nodes; the status only reports it. A new leader can therefore resume from any point. Runs in the leading operator.
 /// </summary>
 public sealed class RotationController : ControlPlaneController
 {
@@ -28,15 +27,14 @@ public sealed class RotationController : ControlPlaneController
     private readonly RotationReport _report;
     private readonly KeyRotator _rotator;
 
-    /// <param name="client">With the operator's rights.</param>
-    /// <param name="recorder">Hears of each step.</param>
-    /// <param name="controlPlanes">Run by whoever composes the operator, as are all informers.</param>
+    /// <param name="client">A client with the operator's permissions.</param>
+    /// <param name="recorder">Records an Event for each step.</param>
+    /// <param name="controlPlanes">The caller runs this informer and the others.</param>
     /// <param name="nodes">Every ControlPlaneNode.</param>
-    /// <param name="storage">What lies in etcd.</param>
+    /// <param name="storage">Access to the encrypted objects in etcd.</param>
     /// <param name="keysOf">The keys that a revision was made for; null for one from before any rotation.</param>
     /// <param name="node">The operator's own node.</param>
-    /// <param name="time">Clock.</param>
-    /// <param name="logger">Says each move.</param>
+    /// <param name="logger">Logs each transition.</param>
     public RotationController(
         IKubernetesClient client,
         EventRecorder recorder,
@@ -81,7 +79,7 @@ public sealed class RotationController : ControlPlaneController
         if (!queue.HasWork(controlPlane))
             return new ReconcileResult(queue.UntilNext(controlPlane));
 
-        // Not from a cache: it may be from before a step that was done, by this operator or by the one that led before.
+        // Bypass the cache, which may predate a step by this operator or the previous leader.
         var current = await _client.TryGetAsync(ResourceTypes.ControlPlanes, null, ControlPlane.OnlyName, cancellationToken);
         var secret = await _published.GetAsync(cancellationToken);
         if (

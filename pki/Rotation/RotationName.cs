@@ -14,12 +14,12 @@ public static class RotationName
 
     public static IReadOnlyList<string> All => [.. RotatedKeys.All.Select(ring => ring.Name)];
 
-    /// <returns>Null for what is no authority.</returns>
+    /// <returns>Null when the name is not that of a CA.</returns>
     public static AuthorityKind? Authority(string name) => RotatedKeys.Find(name) is RotatedAuthority authority ? authority.Kind : null;
 
     internal static string Of(AuthorityKind kind) => RotatedKeys.All.OfType<RotatedAuthority>().Single(ring => ring.Kind == kind).Name;
 
-    /// <summary>For messages, without an article: etcd authority.</summary>
+    /// <summary>The key's name in messages, without an article, such as "etcd CA".</summary>
     /// <exception cref="ArgumentOutOfRangeException">Nothing of that name is rotated.</exception>
     public static string Title(string name) =>
         RotatedKeys.Find(name)?.Title ?? throw new ArgumentOutOfRangeException(nameof(name), name, "nothing of that name is rotated");

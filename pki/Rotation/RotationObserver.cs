@@ -7,13 +7,13 @@ using Cpctl.Pki.Rotation.Keys;
 namespace Cpctl.Pki.Rotation;
 
 /// <summary>Finds out which keys every node accepts and uses.</summary>
-/// <param name="client">With the operator's rights.</param>
+/// <param name="client">A client with the operator's permissions.</param>
 /// <param name="keysOf">The keys that a revision was made for; null for one from before any rotation.</param>
 internal sealed class RotationObserver(IKubernetesClient client, Func<long, KeysStatus?> keysOf)
 {
     /// <summary>
-    /// Listed after the Secret was read, and not from a cache: who is admitted later changes the Secret, and the move fails. Who has a box
-    /// and no object yet is about to join and counts.
+    /// Lists the nodes after the Secret was read and without a cache, so a node admitted later changes the Secret and makes the step's
+    /// write fail. A node with a box but no object yet is joining and is included.
     /// </summary>
     internal async Task<IReadOnlyCollection<NodeTrustState>> NodesAsync(
         RotationContext context,

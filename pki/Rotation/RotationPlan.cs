@@ -3,18 +3,18 @@ using Cpctl.Api.Contract.Text;
 namespace Cpctl.Pki.Rotation;
 
 /// <summary>
-/// Decides a rotation's next step. Two rules: nothing is produced with a key that a node does not accept, and no key is dropped while
-/// something that it produced is in use. Both hold for nodes that lag, are down or join meanwhile, for every node that was admitted counts,
-/// reported or not; only a node that was removed does not.
+/// Decides a rotation's next step. Two invariants: nothing is produced with a key that a node does not accept, and no key is dropped while
+/// something that it produced is in use. Both hold for nodes that lag, are down or join meanwhile, because every admitted node counts until
+/// it is removed, whether or not it reports.
 /// </summary>
 internal static class RotationPlan
 {
-    /// <param name="ring">As published now.</param>
+    /// <param name="ring">The published ring.</param>
     /// <param name="nodes">
-    /// Every node, control plane and workers; a report may be old, for what it says of a key stays true within a rotation.
+    /// All control-plane nodes and workers. Stale reports are safe: what they say about a key stays true within a rotation.
     /// </param>
     /// <param name="remaining">
-    /// Uses of the retired key beside what nodes show, counted after every node produced with the active one.
+    /// Uses of the retired key that nodes do not report, counted after every node switched to the active key.
     /// </param>
     internal static RotationStep Next(
         KeyRing ring,
@@ -28,8 +28,8 @@ internal static class RotationPlan
             _ => new RotationStep.Nothing(),
         };
 
-    /// <summary>How far a rotation that was begun has got, in the words of status, and whom it waits for.</summary>
-    /// <param name="ring">As published now. When it is stable again, the old key was dropped from it, and nodes may still lag.</param>
+    /// <summary>The step of a running rotation as the status names it, and what it waits for.</summary>
+    /// <param name="ring">The published ring. A stable ring means that the old key was dropped, although nodes may still lag.</param>
     /// <param name="nodes">Every node.</param>
     /// <param name="remaining">As for <see cref="Next"/>.</param>
     internal static (string Step, string? Waiting) Stage(
@@ -46,13 +46,13 @@ internal static class RotationPlan
             _ => (RotationSteps.Complete, null),
         };
 
-    /// <summary>An activation waits for those who read the next key by themselves, at some time, and report to nobody.</summary>
+    /// <summary>Delays an activation for consumers that reload the next key by themselves and report nothing.</summary>
     internal static RotationStep Settled(RotationStep next, DateTimeOffset end, DateTimeOffset now) =>
         next is RotationStep.Activate && now < end
             ? new RotationStep.Wait($"pods receive the next key until {ReadableTime.TimeOfDay(end)}")
             : next;
 
-    /// <summary>Whether nothing more can be produced with the retired key: from now on its remaining uses only become fewer.</summary>
+    /// <summary>Whether every node has stopped using the retired key, so that its remaining uses can only decrease.</summary>
     internal static bool HaveAllMoved(KeyRing ring, IReadOnlyCollection<NodeTrustState> nodes) =>
         ring.Phase == RotationPhase.Replacing && nodes.All(node => node.HasMovedTo(ring.Active));
 

@@ -4,14 +4,14 @@ using Cpctl.Api.Contract.Text;
 
 namespace Cpctl.Pki.Rotation;
 
-/// <summary>Whether a rotation may be asked for: pure checks before anything is written.</summary>
+/// <summary>Checks whether a rotation may be requested, before anything is written. Pure.</summary>
 public static class RotationPreconditions
 {
     /// <param name="name">What to rotate.</param>
-    /// <param name="controlPlane">As it is now.</param>
+    /// <param name="controlPlane">The current ControlPlane.</param>
     /// <param name="nodes">Every ControlPlaneNode.</param>
     /// <exception cref="CpctlException">
-    /// Bad input (2): nothing of that name is rotated. Refused (3): one is under way, or it could never end.
+    /// Bad input (2): the name is unknown. Refused (3): another rotation is running, or this one could never finish.
     /// </exception>
     public static void Check(string name, ControlPlane controlPlane, IReadOnlyCollection<ControlPlaneNode> nodes)
     {
@@ -57,14 +57,14 @@ public static class RotationPreconditions
         }
     }
 
-    /// <summary>One that is under way, in a sentence.</summary>
+    /// <summary>Describes a running rotation in one sentence.</summary>
     public static string Text(KeyRotationStatus rotation)
     {
         var since = rotation.Since is { } moment ? ReadableTime.Seconds(moment) : "just now";
         return $"{rotation.Name} is being rotated: {rotation.Step} since {since}{(rotation.Waiting is { } waiting ? $": {waiting}" : "")}";
     }
 
-    /// <summary>How far the rotation is that is under way or was asked for; null when there is none.</summary>
+    /// <summary>Describes the running or requested rotation; null when there is none.</summary>
     public static string? Progress(ControlPlane controlPlane)
     {
         var rotation = controlPlane.Status?.Rotation;

@@ -8,13 +8,13 @@ using Cpctl.Pki.Signers;
 
 namespace Cpctl.Pki.Rotation;
 
-/// <summary>Tells how far a rotation is: status.keys, from which revisions are made, status.rotation and events.</summary>
+/// <summary>Reports a rotation's progress in status.keys (from which revisions are made), status.rotation and Events.</summary>
 internal sealed class RotationReport(IKubernetesClient client, EventRecorder recorder, TimeProvider time)
 {
     /// <param name="context">The rotation under way.</param>
     /// <param name="rotated">What it rotates.</param>
     /// <param name="step">Its step now.</param>
-    /// <param name="waiting">Whom it waits for.</param>
+    /// <param name="waiting">What the rotation waits for; null for nothing.</param>
     internal async Task WriteAsync(
         RotationContext context,
         RotatedKey rotated,
@@ -44,10 +44,7 @@ internal sealed class RotationReport(IKubernetesClient client, EventRecorder rec
             await recorder.RecordAsync(controlPlane, EventSeverity.Normal, $"Rotation{step}", rotated.Sentence(step), cancellationToken);
     }
 
-    /// <summary>
-    /// Tells of keys and of a rotation that was carried out for an object that was deleted since: from the signers, for nothing else
-    /// remembers.
-    /// </summary>
+    /// <summary>Restores the status of keys and of a completed rotation from the signers, after the ControlPlane was recreated.</summary>
     internal Task RecallAsync(KeyRotationStatus rotation, SignerSet signers, IEnumerable<string> lines, CancellationToken cancellationToken)
     {
         var names = lines.Append(rotation.Name).Where(name => name.Length > 0).Distinct(StringComparer.Ordinal);
@@ -64,7 +61,7 @@ internal sealed class RotationReport(IKubernetesClient client, EventRecorder rec
         );
     }
 
-    /// <summary>It is over before it began; keys are as they were.</summary>
+    /// <summary>Reports that the rotation was rejected before it began; the keys are unchanged.</summary>
     internal async Task RefuseAsync(RotationContext context, RotatedKey rotated, string reason, CancellationToken cancellationToken)
     {
         var now = time.GetUtcNow();
@@ -92,7 +89,7 @@ internal sealed class RotationReport(IKubernetesClient client, EventRecorder rec
         );
     }
 
-    /// <summary>While something is replaced, which may take long.</summary>
+    /// <summary>Reports progress during a long replacement.</summary>
     internal Task ProgressAsync(string phrase, CancellationToken cancellationToken) =>
         client.MergePatchStatusAsync(
             ResourceTypes.ControlPlanes,
@@ -104,7 +101,7 @@ internal sealed class RotationReport(IKubernetesClient client, EventRecorder rec
 
     private static bool AreSame(KeysStatus keys, KeysStatus? before) => before is not null && JsonNode.DeepEquals(Json(keys), Json(before));
 
-    /// <summary>A merge keeps what is not named.</summary>
+    /// <summary>Serializes for a merge patch: absent fields are written as null, or the merge would keep their old values.</summary>
     private static JsonObject Json(KeysStatus keys)
     {
         var json = JsonSerializer.SerializeToNode(keys, ApiJson.Default.KeysStatus)!.AsObject();

@@ -6,11 +6,13 @@ using Cpctl.Pki.Rotation.Provided;
 
 namespace Cpctl.Pki.Rotation;
 
-/// <summary>A rotation that somebody asks for, in an annotation of the ControlPlane.</summary>
+/// <summary>A user's rotation request, stored in an annotation of the ControlPlane.</summary>
 /// <param name="Name">One of <see cref="RotationName"/>.</param>
 /// <param name="Id">Never used twice: each request is carried out once.</param>
-/// <param name="Fingerprint">Of the next authority, when it is brought (<see cref="ProvidedAuthority"/>) and none is made: who can only
-/// write the Secret can't exchange it. Empty in a request of an earlier release, which names none.</param>
+/// <param name="Fingerprint">
+/// The fingerprint of a user-supplied CA (<see cref="ProvidedAuthority"/>), so that write access to the Secret is not enough to swap it.
+/// Null when cpctl generates the key; empty in an earlier release's request.
+/// </param>
 public sealed record RotationRequest(string Name, string Id, string? Fingerprint = null)
 {
     private const string Provided = "brought";
@@ -40,21 +42,23 @@ public sealed record RotationRequest(string Name, string Id, string? Fingerprint
         controlPlane.Status?.Rotation is { CompletedAt: null }
         || (Of(controlPlane) is { } request && request.Id != controlPlane.Status?.Rotation?.Id);
 
-    /// <summary>Of two etcd members none may be restarted; a rotation that waits would hold up all others.</summary>
+    /// <summary>
+    /// Whether the rotation could never finish: neither of two etcd members may restart, and the wait would block all rotations.
+    /// </summary>
     public static bool WouldNeverEnd(string name, ControlPlane controlPlane, int members) =>
         name == RotationName.Etcd && members == 2 && !controlPlane.Spec.Rollout.AllowOutage;
 
-    /// <summary>A request of this moment.</summary>
-    /// <param name="moment">Makes the id.</param>
+    /// <summary>Creates a request whose id is derived from the time.</summary>
+    /// <param name="moment">The current time.</param>
     /// <param name="name">What to rotate.</param>
-    /// <param name="fingerprint">Of the authority that is brought; null when one is to be made.</param>
+    /// <param name="fingerprint">The fingerprint of a user-supplied CA; null when cpctl generates the key.</param>
     public static RotationRequest At(DateTimeOffset moment, string name, string? fingerprint) =>
         new(name, CompactTime.Milliseconds(moment), fingerprint);
 
     /// <summary>
-    /// A merge patch that asks for it. Refused when the object has changed since it was looked at: somebody else may have asked.
+    /// A merge patch that submits the request. It conflicts if the object changed since it was read, as by another request.
     /// </summary>
-    /// <param name="controlPlane">As it was looked at.</param>
+    /// <param name="controlPlane">The ControlPlane as it was read.</param>
     public JsonObject PatchOf(ControlPlane controlPlane) =>
         new()
         {

@@ -1,6 +1,6 @@
 namespace Cpctl.Pki.Rotation;
 
-/// <summary>What a rotation does next. Each step changes the published ring by one move, or nothing.</summary>
+/// <summary>What a rotation does next. Each step applies at most one transition to the published ring.</summary>
 internal abstract record RotationStep
 {
     private RotationStep() { }
@@ -8,13 +8,13 @@ internal abstract record RotationStep
     /// <summary>No rotation is under way.</summary>
     internal sealed record Nothing : RotationStep;
 
-    /// <param name="Reason">A sentence with the names of who or what is awaited.</param>
+    /// <param name="Reason">A sentence that names what the rotation waits for.</param>
     internal sealed record Wait(string Reason) : RotationStep;
 
     /// <summary><see cref="KeyRing.Activate"/>.</summary>
     internal sealed record Activate : RotationStep;
 
-    /// <summary>Rewrite what was produced with the retired key and is kept: for encryption, the stored values.</summary>
+    /// <summary>Rewrites stored data that was produced with the retired key, such as encrypted values.</summary>
     internal sealed record Replace(string What) : RotationStep;
 
     /// <summary><see cref="KeyRing.Drop"/>.</summary>
@@ -27,7 +27,7 @@ internal enum RotationPhase
     /// <summary>None is under way.</summary>
     Stable,
 
-    /// <summary>Every node takes up the next key as one to accept; the old one produces.</summary>
+    /// <summary>Nodes are learning to accept the next key; the old key still produces.</summary>
     Publishing,
 
     /// <summary>The new key produces, and what the old one has produced is replaced; both are accepted.</summary>

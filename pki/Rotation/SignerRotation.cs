@@ -4,11 +4,11 @@ using Cpctl.Pki.Signers;
 
 namespace Cpctl.Pki.Rotation;
 
-/// <summary>What is said of the signers in public: fingerprints, never keys.</summary>
+/// <summary>Describes the signers for the status, with fingerprints and never keys.</summary>
 public static class SignerRotation
 {
-    /// <param name="signers">As published, or as on this disk.</param>
-    /// <param name="names">The keys to tell of.</param>
+    /// <param name="signers">The published signers, or those on this node's disk.</param>
+    /// <param name="names">The names of the keys to describe.</param>
     /// <exception cref="ArgumentOutOfRangeException">Nothing of such a name is rotated.</exception>
     public static KeysStatus Describe(SignerSet signers, IEnumerable<string> names) =>
         new()

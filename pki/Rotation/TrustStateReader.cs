@@ -3,15 +3,15 @@ using Cpctl.Api.Contract.Resources;
 namespace Cpctl.Pki.Rotation;
 
 /// <summary>
-/// Reads from a control-plane node's report how it stands to one key ring. What it accepts is told by the revision that it has committed:
-/// that says with which bundle its components were started, not what lies on its disk.
+/// Derives a node's trust state for one key ring from its report. The accepted keys come from the node's committed revision, which shows
+/// the bundle that its components were started with, not the files on disk.
 /// </summary>
 internal static class TrustStateReader
 {
-    /// <summary>Of an authority, whose certificates are issued anew without a revision.</summary>
-    /// <param name="node">As its agent reports.</param>
+    /// <summary>The trust state for a CA, whose certificates are reissued without a revision.</summary>
+    /// <param name="node">The node, with its agent's report.</param>
     /// <param name="name">One of <see cref="RotationName"/>.</param>
-    /// <param name="ring">As published.</param>
+    /// <param name="ring">The published ring.</param>
     /// <param name="keysOf">The keys that a revision was made for; null for one from before any rotation, or unknown.</param>
     internal static NodeTrustState OfCertificates(ControlPlaneNode node, string name, KeyRing ring, Func<long, KeysStatus?> keysOf)
     {
@@ -23,10 +23,7 @@ internal static class TrustStateReader
         return new NodeTrustState(nodeName, accepts, status.Keys?.KeyRing(name)?.Active ?? "", Uses(status, ring));
     }
 
-    /// <summary>
-    /// Of a key that components read only when they start, the key that produces included: what a node does with it is told by its
-    /// committed revision alone.
-    /// </summary>
+    /// <summary>The trust state for a key that components load only at startup, so the committed revision alone determines it.</summary>
     internal static NodeTrustState OfComponents(ControlPlaneNode node, string name, Func<long, KeysStatus?> keysOf)
     {
         var nodeName = node.Metadata.Name ?? "";
@@ -42,7 +39,7 @@ internal static class TrustStateReader
         );
     }
 
-    /// <summary>A worker numbers its revisions for itself; it reports the keys of the one that it has committed.</summary>
+    /// <summary>The trust state of a worker, which numbers its own revisions and reports the keys of the committed one.</summary>
     internal static NodeTrustState OfWorker(ControlPlaneNode node, string name, KeyRing ring) =>
         node.Status is { LastHeartbeat: not null, Keys: { } keys } status && keys.KeyRing(name) is { } taken
             ? new NodeTrustState(
@@ -65,7 +62,7 @@ internal static class TrustStateReader
             .Where(accepted.Contains)
             .ToHashSet(StringComparer.Ordinal);
 
-        // A server that has not read its new certificate yet shows the one before.
+        // A server that has not reloaded its certificate yet still presents the old one.
         if (
             ring.Retired is { } retired
             && status.Certificates.Any(certificate => certificate is { Served: false, SignedBy: { } signer } && accepted.Contains(signer))

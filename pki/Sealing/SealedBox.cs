@@ -5,8 +5,8 @@ using System.Text.Json;
 namespace Cpctl.Pki.Sealing;
 
 /// <summary>
-/// Encrypts to one node: an ephemeral ECDH P-256 key, HKDF-SHA256 over both public keys, AES-256-GCM. Bound to cluster and node name,
-/// so that a box neither opens elsewhere nor serves as another's.
+/// Encrypts to one node: an ephemeral ECDH P-256 key, HKDF-SHA256 over both public keys, AES-256-GCM. The box is bound to the cluster id
+/// and the node name, so it cannot be reused for another cluster or node.
 /// </summary>
 public static class SealedBox
 {
@@ -60,11 +60,11 @@ public static class SealedBox
         return content;
     }
 
-    /// <summary>The fingerprint of the key a box is sealed to, or null when it is no box.</summary>
+    /// <summary>The fingerprint of the key that a box is sealed to; null when the bytes are not a box.</summary>
     public static string? RecipientOf(ReadOnlySpan<byte> box) => Parse(box)?.Recipient;
 
     /// <summary>
-    /// The key that a box is sealed to, so that a successor can be sealed to it; null when it is no box, or does not tell.
+    /// The public key that a box is sealed to, for sealing its replacement; null when the bytes are not a box or lack the key.
     /// </summary>
     public static SealingPublicKey? RecipientKeyOf(ReadOnlySpan<byte> box) =>
         Parse(box) is { RecipientKey: { } info } document && new SealingPublicKey(info) is var key && key.Fingerprint == document.Recipient

@@ -36,10 +36,10 @@ public sealed class SealingKey : IDisposable
         }
     }
 
-    /// <summary>This node's key; made, and on disk before this returns, when there is none yet.</summary>
+    /// <summary>Loads this node's key, or creates and saves one if there is none.</summary>
     public static SealingKey LoadOrCreate(NodePaths paths) => LoadOrCreate(paths.SealingKeyFile);
 
-    /// <summary>The same of a key for another purpose than signers.</summary>
+    /// <summary>Loads or creates a key in the given file, for purposes other than the signers.</summary>
     public static SealingKey LoadOrCreate(string file)
     {
         if (File.Exists(file))

@@ -18,7 +18,7 @@ public sealed class SealingPublicKey(byte[] publicKeyInfo)
     /// <summary>The URI that carries it in a join request.</summary>
     public string Urn => UrnPrefix + Base64Url.EncodeToString(PublicKeyInfo);
 
-    /// <returns>Null when the URI is no sealing key on P-256.</returns>
+    /// <returns>Null when the URI is not a P-256 sealing key.</returns>
     public static SealingPublicKey? TryParseUrn(string uri)
     {
         if (!uri.StartsWith(UrnPrefix, StringComparison.Ordinal))
@@ -50,7 +50,7 @@ public sealed class SealingPublicKey(byte[] publicKeyInfo)
         }
         catch (PlatformNotSupportedException)
         {
-            // a curve nobody has heard of
+            // The key uses an unsupported curve.
         }
 
         key.Dispose();

@@ -8,8 +8,8 @@ namespace Cpctl.Pki.Signers;
 public sealed class Authority
 {
     /// <summary>
-    /// Clocks of a cluster differ, one may be wrong by an hour (of summer time): what is issued now must be valid at once on a node that is
-    /// that far behind.
+    /// How far certificates are backdated, so that they are valid at once on a node whose clock is behind, for example by an hour of
+    /// daylight saving time.
     /// </summary>
     internal static readonly TimeSpan ClockSkew = TimeSpan.FromHours(2);
 
@@ -19,9 +19,7 @@ public sealed class Authority
     /// <summary>Without the private key.</summary>
     public X509Certificate2 Certificate { get; }
 
-    /// <summary>
-    /// Who signed it, and who signed that one, up to the root; nobody when it signed itself. Nobody in the cluster trusts these.
-    /// </summary>
+    /// <summary>The CA's issuers up to the root; empty for a self-signed CA. The cluster does not trust them.</summary>
     public IReadOnlyList<X509Certificate2> Issuers { get; }
 
     public PrivateKey Key { get; }
@@ -31,10 +29,10 @@ public sealed class Authority
     /// <summary>The certificates of <see cref="Issuers"/>, concatenated PEM; null without any.</summary>
     internal string? IssuersPem => Issuers.Count == 0 ? null : Pem(Issuers);
 
-    /// <summary>What has to be shown with a leaf so that who trusts the root alone can follow: nothing when this is the root.</summary>
+    /// <summary>The chain that must accompany a leaf for clients that trust only the root; empty when this CA is the root.</summary>
     internal IReadOnlyList<X509Certificate2> Path => Issuers.Count == 0 ? [] : [Certificate, .. Issuers.SkipLast(1)];
 
-    /// <summary>SHA-256 of the certificate, 64 hexadecimal digits: its name among its generations.</summary>
+    /// <summary>SHA-256 of the certificate, 64 hexadecimal digits. Distinguishes the generations of a CA.</summary>
     public string Fingerprint => AuthorityBundle.Fingerprint(Certificate);
 
     public AuthorityPin Pin => AuthorityPin.Of(Certificate);
@@ -53,7 +51,7 @@ public sealed class Authority
     {
         var key = PrivateKey.Create(algorithm);
         var request = key.Request(DistinguishedName.Of(CommonName(kind), organization: null));
-        // It signs leaves only. A successor of the same name is self-issued and does not count.
+        // Path length 0: the CA signs only leaves. A successor of the same name is self-issued and does not count towards the length.
         request.CertificateExtensions.Add(new X509BasicConstraintsExtension(true, true, 0, critical: true));
         request.CertificateExtensions.Add(
             new X509KeyUsageExtension(
@@ -69,7 +67,7 @@ public sealed class Authority
         return new Authority(certificate, key, []);
     }
 
-    /// <param name="certificates">Its own first, then <see cref="Issuers"/>.</param>
+    /// <param name="certificates">PEM: the CA's certificate, then <see cref="Issuers"/>.</param>
     /// <param name="key">Unencrypted.</param>
     /// <exception cref="CryptographicException">Unreadable, or the key does not belong to the certificate.</exception>
     public static Authority FromPem(string certificates, string key)

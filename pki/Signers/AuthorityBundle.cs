@@ -3,7 +3,7 @@ using System.Security.Cryptography.X509Certificates;
 
 namespace Cpctl.Pki.Signers;
 
-/// <summary>Authorities as they are passed on: concatenated PEM, the signing one first.</summary>
+/// <summary>Reads CA bundles: concatenated PEM certificates, the signing CA first.</summary>
 public static class AuthorityBundle
 {
     /// <summary>As <see cref="Authority.Fingerprint"/>, in the order of the bundle.</summary>
@@ -18,7 +18,7 @@ public static class AuthorityBundle
         return certificates;
     }
 
-    /// <summary>Whether it says that it may sign others. What it says is decoded only here: damaged, it says nothing.</summary>
+    /// <summary>Whether the certificate's basic constraints mark it as a CA; false when they cannot be decoded.</summary>
     public static bool IsAuthority(X509Certificate2 certificate)
     {
         try

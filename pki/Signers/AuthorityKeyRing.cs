@@ -1,6 +1,6 @@
 namespace Cpctl.Pki.Signers;
 
-/// <summary>One authority over its generations: what signs now, what will, and what is still trusted.</summary>
+/// <summary>The generations of one CA: the active one, the next one, and retired ones that are still trusted.</summary>
 public sealed class AuthorityKeyRing
 {
     public required Authority Active { get; init; }

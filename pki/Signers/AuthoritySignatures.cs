@@ -4,14 +4,13 @@ using System.Security.Cryptography.X509Certificates;
 namespace Cpctl.Pki.Signers;
 
 /// <summary>
-/// Signatures by every key of the cluster's authority that is trusted: fingerprint of the authority → what its key signed. Two generations
-/// of signers that follow one another always share such a key, so that whoever holds the one before can tell whether something was made by
-/// somebody who held it too.
+/// Signs and verifies data with every trusted key of the cluster CA, as a map from CA fingerprint to signature. Consecutive generations of
+/// the signers always share such a key, so a holder of one can verify data from a holder of the next.
 /// </summary>
 public static class AuthoritySignatures
 {
     /// <param name="signers">Their cluster authority signs.</param>
-    /// <param name="content">Begins with what it is for, so that no signature passes for another's.</param>
+    /// <param name="content">Must begin with its purpose, so that a signature cannot be reused for another.</param>
     public static IReadOnlyDictionary<string, byte[]> Sign(SignerSet signers, byte[] content) =>
         signers.Cluster.Trusted.ToDictionary(
             authority => authority.Fingerprint,

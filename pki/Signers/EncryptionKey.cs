@@ -15,7 +15,7 @@ public sealed class EncryptionKey
             : throw new CryptographicException("an encryption key has 32 bytes, one of AES may have 16 or 24");
     }
 
-    /// <summary>One that a KMS holds: nobody here knows it.</summary>
+    /// <summary>Creates a key that a KMS holds; cpctl never sees its secret.</summary>
     public EncryptionKey(string name, KmsSpec kms)
     {
         (Name, Provider, Kms) = (name, EncryptionProvider.Kms, kms);
@@ -26,15 +26,15 @@ public sealed class EncryptionKey
 
     public EncryptionProvider Provider { get; }
 
-    /// <summary>32 bytes; of AES keys that others made also 16 or 24; none of a KMS.</summary>
+    /// <summary>32 bytes; an imported AES key may have 16 or 24. Empty for a KMS key.</summary>
     public byte[] Secret { get; }
 
-    /// <summary>The plugin of the KMS that holds the key; null when <see cref="Secret"/> is it.</summary>
+    /// <summary>The plugin of the KMS that holds the key; null for a local key in <see cref="Secret"/>.</summary>
     public KmsSpec? Kms { get; }
 
     /// <summary>
-    /// What it encrypts besides Secrets, by the names of the API server's configuration. A key has one set for ever: another set is another
-    /// key, so that every API server can read what the first of them writes.
+    /// The resources that the key encrypts besides Secrets, named as in the API server's configuration. The set never changes: a new set
+    /// needs a new key, so that every API server can decrypt a resource before any encrypts it.
     /// </summary>
     public IReadOnlyList<string> Resources { get; init; } = [];
 
@@ -50,14 +50,11 @@ public sealed class EncryptionKey
     /// <param name="resource">"secrets", or another name as in <see cref="Resources"/>.</param>
     internal bool Encrypts(string resource) => resource == EncryptionKeys.Secrets || Resources.Contains(resource, StringComparer.Ordinal);
 
-    /// <summary>
-    /// A new key that is here, also where a KMS is to encrypt: a cluster begins with one, because nobody can say yet whether the plugin
-    /// answers.
-    /// </summary>
+    /// <summary>Creates a local key, even if the spec names a KMS: a new cluster cannot know yet whether the plugin responds.</summary>
     public static EncryptionKey Create(PkiSettings settings, TimeProvider time) =>
         new(NewName("key", time), settings.EncryptionProvider, RandomNumberGenerator.GetBytes(32)) { Resources = Ordered(settings) };
 
-    /// <summary>The key that a rotation leads to: that of the KMS if there is one, each time under another name.</summary>
+    /// <summary>Creates a rotation's next key: a KMS key under a new name if the settings name a KMS, otherwise a local key.</summary>
     internal static EncryptionKey CreateNext(PkiSettings settings, TimeProvider time) =>
         settings.Kms is { } kms
             ? new EncryptionKey(NewName(kms.Name, time), kms) { Resources = Ordered(settings) }

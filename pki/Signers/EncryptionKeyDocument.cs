@@ -11,6 +11,6 @@ internal sealed class EncryptionKeyDocument
     /// <summary>Null in what an earlier cpctl wrote, and when it encrypts only Secrets.</summary>
     public IReadOnlyList<string>? Resources { get; init; }
 
-    /// <summary>Null for a key that is here.</summary>
+    /// <summary>Null for a local key.</summary>
     public KmsSpec? Kms { get; init; }
 }

@@ -1,6 +1,6 @@
 namespace Cpctl.Pki.Signers;
 
-/// <summary>The keys of encryption at rest: the first writes, all read.</summary>
+/// <summary>The keys for encryption at rest: the active key encrypts, and all keys decrypt.</summary>
 public sealed class EncryptionKeys
 {
     internal const string Secrets = "secrets";
@@ -13,19 +13,19 @@ public sealed class EncryptionKeys
     /// <summary>Still needed to read, newest first.</summary>
     public IReadOnlyList<EncryptionKey> Retired { get; init; } = [];
 
-    /// <summary>Everything that one of them encrypts, Secrets first.</summary>
+    /// <summary>Every resource that any of the keys encrypts, Secrets first.</summary>
     internal IReadOnlyList<string> Resources =>
         [Secrets, .. All.SelectMany(key => key.Resources).Distinct(StringComparer.Ordinal).Order(StringComparer.Ordinal)];
 
-    /// <summary>Where the KMS plugins listen without which an API server can't work with these keys.</summary>
+    /// <summary>The endpoints of the KMS plugins that an API server needs for these keys.</summary>
     public IReadOnlyList<string> KmsEndpoints =>
         [.. All.Select(key => key.Kms?.Endpoint).OfType<string>().Distinct(StringComparer.Ordinal).Order(StringComparer.Ordinal)];
 
     public IEnumerable<EncryptionKey> All => [Active, .. Next is null ? Array.Empty<EncryptionKey>() : [Next], .. Retired];
 
     /// <summary>
-    /// These for an API server that sees the sockets of <paramref name="kmsEndpoints"/> only. A next key that needs another plugin is left
-    /// out: nothing is encrypted with it yet, and with a plugin that it does not reach the server would not be ready.
+    /// The keys for an API server that can reach only <paramref name="kmsEndpoints"/>. Omits a next key that needs another plugin: nothing
+    /// is encrypted with it yet, and an unreachable plugin would keep the server from becoming ready.
     /// </summary>
     internal EncryptionKeys Within(IReadOnlyList<string> kmsEndpoints) =>
         Next?.Kms is { } kms && !kmsEndpoints.Contains(kms.Endpoint, StringComparer.Ordinal)

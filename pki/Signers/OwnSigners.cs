@@ -4,7 +4,9 @@ using Cpctl.Api.Node;
 
 namespace Cpctl.Pki.Signers;
 
-/// <summary>The signers on this node's disk, read when the file is another one: every look at a revision asks for them.</summary>
+/// <summary>
+/// Caches the signers on this node's disk and reloads them when the file changes, because every revision check needs them.
+/// </summary>
 public sealed class OwnSigners(NodePaths paths)
 {
     private readonly Lock _gate = new();
@@ -12,12 +14,12 @@ public sealed class OwnSigners(NodePaths paths)
     private SignerSet? _signers;
 
     /// <summary>Null while this node has none.</summary>
-    /// <exception cref="CryptographicException">They are there and unreadable.</exception>
+    /// <exception cref="CryptographicException">The file exists but is unreadable.</exception>
     public SignerSet? Current()
     {
         lock (_gate)
         {
-            // A file that is missing was written in 1601.
+            // For a missing file this returns a date in 1601 instead of throwing.
             var written = File.GetLastWriteTimeUtc(paths.SignersFile);
             if (_signers is null || written != _written)
             {

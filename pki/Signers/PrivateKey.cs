@@ -5,7 +5,7 @@ using Cpctl.Pki.Inspection;
 
 namespace Cpctl.Pki.Signers;
 
-/// <summary>A private key of one of our algorithms. It never shows itself but through <see cref="ToPem"/>.</summary>
+/// <summary>A private key of a supported algorithm. Only <see cref="ToPem"/> reveals the key material.</summary>
 public sealed class PrivateKey
 {
     private readonly AsymmetricAlgorithm _key;
@@ -65,7 +65,7 @@ public sealed class PrivateKey
 
     public override string ToString() => $"private key ({Algorithm})";
 
-    /// <summary>The name of what <see cref="SignToken"/> does, in a token's header.</summary>
+    /// <summary>The JWT "alg" header value for <see cref="SignToken"/>.</summary>
     internal string TokenAlgorithm =>
         Algorithm switch
         {
@@ -83,7 +83,9 @@ public sealed class PrivateKey
             _ => throw new InvalidOperationException("unknown key"),
         };
 
-    /// <summary>A signature of something that is neither a certificate nor a token: it must not begin as either does.</summary>
+    /// <summary>
+    /// Signs data that is neither a certificate nor a token. The data must not begin like either, or it could pass for one.
+    /// </summary>
     internal byte[] Sign(ReadOnlySpan<byte> content) => SignToken(content);
 
     internal X509SignatureGenerator Generator() =>
@@ -113,7 +115,7 @@ public sealed class PrivateKey
     private static KeyAlgorithm AlgorithmOf(AsymmetricAlgorithm key) =>
         key switch
         {
-            // Ask for the private half at once: a public key's PEM imports too.
+            // Check for the private part now, because a public key's PEM also imports.
             ECDsa ecdsa when ecdsa.ExportParameters(includePrivateParameters: true).D is null => throw new CryptographicException(
                 "not a private key"
             ),
@@ -128,7 +130,7 @@ public sealed class PrivateKey
             _ => throw new CryptographicException($"a key of {key.KeySize} bits is none of ours"),
         };
 
-    // By name: other curves have the same sizes, and nothing in Kubernetes reads them.
+    // Identify the curve by name: other curves have the same key sizes, and Kubernetes cannot read them.
     private static string? CurveOf(ECDsa key) =>
         GoCertificateRules.CurveOf(PublicKey.CreateFromSubjectPublicKeyInfo(key.ExportSubjectPublicKeyInfo(), out _));
 }

@@ -4,7 +4,7 @@ namespace Cpctl.Pki.Signers;
 
 internal static class SerialNumber
 {
-    /// <summary>127 random bits: positive, never zero-led, never repeated.</summary>
+    /// <summary>A random 16-byte serial number that is positive and has no leading zero byte.</summary>
     internal static byte[] Next()
     {
         var serial = RandomNumberGenerator.GetBytes(16);

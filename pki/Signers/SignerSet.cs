@@ -6,8 +6,8 @@ using Cpctl.Pki.Import;
 namespace Cpctl.Pki.Signers;
 
 /// <summary>
-/// Everything a cluster's trust is made of. Whoever has it is the cluster: on disk 0600 on control-plane nodes,
-/// in the API only sealed to their keys.
+/// All of a cluster's CAs and keys, whose holder has full control of the cluster. Stored with mode 0600 on control-plane nodes, and in the
+/// API only sealed to their keys.
 /// </summary>
 public sealed class SignerSet
 {
@@ -20,30 +20,30 @@ public sealed class SignerSet
     public required ServiceAccountKeys ServiceAccounts { get; init; }
     public required EncryptionKeys Encryption { get; init; }
 
-    /// <summary>Counts the changes since bootstrap, so that of two sets everybody knows the newer one.</summary>
+    /// <summary>Counts the changes since bootstrap; the set with the higher generation is newer.</summary>
     public long Generation { get; init; }
 
     /// <summary>
-    /// Id of the rotation that was begun last; null before the first. Whoever deletes the ControlPlane and makes it again brings the
-    /// request along that was carried out long ago: these remember it, and status does not.
+    /// The id of the last rotation that began; null before the first. A recreated ControlPlane may carry a completed request without its
+    /// status, and this id keeps the request from running again.
     /// </summary>
     public string? RotationId { get; init; }
 
     /// <summary>
-    /// Ids of the rotations before that, at most <see cref="MostEarlierRotations"/>. A ControlPlane that was saved to a file after one of
-    /// them and is applied today asks for it again.
+    /// The ids of earlier rotations, at most <see cref="MostEarlierRotations"/>. Applying an old saved ControlPlane would otherwise repeat
+    /// one of them.
     /// </summary>
     public IReadOnlyList<string> EarlierRotationIds { get; init; } = [];
 
     /// <summary>
-    /// What is published of this cluster is signed: who has this set takes nothing else. False in a set from before that.
+    /// The cluster's published signers are signed, so a holder of this set rejects unsigned ones. False in a set that predates signing.
     /// </summary>
     public bool IsAuthenticated { get; init; }
 
     /// <summary>A new cluster's signers, with a new cluster id.</summary>
     public static SignerSet Create(PkiSettings settings, TimeProvider time) => Create(settings, AuthorityImport.None, time);
 
-    /// <summary>A new cluster's signers, with a new cluster id, and with the authorities that somebody brought.</summary>
+    /// <summary>Creates a new cluster's signers with a new cluster id, using any user-supplied CAs.</summary>
     public static SignerSet Create(PkiSettings settings, AuthorityImport brought, TimeProvider time)
     {
         AuthorityKeyRing Ring(AuthorityKind kind) =>
@@ -88,16 +88,16 @@ public sealed class SignerSet
     /// <summary>The next generation of this set, with other keys of encryption at rest.</summary>
     internal SignerSet With(EncryptionKeys keys) => Next(encryption: keys);
 
-    /// <summary>The same keys, of the same generation, of which it is known now that they are published signed.</summary>
+    /// <summary>Returns the same keys and generation, marked as published with a signature.</summary>
     internal SignerSet AsAuthenticated() => IsAuthenticated ? this : Copy(Generation);
 
     /// <summary>Reads signers.json, or null when this node has none.</summary>
-    /// <exception cref="CryptographicException">It is there and unreadable: never overwrite it.</exception>
+    /// <exception cref="CryptographicException">The file exists but is unreadable; it must never be overwritten.</exception>
     public static SignerSet? TryLoad(NodePaths paths) =>
         File.Exists(paths.SignersFile) ? FromJson(File.ReadAllBytes(paths.SignersFile)) : null;
 
     /// <summary>Writes signers.json, 0600 in a directory of 0700.</summary>
-    /// <returns>False when it was so already.</returns>
+    /// <returns>False when the file was already up to date.</returns>
     public bool Save(NodePaths paths)
     {
         NodeDirectory.Ensure(paths.SignersDirectory, FileModes.SecretDirectory);
@@ -118,12 +118,12 @@ public sealed class SignerSet
         }
         catch (Exception e) when (e is JsonException or FormatException or ArgumentException)
         {
-            // The messages of these name a place, not what stands there.
+            // These exceptions' messages give a position and never the content, so they reveal no key.
             throw new CryptographicException($"the signers cannot be read: {e.Message}", e);
         }
     }
 
-    /// <summary>The same set and generation, as what the rotation of this id begins with.</summary>
+    /// <summary>Returns the same keys and generation, recording that the rotation with this id has begun.</summary>
     internal SignerSet BegunFor(string rotationId) => Copy(Generation, rotationId: rotationId);
 
     /// <summary>Whether the rotation of this id was begun with these signers, or with those before them.</summary>

@@ -20,6 +20,6 @@ internal sealed class SignerSetDocument
     /// <summary>Absent until a second rotation.</summary>
     public IReadOnlyList<string>? EarlierRotationIds { get; set; }
 
-    /// <summary>Absent in sets from before what is published was signed.</summary>
+    /// <summary>Absent in sets that predate the signing of published signers.</summary>
     public bool? Authenticated { get; set; }
 }

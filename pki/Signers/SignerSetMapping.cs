@@ -2,18 +2,18 @@ using System.Security.Cryptography;
 
 namespace Cpctl.Pki.Signers;
 
-/// <summary>Between the signers and their file.</summary>
+/// <summary>Converts between the signers and the document in signers.json.</summary>
 internal static class SignerSetMapping
 {
     private const int Version = 1;
 
     /// <summary>
-    /// With keys that encrypt more than Secrets. An earlier cpctl would drop that from what it saves, and its API server could not read
-    /// these objects: it refuses a version that it does not know.
+    /// The format with keys that encrypt more than Secrets. The version makes an earlier cpctl reject the file; it would otherwise drop the
+    /// resources on saving, and its API server could not read those objects.
     /// </summary>
     private const int VersionWithResources = 2;
 
-    /// <summary>With keys that a KMS holds, which an earlier cpctl would take for damaged ones of its own.</summary>
+    /// <summary>The format with KMS keys, which an earlier cpctl would mistake for damaged local keys.</summary>
     private const int VersionWithKms = 3;
 
     internal static SignerSetDocument ToDocument(SignerSet signers) =>
@@ -90,7 +90,7 @@ internal static class SignerSetMapping
             Retired = [.. Whole(ring.Retired).Select(One)],
         };
 
-    /// <summary>The serializer holds fields to what their types say, and not what is in lists.</summary>
+    /// <summary>Rejects null list elements: the serializer enforces nullability only for fields.</summary>
     private static IEnumerable<T> Whole<T>(IEnumerable<T> list)
         where T : class =>
         list.Select(one => one ?? throw new CryptographicException("the signers cannot be read: a list in them holds null"));

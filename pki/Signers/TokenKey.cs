@@ -2,7 +2,7 @@ using System.Security.Cryptography;
 
 namespace Cpctl.Pki.Signers;
 
-/// <summary>The public half of a key of service-account tokens: enough to tell its tokens from others.</summary>
+/// <summary>The public half of a service-account key, which verifies the key's tokens.</summary>
 internal sealed class TokenKey : IDisposable
 {
     private readonly AsymmetricAlgorithm _key;

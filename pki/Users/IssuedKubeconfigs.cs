@@ -8,14 +8,14 @@ using Cpctl.Pki.Joining;
 namespace Cpctl.Pki.Users;
 
 /// <summary>
-/// ConfigMap cpctl-system/issued-kubeconfigs: SHA-256 of a certificate, as audit logs name it → <see cref="IssuedKubeconfig"/>. The cluster
-/// itself forgets after an hour what it signed; whoever takes a user's rights away has to know the certificate's groups and its end.
+/// ConfigMap cpctl-system/issued-kubeconfigs: maps a certificate's SHA-256, as audit logs show it, to an <see cref="IssuedKubeconfig"/>.
+/// Kubernetes deletes signed requests after an hour, but revoking a user's access needs the certificate's groups and expiry.
 /// </summary>
 public sealed class IssuedKubeconfigs(IKubernetesClient client, TimeProvider time)
 {
     private const string Name = "issued-kubeconfigs";
 
-    /// <summary>Those that are still valid, by user and end.</summary>
+    /// <summary>Lists the unexpired certificates, ordered by user and expiry.</summary>
     /// <exception cref="InvalidDataException">An entry can't be read.</exception>
     public async Task<IReadOnlyList<IssuedKubeconfig>> ListAsync(CancellationToken cancellationToken) =>
         [
@@ -26,7 +26,7 @@ public sealed class IssuedKubeconfigs(IKubernetesClient client, TimeProvider tim
                 .ThenBy(issued => issued.ExpiresAt),
         ];
 
-    /// <summary>Sees to it that there is something to write into, before anything is signed.</summary>
+    /// <summary>Creates the ConfigMap if it is missing. Called before anything is signed.</summary>
     /// <exception cref="CpctlException">Bad input (2): this cluster has no namespace cpctl-system.</exception>
     internal async Task PrepareAsync(CancellationToken cancellationToken)
     {
@@ -50,7 +50,7 @@ public sealed class IssuedKubeconfigs(IKubernetesClient client, TimeProvider tim
         }
     }
 
-    /// <summary>Writes one down, and removes those that have expired.</summary>
+    /// <summary>Records a certificate and removes expired entries.</summary>
     internal async Task AddAsync(string fingerprint, IssuedKubeconfig issued, CancellationToken cancellationToken)
     {
         var data = new JsonObject { [fingerprint] = JsonSerializer.Serialize(issued, UsersJson.Default.IssuedKubeconfig) };
@@ -90,7 +90,7 @@ public sealed class IssuedKubeconfigs(IKubernetesClient client, TimeProvider tim
     private bool IsValid(IssuedKubeconfig issued) => issued.ExpiresAt > time.GetUtcNow();
 }
 
-/// <summary>What is known of a person's certificate.</summary>
+/// <summary>The record of a certificate that was issued to a user.</summary>
 public sealed record IssuedKubeconfig
 {
     public required string User { get; init; }

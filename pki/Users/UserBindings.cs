@@ -5,11 +5,11 @@ using Cpctl.Api.Kubernetes;
 
 namespace Cpctl.Pki.Users;
 
-/// <summary>The roles of people: those that cpctl gave, which it can take back, and those of others.</summary>
+/// <summary>Manages users' role bindings: creates and removes cpctl's own, and lists those that others created.</summary>
 internal sealed class UserBindings(IKubernetesClient client)
 {
     /// <summary>
-    /// On every ClusterRoleBinding that is made with a kubeconfig. Its value says nothing: names of users are no values of labels.
+    /// Marks every ClusterRoleBinding created with a kubeconfig. Its value is empty, because user names are not valid label values.
     /// </summary>
     internal const string Label = "cpctl.dev/kubeconfig-user";
 
@@ -32,10 +32,10 @@ internal sealed class UserBindings(IKubernetesClient client)
         }
     }
 
-    /// <summary>Gives a role in the whole cluster; once more changes nothing.</summary>
+    /// <summary>Binds a ClusterRole to the user cluster-wide. Idempotent.</summary>
     internal Task GiveAsync(string user, string clusterRole, CancellationToken cancellationToken)
     {
-        // No user's name has a colon, so that no two users and roles make the same name.
+        // User names contain no colon, so the binding's name is unique for each user and role.
         var binding = Object("ClusterRoleBinding", $"cpctl:user:{user}:{clusterRole}");
         binding["metadata"]!["labels"] = new JsonObject { [Label] = "" };
         binding["roleRef"] = new JsonObject
@@ -84,7 +84,7 @@ internal sealed class UserBindings(IKubernetesClient client)
             ? null
             : new UserBinding(binding.Metadata.Namespace, binding.Metadata.Name ?? "", role, through)
             {
-                // Of one that somebody has given to others as well, not everything is this user's.
+                // A binding to which other subjects were added must not be removed with this user.
                 IsOwn =
                     isUser
                     && subjects.Count == 1
@@ -103,12 +103,12 @@ internal sealed class UserBindings(IKubernetesClient client)
 }
 
 /// <summary>A binding that gives a user a role.</summary>
-/// <param name="Namespace">Null of a ClusterRoleBinding.</param>
-/// <param name="Name">Of the binding.</param>
+/// <param name="Namespace">Null for a ClusterRoleBinding.</param>
+/// <param name="Name">The binding's name.</param>
 /// <param name="Role">As in "ClusterRole view".</param>
-/// <param name="Through">What of the user it names, as in "group developers".</param>
+/// <param name="Through">The subjects through which the binding applies to the user, such as "group developers".</param>
 public sealed record UserBinding(string? Namespace, string Name, string Role, IReadOnlyList<string> Through)
 {
-    /// <summary>cpctl made it, for this user alone.</summary>
+    /// <summary>cpctl created the binding, and it names only this user.</summary>
     internal bool IsOwn { get; init; }
 }

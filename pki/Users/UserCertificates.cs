@@ -12,7 +12,8 @@ using Cpctl.Pki.Signers;
 namespace Cpctl.Pki.Users;
 
 /// <summary>
-/// Has the cluster sign certificates of people: asks, approves and fetches with the rights of who calls. The key stays here.
+/// Has the cluster sign a user's certificate: creates, approves and fetches the request with the caller's permissions. The private key is
+/// never sent.
 /// </summary>
 internal sealed class UserCertificates(IKubernetesClient client, TimeProvider time)
 {
@@ -24,7 +25,7 @@ internal sealed class UserCertificates(IKubernetesClient client, TimeProvider ti
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(1);
 
     /// <returns>The certificate, PEM.</returns>
-    /// <exception cref="CpctlException">Refused (3), with the signer's reason; failed (1): nobody signs.</exception>
+    /// <exception cref="CpctlException">Refused (3), with the signer's reason; failed (1): the request was not signed in time.</exception>
     internal async Task<string> SignAsync(UserRequest user, PrivateKey key, CancellationToken cancellationToken)
     {
         var request = await client.CreateAsync(ResourceTypes.CertificateSigningRequests, ToObject(user, key), cancellationToken);
@@ -40,7 +41,7 @@ internal sealed class UserCertificates(IKubernetesClient client, TimeProvider ti
             }
             catch (Exception e) when (IsPassing(e) && time.GetElapsedTime(started) < Limit)
             {
-                // Read anew below.
+                // The request is read again below.
             }
 
             if (time.GetElapsedTime(started) >= Limit)
@@ -94,7 +95,7 @@ internal sealed class UserCertificates(IKubernetesClient client, TimeProvider ti
     private static bool IsPassing(Exception exception) =>
         TemporaryFailure.Is(exception) || exception is KubernetesApiException { Status: HttpStatusCode.Conflict };
 
-    /// <summary>As it was when no good answer comes: the next round asks again.</summary>
+    /// <summary>Reads the request again. Returns it unchanged on a temporary error, so that the next iteration retries.</summary>
     private async Task<CertificateSigningRequest> ReadAsync(
         CertificateSigningRequest request,
         long started,

@@ -1,19 +1,19 @@
 namespace Cpctl.Pki.Users;
 
-/// <summary>A person's kubeconfig. A class: its ToString shows nothing.</summary>
+/// <summary>A user's kubeconfig. A class rather than a record, so that ToString reveals no key.</summary>
 public sealed class UserKubeconfig
 {
     internal UserKubeconfig(string text, DateTimeOffset issuedAt, DateTimeOffset expiresAt, IReadOnlyList<UserBinding> bindings) =>
         (Text, IssuedAt, ExpiresAt, Bindings) = (text, issuedAt, expiresAt, bindings);
 
-    /// <summary>With the private key: for a file of mode 0600, or who asked.</summary>
+    /// <summary>The kubeconfig, including the private key. Write it only to a file of mode 0600 or to the requester.</summary>
     public string Text { get; }
 
     public DateTimeOffset IssuedAt { get; }
 
-    /// <summary>As the cluster signed it, whatever was asked for.</summary>
+    /// <summary>The expiry of the signed certificate, which may differ from the requested lifetime.</summary>
     public DateTimeOffset ExpiresAt { get; }
 
-    /// <summary>What gives the user its roles; empty when it may do nothing yet.</summary>
+    /// <summary>The bindings that apply to the user; empty when the user has no role yet.</summary>
     public IReadOnlyList<UserBinding> Bindings { get; }
 }

@@ -15,12 +15,9 @@ public sealed class UserKubeconfigs(IKubernetesClient client, TimeProvider time)
 {
     private const string ClusterName = "kubernetes";
 
-    /// <param name="user">Whom for.</param>
-    /// <param name="own">
-    /// How the caller reaches the cluster: server and authorities are taken from it, and nothing of the caller's identity.
-    /// </param>
+    /// <param name="user">The user to issue the kubeconfig for.</param>
+    /// <param name="own">The caller's access to the cluster. Its server and CAs are copied, but never its credentials.</param>
     /// <param name="server">Another address for the kubeconfig, an https:// URL; null for the caller's.</param>
-    /// <param name="cancellationToken">Ends the work.</param>
     /// <exception cref="CpctlException">
     /// Bad input (2), refused (3) or failed (1), with the reason. No certificate was given out.
     /// </exception>
@@ -45,7 +42,7 @@ public sealed class UserKubeconfigs(IKubernetesClient client, TimeProvider time)
         using var certificate = Read(pem);
         var (now, end) = (time.GetUtcNow(), new DateTimeOffset(certificate.NotAfter.ToUniversalTime()));
 
-        // Written down before anybody has it: who revokes knows of every one.
+        // Record the certificate before handing it out, so that a revocation knows of every one.
         await issued.AddAsync(
             certificate.GetCertHashString(HashAlgorithmName.SHA256).ToLowerInvariant(),
             new IssuedKubeconfig

@@ -1,11 +1,11 @@
 namespace Cpctl.Pki.Users;
 
-/// <summary>What a person's kubeconfig is to be.</summary>
-/// <param name="Name">In Kubernetes the user.</param>
-/// <param name="Groups">In Kubernetes the user's groups.</param>
-/// <param name="Life">How long its certificate is to be accepted.</param>
+/// <summary>A request for a user's kubeconfig.</summary>
+/// <param name="Name">The Kubernetes user name.</param>
+/// <param name="Groups">The user's Kubernetes groups.</param>
+/// <param name="Life">The requested lifetime of the certificate.</param>
 public sealed record UserRequest(string Name, IReadOnlyList<string> Groups, TimeSpan Life)
 {
-    /// <summary>A role in the whole cluster that the user gets with it; null for none.</summary>
+    /// <summary>A ClusterRole to bind to the user cluster-wide; null for none.</summary>
     public string? ClusterRole { get; init; }
 }

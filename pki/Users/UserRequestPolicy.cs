@@ -6,17 +6,17 @@ using Cpctl.Pki.Leaves;
 namespace Cpctl.Pki.Users;
 
 /// <summary>
-/// Decides which users and groups a person's certificate may name. Pure. Nothing revokes a certificate, so that no group may be in one
-/// whose rights nobody can take away by removing a binding of that person; and the names of components are theirs.
+/// Decides which user and group names a user's certificate may contain. Certificates cannot be revoked, so groups whose permissions cannot
+/// be removed for one user are forbidden, as are the names of components. Pure.
 /// </summary>
 internal static partial class UserRequestPolicy
 {
-    /// <summary>The API server takes no shorter request.</summary>
+    /// <summary>The shortest lifetime that the API server accepts.</summary>
     internal static readonly TimeSpan Shortest = TimeSpan.FromMinutes(10);
 
     private static readonly TimeSpan Longest = TimeSpan.FromSeconds(int.MaxValue);
 
-    /// <summary>Why there can be no such kubeconfig; null when there can.</summary>
+    /// <summary>Why the request is rejected; null when it is allowed.</summary>
     internal static CpctlException? Objection(UserRequest request) =>
         NameObjection(request.Name)
         ?? request.Groups.Select(GroupObjection).FirstOrDefault(objection => objection is not null)

@@ -4,12 +4,12 @@ using Cpctl.Api.Kubernetes;
 namespace Cpctl.Pki.Users;
 
 /// <summary>
-/// Takes back what cpctl gave a user with a kubeconfig. Kubernetes has no list of revoked certificates: the user stays who it is until its
-/// certificate ends, so that what others bound to it, or to its groups, is told.
+/// Removes the bindings that cpctl created with a user's kubeconfig. Kubernetes cannot revoke certificates, so the user authenticates until
+/// expiry; other bindings of the user or its groups are therefore reported.
 /// </summary>
 public sealed class UserRevocation(IKubernetesClient client, TimeProvider time)
 {
-    /// <exception cref="CpctlException">Bad input (2): nobody knows that user.</exception>
+    /// <exception cref="CpctlException">Bad input (2): the user has neither a valid certificate nor a binding.</exception>
     public async Task<RevokedUser> RevokeAsync(string user, bool dryRun, CancellationToken cancellationToken)
     {
         var certificates = (await new IssuedKubeconfigs(client, time).ListAsync(cancellationToken))
@@ -38,10 +38,10 @@ public sealed class UserRevocation(IKubernetesClient client, TimeProvider time)
     }
 }
 
-/// <summary>What became of a user's rights.</summary>
-/// <param name="Removed">Bindings that cpctl had made for it.</param>
-/// <param name="Others">Bindings of others that still give it a role.</param>
-/// <param name="Certificates">That are still accepted, the last to end at the end.</param>
+/// <summary>The result of revoking a user's access.</summary>
+/// <param name="Removed">The bindings that cpctl had created for the user.</param>
+/// <param name="Others">Other bindings, which still give the user a role.</param>
+/// <param name="Certificates">The user's unexpired certificates, ordered by expiry.</param>
 public sealed record RevokedUser(
     IReadOnlyList<UserBinding> Removed,
     IReadOnlyList<UserBinding> Others,

@@ -11,41 +11,38 @@ using Microsoft.Extensions.Logging;
 namespace Cpctl.Pki.Rotation.Hooks;
 
 /// <summary>
-/// What is encrypted at rest. Which key a value needs is seen in etcd, by the value's first bytes, never concluded from what was written. A
-/// value is written anew by a patch that changes nothing: the API server reads it, sees that another provider than its first wrote it, and
-/// writes it again if nobody was faster. No content is lost by it, and none passes through here; what is immutable stays as it is.
+/// Rotation hooks for encryption at rest. The key that a value needs is read from its prefix in etcd, never inferred from earlier writes.
+/// An empty patch re-encrypts a value: the API server sees that another provider than its first wrote it, and stores it again unless
+/// another write came first. The content is unchanged, so immutable objects stay valid.
 /// </summary>
-/// <param name="storage">Where they lie, and how they are written again.</param>
-/// <param name="time">Clock.</param>
-/// <param name="logger">Says what was counted.</param>
+/// <param name="storage">Reads the raw values in etcd and provides the client that rewrites them.</param>
+/// <param name="logger">Logs the counts.</param>
 internal sealed partial class EncryptedObjects(EncryptedStorage storage, TimeProvider time, ILogger logger) : IRotationHooks
 {
-    /// <summary>
-    /// Requests that an API server has begun when it stops accepting new ones end within this time: its --request-timeout.
-    /// </summary>
+    /// <summary>The API server's --request-timeout: requests in flight at its shutdown end within this time.</summary>
     private static readonly TimeSpan LongestRequest = TimeSpan.FromSeconds(60);
 
-    /// <summary>All of etcd is read for a look at what belongs to no encrypted resource.</summary>
+    /// <summary>The interval between scans for encrypted values outside the known resources. Each scan reads all of etcd.</summary>
     private static readonly TimeSpan LookForStraysAfter = TimeSpan.FromSeconds(30);
 
-    /// <summary>Together with those of others far below what an API server takes.</summary>
+    /// <summary>The number of concurrent rewrites; far below an API server's limit, even with other clients.</summary>
     private const int Parallel = 4;
 
-    /// <summary>After so many, status tells how many it were.</summary>
+    /// <summary>The number of objects rewritten between two progress reports.</summary>
     private const int Page = 500;
 
     private const int NamesTold = 3;
 
-    /// <summary>Why the API server did not write one again, for the next look to tell.</summary>
+    /// <summary>The API server's errors for objects that were not rewritten, which the next check reports.</summary>
     private readonly ConcurrentDictionary<EncryptedObject, string> _refusals = new();
 
-    /// <summary>A key of which no object was left while API servers shut down.</summary>
+    /// <summary>A retired key that no object used while the old API servers were still shutting down.</summary>
     private string? _unused;
 
     public async Task<IReadOnlyList<RemainingUse>> RemainingAsync(RotationContext context, CancellationToken cancellationToken)
     {
-        // A node has moved when its new API server serves. The one before still encrypts with the old key until it has ended: everything is
-        // counted then, and not at each look until then.
+        // A node counts as moved when its new API server serves, but the old one encrypts with the old key until it exits. Once a count has
+        // found nothing, count again only after that time.
         var delay = GoDuration.Parse(context.ControlPlane.Spec.ApiServer.ShutdownDelayDuration);
         var end = context.Rotation.MovedAt!.Value + delay + LongestRequest;
         var isEnding = time.GetUtcNow() < end;
@@ -114,7 +111,7 @@ internal sealed partial class EncryptedObjects(EncryptedStorage storage, TimePro
         );
     }
 
-    /// <summary>Writes one object again as it is. One that is gone is done.</summary>
+    /// <summary>Rewrites one object unchanged. A deleted object needs no rewrite.</summary>
     private async ValueTask RewriteAsync(
         IKubernetesClient client,
         string? version,
@@ -165,7 +162,7 @@ internal sealed partial class EncryptedObjects(EncryptedStorage storage, TimePro
             }
         }
 
-        // Who looks in the wrong place finds nothing that needs the old key.
+        // A wrong prefix would find nothing that needs the old key, so require a Secret that is known to exist.
         return isWhole
             ? (total, old)
             : throw new InvalidDataException(
@@ -188,8 +185,8 @@ internal sealed partial class EncryptedObjects(EncryptedStorage storage, TimePro
     }
 
     /// <summary>
-    /// A value that needs an old key where nobody looked: this release stores its resource elsewhere. Without the key it would be lost, so
-    /// all of etcd is looked at before the key goes. Where only Secrets were encrypted there is none.
+    /// Finds a value that needs a retired key outside the expected paths, because this Kubernetes release stores its resource elsewhere.
+    /// Dropping the key would lose the value, so all of etcd is scanned first, unless only Secrets were encrypted.
     /// </summary>
     private async Task<string?> StrayAsync(RotationContext context, CancellationToken cancellationToken)
     {

@@ -6,12 +6,12 @@ using Cpctl.Pki.Signers;
 namespace Cpctl.Pki.Rotation.Hooks;
 
 /// <summary>
-/// What extension API servers are told to trust: a ConfigMap that they watch. API servers add to it what they trust themselves, and never
-/// take anything away.
+/// Rotation hooks for the ConfigMap from which extension API servers learn which CAs to trust. API servers add their own CAs to it and
+/// never remove any.
 /// </summary>
-/// <param name="client">With the operator's rights.</param>
-/// <param name="kind">The authority in question.</param>
-/// <param name="bundle">Where it stands in the ConfigMap: <see cref="FrontProxies"/> or <see cref="Clients"/>.</param>
+/// <param name="client">A client with the operator's permissions.</param>
+/// <param name="kind">The CA that is rotated.</param>
+/// <param name="bundle">The bundle's key in the ConfigMap: <see cref="FrontProxies"/> or <see cref="Clients"/>.</param>
 internal sealed class ExtensionTrust(IKubernetesClient client, AuthorityKind kind, string bundle) : IRotationHooks
 {
     internal const string FrontProxies = "requestheader-client-ca-file";
@@ -20,15 +20,13 @@ internal sealed class ExtensionTrust(IKubernetesClient client, AuthorityKind kin
     private const string Namespace = "kube-system";
     private const string Name = "extension-apiserver-authentication";
 
-    /// <summary>
-    /// It counts as one more node: the next authority must have arrived there too. Nobody counts when there is none to be told.
-    /// </summary>
+    /// <summary>Treats the ConfigMap, if it has the bundle, as one more node that must accept the next CA.</summary>
     public async Task<IReadOnlyList<NodeTrustState>> OthersAsync(RotationContext context, CancellationToken cancellationToken) =>
         context.KeyRing.Phase == RotationPhase.Publishing && await ReadAsync(cancellationToken) is { } fingerprints
             ? [new NodeTrustState($"ConfigMap {Namespace}/{Name}", fingerprints, ProducesWith: null, Uses: new HashSet<string>())]
             : [];
 
-    /// <summary>Takes away what is no longer trusted, once no API server adds it any more.</summary>
+    /// <summary>Removes the CAs that are no longer trusted, once no API server adds them any more.</summary>
     public async Task FinishAsync(RotationContext context, CancellationToken cancellationToken)
     {
         var ring = context.Signers[kind];

@@ -1,35 +1,35 @@
 namespace Cpctl.Pki.Rotation.Hooks;
 
 /// <summary>
-/// What the rotation of one key has to regard and to do beside what control-plane nodes report and the signers hold. By default nothing.
+/// Checks and actions that one key's rotation needs beyond the control-plane nodes and the signers. The defaults do nothing.
 /// </summary>
 internal interface IRotationHooks
 {
-    /// <summary>Who counts beside the control-plane nodes.</summary>
+    /// <summary>The trust states of parties other than control-plane nodes.</summary>
     Task<IReadOnlyList<NodeTrustState>> OthersAsync(RotationContext context, CancellationToken cancellationToken) =>
         Task.FromResult<IReadOnlyList<NodeTrustState>>([]);
 
     /// <summary>
-    /// Publishes what follows from the signers for those who cannot open them. Before status tells of the move, so that whoever hears of it
-    /// finds it. Idempotent.
+    /// Publishes data derived from the signers for parties that cannot open them. Runs before the status reports the step, so that readers
+    /// of the status find the data. Idempotent.
     /// </summary>
     Task PublishAsync(RotationContext context, CancellationToken cancellationToken) => Task.CompletedTask;
 
     /// <summary>
-    /// How long after everybody was seen to accept the next key something may still not: what reads again by itself, and reports to nobody.
+    /// How long to wait after all nodes accept the next key, for consumers that reload it by themselves and report nothing.
     /// </summary>
     TimeSpan Settling => TimeSpan.Zero;
 
-    /// <summary>Asked once every node produces with the active key: what needs the retired one all the same.</summary>
+    /// <summary>The remaining uses of the retired key. Called once every node signs or encrypts with the active key.</summary>
     Task<IReadOnlyList<RemainingUse>> RemainingAsync(RotationContext context, CancellationToken cancellationToken) =>
         Task.FromResult<IReadOnlyList<RemainingUse>>([]);
 
-    /// <summary>Replaces what remains and can be replaced. Idempotent: it may have been killed anywhere in the middle.</summary>
-    /// <param name="context">As for <see cref="RemainingAsync"/>, just before.</param>
-    /// <param name="progress">Takes a phrase now and then, for status.</param>
-    /// <param name="cancellationToken">Ends it; the next look goes on.</param>
+    /// <summary>Replaces the remaining uses that can be replaced. Must be idempotent, because it can be interrupted at any point.</summary>
+    /// <param name="context">The context of the preceding call to <see cref="RemainingAsync"/>.</param>
+    /// <param name="progress">Receives occasional progress messages for the status.</param>
+    /// <param name="cancellationToken">Interrupts the work; the next reconcile resumes it.</param>
     Task ReplaceAsync(RotationContext context, Func<string, Task> progress, CancellationToken cancellationToken) => Task.CompletedTask;
 
-    /// <summary>Every node has dropped the old key; before the rotation is told to be complete. Idempotent.</summary>
+    /// <summary>Cleans up after every node has dropped the old key, before the rotation is reported complete. Idempotent.</summary>
     Task FinishAsync(RotationContext context, CancellationToken cancellationToken) => Task.CompletedTask;
 }

@@ -10,27 +10,25 @@ using Microsoft.Extensions.Logging;
 namespace Cpctl.Pki.Rotation.Hooks;
 
 /// <summary>
-/// Tokens of service accounts that the old key signed. Those of pods end by themselves: the kubelet fetches a new one at 80 % of their life
-/// and after a day in any case, so they are waited out. Those in Secrets never end: after the wait the same claims are signed anew, in one
-/// write, so that no Secret is without a token at any moment. The one before is refused from then on: the API server accepts what the
-/// Secret holds and nothing else.
+/// Rotation hooks for service-account tokens signed by the old key. Pod tokens are waited out: the kubelet replaces them at 80 % of their
+/// lifetime, and after a day at the latest. Tokens in Secrets never expire, so after the wait their claims are re-signed in one write, and
+/// no Secret is ever without a token. The old token then stops working, because the API server accepts only the one in the Secret.
 /// </summary>
-/// <param name="client">With the right to list and patch Secrets.</param>
-/// <param name="time">Clock.</param>
-/// <param name="logger">Says what was signed.</param>
+/// <param name="client">A client that may list and patch Secrets.</param>
+/// <param name="logger">Logs how many tokens were re-signed.</param>
 internal sealed partial class IssuedTokens(IKubernetesClient client, TimeProvider time, ILogger logger) : IRotationHooks
 {
     private const int Page = 200;
 
     /// <summary>
-    /// Whose tokens the API server did not let be written, for the next look to tell; an immutable Secret has to be deleted by its owner.
+    /// Secrets whose update the API server rejected, which the next check reports. An immutable Secret must be deleted by its owner.
     /// </summary>
     private readonly List<string> _refused = [];
 
     public async Task<IReadOnlyList<RemainingUse>> RemainingAsync(RotationContext context, CancellationToken cancellationToken)
     {
-        // An external signer says which tokens are accepted: those of the old key may be, those of the new one are not. Until every API
-        // server has it, the old key is needed.
+        // Once every API server uses an external signer, that signer decides which tokens are accepted, and re-signed ones would not be.
+        // Until then the old key is needed.
         if (
             context.ControlPlane is { Spec.ApiServer.ServiceAccountSigningEndpoint: not null, Status.ProvenGeneration: { } proven }
             && proven == context.ControlPlane.Metadata.Generation
@@ -78,7 +76,7 @@ internal sealed partial class IssuedTokens(IKubernetesClient client, TimeProvide
             }
             catch (KubernetesApiException e) when (e.IsConflict || e.IsNotFound)
             {
-                // Changed or deleted since it was listed: the next look sees what it is now.
+                // The Secret was changed or deleted after it was listed; the next check sees its current state.
             }
             catch (KubernetesApiException e)
             {
@@ -92,7 +90,9 @@ internal sealed partial class IssuedTokens(IKubernetesClient client, TimeProvide
         LogSigned(logger, done, _refused.Count);
     }
 
-    /// <summary>Only what the retired key has signed indeed: whoever can write a Secret must not get anything else signed.</summary>
+    /// <summary>
+    /// Lists only tokens with a valid signature by the retired key, so that writing a Secret cannot get other claims signed.
+    /// </summary>
     private async IAsyncEnumerable<(Secret Secret, SecretToken Token)> OldAsync(
         RotationContext context,
         [EnumeratorCancellation] CancellationToken cancellationToken

@@ -1,4 +1,4 @@
 namespace Cpctl.Pki.Rotation.Hooks;
 
-/// <summary>A key of which control-plane nodes and signers tell everything.</summary>
+/// <summary>The hooks of a key whose rotation depends only on the control-plane nodes and the signers.</summary>
 internal sealed class NoHooks : IRotationHooks;

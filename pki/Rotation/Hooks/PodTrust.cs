@@ -15,7 +15,7 @@ internal sealed class PodTrust(IKubernetesClient client)
     private const string TokenType = "kubernetes.io/service-account-token";
     private const string Bundle = "ca.crt";
 
-    /// <summary>One for the ConfigMaps, one for the Secrets, while one of them lags; nobody when none does.</summary>
+    /// <summary>Returns one state for the outdated ConfigMaps and one for the outdated Secrets; none when all are up to date.</summary>
     internal async Task<IReadOnlyList<NodeTrustState>> ReadAsync(KeyRing ring, CancellationToken cancellationToken)
     {
         var maps = (await ListAsync(ResourceTypes.ConfigMaps, $"metadata.name={RootMap}", cancellationToken))

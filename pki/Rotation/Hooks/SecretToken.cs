@@ -8,12 +8,12 @@ using Cpctl.Pki.Signers;
 namespace Cpctl.Pki.Rotation.Hooks;
 
 /// <summary>
-/// The token that a Secret of type kubernetes.io/service-account-token holds: a JSON Web Token without an end, which the API server accepts
-/// as long as the Secret holds this very text.
+/// The token in a Secret of type kubernetes.io/service-account-token: a JSON Web Token without expiry, which the API server accepts as long
+/// as the Secret holds exactly this text.
 /// </summary>
 /// <param name="Content">Header and claims, as signed.</param>
-/// <param name="Claims">As they are between the dots.</param>
-/// <param name="Signature">Of <paramref name="Content"/>.</param>
+/// <param name="Claims">The claims, Base64url-encoded as in the token.</param>
+/// <param name="Signature">The signature of <paramref name="Content"/>.</param>
 internal sealed record SecretToken(string Content, string Claims, byte[] Signature)
 {
     internal const string SecretType = "kubernetes.io/service-account-token";
@@ -22,7 +22,7 @@ internal sealed record SecretToken(string Content, string Claims, byte[] Signatu
     private const string Issuer = "kubernetes/serviceaccount";
     private const string ClaimPrefix = "kubernetes.io/serviceaccount/";
 
-    /// <returns>Null when the Secret holds no token that tells of the Secret itself: no API server accepts such a one.</returns>
+    /// <returns>Null when the Secret has no token whose claims name this Secret; API servers accept no other.</returns>
     internal static SecretToken? Of(Secret secret)
     {
         if (
@@ -61,7 +61,7 @@ internal sealed record SecretToken(string Content, string Claims, byte[] Signatu
         return $"{content}.{Base64Url.EncodeToString(key.SignToken(Encoding.UTF8.GetBytes(content)))}";
     }
 
-    /// <summary>Says nothing of the token: it is a credential.</summary>
+    /// <summary>Omits the token, which is a credential.</summary>
     public override string ToString() => "token of a Secret";
 
     private static string? Claim(JsonDocument claims, string name) =>

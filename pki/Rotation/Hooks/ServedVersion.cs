@@ -4,10 +4,10 @@ using Cpctl.Api.Kubernetes;
 
 namespace Cpctl.Pki.Rotation.Hooks;
 
-/// <summary>In which version of its group the API server has a resource, as its discovery says.</summary>
+/// <summary>Uses API discovery to find the version in which the API server serves a resource.</summary>
 internal static class ServedVersion
 {
-    /// <returns>The preferred one of those that have it; null while none has.</returns>
+    /// <returns>The preferred version among those that serve the resource; null when none does.</returns>
     public static async Task<string?> FindAsync(IKubernetesClient client, StoredResource resource, CancellationToken cancellationToken)
     {
         if (resource.Group.Length == 0)

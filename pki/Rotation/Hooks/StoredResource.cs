@@ -6,7 +6,7 @@ namespace Cpctl.Pki.Rotation.Hooks;
 /// <param name="Name">"secrets", "deployments.apps".</param>
 internal sealed record StoredResource(string Name)
 {
-    /// <summary>Whose objects lie elsewhere than under the plural. Source: kube-apiserver's default_storage_factory_builder.go.</summary>
+    /// <summary>Resources whose etcd path is not their plural name. Source: kube-apiserver's default_storage_factory_builder.go.</summary>
     private static readonly Dictionary<string, string> Elsewhere = new(StringComparer.Ordinal)
     {
         ["endpoints"] = "services/endpoints",
@@ -21,13 +21,13 @@ internal sealed record StoredResource(string Name)
     /// <summary>Empty for the core group.</summary>
     public string Group => Name.Split('.', 2) is [_, var group] ? group : "";
 
-    /// <summary>Where the CustomResourceDefinition is that makes it a custom resource.</summary>
+    /// <summary>The etcd key of the resource's CustomResourceDefinition, which exists only for a custom resource.</summary>
     /// <param name="root">kube-apiserver's --etcd-prefix.</param>
     public string Definition(string root) => $"{root}/apiextensions.k8s.io/customresourcedefinitions/{Name}";
 
-    /// <summary>What the keys of its objects begin with; [NAMESPACE/]NAME follows.</summary>
+    /// <summary>The etcd key prefix of the resource's objects; [NAMESPACE/]NAME follows.</summary>
     /// <param name="root">kube-apiserver's --etcd-prefix.</param>
-    /// <param name="isCustom">It has a definition.</param>
+    /// <param name="isCustom">The resource is a custom resource.</param>
     public string Folder(string root, bool isCustom) =>
         isCustom ? $"{root}/{Group}/{Plural}/" : $"{root}/{Elsewhere.GetValueOrDefault(Name, Plural)}/";
 }

@@ -4,12 +4,12 @@ using Cpctl.Pki.Joining;
 
 namespace Cpctl.Pki.Rotation.Hooks;
 
-/// <summary>How every worker stands to the cluster's authority, by what its agent reports.</summary>
+/// <summary>Reads which cluster CAs each worker trusts and uses, from its agent's reports.</summary>
 internal sealed class WorkerTrustStates(IKubernetesClient client)
 {
     /// <summary>
-    /// Who was admitted has an object, and who runs is registered: either counts, also one whose agent reports nothing. One that was
-    /// evicted and registers itself again does not.
+    /// Covers every worker that has a ControlPlaneNode or a Node, even if its agent reports nothing. Ignores an evicted worker that has
+    /// registered its Node again.
     /// </summary>
     internal async Task<IReadOnlyList<NodeTrustState>> ReadAsync(RotationContext context, CancellationToken cancellationToken)
     {

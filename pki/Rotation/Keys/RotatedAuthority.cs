@@ -3,7 +3,7 @@ using Cpctl.Pki.Signers;
 
 namespace Cpctl.Pki.Rotation.Keys;
 
-/// <summary>An authority, with everything that it signs.</summary>
+/// <summary>The rotation of a CA and the certificates that it signs.</summary>
 internal sealed class RotatedAuthority(string name, AuthorityKind kind) : RotatedKey(name, $"{name} CA")
 {
     internal AuthorityKind Kind { get; } = kind;

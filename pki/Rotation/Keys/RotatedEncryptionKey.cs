@@ -3,7 +3,7 @@ using Cpctl.Pki.Signers;
 
 namespace Cpctl.Pki.Rotation.Keys;
 
-/// <summary>The key of encryption at rest, named as in every value that it encrypted.</summary>
+/// <summary>The rotation of the key for encryption at rest, identified by the name that prefixes its encrypted values.</summary>
 internal sealed class RotatedEncryptionKey() : RotatedKey(RotationName.Encryption, "encryption key")
 {
     internal override KeyRing Of(SignerSet signers)
@@ -19,7 +19,7 @@ internal sealed class RotatedEncryptionKey() : RotatedKey(RotationName.Encryptio
         return signers.With(new EncryptionKeys { Active = signers.Encryption.Active, Next = next });
     }
 
-    /// <summary>Another next key in the place of the present one, with which nothing is encrypted yet.</summary>
+    /// <summary>Replaces the next key, which has encrypted nothing yet, with a new one.</summary>
     internal static SignerSet PublishAnother(SignerSet signers, PkiSettings settings, TimeProvider time) =>
         signers.With(new EncryptionKeys { Active = signers.Encryption.Active, Next = EncryptionKey.CreateNext(settings, time) });
 

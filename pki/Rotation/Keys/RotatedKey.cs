@@ -4,11 +4,11 @@ using Cpctl.Pki.Signers;
 namespace Cpctl.Pki.Rotation.Keys;
 
 /// <summary>
-/// One kind of key that can be rotated: where it is among the signers, the moves of its <see cref="KeyRing"/>, and how a node's report
-/// tells where the node stands. Pure: each move gives the next generation of the set.
+/// One kind of rotatable key: finds its <see cref="KeyRing"/> in the signers, applies the ring's transitions, and interprets a node's
+/// report. Pure: each transition returns the next generation of the signers.
 /// </summary>
 /// <param name="name">One of <see cref="RotationName"/>.</param>
-/// <param name="title">In messages, without an article: etcd authority.</param>
+/// <param name="title">The key's name in messages, without an article, such as "etcd CA".</param>
 internal abstract class RotatedKey(string name, string title)
 {
     internal string Name { get; } = name;
@@ -17,7 +17,7 @@ internal abstract class RotatedKey(string name, string title)
 
     internal abstract KeyRing Of(SignerSet signers);
 
-    /// <summary>A new key that is to be accepted and does not produce yet.</summary>
+    /// <summary>Adds a new key that nodes accept but do not yet produce with.</summary>
     /// <exception cref="InvalidOperationException">A rotation is under way.</exception>
     internal abstract SignerSet Publish(SignerSet signers, PkiSettings settings, TimeProvider time);
 
@@ -27,13 +27,13 @@ internal abstract class RotatedKey(string name, string title)
     /// <exception cref="InvalidOperationException">There is no key to drop.</exception>
     internal abstract SignerSet Drop(SignerSet signers);
 
-    /// <summary>How a control-plane node stands to the ring.</summary>
-    /// <param name="node">As its agent reports.</param>
-    /// <param name="ring">As published.</param>
+    /// <summary>Which keys of the ring a control-plane node accepts and uses.</summary>
+    /// <param name="node">The node, with its agent's report.</param>
+    /// <param name="ring">The published ring.</param>
     /// <param name="keysOf">The keys that a revision was made for; null for one from before any rotation, or unknown.</param>
     internal abstract NodeTrustState TrustOf(ControlPlaneNode node, KeyRing ring, Func<long, KeysStatus?> keysOf);
 
-    /// <summary>A sentence for the event that tells of a step.</summary>
+    /// <summary>The message of the Event for a step.</summary>
     /// <param name="step">One of <see cref="RotationSteps"/>.</param>
     internal abstract string Sentence(string step);
 }

@@ -10,15 +10,17 @@ using Cpctl.Pki.Signers;
 namespace Cpctl.Pki.Rotation.Provided;
 
 /// <summary>
-/// The Secret cpctl-system/brought-authority: an authority that somebody brings for a rotation, sealed to every control-plane node as the
-/// signers are. It is there from the request until an operator has published or refused the authority.
+/// The Secret cpctl-system/brought-authority: a user-supplied CA for a rotation, sealed to every control-plane node like the signers. It
+/// exists from the request until an operator has published or rejected the CA.
 /// </summary>
 public sealed class ProvidedAuthority(IKubernetesClient client)
 {
     internal const string SecretName = "brought-authority";
 
-    /// <summary>In place of what an earlier request may have left.</summary>
-    /// <exception cref="CpctlException">Refused (3): there are no signers, or a node does not tell its key.</exception>
+    /// <summary>Stores the CA, replacing any left by an earlier request.</summary>
+    /// <exception cref="CpctlException">
+    /// Refused (3): the signers Secret is missing or unverified, or a node's box does not name its key.
+    /// </exception>
     public async Task PutAsync(RotationRequest request, Authority authority, CancellationToken cancellationToken)
     {
         var signers = await new SealedSigners(client).GetAsync(cancellationToken);
@@ -58,7 +60,7 @@ public sealed class ProvidedAuthority(IKubernetesClient client)
     }
 
     /// <summary>Opens what is sealed to this node for a request.</summary>
-    /// <exception cref="CryptographicException">There is nothing for it, or it can't be opened; the message says why.</exception>
+    /// <exception cref="CryptographicException">The node has no box, or the box cannot be opened; the message says why.</exception>
     internal async Task<Authority> OpenAsync(RotationRequest request, string node, SealingKey key, CancellationToken cancellationToken)
     {
         var secret = await client.TryGetAsync(ResourceTypes.Secrets, ClusterNames.SystemNamespace, SecretName, cancellationToken)
@@ -90,12 +92,12 @@ public sealed class ProvidedAuthority(IKubernetesClient client)
         }
     }
 
-    /// <summary>Takes it away, if it is there.</summary>
+    /// <summary>Deletes the Secret if it exists.</summary>
     public Task RemoveAsync(CancellationToken cancellationToken) =>
         client.DeleteAsync(ResourceTypes.Secrets, ClusterNames.SystemNamespace, SecretName, cancellationToken);
 
     /// <summary>
-    /// Whoever can only write the Secret must not be sealed to: its boxes are signed by the authority that the API tells of elsewhere.
+    /// Returns the boxes signed by a CA in cluster-info, so that write access to the Secret is not enough to become a recipient.
     /// </summary>
     private async Task<IReadOnlyDictionary<string, byte[]>> GenuineAsync(
         Secret signers,

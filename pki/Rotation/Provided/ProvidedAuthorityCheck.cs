@@ -4,13 +4,13 @@ using Cpctl.Pki.Signers;
 
 namespace Cpctl.Pki.Rotation.Provided;
 
-/// <summary>Whether an authority that was brought can follow the one in use. Pure.</summary>
+/// <summary>Checks whether a user-supplied CA can replace the one in use. Pure.</summary>
 internal static class ProvidedAuthorityCheck
 {
     /// <param name="brought">The successor.</param>
-    /// <param name="kind">What it shall be.</param>
-    /// <param name="inUse">Authorities of the cluster, as far as they are known.</param>
-    /// <returns>A sentence for each reason why not; none when it can.</returns>
+    /// <param name="kind">The CA that it should replace.</param>
+    /// <param name="inUse">The cluster's CAs, as far as they are known.</param>
+    /// <returns>One sentence per problem; empty when the CA is usable.</returns>
     public static IReadOnlyList<string> Problems(
         Authority brought,
         AuthorityKind kind,
@@ -42,7 +42,7 @@ internal static class ProvidedAuthorityCheck
         ];
     }
 
-    /// <summary>As for a new cluster's, and beside everything that the cluster trusts.</summary>
+    /// <summary>Runs the checks for a new cluster's CA, and compares the CA with all that the cluster trusts.</summary>
     internal static IReadOnlyList<string> Problems(Authority brought, AuthorityKind kind, SignerSet signers, DateTimeOffset now) =>
         [
             .. AuthorityValidator.Problems([brought.Certificate, .. brought.Issuers], brought.Certificate.Subject, now),

@@ -9,17 +9,14 @@ using Cpctl.Pki.Signers;
 
 namespace Cpctl.Pki.Rotation.Provided;
 
-/// <summary>
-/// An authority that somebody brings for a rotation: looked at before anything is sent. The operator looks again, and knows every
-/// authority.
-/// </summary>
+/// <summary>Reads and validates a user-supplied CA before anything is sent. The operator checks it again against all CAs.</summary>
 public sealed class ProvidedAuthorityFiles(IKubernetesClient api)
 {
     private const string ExtensionsNamespace = "kube-system";
     private const string Extensions = "extension-apiserver-authentication";
 
     /// <exception cref="CpctlException">
-    /// Bad input (2): it is not there, or can't be an authority; or no authority goes by that name.
+    /// Bad input (2): the files are missing or not a usable CA, or the name is not that of a CA.
     /// </exception>
     public static Authority Read(string name, string directory, DateTimeOffset now)
     {
@@ -38,10 +35,10 @@ public sealed class ProvidedAuthorityFiles(IKubernetesClient api)
         return import.Problems.Count == 0 ? import.Authorities[kind] : throw Unfit(name, ExitCode.BadInput, import.Problems);
     }
 
-    /// <param name="name">What it is brought for.</param>
-    /// <param name="brought">The authority.</param>
+    /// <param name="name">The name of the CA to replace.</param>
+    /// <param name="brought">The user-supplied CA.</param>
     /// <param name="nodes">Every ControlPlaneNode: they report what they trust.</param>
-    /// <exception cref="CpctlException">Refused (3): it is in use already, itself or its key.</exception>
+    /// <exception cref="CpctlException">Refused (3): the CA or its key is already in use.</exception>
     public async Task RefuseInUseAsync(
         string name,
         Authority brought,
@@ -60,7 +57,7 @@ public sealed class ProvidedAuthorityFiles(IKubernetesClient api)
             throw Unfit(name, ExitCode.Refused, problems);
     }
 
-    /// <summary>For <c>--dry-run</c>.</summary>
+    /// <summary>Describes the CA for <c>--dry-run</c>.</summary>
     public static string Text(Authority brought)
     {
         var end = ReadableTime.Minutes(new DateTimeOffset(brought.Certificate.NotAfter));
@@ -77,7 +74,7 @@ public sealed class ProvidedAuthorityFiles(IKubernetesClient api)
                 + "`cpctl certs inspect FILE` describes a certificate. Nothing was sent, and nothing was changed."
         );
 
-    /// <summary>Etcd's is published nowhere.</summary>
+    /// <summary>Reads the cluster and front-proxy CAs from their ConfigMaps. The etcd CA is not published.</summary>
     private async Task<IReadOnlyList<(AuthorityKind Kind, X509Certificate2 Certificate)>> PublicAsync(CancellationToken cancellationToken)
     {
         var cluster = ClusterInfo.AuthoritiesOf(

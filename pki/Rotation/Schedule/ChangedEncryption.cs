@@ -5,15 +5,17 @@ using Cpctl.Pki.Signers;
 namespace Cpctl.Pki.Rotation.Schedule;
 
 /// <summary>
-/// Other resources are to be encrypted at rest, or a KMS is to encrypt them, or no longer. That is a rotation of the encryption key: every
-/// API server can read what the next key writes before one of them uses it, and the key before goes when nothing in etcd needs it.
+/// Detects a change of the encrypted resources or of the KMS in the spec. Such a change is applied as a rotation of the encryption key:
+/// every API server can decrypt with the next key before any uses it, and the old key is dropped when nothing in etcd needs it.
 /// </summary>
 internal static class ChangedEncryption
 {
-    /// <param name="controlPlane">As it is in the API; nothing is due while it breaks a rule, for it gets no revision.</param>
-    /// <param name="keys">As published, or on this disk.</param>
+    /// <param name="controlPlane">
+    /// The current ControlPlane. No rotation is due while its spec is invalid, because it would get no revision.
+    /// </param>
+    /// <param name="keys">The published keys, or those on this node's disk.</param>
     /// <param name="nodes">
-    /// Every ControlPlaneNode. The agent of an earlier release would give its API server the key for Secrets only, and none of a KMS.
+    /// Every ControlPlaneNode. All agents must support the change: an earlier release's encrypts only Secrets and has no KMS support.
     /// </param>
     public static bool IsDue(ControlPlane controlPlane, EncryptionKeys keys, IReadOnlyCollection<ControlPlaneNode> nodes)
     {
@@ -25,11 +27,13 @@ internal static class ChangedEncryption
     }
 
     /// <summary>
-    /// The next key is of a KMS that the spec names no more. Its plugin may be gone for good, and every API server that is to know the key
-    /// would wait for it: another key takes its place, which is possible until the first API server encrypts with it.
+    /// Whether the next key belongs to a KMS that the spec no longer names. Its plugin may be gone, and API servers would wait for it
+    /// forever. The key is then replaced, which is possible until an API server encrypts with it.
     /// </summary>
     /// <param name="context">The rotation.</param>
-    /// <param name="settings">Of the other key. It may be of the same KMS, while the one that the spec names does not answer.</param>
+    /// <param name="settings">
+    /// The settings of the replacement key. They may name the same KMS while the one in the spec does not answer.
+    /// </param>
     public static bool IsWithdrawn(RotationContext context, Func<PkiSettings> settings) =>
         context.Rotation.Name == RotationName.Encryption
         && context.Signers.Encryption.Next?.Kms is { } kms

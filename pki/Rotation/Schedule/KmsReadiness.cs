@@ -3,12 +3,12 @@ using Cpctl.Api.Contract.Resources;
 namespace Cpctl.Pki.Rotation.Schedule;
 
 /// <summary>
-/// Whether the KMS plugins answer that API servers need. One that starts without its plugin does not get ready, so a rotation of the
-/// encryption key takes no step that restarts API servers while a plugin is silent anywhere. Pure.
+/// Checks that the KMS plugins which API servers need respond. An API server without its plugin never becomes ready, so a rotation of the
+/// encryption key restarts none while a plugin fails on any node. Pure.
 /// </summary>
 internal static class KmsReadiness
 {
-    /// <param name="endpoints">Of the plugins.</param>
+    /// <param name="endpoints">The plugins' endpoints.</param>
     /// <param name="nodes">Every ControlPlaneNode, as their agents report.</param>
     /// <returns>Which plugin does not answer, where and why; null when all do.</returns>
     public static string? Problem(IReadOnlyCollection<string> endpoints, IEnumerable<ControlPlaneNode> nodes) =>
@@ -22,9 +22,9 @@ internal static class KmsReadiness
         ).FirstOrDefault();
 
     /// <summary>Why the next step of a rotation has to wait; null when it need not.</summary>
-    /// <param name="next">As decided without regard to plugins.</param>
+    /// <param name="next">The step that was decided without regard to plugins.</param>
     /// <param name="context">The rotation.</param>
-    /// <param name="settings">Of the key that it would begin with.</param>
+    /// <param name="settings">The settings of the key that a new rotation would create.</param>
     /// <param name="nodes">Every ControlPlaneNode.</param>
     public static string? Objection(
         RotationStep next,
@@ -44,7 +44,7 @@ internal static class KmsReadiness
             ),
             RotationStep.Activate => Problem(keys.KmsEndpoints, nodes),
 
-            // Who leaves a KMS needs it no more.
+            // The retired key's KMS is no longer needed.
             RotationStep.Drop => Problem(Endpoint(keys.Active.Kms), nodes),
             _ => null,
         };

@@ -4,16 +4,14 @@ using Cpctl.Pki.Signers;
 
 namespace Cpctl.Pki.Rotation.Schedule;
 
-/// <summary>
-/// Which rotation has its turn: the one under way, what somebody asks for, what is due, what the schedule says; in this order.
-/// </summary>
+/// <summary>Selects the next rotation, in this order: the running one, a requested one, a required one, a scheduled one.</summary>
 /// <param name="nodes">Every ControlPlaneNode.</param>
 /// <param name="due">
-/// What evicted nodes knew (<see cref="EvictionRotations.DueAsync"/>), and what <see cref="ChangedEncryption"/> needs.
+/// The rotations that evictions (<see cref="EvictionRotations.DueAsync"/>) and <see cref="ChangedEncryption"/> require.
 /// </param>
 /// <param name="now">By the operator's clock.</param>
 /// <param name="heldUp">
-/// The rotation that can't begin now; null when all can. Others go before it: one may be needed to lock out who was evicted.
+/// The rotation that cannot begin now, or null. Others overtake it, because they may be needed to lock out an evicted node.
 /// </param>
 internal sealed class RotationQueue(
     IReadOnlyCollection<ControlPlaneNode> nodes,
@@ -25,7 +23,7 @@ internal sealed class RotationQueue(
     /// <summary>A clock that is set wrong must not put a scheduled rotation off for years.</summary>
     private static readonly TimeSpan LongestNap = TimeSpan.FromHours(1);
 
-    /// <summary>The one under way; null when there is none.</summary>
+    /// <summary>The running rotation; null when there is none.</summary>
     public static KeyRotationStatus? Running(ControlPlane controlPlane) =>
         controlPlane.Status?.Rotation is { CompletedAt: null } rotation ? rotation : null;
 
@@ -34,7 +32,7 @@ internal sealed class RotationQueue(
         || LostRotationStatus.HasForgotten(controlPlane, nodes)
         || NextByItself(controlPlane) is { } next && next.At <= now;
 
-    /// <summary>How long there is nothing to do when nobody asks; null for ever.</summary>
+    /// <summary>How long to sleep unless a request arrives; null when nothing is scheduled.</summary>
     public TimeSpan? UntilNext(ControlPlane controlPlane) =>
         NextByItself(controlPlane) is { } next
             ? next.At - now is var left && left < LongestNap
@@ -43,11 +41,11 @@ internal sealed class RotationQueue(
             : null;
 
     /// <summary>
-    /// The one under way, or the next one. What was published before a kill and never told of is finished first; the request, or what is
-    /// due, waits for its turn.
+    /// Returns the running rotation or the next one. A rotation that was published but never reported, because the operator died, is
+    /// finished before any requested or due one.
     /// </summary>
-    /// <param name="controlPlane">One that has work.</param>
-    /// <param name="signers">As published.</param>
+    /// <param name="controlPlane">A ControlPlane with pending rotation work.</param>
+    /// <param name="signers">The published signers.</param>
     public KeyRotationStatus Next(ControlPlane controlPlane, SignerSet signers)
     {
         if (Running(controlPlane) is { } running)
@@ -55,8 +53,8 @@ internal sealed class RotationQueue(
         var last = RotationRequest.Of(controlPlane);
         var unfinished = RotatedKeys.All.FirstOrDefault(rotated => rotated.Of(signers).Phase != RotationPhase.Stable);
 
-        // A restored ControlPlane may know of no rotation while the keys are in the middle of one. The last request stays answered, or
-        // unanswered when another rotation goes before it.
+        // A restored ControlPlane may show no rotation while the keys are in the middle of one. The id is chosen so that a completed
+        // request stays completed, and a pending one stays pending when another rotation overtakes it.
         var byItself = NextByItself(controlPlane);
         var isAsked = last is not null && RotationRequest.IsPending(controlPlane);
         var request =
@@ -78,7 +76,9 @@ internal sealed class RotationQueue(
             };
     }
 
-    /// <summary>Each move of a rotation is a generation of the signers, and one rotation runs at a time.</summary>
+    /// <summary>
+    /// The generation at which a rotation began. Each transition adds one generation, and only one rotation runs at a time.
+    /// </summary>
     private static long BeganAt(SignerSet signers, RotationPhase phase) => signers.Generation - (phase == RotationPhase.Publishing ? 1 : 2);
 
     private ScheduledRotation? NextByItself(ControlPlane controlPlane)

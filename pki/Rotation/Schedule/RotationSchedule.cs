@@ -2,15 +2,13 @@ using Cpctl.Api.Contract.Resources;
 
 namespace Cpctl.Pki.Rotation.Schedule;
 
-/// <summary>
-/// Which key is rotated next without anybody's asking. Counted from the end of its last rotation, whoever asked for that one.
-/// </summary>
+/// <summary>Finds the next scheduled rotation. Intervals count from the end of a key's last rotation, scheduled or not.</summary>
 internal static class RotationSchedule
 {
-    /// <param name="controlPlane">As it is now; its schedule has passed the rules of the spec.</param>
-    /// <param name="members">Control-plane nodes.</param>
+    /// <param name="controlPlane">The current ControlPlane, whose schedule has been validated.</param>
+    /// <param name="members">The number of control-plane nodes.</param>
     /// <param name="heldUp">The rotation that can't begin now; null when all can.</param>
-    /// <returns>The one that is due soonest, or longest; null when nothing is to be rotated.</returns>
+    /// <returns>The rotation with the earliest due time; null when none is scheduled.</returns>
     public static ScheduledRotation? Next(ControlPlane controlPlane, int members, string? heldUp = null) =>
         controlPlane.Spec.Certificates.RotateEvery is { } every
             ? Intervals(every)
@@ -23,13 +21,13 @@ internal static class RotationSchedule
                 .MinBy(rotation => rotation.At)
             : null;
 
-    /// <summary>What was never rotated is as old as the cluster.</summary>
+    /// <summary>When the key was last rotated; the cluster's creation time if it never was.</summary>
     private static DateTimeOffset Last(ControlPlane controlPlane, string name) =>
         controlPlane.Status?.Rotated is { } rotated && rotated.TryGetValue(name, out var last)
             ? last
             : controlPlane.Metadata.CreationTimestamp ?? DateTimeOffset.MinValue;
 
-    /// <summary>In the order in which those are rotated that are due at one moment.</summary>
+    /// <summary>The intervals, in the order in which rotations that are due at the same time run.</summary>
     private static IEnumerable<(string Name, string? Interval)> Intervals(RotationIntervals every) =>
         [
             (RotationName.Encryption, every.Encryption),
@@ -40,7 +38,7 @@ internal static class RotationSchedule
         ];
 }
 
-/// <summary>A rotation that nobody has to ask for.</summary>
+/// <summary>An automatic rotation and its due time.</summary>
 /// <param name="Name">One of <see cref="RotationName"/>.</param>
 /// <param name="At">When it is due.</param>
 internal sealed record ScheduledRotation(string Name, DateTimeOffset At);
