@@ -3,7 +3,7 @@ namespace Cpctl.Etcd.Database;
 /// <summary>Collects damage reports. Keeps only the first ones and counts the rest, so that a ruined file cannot exhaust memory.</summary>
 internal sealed class DamageList(int pageSize)
 {
-    private const int Told = 50;
+    private const int MaxListed = 50;
     private readonly List<DatabaseDamage> _first = [];
 
     public IReadOnlyList<DatabaseDamage> First => _first;
@@ -18,7 +18,7 @@ internal sealed class DamageList(int pageSize)
     private void Add(DatabaseDamage damage)
     {
         Count++;
-        if (_first.Count < Told)
+        if (_first.Count < MaxListed)
             _first.Add(damage);
     }
 }

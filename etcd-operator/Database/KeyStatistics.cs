@@ -9,7 +9,7 @@ namespace Cpctl.Etcd.Database;
 /// </summary>
 internal sealed class KeyStatistics
 {
-    private const int LargestTold = 10;
+    private const int MaxLargestKeys = 10;
     private const string None = "-";
     private readonly KeyTable<ulong, Present> _present = new();
     private readonly Names _types = new();
@@ -44,7 +44,7 @@ internal sealed class KeyStatistics
         var largest = new PriorityQueue<Present, int>();
         foreach (var present in _present.Values)
         {
-            if (largest.Count < LargestTold)
+            if (largest.Count < MaxLargestKeys)
                 largest.Enqueue(present, present.Bytes);
             else
                 largest.EnqueueDequeue(present, present.Bytes);

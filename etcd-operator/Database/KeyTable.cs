@@ -45,7 +45,7 @@ internal sealed class KeyTable<TKey, TValue>
     public ref TValue GetOrAdd(TKey key, out bool exists)
     {
         if (Count > _chains.Length * 2L)
-            Spread();
+            Rehash();
 
         ref var link = ref LinkTo(key);
         exists = link != Nowhere;
@@ -100,7 +100,7 @@ internal sealed class KeyTable<TKey, TValue>
         return ++_places;
     }
 
-    private void Spread()
+    private void Rehash()
     {
         _chains = new int[_chains.Length * 2];
         for (var place = 1; place <= _places; place++)

@@ -24,12 +24,12 @@ public static class EtcdLaunch
         }
         catch (FormatException e)
         {
-            return Give(log, LaunchExit.Usage, $"{e.Message}\nusage: {LaunchOptions.Usage}");
+            return Fail(log, LaunchExit.Usage, $"{e.Message}\nusage: {LaunchOptions.Usage}");
         }
 
         var data = new DataDirectory(options.DataDirectory);
         if (await new Predecessor(time, log).WaitAsync(options.WaitPorts, data.Database, options.WaitTimeout) is { } held)
-            return Give(log, LaunchExit.Busy, $"after {options.WaitTimeout.TotalSeconds:0} s {held}");
+            return Fail(log, LaunchExit.Busy, $"after {options.WaitTimeout.TotalSeconds:0} s {held}");
 
         if (!data.HasLog && !File.Exists(options.IdentityFile))
             await WaitForIdentityAsync(options, log, time);
@@ -42,11 +42,11 @@ public static class EtcdLaunch
         }
         catch (Exception e) when (e is IOException or InvalidDataException or UnauthorizedAccessException)
         {
-            return Give(log, LaunchExit.NoIdentity, $"cannot read {options.IdentityFile}: {e.Message}");
+            return Fail(log, LaunchExit.NoIdentity, $"cannot read {options.IdentityFile}: {e.Message}");
         }
 
         if (data.Check(identity) is { } refusal)
-            return Give(log, refusal.Exit, refusal.Message);
+            return Fail(log, refusal.Exit, refusal.Message);
 
         data.Stamp(identity);
         log.WriteLine(
@@ -80,7 +80,7 @@ public static class EtcdLaunch
         }
         catch (Win32Exception e)
         {
-            return Give(
+            return Fail(
                 log,
                 LaunchExit.ExecFailed,
                 $"cannot execute {options.Command[0]}: {new Win32Exception(e.NativeErrorCode).Message}"
@@ -111,7 +111,7 @@ public static class EtcdLaunch
             await Task.Delay(Predecessor.Poll, time);
     }
 
-    private static int Give(TextWriter log, LaunchExit exit, string message)
+    private static int Fail(TextWriter log, LaunchExit exit, string message)
     {
         log.WriteLine($"cpctl etcd-launch: {message} (exit {(int)exit}, {exit})");
         return (int)exit;

@@ -15,7 +15,7 @@ internal sealed partial class MembershipReporter(IKubernetesClient client, Event
     /// <summary>
     /// A wait is published only after this long: shorter ones do not interest users, and reasons with numbers change constantly.
     /// </summary>
-    private static readonly TimeSpan Lasting = TimeSpan.FromSeconds(3);
+    private static readonly TimeSpan PublishWaitAfter = TimeSpan.FromSeconds(3);
 
     private string? _lastWait;
     private (string Essence, string Reason, long Since)? _pending;
@@ -96,7 +96,7 @@ internal sealed partial class MembershipReporter(IKubernetesClient client, Event
         if (_pending?.Essence != essence)
             _pending = (essence, reason, time.GetTimestamp());
 
-        return time.GetElapsedTime(_pending.Value.Since) >= Lasting ? _pending.Value.Reason : null;
+        return time.GetElapsedTime(_pending.Value.Since) >= PublishWaitAfter ? _pending.Value.Reason : null;
     }
 
     /// <summary>Strips parenthesized details from a reason, because the error for a powered-off machine differs on each attempt.</summary>

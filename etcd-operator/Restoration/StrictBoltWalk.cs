@@ -10,7 +10,7 @@ internal static class StrictBoltWalk
     public static void Run(IByteSource source, BoltMeta meta, IBoltVisitor visitor, CancellationToken cancellationToken)
     {
         var damage = new DamageList(meta.PageSize);
-        var buckets = new MetBuckets(visitor);
+        var buckets = new BucketRecorder(visitor);
         new BoltWalk(source, meta, buckets, damage).Run(cancellationToken);
         foreach (var missing in RequiredBuckets.Missing(buckets.Names))
             damage.Add(missing);
@@ -18,7 +18,7 @@ internal static class StrictBoltWalk
             throw new InvalidDataException($"the database is damaged: {damage.First[0].What}");
     }
 
-    private sealed class MetBuckets(IBoltVisitor visitor) : IBoltVisitor
+    private sealed class BucketRecorder(IBoltVisitor visitor) : IBoltVisitor
     {
         public List<string> Names { get; } = [];
 

@@ -63,8 +63,8 @@ internal static class PairInspection
         [
             .. keyDefect,
             .. chain.SelectMany((certificate, index) => CertificateDefects.Of(certificate, PlaceOf(place, index, isBundle), now)),
-            .. isBundle ? [] : Breaks(chain, place),
-            .. isBundle || authorities is null ? [] : Strangers(chain, authorities, place),
+            .. isBundle ? [] : ChainDefects(chain, place),
+            .. isBundle || authorities is null ? [] : TrustDefects(chain, authorities, place),
         ];
         return (found, defects);
     }
@@ -91,7 +91,7 @@ internal static class PairInspection
         }
     }
 
-    private static IEnumerable<string> Breaks(X509Certificate2Collection chain, string place)
+    private static IEnumerable<string> ChainDefects(X509Certificate2Collection chain, string place)
     {
         for (var index = 1; index < chain.Count; index++)
         {
@@ -103,7 +103,7 @@ internal static class PairInspection
         }
     }
 
-    private static IEnumerable<string> Strangers(X509Certificate2Collection chain, X509Certificate2Collection authorities, string place)
+    private static IEnumerable<string> TrustDefects(X509Certificate2Collection chain, X509Certificate2Collection authorities, string place)
     {
         // A given CA may be an intermediate that appears in the middle of the chain.
         var last = chain[^1];

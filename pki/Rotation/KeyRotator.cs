@@ -22,7 +22,7 @@ internal sealed partial class KeyRotator(
     /// <summary>The poll interval during a rotation. Nodes' reports also trigger a reconcile as they arrive.</summary>
     internal static readonly TimeSpan LookAfter = TimeSpan.FromSeconds(2);
 
-    private static readonly TimeSpan LookSeldom = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan SlowPollInterval = TimeSpan.FromSeconds(30);
 
     /// <param name="controlPlane">The current ControlPlane.</param>
     /// <param name="rotation">The rotation to advance.</param>
@@ -106,18 +106,18 @@ internal sealed partial class KeyRotator(
             );
         }
 
-        return step == RotationSteps.Complete ? ReconcileResult.Done : ReconcileResult.After(LookAgain(next, remaining));
+        return step == RotationSteps.Complete ? ReconcileResult.Done : ReconcileResult.After(RequeueDelay(next, remaining));
     }
 
     /// <summary>The delay before the next reconcile. It is longer while waiting for an expiry, which may take days.</summary>
-    private TimeSpan LookAgain(RotationStep next, IReadOnlyCollection<RemainingUse> remaining) =>
+    private TimeSpan RequeueDelay(RotationStep next, IReadOnlyCollection<RemainingUse> remaining) =>
         next is RotationStep.Wait
         && remaining.Min(use => use.Until) is { } until
         && until - time.GetUtcNow() is var left
         && left > LookAfter
-            ? left < LookSeldom
+            ? left < SlowPollInterval
                 ? left
-                : LookSeldom
+                : SlowPollInterval
             : LookAfter;
 
     [LoggerMessage(2200, LogLevel.Information, "Rotation of {Name}: {Phase}, generation {Generation} of the signers is published.")]

@@ -55,17 +55,17 @@ internal static class SignerSetMapping
                 {
                     Active = PrivateKey.FromPem(document.ServiceAccounts.Active),
                     Next = document.ServiceAccounts.Next is { } next ? PrivateKey.FromPem(next) : null,
-                    RetiredPublicKeys = [.. Whole(document.ServiceAccounts.RetiredPublicKeys)],
+                    RetiredPublicKeys = [.. RejectNulls(document.ServiceAccounts.RetiredPublicKeys)],
                 },
                 Encryption = new EncryptionKeys
                 {
                     Active = Key(document.Encryption.Active),
                     Next = document.Encryption.Next is { } nextKey ? Key(nextKey) : null,
-                    Retired = [.. Whole(document.Encryption.Retired).Select(Key)],
+                    Retired = [.. RejectNulls(document.Encryption.Retired).Select(Key)],
                 },
                 Generation = document.Generation,
                 RotationId = document.RotationId,
-                EarlierRotationIds = [.. Whole(document.EarlierRotationIds ?? [])],
+                EarlierRotationIds = [.. RejectNulls(document.EarlierRotationIds ?? [])],
                 IsAuthenticated = document.Authenticated == true,
             };
 
@@ -87,11 +87,11 @@ internal static class SignerSetMapping
         {
             Active = One(ring.Active),
             Next = ring.Next is { } next ? One(next) : null,
-            Retired = [.. Whole(ring.Retired).Select(One)],
+            Retired = [.. RejectNulls(ring.Retired).Select(One)],
         };
 
     /// <summary>Rejects null list elements: the serializer enforces nullability only for fields.</summary>
-    private static IEnumerable<T> Whole<T>(IEnumerable<T> list)
+    private static IEnumerable<T> RejectNulls<T>(IEnumerable<T> list)
         where T : class =>
         list.Select(one => one ?? throw new CryptographicException("the signers cannot be read: a list in them holds null"));
 
@@ -117,7 +117,7 @@ internal static class SignerSetMapping
 
     private static EncryptionKey Key(EncryptionKeyDocument key)
     {
-        IReadOnlyList<string> resources = [.. Whole(key.Resources ?? [])];
+        IReadOnlyList<string> resources = [.. RejectNulls(key.Resources ?? [])];
         return key.Kms is { } kms
             ? new EncryptionKey(key.Name, kms) { Resources = resources }
             : new EncryptionKey(key.Name, key.Provider, key.Secret) { Resources = resources };

@@ -23,7 +23,7 @@ internal sealed partial class EncryptedObjects(EncryptedStorage storage, TimePro
     private static readonly TimeSpan LongestRequest = TimeSpan.FromSeconds(60);
 
     /// <summary>The interval between scans for encrypted values outside the known resources. Each scan reads all of etcd.</summary>
-    private static readonly TimeSpan LookForStraysAfter = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan StrayScanInterval = TimeSpan.FromSeconds(30);
 
     /// <summary>The number of concurrent rewrites; far below an API server's limit, even with other clients.</summary>
     private const int Parallel = 4;
@@ -31,7 +31,7 @@ internal sealed partial class EncryptedObjects(EncryptedStorage storage, TimePro
     /// <summary>The number of objects rewritten between two progress reports.</summary>
     private const int Page = 500;
 
-    private const int NamesTold = 3;
+    private const int MaxNamesListed = 3;
 
     /// <summary>The API server's errors for objects that were not rewritten, which the next check reports.</summary>
     private readonly ConcurrentDictionary<EncryptedObject, string> _refusals = new();
@@ -51,7 +51,7 @@ internal sealed partial class EncryptedObjects(EncryptedStorage storage, TimePro
         var (total, old) = await CountAsync(context, cancellationToken);
         if (old.Count > 0)
         {
-            var named = old.Count <= NamesTold ? ": " + string.Join(", ", old.Select(one => Describe(context, one))) : "";
+            var named = old.Count <= MaxNamesListed ? ": " + string.Join(", ", old.Select(one => Describe(context, one))) : "";
             return [new RemainingUse(context.KeyRing.Retired!, $"{old.Count} of {total} {Noun(context)}{named}", CanBeReplaced: true)];
         }
 
@@ -69,7 +69,7 @@ internal sealed partial class EncryptedObjects(EncryptedStorage storage, TimePro
                     context.KeyRing.Retired!,
                     $"{stray} in etcd, which belongs to no encrypted resource",
                     CanBeReplaced: false,
-                    time.GetUtcNow() + LookForStraysAfter
+                    time.GetUtcNow() + StrayScanInterval
                 ),
             ];
         }

@@ -21,7 +21,7 @@ internal sealed class RotationQueue(
 )
 {
     /// <summary>A clock that is set wrong must not put a scheduled rotation off for years.</summary>
-    private static readonly TimeSpan LongestNap = TimeSpan.FromHours(1);
+    private static readonly TimeSpan MaxSleep = TimeSpan.FromHours(1);
 
     /// <summary>The running rotation; null when there is none.</summary>
     public static KeyRotationStatus? Running(ControlPlane controlPlane) =>
@@ -35,9 +35,9 @@ internal sealed class RotationQueue(
     /// <summary>How long to sleep unless a request arrives; null when nothing is scheduled.</summary>
     public TimeSpan? UntilNext(ControlPlane controlPlane) =>
         NextByItself(controlPlane) is { } next
-            ? next.At - now is var left && left < LongestNap
+            ? next.At - now is var left && left < MaxSleep
                 ? left
-                : LongestNap
+                : MaxSleep
             : null;
 
     /// <summary>
