@@ -1,4 +1,4 @@
-# Made once a node, with NODE, UID and VERSION filled in: an agent writes the status of its own object and of no other.
+# Created for each node, with NODE, UID and VERSION filled in: an agent may write only the status of its own object.
 # Owned by the ControlPlaneNode: it goes when the node goes.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole

@@ -1,4 +1,4 @@
-# Agents of control-plane nodes: read what to run. Writing is theirs only on their own object, by a role a node (agent-node.yaml).
+# Agents of control-plane nodes read what to run. A role for each node (agent-node.yaml) lets them write their own object.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
@@ -7,14 +7,14 @@ rules:
 - apiGroups: [cpctl.dev]
   resources: [controlplanes, controlplanenodes]
   verbs: [get, list, watch]
-# Backups: an agent carries out those that the operator gives to its node, and tells what became of them.
+# An agent runs the backups that the operator assigns to its node, and reports their results.
 - apiGroups: [cpctl.dev]
   resources: [etcdbackups]
   verbs: [get, list, watch]
 - apiGroups: [cpctl.dev]
   resources: [etcdbackups/status]
   verbs: [get, update, patch]
-# To say that no operator works, in the operators' place.
+# To report that no operator is running.
 - apiGroups: [cpctl.dev]
   resources: [controlplanes/status]
   verbs: [get, patch]
@@ -27,7 +27,7 @@ rules:
 # To prove that a new API server authorises, decrypts and serves before it gets traffic.
 - nonResourceURLs: [/healthz, /healthz/*, /livez, /livez/*, /readyz, /readyz/*, /version]
   verbs: [get]
-# To serve the node's metrics: whose token it is, what he may, and what controller manager and scheduler serve to those who may.
+# To serve the node's metrics: authenticate and authorize scrapers, and read the controller manager's and scheduler's metrics.
 - apiGroups: [authentication.k8s.io]
   resources: [tokenreviews]
   verbs: [create]
@@ -65,12 +65,12 @@ rules:
   resources: [configmaps]
   resourceNames: [evicted-nodes]
   verbs: [get]
-# Whether an operator leads, after this node has got a new revision.
+# To check that an operator leads after this node has installed a new revision.
 - apiGroups: [coordination.k8s.io]
   resources: [leases]
   resourceNames: [operator]
   verbs: [get]
-# To prove, when another signer signs them, that API servers accept each other's tokens. This account may do nothing.
+# To verify, after a change of the token signer, that API servers accept each other's tokens. This account has no permissions.
 - apiGroups: [""]
   resources: [serviceaccounts/token]
   resourceNames: [default]

@@ -1,4 +1,4 @@
-# Whoever holds a bootstrap token: may ask for an identity and read the answer, and find the cluster. Nothing else.
+# A bootstrap token may only request an identity, read the answer and discover the cluster.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:

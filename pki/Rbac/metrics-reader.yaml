@@ -1,4 +1,4 @@
-# For a Prometheus outside of the nodes: bound to nobody until somebody binds it to a ServiceAccount (docs/metrics.md).
+# For a Prometheus outside the nodes. Unbound until an administrator binds it to a ServiceAccount (docs/metrics.md).
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:

@@ -10,14 +10,14 @@ rules:
 - apiGroups: [cpctl.dev]
   resources: [controlplanenodes]
   verbs: [get, list, watch, create, update, patch, delete]
-# Scheduled backups; and who makes one is told in its status.
+# To create scheduled backups, and to assign each backup to a node in its status.
 - apiGroups: [cpctl.dev]
   resources: [etcdbackups]
   verbs: [get, list, watch, create, delete]
 - apiGroups: [cpctl.dev]
   resources: [etcdbackups/status]
   verbs: [get, update, patch]
-# On nodes, also because nobody may grant what he does not have: the operator grants each agent its own.
+# The operator grants each agent access to its node's status, and RBAC lets it grant only permissions that it has.
 - apiGroups: [cpctl.dev]
   resources: [controlplanes/status, controlplanenodes/status, nodepools/status]
   verbs: [get, update, patch]
@@ -31,7 +31,7 @@ rules:
   resources: [signers]
   resourceNames: [cpctl.dev/node, cpctl.dev/kubelet]
   verbs: [approve, sign]
-# To see whether cpctl's own objects are still there; what is not is made again with another identity.
+# To check that cpctl's own objects still exist. Missing ones are recreated with another identity.
 - apiGroups: [rbac.authorization.k8s.io]
   resources: [roles, rolebindings]
   verbs: [get]
@@ -59,11 +59,11 @@ rules:
 - apiGroups: [""]
   resources: [pods/eviction]
   verbs: [create]
-# A rotation of service-account keys signs the tokens that Secrets hold anew.
+# A rotation of service-account keys re-signs the tokens in Secrets.
 - apiGroups: [""]
   resources: [secrets]
   verbs: [list, patch]
-# What pods are told to trust as the cluster's authority.
+# The CA bundle that pods trust.
 - apiGroups: [""]
   resources: [configmaps]
   resourceNames: [kube-root-ca.crt]
@@ -113,7 +113,7 @@ subjects:
   kind: Group
   name: cpctl:operators
 ---
-# Bootstrap tokens: those it is shown, by name; it cannot list what else is there.
+# Bootstrap tokens, by name only: the operator cannot list the Secrets of this namespace through this role.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata:
@@ -126,7 +126,7 @@ rules:
 - apiGroups: [""]
   resources: [pods]
   verbs: [get, list, watch]
-# Which version of it runs.
+# To read which version of kube-proxy runs.
 - apiGroups: [apps]
   resources: [daemonsets]
   resourceNames: [kube-proxy]
@@ -146,7 +146,7 @@ subjects:
   kind: Group
   name: cpctl:operators
 ---
-# What extension API servers are told to trust as front proxy.
+# The CA bundles that extension API servers trust.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata:
