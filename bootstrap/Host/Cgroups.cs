@@ -17,9 +17,8 @@ internal static class Cgroups
     }
 
     /// <summary>The service that a process belongs to; null for none.</summary>
-    /// <param name="lines">
-    /// Of /proc/PID/cgroup, as in "1:name=systemd:/system.slice/kubelet.service" or, with version 2, "0::/system.slice/kubelet.service".
-    /// </param>
+    /// <param name="lines">The lines of /proc/PID/cgroup, such as "1:name=systemd:/system.slice/kubelet.service" (cgroup v1) or
+    /// "0::/system.slice/kubelet.service" (v2).</param>
     public static string? ServiceOf(IEnumerable<string> lines) =>
         lines
             .Select(line => line.Split(':', 3))

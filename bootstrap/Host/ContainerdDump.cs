@@ -23,13 +23,16 @@ internal sealed class ContainerdDump(string text)
     public static async Task<string?> SandboxImageAsync(IHost host, ICri cri, NodePaths paths, CancellationToken cancellationToken) =>
         (await cri.SettingsAsync(cancellationToken)).SandboxImage ?? (await ReadAsync(host, paths, cancellationToken))?.SandboxImage;
 
-    /// <summary>The configuration of the containerd that serves the node's socket; null when none of the machine's does.</summary>
+    /// <summary>
+    /// Reads the configuration of the containerd that serves the node's runtime socket; null when there is no such containerd.
+    /// </summary>
     public static async Task<ContainerdDump?> ReadAsync(IHost host, NodePaths paths, CancellationToken cancellationToken)
     {
         if (host.FindProgram("containerd") is not { } containerd)
             return null;
 
-        // A unit may name another file (Flatcar's does), and a machine may run several. Any user can start a process of this name.
+        // A unit may name another config file (Flatcar's does), and a machine may run several containerds. Consider only system services,
+        // because any user can start a process of this name.
         var services = host.FindProcesses("containerd")
             .Where(process => process.Unit?.StartsWith("user@", StringComparison.Ordinal) == false)
             .Select(process => (File: Flag(process, "config"), Socket: Flag(process, "address")));

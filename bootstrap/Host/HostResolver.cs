@@ -4,17 +4,17 @@ using Cpctl.Api.Node;
 namespace Cpctl.Bootstrap.Host;
 
 /// <summary>
-/// Where this machine asks for names. Pods get the DNS servers that the kubelet reads, in /etc/resolv.conf by default. A server on the
-/// machine's loopback is nobody in a pod, and the cluster's DNS, which asks it for names outside, would ask itself.
+/// Reads the machine's DNS servers, which the kubelet passes to pods (by default from /etc/resolv.conf). A loopback server is unreachable
+/// from a pod, and the cluster's DNS would forward external names to itself.
 /// </summary>
 internal static class HostResolver
 {
-    /// <summary>Where systemd-resolved lists the servers that it asks itself; kubeadm gives this file to the kubelet too.</summary>
+    /// <summary>The file in which systemd-resolved lists its upstream servers. kubeadm also gives this file to the kubelet.</summary>
     private const string ResolvedFile = "/run/systemd/resolve/resolv.conf";
 
     private static readonly IPAddress[] ResolvedStubs = [IPAddress.Parse("127.0.0.53"), IPAddress.Parse("127.0.0.54")];
 
-    /// <returns>The file for the kubelet where /etc/resolv.conf names systemd-resolved; null where the default serves.</returns>
+    /// <returns>The resolv.conf for the kubelet when /etc/resolv.conf points to systemd-resolved; null when the default is fine.</returns>
     public static string? KubeletFile(NodePaths paths) =>
         Servers(paths).Any(server => ResolvedStubs.Contains(server)) && File.Exists(paths.At(ResolvedFile)) ? ResolvedFile : null;
 

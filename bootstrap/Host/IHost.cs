@@ -3,26 +3,24 @@ using Cpctl.Api.Node.Links;
 
 namespace Cpctl.Bootstrap.Host;
 
-/// <summary>
-/// What the sequences and the preflight checks ask of the machine below them. Everything here only looks; nothing changes the machine.
-/// </summary>
+/// <summary>Read-only access to the machine, for the install sequences and the preflight checks.</summary>
 public interface IHost
 {
     /// <summary>
-    /// Names the file that <see cref="MeasureFsync"/> writes for a moment: whoever looks for data in that directory passes over it.
+    /// The name prefix of the temporary file of <see cref="MeasureFsync"/>. Code that checks a directory for data must ignore it.
     /// </summary>
     const string FsyncProbePrefix = ".cpctl-fsync-";
 
-    /// <summary>True when this process may do everything (effective user id 0).</summary>
+    /// <summary>True when the effective user id is 0.</summary>
     bool IsRoot { get; }
 
-    /// <summary>The machine's host name, as the kernel says it.</summary>
+    /// <summary>The kernel's host name.</summary>
     string HostName { get; }
 
     /// <summary>True when systemd is the machine's init, so that units can be enabled and started.</summary>
     bool HasSystemd { get; }
 
-    /// <summary>True when a list of swap devices is not empty.</summary>
+    /// <summary>True when any swap device is active.</summary>
     bool HasSwap { get; }
 
     /// <summary>The controllers mounted or offered (cgroup v1 or v2), empty when no cgroup file system is mounted.</summary>
@@ -32,7 +30,7 @@ public interface IHost
     IPAddress? PrimaryAddress { get; }
 
     /// <summary>
-    /// The address of the other family on the interface that has <paramref name="first"/>; null when it has none that lasts.
+    /// A permanent address of the other IP family on the interface that has <paramref name="first"/>; null when there is none.
     /// </summary>
     IPAddress? SecondAddress(IPAddress first);
 
@@ -92,25 +90,23 @@ public sealed record RunningProcess(int Id, IReadOnlyList<string> Arguments, str
     }
 }
 
-/// <summary>What came of an attempt to connect.</summary>
+/// <summary>The result of a TCP connection attempt.</summary>
 public enum Reachability
 {
     /// <summary>Something accepts connections.</summary>
     Answers,
 
-    /// <summary>The machine is there, and nothing listens.</summary>
+    /// <summary>The host is up, but nothing listens on the port.</summary>
     Refuses,
 
-    /// <summary>No answer, or a router's: the machine is off, or a firewall is between.</summary>
+    /// <summary>The attempt timed out or the host is unreachable: the machine is off, or a firewall blocks the port.</summary>
     Silent,
 
     /// <summary>The host name does not resolve.</summary>
     UnknownName,
 }
 
-/// <summary>
-/// A TCP port somebody listens on; <paramref name="Owner"/> reads "name (pid 12)" and is null when the owner can't be told.
-/// </summary>
+/// <summary>A listening TCP port. <paramref name="Owner"/> has the form "name (pid 12)" and is null when the process is unknown.</summary>
 public sealed record ListeningPort(int Port, string? Owner)
 {
     public bool IsOwnedBy(RunningProcess process) => Owner?.EndsWith($"(pid {process.Id})", StringComparison.Ordinal) == true;

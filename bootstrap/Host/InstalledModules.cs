@@ -26,7 +26,7 @@ internal sealed class InstalledModules(NodePaths paths)
                 .SelectMany(setting => setting[1].Trim('"', '\'').Split(' ')),
         ];
 
-    /// <returns>Those that are neither built in, loaded nor installed; none where the machine has no lists of modules.</returns>
+    /// <returns>The modules that are neither built in, loaded nor installed; empty when the machine has no module lists.</returns>
     public IReadOnlyList<string> Missing(params IEnumerable<string> modules)
     {
         string[] lists = [paths.At($"lib/modules/{Release}/modules.dep"), paths.At($"lib/modules/{Release}/modules.builtin")];

@@ -5,9 +5,7 @@ namespace Cpctl.Bootstrap.Host;
 /// <summary>The version of the installed kubelet.</summary>
 public static class KubeletVersion
 {
-    /// <summary>
-    /// Asks <c>kubelet --version</c>. Null when there is no kubelet, or it prints no version.
-    /// </summary>
+    /// <summary>Runs <c>kubelet --version</c>. Null when there is no kubelet or it prints no version.</summary>
     public static async Task<string?> ReadAsync(IHost host, CancellationToken cancellationToken)
     {
         if (host.FindProgram("kubelet") is not { } kubelet)

@@ -52,7 +52,7 @@ public sealed class LinuxHost : IHost
             }
             catch (Exception e) when (e is IOException or UnauthorizedAccessException)
             {
-                // It ended while we were looking.
+                // The process exited during the scan.
             }
         }
 

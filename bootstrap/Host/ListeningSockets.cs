@@ -66,7 +66,7 @@ internal static class ListeningSockets
         {
             foreach (var descriptor in Directory.EnumerateFileSystemEntries(Path.Combine(process, "fd")))
             {
-                // A descriptor may close between listing and reading; that one is simply not ours to report.
+                // A descriptor that was closed since the listing has no target and is skipped.
                 var target = new FileInfo(descriptor).LinkTarget;
                 if (target is not null && target.StartsWith("socket:[", StringComparison.Ordinal))
                     sockets.Add(target[8..^1]);

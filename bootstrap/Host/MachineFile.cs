@@ -1,9 +1,9 @@
 namespace Cpctl.Bootstrap.Host;
 
-/// <summary>Files of the machine that say how it is: of the kernel, and of whoever configured it.</summary>
+/// <summary>Reads kernel and configuration files of the machine, tolerating missing or unreadable ones.</summary>
 internal static class MachineFile
 {
-    /// <returns>The text without white space around it; null when there is none, or nobody may read it.</returns>
+    /// <returns>The trimmed text; null when the file is missing or unreadable.</returns>
     public static string? TryRead(string path)
     {
         try

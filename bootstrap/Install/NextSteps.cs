@@ -9,7 +9,7 @@ using Cpctl.StaticPods.Manifests;
 
 namespace Cpctl.Bootstrap.Install;
 
-/// <summary>What a user wants to know when the first node is up.</summary>
+/// <summary>The closing message of bootstrap: how to use the new cluster, and what it still lacks.</summary>
 public static class NextSteps
 {
     public static string Text(Installation installation, string token, bool isRestored = false)
@@ -42,7 +42,7 @@ public static class NextSteps
         );
     }
 
-    /// <summary>As a plain string, the line breaks would be printed as escapes.</summary>
+    /// <summary>Joins paragraphs as indented text, because the line breaks of a plain string would be printed as escapes.</summary>
     internal static IndentedText Paragraphs(IEnumerable<string> texts) => new(string.Concat(texts.Select(text => $"\n\n{text}")), 0);
 
     /// <summary>One paragraph for each thing that the cluster lacks. A restored cluster has the add-ons of its backup.</summary>
@@ -53,7 +53,7 @@ public static class NextSteps
             .SelectMany(file => ManifestText.Read(file.Key, file.Value))
             .ToList();
 
-        // Sets whose ConfigMaps come later may hold anything.
+        // A manifest set whose ConfigMap is created later could contain anything, so report no add-on as missing then.
         var isKnown = !isRestored && spec.Manifests.Count <= manifests.Count;
         var plugins = new DirectoryInfo(paths.At("etc/cni/net.d"));
         if (isKnown && !objects.Exists(MayBeNetworkPlugin) && !(plugins.Exists && plugins.EnumerateFiles().Any(IsNetworkConfiguration)))
@@ -70,16 +70,18 @@ public static class NextSteps
             yield return "No scheduled backups: create a key with `cpctl backup keygen -o FILE`, then set spec.backup with a schedule.";
     }
 
-    /// <summary>A plugin, or the operator that installs it, has to start on a node that has no pod network yet.</summary>
+    /// <summary>
+    /// A network plugin, or the operator that installs it, uses hostNetwork, because it starts before there is a pod network.
+    /// </summary>
     private static bool MayBeNetworkPlugin(JsonObject obj) => Field(obj, "spec", "template", "spec", "hostNetwork") == "true";
 
-    /// <summary>containerd reads these; packages leave other files there.</summary>
+    /// <summary>containerd reads only these extensions from /etc/cni/net.d; packages leave other files there.</summary>
     private static bool IsNetworkConfiguration(FileInfo file) => file.Extension is ".conf" or ".conflist" or ".json";
 
     private static bool IsDnsService(JsonObject obj, ControlPlaneSpec spec) =>
         Field(obj, "kind") == "Service" && DnsAddresses.OfService(spec).Any(dns => dns.ToString() == Field(obj, "spec", "clusterIP"));
 
-    /// <summary>Null also where the user's manifest has another shape.</summary>
+    /// <summary>Returns the value at the path; null when it is absent or the manifest has another shape.</summary>
     private static string? Field(JsonObject obj, params string[] path) =>
         path.Aggregate((JsonNode?)obj, (node, name) => (node as JsonObject)?[name])?.ToString();
 }

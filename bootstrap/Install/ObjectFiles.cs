@@ -7,12 +7,11 @@ using Cpctl.Pki.Joining;
 
 namespace Cpctl.Bootstrap.Install;
 
-/// <summary>Reads Secrets and ConfigMaps as people write them for kubectl. What is wrong with one is said without its content.</summary>
+/// <summary>Reads Secrets and ConfigMaps from manifests written for kubectl. Error messages never quote their data.</summary>
 internal static class ObjectFiles
 {
-    /// <exception cref="CpctlException">
-    /// Bad input (2): a file is missing, or contains something else; all that is wrong at once.
-    /// </exception>
+    /// <exception cref="CpctlException">Bad input (2): a file is missing or contains other kinds of objects. Lists all problems at
+    /// once.</exception>
     public static async Task<FileObjects> ReadAsync(IReadOnlyList<string> files, CancellationToken cancellationToken)
     {
         var (secrets, maps, problems) = (new List<Secret>(), new List<ConfigMap>(), new List<string>());
@@ -66,7 +65,7 @@ internal static class ObjectFiles
             );
     }
 
-    /// <summary>With its stringData in data, as the API server stores it.</summary>
+    /// <summary>Merges stringData into data, as the API server does, and sets the namespace.</summary>
     private static Secret Complete(Secret secret)
     {
         var data = new Dictionary<string, byte[]>(secret.Data ?? new Dictionary<string, byte[]>(), StringComparer.Ordinal);

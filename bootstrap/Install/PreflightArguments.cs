@@ -1,21 +1,21 @@
 namespace Cpctl.Bootstrap.Install;
 
-/// <summary>What the user gave <c>cpctl preflight</c>; null where nothing was given.</summary>
-/// <param name="Config">The configuration of the cluster that is to begin here.</param>
+/// <summary>The arguments of <c>cpctl preflight</c>; an omitted option is null.</summary>
+/// <param name="Config">The configuration file of the cluster to be bootstrapped here.</param>
 /// <param name="NodeName">The node's name.</param>
 /// <param name="NodeIp">Its address.</param>
-/// <param name="Ignored">Checks whose problems are to be warnings.</param>
+/// <param name="Ignored">Checks whose errors are downgraded to warnings.</param>
 public sealed record PreflightArguments(string? Config, string? NodeName, string? NodeIp, IReadOnlyList<string> Ignored)
 {
-    /// <summary>The image of agent and operator; wins over the configuration's.</summary>
+    /// <summary>The image of the agent and the operator; overrides the one in the configuration.</summary>
     public string? Image { get; init; }
 
-    /// <summary>The machine is to join a cluster, and not to begin one.</summary>
+    /// <summary>Checks the machine for joining a cluster instead of for bootstrapping one.</summary>
     public bool IsJoin { get; init; }
 
-    /// <summary>Where that cluster is, HOST:PORT; null leaves that out.</summary>
+    /// <summary>The HOST:PORT of the cluster to join; null skips the endpoint check.</summary>
     public string? Endpoint { get; init; }
 
-    /// <summary>It is to join as a worker.</summary>
+    /// <summary>The machine will join as a worker.</summary>
     public bool IsWorker { get; init; }
 }

@@ -6,20 +6,19 @@ using Cpctl.Bootstrap.Sequence;
 namespace Cpctl.Bootstrap.Install;
 
 /// <summary>
-/// The first phase of what makes a machine the first node: nothing has been changed before it is passed, and afterwards the machine knows
-/// what was begun.
+/// The first phase of a bootstrap or restore. Nothing is changed before its checks pass; once they do, it saves the record of the
+/// installation.
 /// </summary>
 public static class PreflightGate
 {
-    /// <summary>What earlier builds began a cluster with; this one would neither lead port 6443 to it nor end it.</summary>
+    /// <summary>The temporary API server pod of earlier builds. This build would neither redirect port 6443 to it nor stop it.</summary>
     private const string EarlierApiServer = "bootstrap-kube-apiserver";
 
-    /// <param name="record">What is going to be done.</param>
-    /// <param name="services">Paths and clock.</param>
-    /// <param name="progress">Told of the phase.</param>
-    /// <param name="check">Throws when the machine is not fit.</param>
+    /// <param name="record">The installation's settings, saved once the checks pass.</param>
+    /// <param name="check">Runs the checks and throws when one fails.</param>
     /// <returns>The journal of all further phases.</returns>
-    /// <exception cref="CpctlException">Refused (3): an earlier build began; else what the check throws.</exception>
+    /// <exception cref="CpctlException">Refused (3): an earlier build started the installation. Errors of the check pass
+    /// through.</exception>
     public static async Task<Journal> PassAsync(BootstrapRecord record, NodeServices services, IPhaseProgress progress, Func<Task> check)
     {
         progress.Begin(PhaseNames.Preflight);
@@ -34,7 +33,7 @@ public static class PreflightGate
             throw;
         }
 
-        // From here on the machine is changed: the record first, so that whatever happens the same command knows what it was about.
+        // Save the record before any other change, so that the same command can resume after any interruption.
         record.Save(services.Paths);
         var journal = new Journal(services.Paths.BootstrapJournal, services.Time);
         journal.Append(PhaseNames.Preflight, null, JournalState.Done);

@@ -8,7 +8,7 @@ using Cpctl.Bootstrap.Preflight;
 
 namespace Cpctl.Bootstrap.Install;
 
-/// <summary>For <c>cpctl preflight</c>: what bootstrap or join would have the checks look at.</summary>
+/// <summary>Builds the input that bootstrap or join would give the checks, for <c>cpctl preflight</c>.</summary>
 public sealed class PreflightRequest(IHost host, ICri cri, NodePaths paths, TimeProvider time)
 {
     /// <exception cref="CpctlException">Bad input (2), or refused (3): an installation was begun with other settings.</exception>

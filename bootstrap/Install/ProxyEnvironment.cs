@@ -4,15 +4,15 @@ using Cpctl.Bootstrap.Nodes;
 namespace Cpctl.Bootstrap.Install;
 
 /// <summary>
-/// The proxy of the environment in which a cluster is installed, for the components that connect to addresses outside: the API server
-/// (webhooks, issuers of tokens) and the controller manager (clouds). kubeadm passes it on, too, but leaves NO_PROXY as it is.
+/// Passes the installing shell's proxy settings to the components that connect outside the cluster: the API server (webhooks, token
+/// issuers) and the controller manager (cloud APIs). Unlike kubeadm, it also extends NO_PROXY.
 /// </summary>
 internal static class ProxyEnvironment
 {
-    /// <summary>Components whose extraEnv has a proxy keep it.</summary>
-    /// <param name="spec">Complete but for this.</param>
-    /// <param name="variable">Of the environment.</param>
-    /// <param name="nodeIp">Of the first node.</param>
+    /// <summary>Adds the proxy variables to extraEnv. A component that already sets a proxy there keeps its own.</summary>
+    /// <param name="spec">The spec with all other defaults filled in.</param>
+    /// <param name="variable">Reads an environment variable.</param>
+    /// <param name="nodeIp">The first node's address.</param>
     public static ControlPlaneSpec AddTo(ControlPlaneSpec spec, Func<string, string?> variable, string nodeIp)
     {
         if (ProxyExceptions.FindProxy(variable) is null)

@@ -3,19 +3,19 @@ using Cpctl.StaticPods.Revisions;
 
 namespace Cpctl.Bootstrap.Install;
 
-/// <summary>What a restored cluster goes on from.</summary>
-/// <param name="Backup">Which backup, in words that no other one has.</param>
-/// <param name="LastRevision">The newest revision that is in it, or in the cluster that is taken over.</param>
+/// <summary>The backup and the state from which a restored cluster continues.</summary>
+/// <param name="Backup">A description that identifies the backup uniquely.</param>
+/// <param name="LastRevision">The highest revision number in the backup, or in the cluster that is taken over.</param>
 /// <param name="Epoch">The restored cluster's epoch: one more than the old one's.</param>
 public sealed record RestoredFrom(string Backup, long LastRevision, long Epoch)
 {
-    /// <summary>The cluster that still runs and is to yield; null when none is.</summary>
+    /// <summary>The running cluster that the restored one replaces; null when there is none.</summary>
     public TakenOver? TakenOver { get; init; }
 
     /// <summary>What --patch changes in the backup's spec, as a JSON merge patch; null without one.</summary>
     public string? Patch { get; init; }
 
-    /// <summary>The revision of the only node. All of it counts as new: nothing of it runs anywhere yet.</summary>
+    /// <summary>The restored cluster's first revision. Every component counts as changed, because none is running yet.</summary>
     public Revision Next(RevisionContent content)
     {
         var number = LastRevision + 1;

@@ -7,7 +7,7 @@ namespace Cpctl.Bootstrap.Install;
 
 /// <summary>The file that <c>cpctl config init</c> writes: it turns on what is off by default for existing clusters. Pure.</summary>
 /// <param name="Version">The version of Kubernetes; null until it is known.</param>
-/// <param name="Recipients">Those whose keys open the backups.</param>
+/// <param name="Recipients">The public keys to which backups are encrypted.</param>
 public sealed record StartingConfig(string? Version, IReadOnlyList<string> Recipients)
 {
     private const string Head = $"""
@@ -72,7 +72,7 @@ public sealed record StartingConfig(string? Version, IReadOnlyList<string> Recip
             );
     }
 
-    /// <summary>Null stands for a field that is left out.</summary>
+    /// <summary>The initial spec; a null value omits the field.</summary>
     private JsonObject Fields()
     {
         var networking = new NetworkingSpec();

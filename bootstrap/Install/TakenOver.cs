@@ -2,10 +2,10 @@ using System.Text.Json.Nodes;
 
 namespace Cpctl.Bootstrap.Install;
 
-/// <summary>A cluster that runs and yields to the one that is restored.</summary>
-/// <param name="Members">Where its etcd answers, https://host:port.</param>
-/// <param name="Running">Its control-plane nodes that run: they are to be members of the restored cluster soon.</param>
-/// <param name="Off">Those that do not: they yield when they boot.</param>
+/// <summary>A running cluster that a restored cluster replaces.</summary>
+/// <param name="Members">The client URLs of its etcd members, https://host:port.</param>
+/// <param name="Running">Its running control-plane nodes, which are expected to join the restored cluster soon.</param>
+/// <param name="Off">Its control-plane nodes that are off; they switch to the restored cluster when they boot.</param>
 public sealed record TakenOver(IReadOnlyList<string> Members, IReadOnlyList<string> Running, IReadOnlyList<string> Off)
 {
     public JsonObject ToJson() =>

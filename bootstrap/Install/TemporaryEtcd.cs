@@ -11,17 +11,16 @@ using Cpctl.StaticPods.Rendering.Components;
 namespace Cpctl.Bootstrap.Install;
 
 /// <summary>
-/// The etcd that a new cluster begins with, on ports of its own, until the first node's real member has taken over. The API server is led
-/// to it from the port of that member.
+/// The etcd that a new cluster starts with. It runs on separate ports until the first node's permanent member takes over. Until then, the
+/// API server's connections to the permanent member's port are redirected to it.
 /// </summary>
 internal static class TemporaryEtcd
 {
     public const string PodName = "bootstrap-etcd";
 
-    /// <summary>Where its clients reach it.</summary>
     public static string ClientUrl(NodeNaming node) => EtcdUrls.BootstrapClient(node.Ip);
 
-    /// <summary>Its static pod. Each call makes another random cluster token, so that the ids of two installations never meet.</summary>
+    /// <summary>The static pod manifest. Each call generates a new cluster token, so that two installations never share etcd ids.</summary>
     public static string Manifest(NodeNaming node, ControlPlaneSpec spec, string image, NodePaths paths)
     {
         var data = paths.OnNode(paths.BootstrapEtcdDataDirectory);

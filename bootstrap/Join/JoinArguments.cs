@@ -1,9 +1,9 @@
 namespace Cpctl.Bootstrap.Join;
 
-/// <summary>What the user gave <c>cpctl join</c>; null where nothing was given.</summary>
+/// <summary>The arguments of <c>cpctl join</c>; an omitted option is null.</summary>
 public sealed record JoinArguments(string Endpoint, string Token, string AuthorityHash, string? NodeName, string? NodeIp, bool IsWorker)
 {
-    /// <summary>Preflight checks whose problems are to be warnings.</summary>
+    /// <summary>Preflight checks whose errors are downgraded to warnings.</summary>
     public IReadOnlyList<string> Ignored { get; init; } = [];
 
     /// <summary>A file with credentials for registries.</summary>

@@ -2,7 +2,7 @@ using Cpctl.Pki;
 
 namespace Cpctl.Bootstrap.Join;
 
-/// <summary>The whole command a person runs on a machine that is to join.</summary>
+/// <summary>Builds the <c>cpctl join</c> command that a user runs on a new machine.</summary>
 internal static class JoinCommandLine
 {
     public static string Text(string endpoint, string token, AuthorityPin pin, bool isWorker) =>

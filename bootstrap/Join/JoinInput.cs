@@ -7,13 +7,13 @@ using Cpctl.Pki.Joining;
 
 namespace Cpctl.Bootstrap.Join;
 
-/// <summary>A join that was read and understood.</summary>
-/// <param name="Host">Where the control plane is.</param>
+/// <summary>The parsed and validated arguments of a join.</summary>
+/// <param name="Host">The host of the cluster's endpoint.</param>
 /// <param name="Port">Its port.</param>
-/// <param name="Token">Admits this node.</param>
-/// <param name="Pin">Recognises the cluster.</param>
+/// <param name="Token">The bootstrap token that admits this node.</param>
+/// <param name="Pin">The hash of the cluster's CA, which authenticates the server.</param>
 /// <param name="Node">Name and address of this node.</param>
-/// <param name="Role">What it is to be.</param>
+/// <param name="Role">The role that the node joins with.</param>
 public sealed record JoinInput(string Host, int Port, BootstrapToken Token, AuthorityPin Pin, NodeNaming Node, NodeRole Role)
 {
     /// <summary>Credentials for registries that the user gave; null when there are none.</summary>
@@ -22,7 +22,7 @@ public sealed record JoinInput(string Host, int Port, BootstrapToken Token, Auth
     /// <summary>host:port, an IPv6 host in brackets.</summary>
     public string Endpoint => Host.Contains(':', StringComparison.Ordinal) ? $"[{Host}]:{Port}" : $"{Host}:{Port}";
 
-    /// <summary>Preflight checks whose problems are to be warnings.</summary>
+    /// <summary>Preflight checks whose errors are downgraded to warnings.</summary>
     public IReadOnlyList<string> Ignored { get; init; } = [];
 
     public Uri Url => new($"https://{Endpoint}");

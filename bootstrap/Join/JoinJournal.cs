@@ -3,7 +3,7 @@ using Cpctl.Bootstrap.Sequence;
 
 namespace Cpctl.Bootstrap.Join;
 
-/// <summary>What join's journal says about the past of this machine.</summary>
+/// <summary>Reads the results of past runs from the join journal.</summary>
 public static class JoinJournal
 {
     /// <summary>The finished join's entry; null when there was none or the node has been reset since.</summary>

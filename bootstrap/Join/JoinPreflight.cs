@@ -4,7 +4,7 @@ using Cpctl.Bootstrap.Preflight;
 
 namespace Cpctl.Bootstrap.Join;
 
-/// <summary>What join asks the preflight checks to look at.</summary>
+/// <summary>Builds the input of the preflight checks for a join.</summary>
 internal static class JoinPreflight
 {
     public static PreflightSubject Subject(NodeNaming node, bool isWorker, NodePaths paths) =>

@@ -7,8 +7,8 @@ using Cpctl.Bootstrap.Sequence;
 namespace Cpctl.Bootstrap.Join;
 
 /// <summary>
-/// From a bare machine to a node of a cluster. Until the cluster has admitted it, nothing is written but keys in a folder of their own,
-/// which a refusal takes away again.
+/// Runs the phases that join a bare machine to a cluster. Until the cluster admits the node, only keys in a staging folder are written, and
+/// a rejection removes them.
 /// </summary>
 public sealed class JoinSequence(Joining joining)
 {
@@ -22,7 +22,7 @@ public sealed class JoinSequence(Joining joining)
         }
         catch (CpctlException e) when (e.Code == ExitCode.BadInput && !JoinJournal.IsUnfinished(joining.Paths))
         {
-            // Refused for good. After any other error the keys stay: the token may be bound to them already.
+            // The rejection is final. After any other error the keys are kept, because the token may already be bound to them.
             joining.Staging.RemoveTraces();
             throw;
         }
@@ -41,7 +41,7 @@ public sealed class JoinSequence(Joining joining)
             cancellationToken
         );
 
-        // Only now: a join that is not recorded as done finds its identity there.
+        // Remove the staged keys last: until the journal says done, a resumed join needs them.
         joining.Staging.Remove();
     }
 

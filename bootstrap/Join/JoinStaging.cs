@@ -6,8 +6,8 @@ using Cpctl.Api.Node;
 namespace Cpctl.Bootstrap.Join;
 
 /// <summary>
-/// Where a join keeps its keys until the cluster has admitted the node: apart from everything else, so that a refused machine is left as it
-/// was. A join that was killed finds them again, and with them the token that was already bound to them.
+/// The folder in which a join keeps its keys until the cluster admits the node, so that a rejected machine is left unchanged. A resumed
+/// join reuses the keys, to which the token may already be bound.
 /// </summary>
 public sealed class JoinStaging(NodePaths node)
 {
@@ -40,14 +40,14 @@ public sealed class JoinStaging(NodePaths node)
         }
     }
 
-    /// <summary>Takes the keys away: the node has its own now, or was refused.</summary>
+    /// <summary>Deletes the staged keys, after the node has installed them or was rejected.</summary>
     public void Remove()
     {
         if (Directory.Exists(Root))
             Directory.Delete(Root, recursive: true);
     }
 
-    /// <summary>Takes away also the folders made for staging, if nothing else is in them.</summary>
+    /// <summary>Deletes the staged keys, and the state directory too if it is then empty.</summary>
     public void RemoveTraces()
     {
         Remove();
@@ -59,7 +59,7 @@ public sealed class JoinStaging(NodePaths node)
         }
         catch (IOException)
         {
-            // A disk of its own is mounted there: the machine came with the folder, and it keeps it.
+            // The directory is a mount point that existed before the join, so it stays.
         }
     }
 

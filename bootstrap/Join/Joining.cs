@@ -32,7 +32,7 @@ public sealed class Joining(JoinInput input, NodePaths paths, IHost host, ICri c
 
     public Polling Polling => new(Time);
 
-    /// <summary>Why images could not be pulled, by their names. Set by the kubelet phase.</summary>
+    /// <summary>Pull errors by image name. Set by the kubelet phase.</summary>
     internal IReadOnlyDictionary<string, string> PullFailures { get; set; } = new Dictionary<string, string>();
 
     public StaticPodState Pods => new(Cri, Paths, Input.Node.Name) { PullFailures = PullFailures };
@@ -46,7 +46,7 @@ public sealed class Joining(JoinInput input, NodePaths paths, IHost host, ICri c
         set => _authority = value;
     }
 
-    /// <summary>The API as this node's agent. Made by the identity phase.</summary>
+    /// <summary>An API client with the identity of this node's agent. Set by the identity phase.</summary>
     public KubernetesClient Api
     {
         get => _api ?? throw NotYet("identity");
@@ -74,7 +74,7 @@ public sealed class Joining(JoinInput input, NodePaths paths, IHost host, ICri c
         set => _identity = value;
     }
 
-    /// <param name="pods">The beginnings of the names of the pods whose logs a failed wait quotes.</param>
+    /// <param name="pods">Name prefixes of the pods whose logs are quoted when the wait fails.</param>
     public NodeWait Wait(params string[] pods) => new(new NodeServices(Time, Host, Paths), Cri, Polling, pods);
 
     public void Dispose()

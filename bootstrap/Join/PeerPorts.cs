@@ -6,15 +6,14 @@ using Cpctl.Bootstrap.Host;
 namespace Cpctl.Bootstrap.Join;
 
 /// <summary>
-/// Whether this machine reaches etcd on the other control-plane nodes: behind a firewall its own member would wait for them without an end.
+/// Checks that this machine can reach etcd on the other control-plane nodes. Behind a firewall, its member would wait forever.
 /// </summary>
 internal static class PeerPorts
 {
     private static readonly int[] OfEtcd = [ComponentPorts.EtcdClients, ComponentPorts.EtcdPeers];
 
-    /// <returns>
-    /// One warning for each node of which only etcd's ports are silent. Empty when the API does not answer: another step says so.
-    /// </returns>
+    /// <returns>One warning for each node whose API server answers while its etcd ports do not. Empty when the API is down, which another
+    /// step reports.</returns>
     public static async Task<IReadOnlyList<string>> CheckAsync(
         IHost host,
         IKubernetesClient api,
@@ -36,8 +35,9 @@ internal static class PeerPorts
     }
 
     /// <param name="ip">The node's address.</param>
-    /// <param name="apiServer">What port 6443 there does: a machine that is off is silent everywhere.</param>
-    /// <param name="etcd">Ports of etcd, and what they do. One that refuses belongs to a member that restarts.</param>
+    /// <param name="apiServer">The result for port 6443. It distinguishes a firewall from a machine that is off, which is silent on all
+    /// ports.</param>
+    /// <param name="etcd">The result for each etcd port. A refused connection means a restarting member, not a firewall.</param>
     internal static string? Judge(string ip, Reachability apiServer, IEnumerable<(int Port, Reachability Reach)> etcd)
     {
         var silent = etcd.Where(port => port.Reach == Reachability.Silent).Select(port => port.Port).ToList();

@@ -12,11 +12,10 @@ namespace Cpctl.Bootstrap.Join;
 /// <summary><c>cpctl token create</c>: a new token, with the whole command that joins a machine by it.</summary>
 public sealed class RequestedToken(IKubernetesClient api, TimeProvider time)
 {
-    /// <param name="role">What nodes it admits.</param>
+    /// <param name="role">The role of the nodes that the token admits.</param>
     /// <param name="lifetime">Null for the role's default.</param>
-    /// <param name="description">For people.</param>
+    /// <param name="description">Free text that the token list shows.</param>
     /// <param name="pool">The NodePool of the nodes that join with it; null for none.</param>
-    /// <param name="cancellationToken">Ends the requests.</param>
     /// <exception cref="CpctlException">Bad input (2): there is no such pool. Failed (1): this cluster was not made by cpctl.</exception>
     public async Task<(string Token, string Command)> CreateAsync(
         NodeRole role,
@@ -36,7 +35,7 @@ public sealed class RequestedToken(IKubernetesClient api, TimeProvider time)
         });
     }
 
-    /// <summary>Where joining nodes go and by what they recognise the cluster.</summary>
+    /// <summary>The endpoint that joining nodes connect to, and the CA pin that they verify it with.</summary>
     private async Task<(string Endpoint, AuthorityPin Pin)> TargetAsync(CancellationToken cancellationToken)
     {
         var controlPlane = await api.TryGetAsync(ResourceTypes.ControlPlanes, null, ControlPlane.OnlyName, cancellationToken);

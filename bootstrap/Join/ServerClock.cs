@@ -8,7 +8,7 @@ internal static class ServerClock
 {
     private static readonly TimeSpan Limit = TimeSpan.FromSeconds(4);
 
-    /// <summary>Null when the server did not say: then nothing is known, and nothing is wrong.</summary>
+    /// <summary>Null when the server does not answer or sends no date; the clock check is then skipped.</summary>
     public static async Task<DateTimeOffset?> ReadAsync(Uri server, X509Certificate2 authority, CancellationToken cancellationToken)
     {
         using var handler = new SocketsHttpHandler { UseProxy = false, SslOptions = new TrustAnchors([authority]).ClientOptions() };

@@ -3,14 +3,13 @@ using Cpctl.Api.Node;
 namespace Cpctl.Bootstrap.Kubelets;
 
 /// <summary>
-/// What the host does for a kubelet whose new configuration lets it start no pod: then nothing of cpctl runs on the node that could go
-/// back. A shell script, for the kubelet's start must depend on nothing else.
+/// The host script that rolls back a kubelet configuration under which no pod starts, since no agent runs then to do it. It is a shell
+/// script so that starting the kubelet depends on nothing else.
 /// </summary>
 internal static class KubeletGuard
 {
-    /// <param name="at">Where a path of the node is on this machine.</param>
-    /// <param name="paths">The node.</param>
-    /// <param name="kubelet">The machine's own.</param>
+    /// <param name="at">Maps a node path to the path to use in the script.</param>
+    /// <param name="kubelet">The path of the kubelet that is installed on the machine.</param>
     public static string Script(NodePaths paths, Func<string, string> at, string kubelet) =>
         $$"""
             #!/bin/sh

@@ -5,8 +5,8 @@ using Cpctl.Bootstrap.Sequence;
 namespace Cpctl.Bootstrap.Kubelets;
 
 /// <summary>
-/// Has the kubelet started, and waits until it has started a pod with our configuration. A process proves nothing: a kubelet in a crash
-/// loop has one most of the time.
+/// Starts the kubelet and waits until it runs a pod with cpctl's configuration. Finding its process is not enough: a crash-looping kubelet
+/// has one most of the time.
 /// </summary>
 internal sealed class KubeletStart(KubeletSupervision kubelet, ICri cri, NodePaths paths, NodeWait wait)
 {

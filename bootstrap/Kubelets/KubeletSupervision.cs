@@ -6,8 +6,8 @@ using Cpctl.StaticPods.Agent.Execution;
 namespace Cpctl.Bootstrap.Kubelets;
 
 /// <summary>
-/// Has the kubelet run with the configuration and arguments that are on disk. Under systemd its unit is pointed at them, enabled and
-/// started; elsewhere whoever supervises the kubelet starts it as soon as both files exist.
+/// Runs the kubelet with the configuration and arguments on disk. Under systemd it configures, enables and starts the unit; otherwise the
+/// user's supervisor starts the kubelet as soon as both files exist.
 /// </summary>
 internal sealed class KubeletSupervision(IHost host, NodePaths paths)
 {
@@ -48,10 +48,10 @@ internal sealed class KubeletSupervision(IHost host, NodePaths paths)
             await SystemctlAsync(["daemon-reload"], cancellationToken);
         await SystemctlAsync(["enable", .. Watches, KubeletUnits.Kubelet], cancellationToken);
 
-        // The kubelet may have run before, with its package's settings.
+        // The kubelet may already be running with its package's settings.
         if (!RunsAsWritten())
         {
-            // An agent that was reset here may have asked for a restart as its last act: this is it.
+            // The agent of a node that was reset may have left a restart request behind. This restart fulfills it.
             if (File.Exists(paths.KubeletRestartFile))
                 File.Delete(paths.KubeletRestartFile);
             await SystemctlAsync(["restart", KubeletUnits.Kubelet], cancellationToken);
@@ -60,17 +60,17 @@ internal sealed class KubeletSupervision(IHost host, NodePaths paths)
         await SystemctlAsync(["start", .. Watches], cancellationToken);
     }
 
-    /// <summary>For a node that leaves its cluster: the kubelet stops and does not come back by itself.</summary>
+    /// <summary>Stops the kubelet of a node that leaves its cluster, and keeps it from restarting.</summary>
     public async Task EnsureStoppedAsync(CancellationToken cancellationToken)
     {
         if (!host.HasSystemd)
         {
-            // Its supervisor restarts it when asked, and does not start one without configuration.
+            // Request a restart: the supervisor stops the kubelet and does not start it again without a configuration.
             KubeletRestart.Ask(paths);
             return;
         }
 
-        // systemctl refuses to disable what is not there.
+        // systemctl fails when asked to disable a unit that does not exist.
         var ours = KubeletUnits.Present(paths);
         string[] enabled = [.. Watches, MachineUnits.Service, KubeletUnits.Kubelet];
         var there = enabled
@@ -96,7 +96,7 @@ internal sealed class KubeletSupervision(IHost host, NodePaths paths)
         && File.ReadAllText(paths.KubeletEnvironmentFile)
             .Contains($"=\"{string.Join(' ', running.Arguments.Skip(1))}\"\n", StringComparison.Ordinal);
 
-    /// <summary>The machine's own kubelet.</summary>
+    /// <summary>The path of the kubelet that is installed on the machine.</summary>
     private string Program => host.FindProgram("kubelet") ?? "/usr/bin/kubelet";
 
     private IReadOnlyList<(string File, string Text)> Units() =>

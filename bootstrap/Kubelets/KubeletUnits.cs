@@ -3,9 +3,9 @@ using Cpctl.Api.Node;
 namespace Cpctl.Bootstrap.Kubelets;
 
 /// <summary>
-/// What systemd is told of the kubelet: a drop-in that points its unit at cpctl's files (and the unit itself, for a kubelet that came as a
-/// bare program), a path unit that restarts it when the agent, which runs in a container and cannot speak to systemd, asks for it with a
-/// file, and one that watches over a new configuration.
+/// The kubelet's systemd units: a drop-in that points the service at cpctl's files (and the service itself, if the kubelet came without
+/// one), a path unit that restarts it when the agent creates a request file, and a path unit that supervises a new configuration on trial.
+/// The agent uses files because it can't reach systemd from its container.
 /// </summary>
 internal static class KubeletUnits
 {
@@ -19,7 +19,7 @@ internal static class KubeletUnits
 
     private const string Folder = "etc/systemd/system/";
 
-    /// <summary>Begins every file that cpctl writes for systemd.</summary>
+    /// <summary>The marker at the start of every file that cpctl writes for systemd.</summary>
     public const string Mark = "# Written by cpctl.";
 
     /// <summary>Where packages and administrators put units (systemd.unit(5)).</summary>
@@ -32,7 +32,7 @@ internal static class KubeletUnits
         "lib/systemd/system/",
     ];
 
-    /// <summary>The drop-in says how it runs.</summary>
+    /// <summary>A minimal unit for a kubelet that came without one. The drop-in supplies the command line.</summary>
     private const string Service = $"""
         {Mark}
         [Unit]
@@ -43,9 +43,9 @@ internal static class KubeletUnits
         """;
 
     /// <param name="paths">Where the kubelet's files are.</param>
-    /// <param name="kubelet">The program.</param>
-    /// <param name="systemctl">The program.</param>
-    /// <returns>File (a path on this machine) and text.</returns>
+    /// <param name="kubelet">The path of the kubelet binary.</param>
+    /// <param name="systemctl">The path of systemctl.</param>
+    /// <returns>The path on this machine and the content of each file.</returns>
     public static IReadOnlyList<(string File, string Text)> All(NodePaths paths, string kubelet, string systemctl) =>
         [
             .. HasKubelet(paths) ? [] : new[] { (FileOf(paths, Kubelet), Service) },
@@ -57,7 +57,7 @@ internal static class KubeletUnits
             .. MachineUnits.All(paths).Select(unit => (FileOf(paths, unit.Unit), unit.Text)),
         ];
 
-    /// <summary>Those of cpctl's files that are there, whenever they were written.</summary>
+    /// <summary>The existing unit files that cpctl wrote, in this or an earlier run.</summary>
     public static IReadOnlyList<string> Present(NodePaths paths) =>
         [
             .. new[] { Kubelet, KubeletDropIn, RestartPath, RestartService, TrialPath, TrialService }
@@ -66,7 +66,7 @@ internal static class KubeletUnits
                 .Where(IsOurs),
         ];
 
-    /// <summary>Removes files of <see cref="Present"/>, and the drop-in's folder when nobody else has something in it.</summary>
+    /// <summary>Deletes files returned by <see cref="Present"/>, and drop-in directories that become empty.</summary>
     public static void Remove(IEnumerable<string> files)
     {
         foreach (var file in files)
@@ -82,7 +82,8 @@ internal static class KubeletUnits
     public static string FileOf(NodePaths paths, string unit) => paths.At(Folder + unit);
 
     /// <summary>
-    /// True when the kubelet came with a unit of its own. An empty one is what a power cut left of any: systemd takes it for a masked unit.
+    /// True when the kubelet came with its own unit. An empty file does not count: a power cut can leave one, and systemd treats it as a
+    /// masked unit.
     /// </summary>
     public static bool HasKubelet(NodePaths paths) =>
         Folders
@@ -92,7 +93,9 @@ internal static class KubeletUnits
     private static bool IsOurs(string file) =>
         File.Exists(file) && File.ReadLines(file).FirstOrDefault()?.StartsWith(Mark, StringComparison.Ordinal) == true;
 
-    /// <summary>CPCTL_KUBELET names a kubelet from an image. Where it is absent or gone, the machine's own starts.</summary>
+    /// <summary>
+    /// CPCTL_KUBELET names a kubelet extracted from an image. If it is unset or the file is gone, the installed kubelet starts.
+    /// </summary>
     private static string DropIn(NodePaths paths, string kubelet) =>
         $"""
             {Mark} The kubelet runs with the configuration and arguments that cpctl's agent maintains.
@@ -156,8 +159,8 @@ internal static class KubeletUnits
             """;
 
     /// <summary>
-    /// The file goes first: asked again meanwhile, the kubelet restarts again. However often that is: a path unit whose service was started
-    /// too often gives up for good.
+    /// Deletes the request file first, so that a request made meanwhile causes another restart. The start limit is off, because a path unit
+    /// fails permanently when its service hits that limit.
     /// </summary>
     private static string Restart(NodePaths paths, string systemctl) =>
         $"""

@@ -12,7 +12,7 @@ internal sealed class KubeletWatch(NodeServices services)
 
     private const int CrashLoopRestarts = 10;
 
-    /// <summary>Each observation starts a program.</summary>
+    /// <summary>The minimum time between observations, because each one runs systemctl.</summary>
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(2);
 
     private long? _observedAt;
@@ -39,7 +39,7 @@ internal sealed class KubeletWatch(NodeServices services)
         if (!int.TryParse(Property("NRestarts"), CultureInfo.InvariantCulture, out var count))
             return null;
 
-        // systemd counts only its own restarts, and begins at zero again when somebody asks for one.
+        // NRestarts counts only automatic restarts, and a manual restart resets it to zero.
         _restartsBefore = Math.Min(_restartsBefore, count);
         var restarts = count - _restartsBefore;
 

@@ -4,8 +4,8 @@ using Cpctl.Bootstrap.Install;
 namespace Cpctl.Bootstrap.Kubelets;
 
 /// <summary>
-/// The units by which the agent reaches the machine: the machine service, which runs while the agent asks for something, and the hand-over
-/// before a shutdown. Both run the agent's own copy of cpctl, so they are upgraded with it.
+/// The systemd units through which the agent acts on the host: the machine service, which runs while the agent has a request, and the
+/// hand-over before a shutdown. Both run the agent's copy of cpctl, so they are upgraded with it.
 /// </summary>
 internal static class MachineUnits
 {
@@ -13,7 +13,7 @@ internal static class MachineUnits
     public const string Service = "cpctl-machine.service";
     public const string Shutdown = "cpctl-shutdown.service";
 
-    /// <summary>Applies to the scope of every container: systemd also reads drop-ins by the beginning of a unit's name.</summary>
+    /// <summary>A drop-in for every container's scope: systemd also matches drop-in directories by unit name prefix.</summary>
     private const string Containers = "cri-containerd-.scope.d/20-cpctl.conf";
 
     /// <summary>
@@ -27,11 +27,11 @@ internal static class MachineUnits
 
         """;
 
-    /// <returns>Name and text.</returns>
+    /// <returns>The name and content of each unit.</returns>
     public static IReadOnlyList<(string Unit, string Text)> All(NodePaths paths)
     {
         var bin = paths.OnNode(paths.BinDirectory);
-        // Through a shell: with SELinux, systemd itself starts no program from /var/lib.
+        // Start it through a shell, because SELinux does not let systemd itself execute a program in /var/lib.
         var machine = $"exec {bin}/ld.so --library-path {bin}/lib {bin}/cpctl machine";
         return
         [

@@ -9,7 +9,7 @@ namespace Cpctl.Bootstrap.Kubelets;
 /// Waits for something that needs this node's kubelet. A kubelet in a crash loop ends the wait early, and a wait that fails quotes the logs
 /// that can show why.
 /// </summary>
-/// <param name="pods">The beginnings of the names of the pods whose logs are quoted.</param>
+/// <param name="pods">Name prefixes of the pods whose logs are quoted.</param>
 public sealed class NodeWait(NodeServices services, ICri cri, Polling polling, IReadOnlyList<string> pods)
 {
     private const int LogLines = 10;

@@ -4,14 +4,14 @@ using Cpctl.Api.Node.Cri;
 namespace Cpctl.Bootstrap.Kubelets;
 
 /// <summary>
-/// Ends static pods whose manifests have been taken away, without waiting for how long the kubelet lets them drain: they serve nobody.
+/// Stops static pods whose manifests have been removed, without waiting for the kubelet's grace period: they have no clients.
 /// </summary>
 public sealed class PodStop(ICri cri, string nodeName, Polling polling)
 {
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(2);
 
-    /// <param name="podNames">Without the node's name.</param>
-    /// <param name="grace">How long a container may take to end by itself.</param>
+    /// <param name="podNames">Pod names without the node name suffix.</param>
+    /// <param name="grace">How long a container may take to exit before it is killed.</param>
     public Task UntilGoneAsync(
         IReadOnlyCollection<string> podNames,
         TimeSpan grace,

@@ -4,14 +4,12 @@ using Cpctl.StaticPods.Rendering;
 
 namespace Cpctl.Bootstrap.Kubelets;
 
-/// <summary>
-/// Tells how far a static pod of this node has come, from the container runtime: the only one who knows while there is no API.
-/// </summary>
+/// <summary>Describes the state of a static pod on this node from the container runtime, the only source while there is no API.</summary>
 public sealed class StaticPodState(ICri cri, NodePaths paths, string nodeName)
 {
     private const int LogLines = 10;
 
-    /// <summary>Why images could not be pulled before the kubelet started, by their names.</summary>
+    /// <summary>Errors of the pulls made before the kubelet started, by image name.</summary>
     public IReadOnlyDictionary<string, string> PullFailures { get; init; } = new Dictionary<string, string>();
 
     /// <summary>
@@ -41,7 +39,9 @@ public sealed class StaticPodState(ICri cri, NodePaths paths, string nodeName)
     private Task<IReadOnlyList<CriContainer>> ContainersAsync(string podName, CancellationToken cancellationToken) =>
         cri.ListContainersAsync(null, new Dictionary<string, string> { [CriLabels.PodName] = $"{podName}-{nodeName}" }, cancellationToken);
 
-    /// <summary>The runtime is asked for the name in the manifest, as the kubelet does: an image with the same tag is not enough.</summary>
+    /// <summary>
+    /// Looks each image up by its exact name in the manifest, as the kubelet does; an image with the same tag is not enough.
+    /// </summary>
     private async Task<string?> MissingImageAsync(string podName, CancellationToken cancellationToken)
     {
         foreach (var image in ImagesOf(podName))
@@ -77,7 +77,7 @@ public sealed class StaticPodState(ICri cri, NodePaths paths, string nodeName)
         if (status is null)
             return "exited and was removed";
 
-        // It was stopped: what it said then would hide what is worth reading.
+        // Exit code 0 means that the container was stopped. Its shutdown log would only hide more useful output.
         if (status.ExitCode == 0)
             return "exited; the kubelet has not restarted it yet";
 

@@ -12,8 +12,8 @@ internal sealed class UnitJournal(IHost host, string unit)
     private const int LongestLine = 600;
 
     /// <summary>
-    /// How the kubelet says why it exits or can't start a pod. Its last lines rarely do: before 1.23 it dumps every goroutine when it
-    /// exits, and without an API server it logs several failed requests each second.
+    /// Phrases with which the kubelet logs why it exits or can't start a pod. Its last lines rarely show that: before 1.23 it dumps every
+    /// goroutine on exit, and without an API server it logs several failed requests each second.
     /// </summary>
     private static readonly string[] Errors =
     [
@@ -28,7 +28,6 @@ internal sealed class UnitJournal(IHost host, string unit)
     ];
 
     /// <param name="since">Older errors belong to another run, such as the crash loop of the kubelet's package.</param>
-    /// <param name="cancellationToken">Ends journalctl.</param>
     /// <returns>The last errors and the last lines, each under a heading; empty without a journal.</returns>
     public async Task<IReadOnlyList<string>> QuoteAsync(DateTimeOffset since, CancellationToken cancellationToken)
     {

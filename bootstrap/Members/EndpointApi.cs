@@ -10,8 +10,8 @@ using Microsoft.Extensions.Logging.Abstractions;
 namespace Cpctl.Bootstrap.Members;
 
 /// <summary>
-/// Asks at the cluster's endpoint where members are. An API server that answers this reads through a majority of some etcd: there is a
-/// cluster that serves, whether or not its members can be asked from here.
+/// Fetches the addresses of the etcd members from the API at the cluster's endpoint. An answer also proves that some etcd cluster has
+/// quorum, even if its members are unreachable from this node.
 /// </summary>
 public sealed class EndpointApi(NodePaths paths, NodeIdentity node, TimeProvider time)
 {
@@ -21,7 +21,7 @@ public sealed class EndpointApi(NodePaths paths, NodeIdentity node, TimeProvider
         RequestTimeout = TimeSpan.FromSeconds(5),
     };
 
-    /// <returns>https://host:port of clients of etcd; null when no API server answers there.</returns>
+    /// <returns>etcd client URLs, https://host:port; null when no API server answers at the endpoint.</returns>
     public async Task<IReadOnlyCollection<string>?> TryAskAsync(CancellationToken cancellationToken)
     {
         foreach (var kubeconfig in new[] { paths.AdminKubeconfig, paths.AgentKubeconfig }.Where(File.Exists))
@@ -37,7 +37,7 @@ public sealed class EndpointApi(NodePaths paths, NodeIdentity node, TimeProvider
             catch (Exception e)
                 when (e is CpctlException or KubernetesApiException { Status: HttpStatusCode.Unauthorized or HttpStatusCode.Forbidden })
             {
-                // The next kubeconfig may be good.
+                // Try the next kubeconfig.
             }
             catch (Exception e)
                 when (e is KubernetesApiException or KubernetesTransportException or UriFormatException

@@ -3,10 +3,10 @@ using Cpctl.Etcd.Client;
 
 namespace Cpctl.Bootstrap.Members;
 
-/// <summary>What etcd answers instead of doing what a person asked of it, in the words of a command.</summary>
+/// <summary>Translates etcd errors into command errors with an exit code and a remedy.</summary>
 internal static class EtcdErrors
 {
-    /// <exception cref="CpctlException">Refused (3): etcd does not do it. Unreachable (4): it did not answer.</exception>
+    /// <exception cref="CpctlException">Refused (3): etcd rejected the request. Unreachable (4): etcd did not answer.</exception>
     public static async Task<T> ExplainAsync<T>(Func<Task<T>> work)
     {
         try
@@ -19,7 +19,7 @@ internal static class EtcdErrors
         }
     }
 
-    /// <exception cref="CpctlException">As above.</exception>
+    /// <exception cref="CpctlException">Refused (3): etcd rejected the request. Unreachable (4): etcd did not answer.</exception>
     public static Task ExplainAsync(Func<Task> work) =>
         ExplainAsync(async () =>
         {

@@ -6,8 +6,8 @@ using Cpctl.Etcd.Membership;
 namespace Cpctl.Bootstrap.Members;
 
 /// <summary>
-/// Finds the members of etcd from a node, also when its own is down or was taken out: first where small files say, then where its database
-/// and the cluster's endpoint do. Of several clusters that answer the one of the highest epoch counts.
+/// Finds the etcd members from a node, even if its own member is down or was removed. Tries the addresses in the node's state files first,
+/// then those from its database and the API. If several clusters answer, the highest epoch wins.
 /// </summary>
 internal sealed class MemberLookup(NodePaths paths, NodeIdentity node, EtcdMemberPool pool, TimeProvider time)
 {
@@ -15,7 +15,7 @@ internal sealed class MemberLookup(NodePaths paths, NodeIdentity node, EtcdMembe
     private readonly ClusterObserver _observer = new(pool);
 
     /// <exception cref="IOException">The client certificate can't be read.</exception>
-    /// <exception cref="InvalidDataException">The client certificate, or membership.json, is none.</exception>
+    /// <exception cref="InvalidDataException">The client certificate or membership.json is malformed.</exception>
     public async Task<ClusterView> ObserveAsync(CancellationToken cancellationToken)
     {
         var near = NodeAddresses.Of(paths, node);
@@ -26,7 +26,9 @@ internal sealed class MemberLookup(NodePaths paths, NodeIdentity node, EtcdMembe
         return all.Count == near.Count ? view : await ObserveAsync(all, cancellationToken);
     }
 
-    /// <summary>What takes longer to find out: the whole database is read, the endpoint asked.</summary>
+    /// <summary>
+    /// Collects addresses from the slower sources: a full read of the local database, and the API at the cluster's endpoint.
+    /// </summary>
     private static async Task<IEnumerable<string>> FartherAsync(
         NodePaths paths,
         NodeIdentity node,

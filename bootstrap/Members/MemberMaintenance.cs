@@ -9,14 +9,13 @@ using Cpctl.Etcd.Membership;
 namespace Cpctl.Bootstrap.Members;
 
 /// <summary>
-/// <c>cpctl etcd defrag</c>, <c>move-leader</c> and <c>alarms disarm</c>: one step at a time, each decided from a fresh look at the
-/// members.
+/// <c>cpctl etcd defrag</c>, <c>move-leader</c> and <c>alarms disarm</c>. Works one step at a time, and observes the members again before
+/// each step.
 /// </summary>
-/// <param name="services">The node on which it runs.</param>
-/// <param name="tell">What was done, or would be, a line each.</param>
+/// <param name="tell">Prints one line for each action that was taken, or would be in a dry run.</param>
 public sealed class MemberMaintenance(NodeServices services, Func<string, Task> tell)
 {
-    /// <param name="names">Whose databases are rewritten; all when empty.</param>
+    /// <param name="names">The members to defragment; all voters when empty.</param>
     public async Task DefragmentAsync(IReadOnlyCollection<string> names, bool dryRun, CancellationToken cancellationToken)
     {
         using var etcd = NodeEtcdAccess.Open(services);

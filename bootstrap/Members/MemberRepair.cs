@@ -9,12 +9,11 @@ using Cpctl.Etcd.Membership;
 namespace Cpctl.Bootstrap.Members;
 
 /// <summary>
-/// <c>cpctl etcd repair</c>: takes out the member whose content is wrong and takes the Corrupt alarm back, then waits until the member has
-/// joined anew, which is its agent's and the operator's work once writes are taken again. Each step is decided from a fresh comparison, so
-/// the command can be run again after any interruption.
+/// <c>cpctl etcd repair</c>: removes the corrupt member and disarms the Corrupt alarm, then waits while its agent and the operator add it
+/// back, which they can once etcd accepts writes. Each step follows from a fresh comparison of the members, so the command can be rerun
+/// after any interruption.
 /// </summary>
-/// <param name="services">The node on which it runs.</param>
-/// <param name="tell">What was done, or would be, a line each.</param>
+/// <param name="tell">Prints one line for each action that was taken, or would be in a dry run.</param>
 public sealed class MemberRepair(NodeServices services, Func<string, Task> tell)
 {
     /// <summary>The phase of all steps in the journal.</summary>
@@ -22,15 +21,16 @@ public sealed class MemberRepair(NodeServices services, Func<string, Task> tell)
 
     private static readonly TimeSpan Poll = TimeSpan.FromSeconds(1);
 
-    /// <summary>Elections, connections that etcd wants to have for five seconds before it changes members.</summary>
+    /// <summary>
+    /// How long to retry a step. Covers elections, and the five seconds of connectivity that etcd requires to change members.
+    /// </summary>
     private static readonly TimeSpan Settling = TimeSpan.FromSeconds(30);
 
     private static readonly TimeSpan Rejoining = TimeSpan.FromMinutes(10);
 
-    /// <param name="given">The member that a person says is wrong; null to go by the majority.</param>
-    /// <param name="dryRun">Only says what would be done first.</param>
-    /// <param name="wait">Until members that were taken out vote again.</param>
-    /// <param name="cancellationToken">Ends it.</param>
+    /// <param name="given">The member that the user names as corrupt; null picks the one that differs from the majority.</param>
+    /// <param name="dryRun">Only prints the first step.</param>
+    /// <param name="wait">Waits until the removed members vote again.</param>
     /// <exception cref="CpctlException">
     /// Refused (3): nothing can be repaired now. Unreachable (4): etcd does not answer. Failed (1): a member has not joined again.
     /// </exception>
@@ -93,7 +93,7 @@ public sealed class MemberRepair(NodeServices services, Func<string, Task> tell)
             catch (Exception e)
                 when (e is EtcdException or CpctlException && MayPass(removed, e) && services.Time.GetElapsedTime(since) < Settling)
             {
-                // An election, or the member that has just gone is still in the way: looked at again.
+                // Retry: an election is under way, or the removal of the member has not settled yet.
             }
             catch (EtcdException e)
             {
@@ -102,7 +102,7 @@ public sealed class MemberRepair(NodeServices services, Func<string, Task> tell)
 
             await Task.Delay(Poll, services.Time, cancellationToken);
 
-            // Asked where members were found first: this node's own may be the one that has gone.
+            // Query all members of the first view, because this node's own member may be the removed one.
             view = await observer.ObserveAsync(
                 [.. first.Members.Select(member => member.Info.ClientUrl).OfType<string>()],
                 cancellationToken
@@ -110,7 +110,9 @@ public sealed class MemberRepair(NodeServices services, Func<string, Task> tell)
         }
     }
 
-    /// <summary>A refusal at the first look stands; after a step it may be the echo of that.</summary>
+    /// <summary>
+    /// Whether the error may be transient. A refusal is final before any removal; after one it may be a side effect of it.
+    /// </summary>
     private static bool MayPass(List<MemberInfo> removed, Exception e) => e is EtcdException || removed.Count > 0;
 
     private async Task RejoinedAsync(NodeEtcdAccess etcd, ClusterView first, List<MemberInfo> removed, CancellationToken cancellationToken)

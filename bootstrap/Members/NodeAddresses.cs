@@ -7,13 +7,13 @@ using Cpctl.StaticPods.Agent.State;
 namespace Cpctl.Bootstrap.Members;
 
 /// <summary>
-/// Where members of etcd may be, as this node's small files have it: its own, those that were there when it joined, those that its agent
-/// saw last, and those that a recovery which is under way has to ask. Which of them counts is found out by asking.
+/// Candidate etcd addresses from this node's state files: its own, the members at the time it joined, the members that its agent last saw,
+/// and those in an unfinished recovery. Callers probe them to find the current members.
 /// </summary>
 public static class NodeAddresses
 {
-    /// <returns>https://host:port of clients; unusable ones are left out.</returns>
-    /// <exception cref="InvalidDataException">membership.json is none.</exception>
+    /// <returns>Client URLs, https://host:port; invalid ones are left out.</returns>
+    /// <exception cref="InvalidDataException">membership.json is malformed.</exception>
     public static IReadOnlyList<string> Of(NodePaths paths, NodeIdentity node) =>
         Usable([
             EtcdUrls.Client(node.Ip),
@@ -23,14 +23,14 @@ public static class NodeAddresses
             .. RecoveryRecord.TryLoad(paths)?.Others.SelectMany(other => other.ClientUrls) ?? [],
         ]);
 
-    /// <summary>Each once, and only what can be asked.</summary>
+    /// <summary>Keeps only absolute https URLs, without duplicates.</summary>
     public static IReadOnlyList<string> Usable(IEnumerable<string> urls) =>
         [
             .. urls.Where(url => Uri.TryCreate(url, UriKind.Absolute, out var address) && address.Scheme == Uri.UriSchemeHttps)
                 .Distinct(StringComparer.OrdinalIgnoreCase),
         ];
 
-    /// <summary>Where the members at addresses for clients talk to each other, as cpctl sets them up.</summary>
+    /// <summary>Derives peer URLs from client URLs, assuming cpctl's standard ports.</summary>
     public static IEnumerable<string> PeersOf(IEnumerable<string> clientUrls) =>
         clientUrls
             .Select(url => new Uri(url))

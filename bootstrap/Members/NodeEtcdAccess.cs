@@ -7,8 +7,7 @@ using Cpctl.Etcd.Membership;
 namespace Cpctl.Bootstrap.Members;
 
 /// <summary>
-/// etcd as a person on a control-plane node sees it: the members themselves, with the node's own credentials, whether or not there is an
-/// API.
+/// Direct access to the etcd members for commands on a control-plane node. Uses the node's credentials and needs no API server.
 /// </summary>
 public sealed class NodeEtcdAccess : IDisposable
 {
@@ -59,7 +58,7 @@ public sealed class NodeEtcdAccess : IDisposable
             );
     }
 
-    /// <exception cref="CpctlException">Refused (3): there is no quorum to decide anything with.</exception>
+    /// <exception cref="CpctlException">Refused (3): etcd has no quorum.</exception>
     public async Task<ClusterView> ObserveQuorumAsync(CancellationToken cancellationToken)
     {
         var view = await ObserveAsync(cancellationToken);

@@ -2,37 +2,37 @@ using Cpctl.Api.Node;
 
 namespace Cpctl.Bootstrap.Members;
 
-/// <summary>What a recovery keeps on the node until it is done: what is there says how far it came.</summary>
+/// <summary>The files that a recovery keeps on the node until it finishes. Which of them exist shows how far it got.</summary>
 public sealed class RecoveryFiles(NodePaths paths)
 {
-    /// <summary>What was confirmed; see <see cref="RecoveryRecord"/>.</summary>
+    /// <summary>The settings that the user confirmed; see <see cref="RecoveryRecord"/>.</summary>
     public string Record => In("recovery.json");
 
     /// <summary>Manifests that were taken away from the kubelet, to be put back at the end.</summary>
     public string Manifests => In("manifests");
 
-    /// <summary>The copy of the survivor's data directory. Gets its name when it is whole.</summary>
+    /// <summary>The copy of the surviving member's data directory. It is renamed to this path once it is complete.</summary>
     public string Copy => In("etcd");
 
-    /// <summary>One line: the revision that the copy's etcd served when it had its whole log.</summary>
+    /// <summary>Holds one line: the revision that etcd reported on the copy after replaying its whole log.</summary>
     public string Replayed => In("replayed");
 
-    /// <summary>The node's data directory is the new cluster's.</summary>
+    /// <summary>Marks that the node's data directory now holds the new cluster's data.</summary>
     public string Rebuilt => In("rebuilt");
 
-    /// <summary>What was begun is being given up; the mark that says so.</summary>
+    /// <summary>Marks that the recovery is being abandoned.</summary>
     public string GivenUp => In("given-up");
 
-    /// <summary>The name of it all when it counts no more.</summary>
+    /// <summary>The name that the recovery directory is given once it is no longer in effect.</summary>
     public string Finished => paths.RecoveryDirectory + ".finished";
 
-    /// <summary>What a restore in place was begun with; see its record in `recovery/InPlace`.</summary>
+    /// <summary>The settings that an in-place restore started with; see its record in `recovery/InPlace`.</summary>
     public string InPlaceRecord => In("restore.json");
 
-    /// <summary>What stays as it is now in a cluster that goes back; the present state.</summary>
+    /// <summary>The part of the current cluster state that an in-place restore preserves.</summary>
     public string Present => In("present.json");
 
-    /// <summary>What stays as it is now has been put into the new etcd: from then on others may have changed it.</summary>
+    /// <summary>Marks that the preserved state has been written to the new etcd, where others may have changed it since.</summary>
     public string Filled => In("filled");
 
     public bool IsRebuilt => File.Exists(Rebuilt);
@@ -40,7 +40,7 @@ public sealed class RecoveryFiles(NodePaths paths)
     /// <summary>Where the new data is built: on the data directory's own file system, which may be a mount point.</summary>
     public string Building => Path.Combine(paths.EtcdDataDirectory, "recovered");
 
-    /// <summary>Data of before on its way into the archive; on the data directory's own file system.</summary>
+    /// <summary>Holds the old data until it is archived; on the data directory's own file system.</summary>
     public string Leaving => Path.Combine(paths.EtcdDataDirectory, "before");
 
     private string In(string name) => Path.Combine(paths.RecoveryDirectory, name);

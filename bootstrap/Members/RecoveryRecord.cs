@@ -5,12 +5,11 @@ using Cpctl.Bootstrap.Sequence;
 
 namespace Cpctl.Bootstrap.Members;
 
-/// <summary>What a recovery was begun with, kept until it is done: whoever goes on makes the same cluster of it.</summary>
-/// <param name="Token">The new cluster's, random.</param>
-/// <param name="KnownEpoch">The epoch that is left, as the node itself knew it.</param>
+/// <summary>The settings that a recovery started with, kept until it finishes, so that a resumed run creates the same cluster.</summary>
+/// <param name="Token">The random cluster token of the new etcd cluster.</param>
+/// <param name="KnownEpoch">The epoch of the old cluster, as far as this node knew it.</param>
 /// <param name="AbsentAreOff">The voters that were confirmed to be off.</param>
-/// <param name="Others">The other voters: once etcd is stopped here, nobody tells any more who they are.</param>
-/// <param name="BegunAt">When.</param>
+/// <param name="Others">The other voters. They are recorded because the local member can't list them once it is stopped.</param>
 public sealed record RecoveryRecord(
     string Token,
     long KnownEpoch,
@@ -19,7 +18,7 @@ public sealed record RecoveryRecord(
     DateTimeOffset BegunAt
 )
 {
-    /// <exception cref="CpctlException">It is damaged.</exception>
+    /// <exception cref="CpctlException">The record is damaged.</exception>
     public static RecoveryRecord? TryLoad(NodePaths paths) =>
         RecordFile.TryRead(new RecoveryFiles(paths).Record, json => new RecoveryRecord(
             json["token"]!.GetValue<string>(),
@@ -51,7 +50,7 @@ public sealed record RecoveryRecord(
             ["peerURLs"] = new JsonArray([.. other.PeerUrls.Select(url => (JsonNode?)url)]),
         };
 
-    /// <summary>Releases before wrote no more than where each is asked.</summary>
+    /// <summary>Also reads the format of earlier releases, which stored only a client URL per voter.</summary>
     private static OtherVoter Other(JsonNode? json) =>
         json is JsonObject other
             ? new OtherVoter(other["name"]!.GetValue<string>(), Texts(other["clientURLs"]), Texts(other["peerURLs"]))
@@ -61,8 +60,8 @@ public sealed record RecoveryRecord(
 }
 
 /// <summary>A voter besides this node's.</summary>
-/// <param name="Name">Its node's.</param>
-/// <param name="ClientUrls">Where it is asked, https://host:port.</param>
+/// <param name="Name">The name of the voter's node.</param>
+/// <param name="ClientUrls">Its client URLs, https://host:port.</param>
 /// <param name="PeerUrls">Where other members reach it, https://host:port.</param>
 public sealed record OtherVoter(string Name, IReadOnlyList<string> ClientUrls, IReadOnlyList<string> PeerUrls)
 {

@@ -10,15 +10,13 @@ using Cpctl.StaticPods.Revisions;
 namespace Cpctl.Bootstrap.Members;
 
 /// <summary>
-/// What a snapshot says about the control plane it was taken of. Custom resources stand in etcd as JSON; Secrets, encrypted, are not looked
-/// into.
+/// Facts about the control plane, read from an etcd snapshot. etcd stores custom resources as JSON; Secrets are encrypted and are not
+/// decoded.
 /// </summary>
-/// <param name="ControlPlane">
-/// ControlPlane/cluster with its <see cref="EffectiveSpec"/>. A release that nodes had only begun to change to is left out: it is no place
-/// to begin.
-/// </param>
+/// <param name="ControlPlane">ControlPlane/cluster with its <see cref="EffectiveSpec"/>. An update that had not finished rolling out is
+/// ignored, because it is no safe starting point.</param>
 /// <param name="Nodes">Every ControlPlaneNode.</param>
-/// <param name="LatestRevision">The highest number of a revision's Secret; 0 when there is none.</param>
+/// <param name="LatestRevision">The highest revision number that has a Secret; 0 when there is none.</param>
 public sealed record SnapshotFacts(ControlPlane ControlPlane, IReadOnlyList<ControlPlaneNode> Nodes, long LatestRevision)
 {
     /// <summary>etcd's key of <see cref="RegistryCredentials"/>.</summary>
@@ -30,16 +28,16 @@ public sealed record SnapshotFacts(ControlPlane ControlPlane, IReadOnlyList<Cont
     /// <summary>The spec as its user wrote it: without the versions and images of an update, and with the requested endpoint.</summary>
     public ControlPlaneSpec WrittenSpec { get; init; } = ControlPlane.Spec;
 
-    /// <summary>Of the cluster that the snapshot is of; a restored one has the next.</summary>
+    /// <summary>The epoch of the snapshot's cluster; a restored cluster gets the next one.</summary>
     public long Epoch => ControlPlane.Status?.Etcd?.Epoch ?? 1;
 
-    /// <summary>Nodes that a restore takes out: their etcd and control plane are what is lost.</summary>
+    /// <summary>The nodes that a restore removes, because their etcd members and control-plane components are lost.</summary>
     public IReadOnlyList<ControlPlaneNode> ControlPlaneNodes => [.. Nodes.Where(node => node.Spec.Role == NodeRoles.ControlPlane)];
 
     public IReadOnlyList<ControlPlaneNode> Workers => [.. Nodes.Where(node => node.Spec.Role != NodeRoles.ControlPlane)];
 
-    /// <exception cref="InvalidDataException">It is damaged, or not of a cluster that cpctl made.</exception>
-    /// <exception cref="IOException">It can't be read.</exception>
+    /// <exception cref="InvalidDataException">The snapshot is damaged, or cpctl did not create its cluster.</exception>
+    /// <exception cref="IOException">The snapshot can't be read.</exception>
     public static SnapshotFacts Read(IByteSource snapshot, CancellationToken cancellationToken)
     {
         var seen = new Seen();
@@ -47,9 +45,9 @@ public sealed record SnapshotFacts(ControlPlane ControlPlane, IReadOnlyList<Cont
         return seen.ToFacts();
     }
 
-    /// <summary>The same of an etcd that runs.</summary>
-    /// <param name="values">By key; those that tell nothing of this may be among them.</param>
-    /// <exception cref="InvalidDataException">It is not of a cluster that cpctl made.</exception>
+    /// <summary>Reads the same facts from the keys and values of a running etcd.</summary>
+    /// <param name="values">Values by etcd key; unrelated keys are ignored.</param>
+    /// <exception cref="InvalidDataException">cpctl did not create this cluster.</exception>
     public static SnapshotFacts Of(IEnumerable<KeyValuePair<string, byte[]>> values)
     {
         var seen = new Seen();

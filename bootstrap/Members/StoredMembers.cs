@@ -6,14 +6,13 @@ using Cpctl.Etcd.Membership;
 
 namespace Cpctl.Bootstrap.Members;
 
-/// <summary>What the database of this node's member says of the others, read from disk: what a member knows that does not run.</summary>
-/// <param name="Members">The list, as far as it was applied.</param>
-/// <param name="ClientUrls">
-/// Where members may be: those of the list, those in the status of the control plane, and every control-plane node's address.
-/// </param>
+/// <summary>The member list and addresses stored in this node's etcd database, read from disk so that the member need not run.</summary>
+/// <param name="Members">The member list as last applied to the database.</param>
+/// <param name="ClientUrls">Candidate client URLs, from the member list, the ControlPlane's status and the addresses of the control-plane
+/// nodes.</param>
 public sealed record StoredMembers(IReadOnlyList<MemberInfo> Members, IReadOnlyList<string> ClientUrls)
 {
-    /// <returns>Null when there is no database with members in it, or it can't be read; of a damaged one what is left.</returns>
+    /// <returns>Null when the database is missing, unreadable or has no members. A damaged database yields the readable part.</returns>
     public static Task<StoredMembers?> TryReadAsync(NodePaths paths, CancellationToken cancellationToken) =>
         Task.Run(() => TryRead(new DataDirectory(paths.EtcdDataDirectory).Database, cancellationToken), cancellationToken);
 
@@ -42,7 +41,7 @@ public sealed record StoredMembers(IReadOnlyList<MemberInfo> Members, IReadOnlyL
         }
         catch (InvalidDataException)
         {
-            // Damaged, or of a cluster that has no ControlPlane yet: the list of members stands.
+            // The database is damaged or has no ControlPlane yet. The member list is still usable.
             return [];
         }
     }

@@ -8,16 +8,15 @@ using Cpctl.Bootstrap.Sequence;
 namespace Cpctl.Bootstrap.NodeImages;
 
 /// <summary>
-/// The images that a node needs as soon as its kubelet starts. containerd pulls the one that sandboxes are made of by itself, without the
-/// kubelet's credentials: from a registry that wants some, only this gets it. For the others this tells early why one can't be had.
+/// Pulls the images that a node needs when its kubelet starts. containerd pulls the sandbox image without the kubelet's credentials, so
+/// from a private registry only this pull can get it. For other images, it reveals pull errors early.
 /// </summary>
 internal sealed class FirstImages(IHost host, ICri cri, NodePaths paths)
 {
-    /// <param name="pause">The sandbox image by the configuration, for runtimes that do not name theirs; null when it names none.</param>
+    /// <param name="pause">The configured sandbox image, used when the runtime does not report its own; null when none is
+    /// configured.</param>
     /// <param name="images">Images of the first pods.</param>
-    /// <param name="progress">Told what is pulled, and what can't be.</param>
-    /// <param name="cancellationToken">Ends the pull.</param>
-    /// <returns>Why images could not be pulled, by their names.</returns>
+    /// <returns>Pull errors by image name.</returns>
     /// <exception cref="CpctlException">Failed (1): there can be no pods, as the sandbox image can't be pulled.</exception>
     public async Task<IReadOnlyDictionary<string, string>> PullAsync(
         string? pause,
@@ -52,7 +51,7 @@ internal sealed class FirstImages(IHost host, ICri cri, NodePaths paths)
             }
             catch (ImagePullException e)
             {
-                // The kubelet may know a credential provider, and tries again.
+                // Only warn: the kubelet retries the pull and may have a credential provider.
                 progress.Warn($"{image} can't be pulled yet: {e.Message}");
                 failures[image] = e.Message;
             }

@@ -11,21 +11,20 @@ using Cpctl.Bootstrap.Host;
 namespace Cpctl.Bootstrap.NodeImages;
 
 /// <summary>
-/// Images of containerd in one file, an OCI layout in a tar, and back. CRI knows neither. containerd's own client, ctr, does: it comes with
-/// every containerd and fits it, while the services behind it differ between releases.
+/// Saves containerd's images to a tar with an OCI layout, and loads them from one. The CRI offers neither, so this runs ctr, which ships
+/// with containerd and matches it, whereas containerd's own API differs between releases.
 /// </summary>
 public sealed class ImageArchive(IHost host, ICri cri, NodePaths paths)
 {
-    /// <summary>The namespace in which the kubelet's images are.</summary>
+    /// <summary>The containerd namespace that holds the kubelet's images.</summary>
     private const string Namespace = "k8s.io";
 
-    /// <summary>An index has some hundred bytes for each image.</summary>
+    /// <summary>The size limit of index.json, which needs only a few hundred bytes per image.</summary>
     private const int LargestIndex = 16 << 20;
 
-    /// <param name="images">Each must be on this node.</param>
-    /// <param name="file">Appears when it is complete; one that is there is replaced.</param>
-    /// <param name="cancellationToken">Ends the wait.</param>
-    /// <exception cref="CpctlException">Failed (1): an image or ctr is absent, or ctr has said why.</exception>
+    /// <param name="images">The images to save; each must be present on this node.</param>
+    /// <param name="file">The archive. It appears only when complete, and replaces an existing file.</param>
+    /// <exception cref="CpctlException">Failed (1): an image or ctr is missing, or ctr failed.</exception>
     public async Task SaveAsync(IReadOnlyList<NeededImage> images, string file, CancellationToken cancellationToken)
     {
         if (images.Where(image => image.IsPresent is not true).Select(image => image.Name).ToList() is { Count: > 0 } missing)
@@ -51,8 +50,8 @@ public sealed class ImageArchive(IHost host, ICri cri, NodePaths paths)
         }
     }
 
-    /// <returns>The images that the node has now.</returns>
-    /// <exception cref="CpctlException">Bad input (2): the file is no such archive. Failed (1): ctr is absent, or has said why.</exception>
+    /// <returns>The names of the loaded images.</returns>
+    /// <exception cref="CpctlException">Bad input (2): the file is not an image archive. Failed (1): ctr is missing or failed.</exception>
     public async Task<IReadOnlyList<string>> LoadAsync(string file, CancellationToken cancellationToken)
     {
         var images = ImagesIn(file);

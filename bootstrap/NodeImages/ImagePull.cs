@@ -7,10 +7,9 @@ namespace Cpctl.Bootstrap.NodeImages;
 /// <summary>Has the node's container runtime pull images from their registries.</summary>
 public sealed class ImagePull(ImagePuller puller)
 {
-    /// <param name="images">Those that the node has already are left as they are.</param>
-    /// <param name="say">Told of each image.</param>
-    /// <param name="cancellationToken">Ends the pull.</param>
-    /// <exception cref="CpctlException">Failed (1): one or several can't be pulled; the others are there.</exception>
+    /// <param name="images">The images to pull; those already present are skipped.</param>
+    /// <param name="say">Receives one progress line per image.</param>
+    /// <exception cref="CpctlException">Failed (1): at least one image can't be pulled. The others have been pulled.</exception>
     public async Task PullAsync(IReadOnlyList<NeededImage> images, Action<string> say, CancellationToken cancellationToken)
     {
         var failures = new List<string>();

@@ -13,16 +13,16 @@ public static class KubeletImage
 {
     private const string Place = "/usr/local/bin/kubelet";
 
-    /// <summary>Of a program for Linux: the first bytes, and the number of its processor's kind (elf(5)).</summary>
+    /// <summary>The length of an ELF header up to and including its e_machine field (elf(5)).</summary>
     private const int HeaderLength = 20;
 
     /// <summary>Writes the image as an OCI layout in a tar.</summary>
-    /// <param name="program">The kubelet.</param>
+    /// <param name="program">The path of the kubelet binary.</param>
     /// <param name="image">The image's name; null for the one that a cluster with the default repository looks for.</param>
-    /// <param name="file">Appears when it is complete; one that is there is replaced.</param>
-    /// <param name="cancellationToken">Ends the work.</param>
+    /// <param name="file">The archive. It appears only when complete, and replaces an existing file.</param>
     /// <returns>The image's name and digest.</returns>
-    /// <exception cref="CpctlException">Bad input (2): it is no kubelet, or of another version than the name says. Failed (1).</exception>
+    /// <exception cref="CpctlException">Bad input (2): the program is not a kubelet, or its version differs from the tag. Failed (1): the
+    /// archive can't be written.</exception>
     public static async Task<(string Name, string Digest)> BuildAsync(
         string program,
         string? image,
@@ -60,7 +60,7 @@ public static class KubeletImage
         }
     }
 
-    /// <summary>What runs the program, by its first bytes; null for no program of a kind that cpctl runs on.</summary>
+    /// <summary>The architecture in an ELF header; null unless the program is for amd64 or arm64.</summary>
     internal static MachineArchitecture? Architecture(ReadOnlySpan<byte> header) =>
         header is not [0x7f, (byte)'E', (byte)'L', (byte)'F', 2, 1, ..] || header.Length < HeaderLength
             ? null
@@ -71,10 +71,10 @@ public static class KubeletImage
                 _ => null,
             };
 
-    /// <summary>The image's name, which must say the program's version.</summary>
-    /// <param name="program">For the message.</param>
-    /// <param name="image">As it was asked for; null for none.</param>
-    /// <param name="version">As in v1.20.2; null when the program does not run here.</param>
+    /// <summary>Returns the image name, and checks that its tag matches the kubelet's version.</summary>
+    /// <param name="program">The kubelet's path, for error messages.</param>
+    /// <param name="image">The requested name; null for the default.</param>
+    /// <param name="version">The kubelet's version, such as v1.20.2; null when it is built for another architecture.</param>
     /// <exception cref="CpctlException">Bad input (2).</exception>
     internal static string Name(string program, string? image, string? version)
     {

@@ -13,10 +13,9 @@ namespace Cpctl.Bootstrap.NodeImages;
 /// <summary>Which images a control-plane node needs, and which of them this one has.</summary>
 public sealed class NeededImages(IHost host, ICri cri, NodePaths paths)
 {
-    /// <param name="configuration">Of the cluster; the image of agent and operator is found as bootstrap finds it.</param>
-    /// <param name="further">Images that no configuration names, of a network plugin, say.</param>
-    /// <param name="cancellationToken">Ends the questions.</param>
-    /// <exception cref="CpctlException">Bad input (2): nothing tells the image of agent and operator.</exception>
+    /// <param name="configuration">The cluster's configuration. A missing cpctl image is determined as in bootstrap.</param>
+    /// <param name="further">Additional images that the configuration does not name, such as a network plugin's.</param>
+    /// <exception cref="CpctlException">Bad input (2): the image of the agent and the operator can't be determined.</exception>
     public async Task<IReadOnlyList<NeededImage>> ListAsync(
         ControlPlane configuration,
         IReadOnlyList<string> further,
@@ -59,7 +58,7 @@ public sealed class NeededImages(IHost host, ICri cri, NodePaths paths)
 }
 
 /// <summary>An image without which a control-plane node does not run.</summary>
-/// <param name="Name">As pods name it.</param>
+/// <param name="Name">The image reference as it appears in pod specs.</param>
 /// <param name="Digest">Like sha256:5f1e…; null when neither the name nor the node's runtime tells it.</param>
 /// <param name="IsPresent">Whether the node has it; null when its runtime does not answer.</param>
 public sealed record NeededImage(string Name, string? Digest, bool? IsPresent);

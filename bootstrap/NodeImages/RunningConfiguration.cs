@@ -6,7 +6,7 @@ using Cpctl.StaticPods.Rollouts;
 
 namespace Cpctl.Bootstrap.NodeImages;
 
-/// <summary>The configuration whose images a running cluster needs: where it is silent about kube-proxy, what runs decides.</summary>
+/// <summary>Reads a running cluster's configuration to list its images. If the spec omits kube-proxy, the deployed state decides.</summary>
 public static class RunningConfiguration
 {
     public static async Task<ControlPlane> ReadAsync(IKubernetesClient api, CancellationToken cancellationToken)

@@ -19,8 +19,7 @@ namespace Cpctl.Bootstrap.Nodes;
 /// <summary>
 /// <c>cpctl certs break-glass</c>: a kubeconfig of group system:masters, from the authority on this node's disk. Needs no API server.
 /// </summary>
-/// <param name="services">The node.</param>
-/// <param name="output">Takes the kubeconfig when no file is named.</param>
+/// <param name="output">Receives the kubeconfig when no file is named.</param>
 public sealed class BreakGlassAccess(NodeServices services, TextWriter output)
 {
     private const string JournalPhase = "break-glass";
@@ -28,11 +27,10 @@ public sealed class BreakGlassAccess(NodeServices services, TextWriter output)
     private static readonly TimeSpan Longest = TimeSpan.FromHours(24);
     private static readonly TimeSpan EventLimit = TimeSpan.FromSeconds(5);
 
-    /// <param name="file">Where to write it; null or - for <c>output</c>.</param>
-    /// <param name="validFor">As Kubernetes writes durations.</param>
-    /// <param name="server">Of the kubeconfig; null for the cluster's endpoint.</param>
-    /// <param name="cancellationToken">Ends the work.</param>
-    /// <returns>What to tell the user.</returns>
+    /// <param name="file">Where to write the kubeconfig; null or - for <c>output</c>.</param>
+    /// <param name="validFor">A duration in Kubernetes' format, such as 1h30m.</param>
+    /// <param name="server">The server URL to put in the kubeconfig; null for the cluster's endpoint.</param>
+    /// <returns>The closing message for the user.</returns>
     /// <exception cref="CpctlException">Bad input (2); failed (1): the authority can't sign.</exception>
     public async Task<string> IssueAsync(string? file, string validFor, string? server, CancellationToken cancellationToken)
     {
@@ -51,7 +49,7 @@ public sealed class BreakGlassAccess(NodeServices services, TextWriter output)
         var user = $"cpctl:break-glass:{node.Name}";
         var detail = $"{user}, system:masters, until {Rfc3339.Seconds(until)}";
 
-        // Written down before it exists: whoever reads the journal knows of every one.
+        // Write the journal entry before issuing, so that no certificate exists without one.
         using var journal = new Journal(services.Paths.BreakGlassJournal, services.Time);
         journal.Append(JournalPhase, null, JournalState.Started, detail);
         var kubeconfig = Issue(signers, user, server ?? $"https://{node.Endpoint}", life);
@@ -100,7 +98,10 @@ public sealed class BreakGlassAccess(NodeServices services, TextWriter output)
                 "Run the command as root on a control-plane node."
             );
 
-    /// <summary>By its own, short-lived identity: the one that was asked for is not used by anybody but who asked.</summary>
+    /// <summary>
+    /// Records an Event about the certificate. Uses a separate short-lived identity, so that only the user ever acts as the break-glass
+    /// identity.
+    /// </summary>
     private async Task<bool> TryTellAsync(NodeIdentity node, SignerSet signers, string detail, CancellationToken cancellationToken)
     {
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);

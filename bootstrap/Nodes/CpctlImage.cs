@@ -5,20 +5,20 @@ using Cpctl.Api.Node.Cri;
 namespace Cpctl.Bootstrap.Nodes;
 
 /// <summary>
-/// The image the agent and the operator run from, when the configuration names none: this very version, already on the node, or where a
-/// release says that it is.
+/// Chooses the image of the agent and the operator when the configuration names none: an image of this version that is already on the node,
+/// or else the released image.
 /// </summary>
 public static class CpctlImage
 {
-    /// <param name="cri">The node's container runtime.</param>
-    /// <param name="version">Of this program.</param>
+    /// <param name="version">The version of this cpctl.</param>
     /// <param name="released">This version's image in its registry; null in a build that is no release.</param>
-    /// <param name="cancellationToken">Ends the question.</param>
-    /// <exception cref="CpctlException">Bad input (2): there is none, or several that can't be told apart.</exception>
+    /// <exception cref="CpctlException">Bad input (2): there is no matching image, or there are several.</exception>
     public static Task<string> FindAsync(ICri cri, string version, string? released, CancellationToken cancellationToken) =>
         FindOtherAsync(cri, version, released, unwanted: null, cancellationToken);
 
-    /// <summary>As <see cref="FindAsync"/>, but never <paramref name="unwanted"/>: earlier builds have the same version.</summary>
+    /// <summary>
+    /// Like <see cref="FindAsync"/>, but excludes <paramref name="unwanted"/>, an earlier build that may have the same version.
+    /// </summary>
     public static async Task<string> FindOtherAsync(
         ICri cri,
         string version,
@@ -32,16 +32,14 @@ public static class CpctlImage
     }
 
     /// <summary>
-    /// The image that a joining node's agent begins with: the one that the cluster runs. While the cluster does not say which that is, as
-    /// for some seconds after its ControlPlane was created again, a worker's is the one that <see cref="FindAsync"/> finds.
+    /// The image for a joining node's agent: the one that the cluster runs. If the cluster does not report it, as for some seconds after
+    /// its ControlPlane was recreated, a worker falls back to <see cref="FindAsync"/>.
     /// </summary>
     /// <param name="cluster">The cluster that the node joins.</param>
-    /// <param name="isWorker">Whether the node may read no revision.</param>
-    /// <param name="cri">The node's container runtime.</param>
-    /// <param name="version">Of this program.</param>
+    /// <param name="isWorker">True for a worker, which may not read revisions.</param>
+    /// <param name="version">The version of this cpctl.</param>
     /// <param name="released">As for <see cref="FindAsync"/>.</param>
-    /// <param name="cancellationToken">Ends the question.</param>
-    /// <returns>Null for a control-plane node of a cluster that does not say it: the node's revision names the image.</returns>
+    /// <returns>Null for a control-plane node when the cluster reports no image; the node's revision then names it.</returns>
     /// <exception cref="CpctlException">Bad input (2): as for <see cref="FindAsync"/>.</exception>
     internal static async Task<string?> OfClusterAsync(
         ControlPlane cluster,
@@ -66,7 +64,7 @@ public static class CpctlImage
             && (label == version || label.StartsWith(version + "-", StringComparison.Ordinal));
     }
 
-    // One that somebody loaded comes first: there may be no way to a registry.
+    // Prefer an image that is already on the node, because no registry may be reachable.
     private static string Choose(IReadOnlyList<string> found, string version, string? released) =>
         found switch
         {

@@ -7,7 +7,7 @@ namespace Cpctl.Bootstrap.Nodes;
 /// <summary>Reads how people write the address of the API: HOST, HOST:PORT or a URL with https.</summary>
 public static class EndpointText
 {
-    /// <summary>host:port, as the spec has it.</summary>
+    /// <summary>Normalizes the text to host:port, the format of the spec.</summary>
     /// <exception cref="CpctlException">Bad input (2): the text is no endpoint.</exception>
     public static string Complete(string text) =>
         TryParse(text, out var host, out var port)
@@ -19,9 +19,8 @@ public static class EndpointText
                 "Write it as in api.example.org:6443 or [fd00::a]:6443."
             );
 
-    /// <param name="text">As it was given.</param>
     /// <param name="host">A name or an address, IPv6 without brackets.</param>
-    /// <param name="port">The API server's when the text names none.</param>
+    /// <param name="port">The API server's default port when the text names none.</param>
     public static bool TryParse(string text, out string host, out int port)
     {
         if (text.StartsWith("https://", StringComparison.Ordinal))

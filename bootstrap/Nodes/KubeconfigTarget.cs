@@ -2,11 +2,11 @@ using Cpctl.Api.Contract;
 
 namespace Cpctl.Bootstrap.Nodes;
 
-/// <summary>Where a new kubeconfig goes and which server it names, as a person said it: checked before anything is signed.</summary>
+/// <summary>Validates the output file and the server URL of a new kubeconfig before anything is signed.</summary>
 public static class KubeconfigTarget
 {
     /// <param name="file">Null or - for standard output.</param>
-    /// <param name="server">Null for the usual one.</param>
+    /// <param name="server">Null for the default server.</param>
     /// <exception cref="CpctlException">Bad input (2): the file exists, or the server is not an https:// URL.</exception>
     public static void Check(string? file, string? server)
     {

@@ -6,8 +6,8 @@ using Cpctl.Pki.Signers;
 namespace Cpctl.Bootstrap.Nodes;
 
 /// <summary>
-/// How a command on a control-plane node does what it must whatever became of the cluster's roles: as a member of system:masters, for an
-/// hour and in memory alone, signed by the authority on this node's disk. Where there is none, by admin.conf.
+/// API access for commands on a control-plane node that must work even if the cluster's RBAC is broken: an in-memory, one-hour certificate
+/// of system:masters, signed by the node's CA. Falls back to admin.conf without a CA.
 /// </summary>
 internal static class NodeAdministrator
 {

@@ -6,10 +6,10 @@ using Cpctl.Bootstrap.Host;
 
 namespace Cpctl.Bootstrap.Nodes;
 
-/// <summary>A node's name and address: as given, else as the machine says.</summary>
+/// <summary>A node's name and address: the given values, or else the machine's host name and primary address.</summary>
 public sealed record NodeNaming(string Name, string Ip)
 {
-    /// <summary>Its address of the other family; null when none was given, see <see cref="In"/>.</summary>
+    /// <summary>The node's address in the second IP family; null when none was given (see <see cref="In"/>).</summary>
     public string? SecondIp { get; init; }
 
     /// <summary>The address is empty when none was given and the machine has none; preflight says so.</summary>
@@ -24,7 +24,7 @@ public sealed record NodeNaming(string Name, string Ip)
     }
 
     /// <summary>
-    /// The node as it is in this cluster: with dual stack, the machine says the second address if none was given. Null when it has none.
+    /// In a dual-stack cluster, fills in a missing second address from the machine. It stays null if the machine has none.
     /// </summary>
     public NodeNaming In(ControlPlaneSpec spec, IHost host) =>
         SecondIp is null && Subnets.IsDualStack(spec.Networking) && IPAddress.TryParse(Ip, out var first)

@@ -4,25 +4,24 @@ using Cpctl.Api.Kubernetes.Proxies;
 
 namespace Cpctl.Bootstrap.Nodes;
 
-/// <summary>What NO_PROXY has to say, so that a cluster's own traffic does not go to a proxy.</summary>
+/// <summary>Computes the NO_PROXY entries that keep a cluster's internal traffic away from a proxy.</summary>
 internal static class ProxyExceptions
 {
     public static IReadOnlyList<string> Proxies { get; } = ["HTTPS_PROXY", "https_proxy", "HTTP_PROXY", "http_proxy"];
 
-    /// <summary>Of which no machine outside is part (RFC 1918, RFC 4193).</summary>
+    /// <summary>The private address ranges (RFC 1918, RFC 4193).</summary>
     private static readonly string[] Private = ["10.0.0.0/8", "172.16.0.0/12", "192.168.0.0/16", "fc00::/7"];
 
-    /// <returns>The first proxy that is set; null when none is.</returns>
+    /// <returns>The name of the first proxy variable that is set; null when none is.</returns>
     public static string? FindProxy(Func<string, string?> variable) => Proxies.FirstOrDefault(name => variable(name) is { Length: > 0 });
 
-    /// <summary>The entries of NO_PROXY that are there.</summary>
+    /// <summary>The current entries of NO_PROXY.</summary>
     public static IReadOnlyList<string> Present(Func<string, string?> variable) => NoProxyList.FromEnvironment(variable).Entries;
 
     /// <summary>
-    /// The entries that <paramref name="present"/> lacks, as Go reads them: addresses, ranges, and names with everything below them.
+    /// The entries that <paramref name="present"/> lacks. Matches as Go does: addresses, CIDR ranges, and domains with their subdomains.
     /// </summary>
-    /// <param name="present">As <see cref="Present"/> gives them.</param>
-    /// <param name="spec">Of the cluster.</param>
+    /// <param name="present">The result of <see cref="Present"/>.</param>
     /// <param name="nodeIp">
     /// API servers connect to the kubelets of all nodes: for a private address, its whole private range is excepted.
     /// </param>

@@ -1,18 +1,18 @@
 namespace Cpctl.Bootstrap.Nodes;
 
 /// <summary>
-/// This version's image in the registry that its release names. Packages say its digest, too, in a file beside the program: the program
-/// can't hold it, as the image holds the program.
+/// The released image of this version. Packages ship its digest in a separate file, because the program can't contain the digest of an
+/// image that contains the program.
 /// </summary>
 public static class ReleasedImage
 {
-    /// <summary>Below the folder that holds bin/ with the program.</summary>
+    /// <summary>Relative to the install prefix, the parent of the program's bin/ directory.</summary>
     internal const string DigestFile = "share/cpctl/image-digest";
 
     /// <summary>The image of the program that runs; null when it is no release.</summary>
     public static string? OfThisProgram => Of(BuildInfo.ImageRepository, BuildInfo.Version, Environment.ProcessPath);
 
-    /// <summary>Like registry.example.org/cpctl:0.1.0@sha256:…, and without a digest where the program lies alone.</summary>
+    /// <summary>Returns a name like registry.example.org/cpctl:0.1.0@sha256:…, without the digest if there is no digest file.</summary>
     internal static string? Of(string? repository, string version, string? program)
     {
         if (repository is null)

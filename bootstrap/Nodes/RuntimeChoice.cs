@@ -11,15 +11,14 @@ namespace Cpctl.Bootstrap.Nodes;
 /// </summary>
 public static partial class RuntimeChoice
 {
-    /// <summary>Of Linux, with the zero at the end (unix(7)).</summary>
+    /// <summary>The longest Unix socket path on Linux: 108 bytes including the terminating zero (unix(7)).</summary>
     private const int LongestSocket = 107;
 
-    /// <param name="paths">Of this machine.</param>
-    /// <param name="given">The socket, with or without unix://; null takes the node's own, or the only one that is there.</param>
+    /// <param name="given">The socket, with or without unix://. Null selects the node's recorded socket, or else the only one that
+    /// exists.</param>
     /// <returns>The same paths, with the runtime's socket.</returns>
-    /// <exception cref="CpctlException">
-    /// Bad input (2): no socket was named, or several are there. Refused (3): the node works with another.
-    /// </exception>
+    /// <exception cref="CpctlException">Bad input (2): the socket path is invalid, or none is given and several exist. Refused (3): the
+    /// node uses another runtime.</exception>
     public static NodePaths Choose(NodePaths paths, string? given)
     {
         var socket = given is null ? null : Parse(given);
@@ -48,7 +47,9 @@ public static partial class RuntimeChoice
             );
     }
 
-    /// <summary>The socket with which this machine became a node; null when it is none, or its identity can't be read.</summary>
+    /// <summary>
+    /// The runtime socket recorded in the node's identity; null when the machine is not a node or the identity is unreadable.
+    /// </summary>
     public static string? Remembered(NodePaths paths)
     {
         try

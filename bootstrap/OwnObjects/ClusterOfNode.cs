@@ -13,8 +13,8 @@ using Microsoft.Extensions.Logging;
 namespace Cpctl.Bootstrap.OwnObjects;
 
 /// <summary>
-/// What a cluster has beside definitions and roles and a node can make again from its disk: cluster-info, agents' own roles, what is sealed
-/// to the node.
+/// The objects other than CRDs and shared roles that a node can recreate from its disk: cluster-info, each agent's roles, and the signers
+/// sealed to this node.
 /// </summary>
 public sealed class ClusterOfNode(NodePaths paths, NodeIdentity node)
 {
@@ -22,13 +22,10 @@ public sealed class ClusterOfNode(NodePaths paths, NodeIdentity node)
     public SignerSet Signers => SignerSet.TryLoad(paths) ?? throw new InvalidOperationException($"{paths.SignersFile} is missing");
 
     /// <summary>
-    /// Does something as an administrator who lives for a moment, for what must work whatever became of the cluster's roles.
+    /// Runs work with a short-lived administrator certificate, for tasks that must succeed even if the cluster's RBAC is broken.
     /// </summary>
     /// <param name="access">How to reach the cluster.</param>
-    /// <param name="user">As audit logs name it, before the node's name: "operator".</param>
-    /// <param name="work">What to do.</param>
-    /// <param name="time">Clock.</param>
-    /// <param name="loggers">Where requests are told.</param>
+    /// <param name="user">The middle part of the user name in audit logs, cpctl:USER:NODE, such as "operator".</param>
     public async Task AdministrateAsync(
         ClusterAccess access,
         string user,
@@ -42,9 +39,9 @@ public sealed class ClusterOfNode(NodePaths paths, NodeIdentity node)
         await work(client);
     }
 
-    /// <summary>Objects to be applied when they are not there: what they hold is kept up to date elsewhere.</summary>
-    /// <param name="controlPlane">Null while it is away: what names it has to wait.</param>
-    /// <param name="nodes">Those of the control plane.</param>
+    /// <summary>Objects to apply only when they are missing; other controllers keep their content current.</summary>
+    /// <param name="controlPlane">Null while the ControlPlane is missing; cluster-info is then left out.</param>
+    /// <param name="nodes">The control-plane nodes.</param>
     public IReadOnlyList<JsonObject> Manifests(ControlPlane? controlPlane, IEnumerable<ControlPlaneNode> nodes)
     {
         List<JsonObject> all = [.. nodes.Where(one => one.Spec.Role == NodeRoles.ControlPlane).SelectMany(ClusterRbac.ForAgent)];
@@ -54,7 +51,7 @@ public sealed class ClusterOfNode(NodePaths paths, NodeIdentity node)
         return all;
     }
 
-    /// <summary>A patch for cluster-info when somebody has changed what joining goes by; null when it is right or not there.</summary>
+    /// <summary>A patch that restores the fields of cluster-info that joining relies on; null when it is correct or missing.</summary>
     public async Task<JsonObject?> RepairedInfoAsync(
         IKubernetesClient client,
         ControlPlane controlPlane,
@@ -69,7 +66,7 @@ public sealed class ClusterOfNode(NodePaths paths, NodeIdentity node)
         }
         var signers = Signers;
 
-        // A rotation names authorities that this node may not have taken up yet.
+        // During or just after a rotation, cluster-info may list CAs that this node has not received yet.
         var isNewest = controlPlane.Status is { Rotation: null } status && signers.Generation == (status.Keys?.Generation ?? 0);
         return ClusterInfo.Repair(stored, Info(controlPlane, signers), isNewest);
     }
@@ -78,16 +75,17 @@ public sealed class ClusterOfNode(NodePaths paths, NodeIdentity node)
         ClusterInfo.Of(controlPlane.Spec.ClusterName, controlPlane.Endpoint ?? node.Endpoint, signers.Cluster.Bundle, signers.ClusterId);
 
     /// <summary>
-    /// Seals the signers to this node again when the Secret has nothing of it. Every node does so for itself: nobody else has its key.
+    /// Seals the signers to this node again if the Secret has no entry for it. Each node does this for itself, because no other node has
+    /// its key.
     /// </summary>
-    /// <returns>Whether it had to.</returns>
+    /// <returns>Whether the Secret was changed.</returns>
     public async Task<bool> EnsureSealedAsync(
         IKubernetesClient client,
         IEnumerable<ControlPlaneNode> nodes,
         CancellationToken cancellationToken
     )
     {
-        // One that leaves gets no box any more.
+        // A node that is leaving gets no new sealed copy.
         if (!nodes.Any(one => one.Metadata.Name == node.Name && one.Spec.Leave != true))
             return false;
         var sealedSigners = new SealedSigners(client);

@@ -7,18 +7,18 @@ using Cpctl.Pki.Joining;
 namespace Cpctl.Bootstrap.OwnObjects;
 
 /// <summary>
-/// This node's copy of the ControlPlane object, for the case that somebody deletes its definition: all objects of a kind go with that. The
-/// time of the file says until when the copy was right.
+/// This node's on-disk copy of the ControlPlane, needed if its CRD is deleted, which deletes the object too. The file's modification time
+/// records when the object was last seen.
 /// </summary>
 public sealed class ControlPlaneCopy(NodePaths paths, TimeProvider time)
 {
     /// <summary>
-    /// A definition is there again within a minute, and nodes look twice a minute. Who has not seen the object for longer, because it was
-    /// off or without an API, may know an old one.
+    /// The maximum age of a usable copy. A deleted CRD is restored within a minute, and nodes check every 30 s. An older copy comes from a
+    /// node that was off or without an API, and may be outdated.
     /// </summary>
     internal static readonly TimeSpan Fresh = TimeSpan.FromMinutes(3);
 
-    /// <summary>To be called with the object whenever it is seen.</summary>
+    /// <summary>Saves the copy. Call it each time the object is read from the API.</summary>
     public void Keep(ControlPlane controlPlane)
     {
         var copy = new ControlPlane
@@ -31,14 +31,14 @@ public sealed class ControlPlaneCopy(NodePaths paths, TimeProvider time)
                 Annotations = controlPlane.Metadata.Annotations?.Where(IsKept).ToDictionary(StringComparer.Ordinal),
             },
 
-            // The status goes with the object: without the versions that run, nodes would return to older ones.
+            // The status is deleted with the object, so fold the running versions into the spec; otherwise nodes would downgrade.
             Spec = EffectiveSpec.WithVersions(controlPlane.Spec, controlPlane.Status?.Updates?.Target),
         };
         AtomicFile.Write(paths.ControlPlaneFile, JsonSerializer.SerializeToUtf8Bytes(copy, ApiJson.Default.ControlPlane), FileModes.Secret);
         File.SetLastWriteTimeUtc(paths.ControlPlaneFile, time.GetUtcNow().UtcDateTime);
     }
 
-    /// <summary>The object as it was a moment ago; null when this node does not know that.</summary>
+    /// <summary>The saved object; null when there is no copy or it is too old.</summary>
     /// <exception cref="InvalidDataException">The file is damaged.</exception>
     public ControlPlane? Recent()
     {
@@ -59,7 +59,7 @@ public sealed class ControlPlaneCopy(NodePaths paths, TimeProvider time)
         }
     }
 
-    /// <summary>Requests are for once.</summary>
+    /// <summary>Drops annotations that carry one-time requests, which must not run again.</summary>
     private static bool IsKept(KeyValuePair<string, string> annotation) =>
         annotation.Key is not (ClusterNames.RotateAnnotation or Successor.Annotation);
 }

@@ -5,15 +5,11 @@ using Microsoft.Extensions.Logging;
 namespace Cpctl.Bootstrap.OwnObjects;
 
 /// <summary>
-/// Makes the ControlPlane again that went away with its definition. One that somebody deleted by itself stays away until he
-/// makes it anew, and one that is there is never touched.
+/// Recreates a ControlPlane that was deleted together with its CRD. Does not recreate one that a user deleted directly, and never changes
+/// an existing one.
 /// </summary>
-/// <param name="client">With the agent's rights: looks.</param>
-/// <param name="administrate">
-/// Runs work with a client that may make everything, for that moment; throws when this node has no signers.
-/// </param>
-/// <param name="copy">This node's.</param>
-/// <param name="logger">Says when the object was made again.</param>
+/// <param name="client">A client with the agent's permissions, used for reads.</param>
+/// <param name="administrate">Runs work with a short-lived administrator client; throws when this node has no signers.</param>
 public sealed partial class ControlPlaneRestorer(
     IKubernetesClient client,
     Func<Func<IKubernetesClient, Task>, Task> administrate,
@@ -41,7 +37,9 @@ public sealed partial class ControlPlaneRestorer(
             LogMade(logger);
     }
 
-    /// <summary>No object is older than its definition, unless that was deleted and made again. Both times are the API server's.</summary>
+    /// <summary>
+    /// An object can be older than its CRD only if the CRD was deleted and recreated. Both times come from the API server.
+    /// </summary>
     internal static bool WentWithDefinition(ControlPlane lost, DateTimeOffset defined) =>
         lost.Metadata.CreationTimestamp is { } made && made < defined;
 

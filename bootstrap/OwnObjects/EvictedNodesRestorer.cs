@@ -8,12 +8,9 @@ namespace Cpctl.Bootstrap.OwnObjects;
 /// Keeps a copy of the list of evicted nodes on its disk, and restores the list when somebody deletes it or its namespace. Without it the
 /// cluster would sign for a stolen machine again, and would not finish rotating the keys that the machine held.
 /// </summary>
-/// <param name="client">With the agent's rights: looks.</param>
-/// <param name="administrate">
-/// Runs work with a client that may make everything, for that moment; throws when this node has no signers.
-/// </param>
-/// <param name="file">The copy.</param>
-/// <param name="logger">Says when entries were restored.</param>
+/// <param name="client">A client with the agent's permissions, used for reads.</param>
+/// <param name="administrate">Runs work with a short-lived administrator client; throws when this node has no signers.</param>
+/// <param name="file">This node's on-disk copy of the list.</param>
 public sealed partial class EvictedNodesRestorer(
     IKubernetesClient client,
     Func<Func<IKubernetesClient, Task>, Task> administrate,
@@ -32,15 +29,14 @@ public sealed partial class EvictedNodesRestorer(
             file.Write(listed);
     }
 
-    /// <param name="listed">
-    /// Null when the list is missing: then all of it is lost. A person may delete an entry that has nothing left to rotate.
-    /// </param>
-    /// <param name="copied">As this node saw it last.</param>
+    /// <param name="listed">The list in the API; null when it is missing, so that every entry is lost. A user may delete an entry with
+    /// nothing left to rotate.</param>
+    /// <param name="copied">The list as this node last saw it.</param>
     internal static IReadOnlyList<EvictedNode> Lost(IReadOnlyList<EvictedNode>? listed, IReadOnlyList<EvictedNode> copied) =>
         listed is null ? copied : [.. copied.Where(copy => copy.Unrotated.Count > 0 && listed.All(node => node.Uid != copy.Uid))];
 
     /// <summary>
-    /// Looks once more right before it writes: another node may have restored an entry meanwhile, and the operator gone on with it.
+    /// Reads the list again right before writing: another node may have restored an entry, and the operator may have updated it.
     /// </summary>
     private async Task RestoreAsync(IKubernetesClient admin, CancellationToken cancellationToken)
     {

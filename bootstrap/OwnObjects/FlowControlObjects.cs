@@ -8,19 +8,21 @@ using Cpctl.Pki.Leaves;
 namespace Cpctl.Bootstrap.OwnObjects;
 
 /// <summary>
-/// A FlowSchema and a priority level of cpctl's own, so that nobody's requests take the room that operators and agents need. Their API has
-/// another version in nearly every release, and can be turned off: what the API server serves decides.
+/// cpctl's own FlowSchema and priority level, which keep other clients from starving operators and agents. The API version is discovered
+/// from the server, because it changes in nearly every release and can be disabled.
 /// </summary>
 internal static class FlowControlObjects
 {
     public const string Name = "cpctl";
     private const string Group = "flowcontrol.apiserver.k8s.io";
 
-    /// <summary>Tells by which version it was written: a newer API server is to store it in its own.</summary>
+    /// <summary>
+    /// An annotation with the API version that the object was written in, so that it is rewritten once a newer one is served.
+    /// </summary>
     private const string WrittenAs = "cpctl.dev/written-as";
 
     /// <summary>
-    /// Newest first, each with what it calls a level's part of the requests in flight (Kubernetes API reference,
+    /// The supported API versions, newest first, each with the name of its concurrency shares field (Kubernetes API reference,
     /// PriorityLevelConfiguration).
     /// </summary>
     private static readonly (string Version, string Shares)[] Known =
@@ -31,8 +33,8 @@ internal static class FlowControlObjects
         ("v1beta1", "assuredConcurrencyShares"),
     ];
 
-    /// <returns>The level first; empty when the API server does not serve the API in a version that cpctl knows.</returns>
-    /// <exception cref="KubernetesApiException">It does not answer.</exception>
+    /// <returns>The priority level, then the FlowSchema; empty when the server offers no supported version of the API.</returns>
+    /// <exception cref="KubernetesApiException">The discovery request failed.</exception>
     public static async Task<IReadOnlyList<JsonObject>> ManifestsAsync(IKubernetesClient client, CancellationToken cancellationToken)
     {
         var served = await ServedAsync(client, cancellationToken);
@@ -62,8 +64,8 @@ internal static class FlowControlObjects
     }
 
     /// <summary>
-    /// Ten shares beside the 240 or so of Kubernetes' own levels. Each user has a queue of his own: one node's agent can't hold up the
-    /// others.
+    /// The level gets 10 shares, next to about 240 of Kubernetes' own levels. Requests are queued per user, so that one node's agent can't
+    /// delay the others.
     /// </summary>
     private static JsonObject Level(string version, string shares) =>
         Manifest(
@@ -90,8 +92,8 @@ internal static class FlowControlObjects
         );
 
     /// <summary>
-    /// Its precedence lies before that of every schema that Kubernetes itself suggests (100 and above), so that the operators' lease comes
-    /// here, too.
+    /// The schema takes precedence over Kubernetes' suggested schemas (100 and above), so that it also matches the operators' lease
+    /// requests.
     /// </summary>
     private static JsonObject Schema(string version) =>
         Manifest(

@@ -1,11 +1,11 @@
 namespace Cpctl.Bootstrap.OwnObjects;
 
-/// <summary>Makes objects again that somebody deleted and that this node's disk knows.</summary>
+/// <summary>Recreates deleted API objects from the data on this node's disk.</summary>
 public interface IObjectRestorer
 {
-    /// <summary>What it keeps, for the log.</summary>
+    /// <summary>A description of the objects that it restores, for log messages.</summary>
     string Kept { get; }
 
-    /// <summary>Looks once. Throws what the API and the disk throw: there is another look.</summary>
+    /// <summary>Checks and restores once. API and disk errors propagate; the caller retries later.</summary>
     Task EnsureAsync(CancellationToken cancellationToken);
 }

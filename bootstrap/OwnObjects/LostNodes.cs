@@ -4,20 +4,20 @@ using Cpctl.Etcd.Membership;
 namespace Cpctl.Bootstrap.OwnObjects;
 
 /// <summary>
-/// ControlPlaneNodes that went with their definition and whose machines do not make them again: they are off. Without its object such a
-/// machine would count as one that was removed, and leave the cluster when it boots.
+/// Finds ControlPlaneNodes that were deleted with their CRD and whose machines are off, so that their agents can't recreate them. Without
+/// its object, such a machine would count as removed and would leave the cluster when it boots.
 /// </summary>
 internal static class LostNodes
 {
-    /// <param name="etcd">Who votes. A node that is removed loses its vote before its object, so whoever votes has not left.</param>
-    /// <param name="nodes">The objects that are there.</param>
+    /// <param name="etcd">The etcd members. A removed node loses its vote before its object, so a voter has not left the cluster.</param>
+    /// <param name="nodes">The ControlPlaneNodes that exist.</param>
     internal static IReadOnlyList<ControlPlaneNode> Of(EtcdClusterStatus? etcd, IReadOnlyList<ControlPlaneNode> nodes)
     {
         var known = nodes.Where(node => node.Spec.Role == NodeRoles.ControlPlane).ToList();
         if (known.Count == 0)
             return [];
 
-        // In the middle of a rollout nodes run two revisions: the older one is what such a machine may have been told last.
+        // During a rollout nodes have two target revisions. Use the older one, which may be the last that the machine was assigned.
         var revision = known.Min(node => node.Spec.TargetRevision);
         return
         [

@@ -5,9 +5,7 @@ using Microsoft.Extensions.Logging;
 
 namespace Cpctl.Bootstrap.OwnObjects;
 
-/// <summary>
-/// A duty of a control-plane node's agent: lets each restorer look now and then. What is deleted is there again within a minute.
-/// </summary>
+/// <summary>Runs each restorer periodically in a control-plane node's agent, so that deleted objects return within a minute.</summary>
 public sealed partial class ObjectRestoration(
     IReadOnlyList<IObjectRestorer> restorers,
     TimeProvider time,
@@ -28,7 +26,7 @@ public sealed partial class ObjectRestoration(
         }
     }
 
-    /// <summary>One that cannot look or write does not hold up the others.</summary>
+    /// <summary>Runs one restorer and logs its expected errors, so that they do not block the others.</summary>
     internal async Task EnsureAsync(IObjectRestorer restorer, CancellationToken cancellationToken)
     {
         try
@@ -45,7 +43,7 @@ public sealed partial class ObjectRestoration(
                         or CryptographicException
             )
         {
-            // The API is away, or the definition, the namespace or this agent's role is not there again yet.
+            // The API is down, or the CRD, the namespace or this agent's role has not been restored yet.
             LogUnknown(logger, restorer.Kept, e.Message);
         }
     }

@@ -10,17 +10,17 @@ namespace Cpctl.Bootstrap.OwnObjects;
 /// <summary>The resource definitions and roles that this cpctl works with.</summary>
 internal static class OwnManifests
 {
-    /// <summary>One for bootstrap and operators, so that a later one takes away what an earlier one put in.</summary>
+    /// <summary>Shared by bootstrap and the operators, so that a later apply removes fields that an earlier one set.</summary>
     public const string FieldManager = "cpctl-bootstrap";
 
-    /// <summary>Definitions first: roles may name what they define.</summary>
+    /// <summary>The CRDs, then the roles, which may refer to them.</summary>
     /// <param name="server">Release of the API server; null when it is not known.</param>
     public static IReadOnlyList<JsonObject> For(ReleaseVersion? server) => [.. CrdCatalog.For(server), .. ClusterRbac.Manifests()];
 
-    /// <summary>The same objects, to look for them: definitions without their schemas.</summary>
+    /// <summary>The same objects for checking against the cluster, with the CRDs reduced to their names.</summary>
     public static IReadOnlyList<JsonObject> ToCheck() => [.. CrdCatalog.Names.Select(Definition), .. ClusterRbac.Manifests()];
 
-    /// <summary>Names a definition, and says nothing of its content.</summary>
+    /// <summary>A CRD manifest with only a name, for looking the CRD up.</summary>
     public static JsonObject Definition(string name) =>
         new()
         {

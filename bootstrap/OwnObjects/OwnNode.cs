@@ -9,19 +9,16 @@ using Cpctl.StaticPods.Agent.State;
 namespace Cpctl.Bootstrap.OwnObjects;
 
 /// <summary>
-/// This node's ControlPlaneNode, which somebody deleted, alone or with its definition. The node's own agent makes it again, because only
-/// its disk knows which revision it was told to run. A node that leaves loses its etcd member first, and its object after that: what is no
-/// voter gets none.
+/// Rebuilds this node's ControlPlaneNode after it was deleted, alone or with its CRD. Only the node's own disk records its target revision.
+/// A leaving node loses its etcd member before its object, so only a voter gets the object back.
 /// </summary>
-/// <param name="paths">This node's files.</param>
-/// <param name="node">Who it is.</param>
-/// <param name="observe">Asks etcd for its members, through a quorum.</param>
+/// <param name="observe">Reads etcd's member list through a quorum.</param>
 public sealed class OwnNode(NodePaths paths, NodeIdentity node, Func<CancellationToken, Task<ClusterView>> observe)
 {
     public string Name => node.Name;
 
-    /// <summary>The object to be created; null when it is there, or must not be.</summary>
-    /// <exception cref="KubernetesApiException">The API server refused to tell.</exception>
+    /// <summary>The object to create; null when it exists or must not be recreated.</summary>
+    /// <exception cref="KubernetesApiException">The API server rejected a read.</exception>
     /// <exception cref="KubernetesTransportException">No API server answers.</exception>
     /// <exception cref="InvalidDataException">The agent's state, or an evicted node's entry, cannot be read.</exception>
     public async Task<ControlPlaneNode?> LostAsync(IKubernetesClient client, CancellationToken cancellationToken)
@@ -44,7 +41,7 @@ public sealed class OwnNode(NodePaths paths, NodeIdentity node, Func<Cancellatio
         };
     }
 
-    /// <summary>Only this machine: another one may have joined under the name since.</summary>
+    /// <summary>Matches by sealing key, not by name, because another machine may have joined under the same name since.</summary>
     private async Task<bool> IsEvictedAsync(IKubernetesClient client, CancellationToken cancellationToken)
     {
         using var key = SealingKey.LoadOrCreate(paths);

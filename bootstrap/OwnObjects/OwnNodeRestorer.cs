@@ -9,16 +9,11 @@ using Microsoft.Extensions.Logging;
 namespace Cpctl.Bootstrap.OwnObjects;
 
 /// <summary>
-/// What only this node's disk knows of the cluster's objects. Makes the node's own ControlPlaneNode again, and notes when the group of
-/// administrators has its role, from when on admin.conf is of that group.
+/// Recreates this node's ControlPlaneNode from its disk. Also records when the administrators' group has its role binding; from then on
+/// admin.conf is issued for that group.
 /// </summary>
-/// <param name="client">With the agent's rights: looks.</param>
-/// <param name="administrate">
-/// Runs work with a client that may make everything, for that moment; throws when this node has no signers.
-/// </param>
-/// <param name="node">This node's own object.</param>
-/// <param name="paths">This node's files.</param>
-/// <param name="logger">Says when the object was made again.</param>
+/// <param name="client">A client with the agent's permissions, used for reads.</param>
+/// <param name="administrate">Runs work with a short-lived administrator client; throws when this node has no signers.</param>
 public sealed partial class OwnNodeRestorer(
     IKubernetesClient client,
     Func<Func<IKubernetesClient, Task>, Task> administrate,
@@ -37,7 +32,9 @@ public sealed partial class OwnNodeRestorer(
             await administrate(admin => MakeAsync(admin, cancellationToken));
     }
 
-    /// <summary>The object owns the role that lets this agent look: soon after it the garbage collector deletes that as well.</summary>
+    /// <summary>
+    /// Treats Forbidden as missing: the object owns the agent's role, so the garbage collector deletes the role soon after it.
+    /// </summary>
     private async Task<bool> IsThereAsync(CancellationToken cancellationToken)
     {
         try

@@ -5,12 +5,12 @@ using Cpctl.Api.Kubernetes;
 
 namespace Cpctl.Bootstrap.OwnObjects;
 
-/// <summary>Which of cpctl's own objects somebody deleted or changed.</summary>
+/// <summary>Finds the objects of cpctl that were deleted or changed.</summary>
 internal static class OwnObjectsCheck
 {
     /// <summary>
-    /// Those that are not there, or not as they are to be. What may not be read counts as not there: who took the right away took the
-    /// object, too.
+    /// Returns the manifests whose objects are missing or differ. An object that may not be read counts as missing, because the lost
+    /// permission means that cpctl's objects were deleted.
     /// </summary>
     public static async Task<IReadOnlyList<JsonObject>> MissingAsync(
         IKubernetesClient client,
@@ -43,11 +43,11 @@ internal static class OwnObjectsCheck
         }
     }
 
-    /// <summary>API servers fill in defaults of a schema: a definition that is there counts as right.</summary>
+    /// <summary>CRDs are checked only for existence, because API servers add defaults to their schemas.</summary>
     private static bool IsDefinition(JsonObject manifest) => (string?)manifest["kind"] == "CustomResourceDefinition";
 
     /// <summary>
-    /// Whether all that <paramref name="wanted"/> says stands in <paramref name="stored"/>; lists are compared as a whole.
+    /// Whether <paramref name="stored"/> contains every field of <paramref name="wanted"/>. Lists must match in length and order.
     /// </summary>
     internal static bool Holds(JsonNode? stored, JsonNode? wanted) =>
         (stored, wanted) switch

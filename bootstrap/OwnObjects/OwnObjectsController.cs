@@ -10,17 +10,15 @@ using Microsoft.Extensions.Logging;
 namespace Cpctl.Bootstrap.OwnObjects;
 
 /// <summary>
-/// Brings resource definitions and roles up to the cpctl that leads, so that another cpctl in spec.images needs no hand, and makes again
-/// what somebody deleted or changed. Runs in every operator: the one that leads looks after all of them, and one that cannot lead, or
-/// cannot do its work, may lack the very rights and namespace that were deleted.
+/// Upgrades the CRDs and roles to the leading operator's version, so that changing cpctl's image needs no manual step, and restores them
+/// when they are deleted or changed. Runs in every operator: the leader checks routinely, and an operator with a problem checks too,
+/// because the cause may be a deleted role or namespace.
 /// </summary>
-/// <param name="client">With the operator's rights: looks.</param>
-/// <param name="administrate">Runs work with a client that may make everything, for that moment.</param>
-/// <param name="cluster">What this node can make besides.</param>
-/// <param name="status">What this operator reports.</param>
-/// <param name="version">Of this cpctl.</param>
-/// <param name="time">Clock.</param>
-/// <param name="logger">Says when something was brought up or made again.</param>
+/// <param name="client">A client with the operator's permissions, used for reads.</param>
+/// <param name="administrate">Runs work with a short-lived administrator client.</param>
+/// <param name="cluster">The other objects that this node can recreate.</param>
+/// <param name="status">Returns this operator's current status.</param>
+/// <param name="version">The version of this cpctl.</param>
 public sealed partial class OwnObjectsController(
     IKubernetesClient client,
     Func<Func<IKubernetesClient, Task>, Task> administrate,
@@ -32,7 +30,8 @@ public sealed partial class OwnObjectsController(
 ) : IController
 {
     /// <summary>
-    /// An operator asks itself; only the one that leads, every second time, asks the API: what is deleted is there again within a minute.
+    /// How often an operator checks its own status. The leader also checks the API on every second pass, so that deleted objects return
+    /// within a minute.
     /// </summary>
     private static readonly TimeSpan LookAgain = TimeSpan.FromSeconds(20);
 
@@ -48,7 +47,7 @@ public sealed partial class OwnObjectsController(
         {
             var now = status();
 
-            // A problem of a moment is none: an API server restarts, or this operator has only begun.
+            // React only to a problem seen twice in a row. A brief one is normal when an API server restarts or this operator starts.
             _isTurn = now.Leads && !_isTurn;
             if (_isTurn || (now.Problem is not null && _hadProblem))
                 await EnsureAsync(cancellationToken);
@@ -57,9 +56,8 @@ public sealed partial class OwnObjectsController(
         }
     }
 
-    /// <exception cref="KubernetesApiException">
-    /// The API server refused one; the next look begins anew, for all of them can be applied again.
-    /// </exception>
+    /// <exception cref="KubernetesApiException">The API server rejected a request. The next pass starts over, which is safe because
+    /// applying is idempotent.</exception>
     /// <exception cref="CryptographicException">The cluster's authority has expired.</exception>
     internal async Task EnsureAsync(CancellationToken cancellationToken)
     {
@@ -74,7 +72,7 @@ public sealed partial class OwnObjectsController(
             : null;
         var isDue = OwnObjectsVersion.IsDue(stored, own);
 
-        // Those of a newer cpctl are not this one's to judge.
+        // A newer cpctl wrote the objects; leave them alone.
         if (!isDue && stored != own)
             return;
         var missing = isDue ? OwnManifests.For(release) : await MissingAsync(release, cancellationToken);
@@ -87,7 +85,7 @@ public sealed partial class OwnObjectsController(
         await EnsureClusterAsync(cancellationToken);
     }
 
-    /// <summary>The version is written last: killed before, all is applied once more.</summary>
+    /// <summary>Applies the manifests and writes the version last, so that an interrupted upgrade is repeated in full.</summary>
     internal static async Task ApplyAsync(
         IKubernetesClient admin,
         OwnObjectsVersion own,
@@ -109,7 +107,7 @@ public sealed partial class OwnObjectsController(
         await admin.ApplyAsync(own.ToManifest(), OwnManifests.FieldManager, cancellationToken);
     }
 
-    /// <summary>Kept: it is a hash over all definitions, which take megabytes to build.</summary>
+    /// <summary>Cached, because the hash covers all CRDs, and building them allocates megabytes.</summary>
     private OwnObjectsVersion OwnVersion(ReleaseVersion? server)
     {
         if (_own is not { } known || known.Server != server)
@@ -196,7 +194,7 @@ public sealed partial class OwnObjectsController(
         LogFlowControl(logger, string.Join(", ", missing.Select(NameOf)), (string)missing[0]["apiVersion"]!);
     }
 
-    /// <summary>What an object's content is to be is another's business: rotations change it.</summary>
+    /// <summary>Strips a manifest to its identity for an existence check. Its content is managed elsewhere; rotations change it.</summary>
     private static JsonObject Existence(JsonObject manifest) =>
         new()
         {

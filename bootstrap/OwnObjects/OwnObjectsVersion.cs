@@ -5,14 +5,14 @@ using Cpctl.Pki.Joining;
 
 namespace Cpctl.Bootstrap.OwnObjects;
 
-/// <summary>Which cpctl the cluster's resource definitions and roles were last made by, in a ConfigMap.</summary>
-/// <param name="Version">Its version.</param>
-/// <param name="Fingerprint">Of all of them together: builds of one version may differ.</param>
+/// <summary>Records in a ConfigMap which cpctl last applied the cluster's CRDs and roles.</summary>
+/// <param name="Version">The version of that cpctl.</param>
+/// <param name="Fingerprint">A hash over all the manifests, because builds of one version may differ.</param>
 internal sealed record OwnObjectsVersion(string Version, string Fingerprint)
 {
     public const string Name = "own-objects";
 
-    /// <returns>Null when it holds none.</returns>
+    /// <returns>Null when the ConfigMap is missing or incomplete.</returns>
     public static OwnObjectsVersion? Of(ConfigMap? map) =>
         map?.Data is { } data && data.TryGetValue("version", out var version) && data.TryGetValue("fingerprint", out var fingerprint)
             ? new OwnObjectsVersion(version, fingerprint)
@@ -29,8 +29,8 @@ internal sealed record OwnObjectsVersion(string Version, string Fingerprint)
         };
 
     /// <summary>
-    /// Whether <paramref name="own"/> is to be applied over the stored ones. Never an older one over a newer one: while a new cpctl
-    /// rolls out an old operator may lead once more, and fields that its definitions do not have would be cut off from what users wrote.
+    /// Whether <paramref name="own"/> should replace the stored version. Never downgrades: during an upgrade an old operator may lead
+    /// again, and its CRDs would prune newer fields from users' objects.
     /// </summary>
     public static bool IsDue(OwnObjectsVersion? stored, OwnObjectsVersion own) =>
         stored is null || (stored != own && ReleaseOrder.Compare(own.Version, stored.Version) >= 0);

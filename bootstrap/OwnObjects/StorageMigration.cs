@@ -3,17 +3,17 @@ using System.Text.Json.Nodes;
 namespace Cpctl.Bootstrap.OwnObjects;
 
 /// <summary>
-/// Objects of a definition that etcd may still have in another version of the API than the one in which they are written now. Kubernetes
-/// lists such versions in status.storedVersions, and never removes one by itself.
+/// A CRD whose objects etcd may still hold in an API version other than the current storage version. Kubernetes lists such versions in
+/// status.storedVersions and never removes one by itself.
 /// </summary>
-/// <param name="Definition">As in nodepools.cpctl.dev.</param>
-/// <param name="Plural">As in nodepools.</param>
-/// <param name="ResourceVersion">Of the definition: another one may mean another storage version.</param>
-/// <param name="Version">In which objects are written.</param>
+/// <param name="Definition">The CRD's name, such as nodepools.cpctl.dev.</param>
+/// <param name="Plural">The resource's plural name, such as nodepools.</param>
+/// <param name="ResourceVersion">The CRD's resourceVersion. If it changes, the storage version may have changed too.</param>
+/// <param name="Version">The current storage version.</param>
 /// <param name="Earlier">The other versions, as in "v1alpha1, v1alpha2".</param>
 internal sealed record StorageMigration(string Definition, string Plural, string ResourceVersion, string Version, string Earlier)
 {
-    /// <summary>Takes the earlier versions off the list; refused when somebody has changed the definition.</summary>
+    /// <summary>The status patch that drops the earlier versions from storedVersions. It conflicts if the CRD has changed.</summary>
     public JsonObject Completion() =>
         new()
         {
@@ -21,7 +21,7 @@ internal sealed record StorageMigration(string Definition, string Plural, string
             ["status"] = new JsonObject { ["storedVersions"] = new JsonArray(Version) },
         };
 
-    /// <param name="definition">As stored; null when there is none.</param>
+    /// <param name="definition">The stored CRD; null when it does not exist.</param>
     /// <returns>Null when there is nothing to migrate.</returns>
     public static StorageMigration? Of(JsonObject? definition)
     {

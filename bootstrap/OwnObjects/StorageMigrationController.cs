@@ -7,13 +7,11 @@ using Microsoft.Extensions.Logging;
 namespace Cpctl.Bootstrap.OwnObjects;
 
 /// <summary>
-/// Has every object of cpctl stored in the version that its definition names now, and then takes the earlier ones off the definition's
-/// status.storedVersions. A version that stands there can never leave the definition.
+/// Rewrites all cpctl objects in their CRD's current storage version, then drops the earlier versions from status.storedVersions. A version
+/// can't be removed from a CRD while it is listed there.
 /// </summary>
-/// <param name="client">With the operator's rights: looks.</param>
-/// <param name="administrate">Runs work with a client that may change definitions, for that moment.</param>
-/// <param name="time">Clock.</param>
-/// <param name="logger">Says what was migrated.</param>
+/// <param name="client">A client with the operator's permissions, used for reads.</param>
+/// <param name="administrate">Runs work with a short-lived client that may change CRDs.</param>
 public sealed partial class StorageMigrationController(
     IKubernetesClient client,
     Func<Func<IKubernetesClient, Task>, Task> administrate,
@@ -24,14 +22,14 @@ public sealed partial class StorageMigrationController(
     private static readonly TimeSpan LookAgain = TimeSpan.FromSeconds(30);
 
     /// <summary>
-    /// API servers learn of a changed definition by a watch, and write in the earlier version until then. They wait half as long themselves
-    /// before they serve a new definition.
+    /// How long to wait until every API server has seen a changed CRD through its watch; until then a server still writes the earlier
+    /// version. API servers themselves wait half as long before they serve a new CRD.
     /// </summary>
     private static readonly TimeSpan KnownEverywhere = TimeSpan.FromSeconds(10);
 
     /// <summary>
-    /// Resource versions of definitions in which nothing was to be done, by name. A definition is large and seldom changes: it is read when
-    /// its metadata tells of another version.
+    /// The resourceVersion at which each CRD last needed no migration, by name. CRDs are large and rarely change, so one is fetched in full
+    /// only when its resourceVersion differs.
     /// </summary>
     private readonly Dictionary<string, string> _settled = new(StringComparer.Ordinal);
 
@@ -47,7 +45,7 @@ public sealed partial class StorageMigrationController(
             }
             catch (Exception e) when (e is KubernetesApiException or KubernetesTransportException)
             {
-                // What was written already may be written again.
+                // Retry on the next pass; rewriting an object twice is harmless.
                 LogPostponed(logger, e.Message);
             }
 
@@ -69,7 +67,7 @@ public sealed partial class StorageMigrationController(
             }
             catch (KubernetesApiException e)
             {
-                // One object that is refused must not keep the other definitions waiting.
+                // One rejected object must not block the migration of the other CRDs.
                 LogPostponed(logger, $"{migration.Definition}: {e.Message}");
             }
         }
@@ -102,9 +100,7 @@ public sealed partial class StorageMigrationController(
         LogMigrated(logger, objects.Count, migration.Definition, migration.Version, migration.Earlier);
     }
 
-    /// <summary>
-    /// By a patch that changes nothing: the API server writes the object because it has another version in etcd. One that is gone is done.
-    /// </summary>
+    /// <summary>Sends an empty patch, which makes the API server rewrite an object that is stored in another version.</summary>
     private static async Task StoreAgainAsync(
         IKubernetesClient admin,
         ResourceType<PartialObject> type,

@@ -1,14 +1,14 @@
 namespace Cpctl.Bootstrap.Preflight;
 
-/// <summary>One check as people know it.</summary>
+/// <summary>The name and documentation of one preflight check.</summary>
 /// <param name="Name">Stable: <c>--ignore</c> takes it, and reports name it.</param>
-/// <param name="Level">The most that it reports.</param>
-/// <param name="Verifies">What is so on a machine that passes. docs/preflight.md shows it.</param>
+/// <param name="Level">The most severe level that the check reports.</param>
+/// <param name="Verifies">What holds on a machine that passes; shown in docs/preflight.md.</param>
 public sealed record CheckDescription(string Name, FindingLevel Level, string Verifies)
 {
     /// <summary>False where going on could only fail, or would destroy something.</summary>
     public bool CanBeIgnored { get; init; } = true;
 
-    /// <summary>What <c>cpctl preflight --fix</c> does about it; null when a person has to.</summary>
+    /// <summary>What <c>cpctl preflight --fix</c> does about a finding; null when the user must fix it.</summary>
     public string? Fix { get; init; }
 }

@@ -3,7 +3,7 @@ using Cpctl.Bootstrap.Host;
 
 namespace Cpctl.Bootstrap.Preflight;
 
-/// <summary>The configuration file of the machine's containerd, where its unit names another one than the default.</summary>
+/// <summary>Adapts remedies when containerd's unit names a configuration file other than the default.</summary>
 internal static class ContainerdFile
 {
     /// <summary>A remedy that edits the default file has no effect until containerd reads that file.</summary>
@@ -15,7 +15,9 @@ internal static class ContainerdFile
             }
             : finding;
 
-    /// <summary>Docker and containers may run a containerd of their own.</summary>
+    /// <summary>
+    /// The non-default configuration file of containerd.service. Other containerd processes, such as Docker's, are ignored.
+    /// </summary>
     private static string? Other(IHost host) =>
         host.FindProcesses("containerd").FirstOrDefault(process => process.Unit == "containerd.service") is { } service
             ? ContainerdCommandLine.OtherConfig(service.Arguments)

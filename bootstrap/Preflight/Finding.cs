@@ -6,7 +6,7 @@ public sealed record Finding(FindingLevel Level, string What, string Remedy)
     /// <summary>The name of the check that found it.</summary>
     public string Check { get; init; } = "";
 
-    /// <summary>True for a problem that is only a warning because somebody asked for it with <c>--ignore</c>.</summary>
+    /// <summary>True for an error that <c>--ignore</c> downgraded to a warning.</summary>
     public bool IsIgnored { get; init; }
 
     public static Finding Warning(string what, string remedy) => new(FindingLevel.Warning, what, remedy);
@@ -16,7 +16,7 @@ public sealed record Finding(FindingLevel Level, string What, string Remedy)
     public static Finding Harm(string what, string remedy) => new(FindingLevel.Harm, what, remedy);
 }
 
-/// <summary>How much a finding weighs.</summary>
+/// <summary>The severity of a finding.</summary>
 public enum FindingLevel
 {
     /// <summary>Shown; the work goes on.</summary>

@@ -1,6 +1,6 @@
 namespace Cpctl.Bootstrap.Preflight;
 
-/// <summary>One question about the machine. Checks only look, never change, and run side by side.</summary>
+/// <summary>One check of the machine. Checks are read-only and run concurrently.</summary>
 internal interface IPreflightCheck
 {
     /// <summary>What is wrong, empty when all is well. An exception is reported as a warning: a check must not stop what works.</summary>

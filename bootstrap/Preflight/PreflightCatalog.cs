@@ -239,7 +239,7 @@ public static class PreflightCatalog
         Images,
     ];
 
-    /// <summary>What is wrong with a name that somebody wants to ignore; null when nothing is.</summary>
+    /// <summary>Explains why a name is not valid for --ignore; null when it is valid.</summary>
     public static string? Objection(string ignored)
     {
         if (All.FirstOrDefault(check => check.Name == ignored) is { } known)

@@ -58,7 +58,7 @@ public sealed class PreflightChecks
             Adapt = finding => ContainerdFile.Adapt(finding, host),
         };
 
-    /// <summary>What depends on the cluster's address families, for a join: only an admitted node knows them.</summary>
+    /// <summary>The checks that depend on the cluster's IP families, which a joining node learns only after it is admitted.</summary>
     public static PreflightChecks OfNetwork(IHost host) =>
         new([(PreflightCatalog.NodeAddress, new NodeAddressCheck(host)), (PreflightCatalog.Sysctls, new SysctlsCheck())]);
 
@@ -66,7 +66,7 @@ public sealed class PreflightChecks
     public static PreflightChecks OfKubelet(IHost host, ICri cri) =>
         new([(PreflightCatalog.CgroupDriver, new CgroupDriverCheck(cri))]) { Adapt = finding => ContainerdFile.Adapt(finding, host) };
 
-    /// <summary>What depends on the cluster's keys, for a join: only an admitted node knows them.</summary>
+    /// <summary>The checks that depend on the cluster's keys, which a joining node gets only after it is admitted.</summary>
     public static PreflightChecks OfKeys(TimeProvider time) => new([(PreflightCatalog.KmsPlugin, new KmsPluginCheck(time))]);
 
     /// <summary>Leaves out a check that runs later.</summary>

@@ -9,7 +9,7 @@ public sealed record PreflightReport(IReadOnlyList<Finding> Findings)
 
     public IReadOnlyList<Finding> Blocking => [.. Findings.Where(finding => finding.Level != FindingLevel.Warning)];
 
-    /// <summary>Done (0) when nothing is in the way, refused (3) when something means harm, failed (1) otherwise.</summary>
+    /// <summary>Done (0) when no finding blocks, refused (3) when one has the level Harm, failed (1) otherwise.</summary>
     public ExitCode Code =>
         Blocking.Count == 0 ? ExitCode.Done
         : Blocking.Any(finding => finding.Level == FindingLevel.Harm) ? ExitCode.Refused
@@ -23,7 +23,7 @@ public sealed record PreflightReport(IReadOnlyList<Finding> Findings)
                 .Select(check => check.Name),
         ];
 
-    /// <summary>With problems of these checks as warnings. What means harm stays.</summary>
+    /// <summary>Downgrades the problems of the named checks to warnings. Findings of the level Harm are never downgraded.</summary>
     internal PreflightReport Ignoring(IReadOnlyList<string> names) =>
         new([
             .. Findings.Select(finding =>
@@ -37,15 +37,16 @@ public sealed record PreflightReport(IReadOnlyList<Finding> Findings)
             ),
         ]);
 
-    /// <summary>A node has all of the rest too: its ports are in use and its directories are full, which is as it should be.</summary>
+    /// <summary>
+    /// If the machine is already a node, keeps only that finding: its used ports and existing files are consequences of it.
+    /// </summary>
     internal PreflightReport OfOneCause() =>
         Findings.Any(finding => finding.Check == PreflightCatalog.OtherCluster.Name)
             ? new([.. Findings.Where(finding => finding.Check == PreflightCatalog.OtherCluster.Name)])
             : this;
 
-    /// <exception cref="CpctlException">
-    /// One error that names every problem with its remedy; refused (3) when one of them means harm, failed (1) otherwise.
-    /// </exception>
+    /// <exception cref="CpctlException">Lists every blocking finding with its remedy. Refused (3) when one has the level Harm, failed (1)
+    /// otherwise.</exception>
     public void ThrowIfBlocked()
     {
         var blocking = Blocking;

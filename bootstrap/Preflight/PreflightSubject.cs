@@ -3,10 +3,9 @@ using Cpctl.Api.Node;
 
 namespace Cpctl.Bootstrap.Preflight;
 
-/// <summary>What is about to be done to this machine, as far as the checks need to know.</summary>
+/// <summary>The input of the preflight checks: the planned node and cluster.</summary>
 public sealed record PreflightSubject
 {
-    /// <summary>Where everything is on this machine.</summary>
     public required NodePaths Paths { get; init; }
 
     /// <summary>The name the node is to have.</summary>
@@ -15,7 +14,7 @@ public sealed record PreflightSubject
     /// <summary>The address the node is to have.</summary>
     public required string NodeIp { get; init; }
 
-    /// <summary>Its address of the other family; null when it is to have none, or only the cluster knows (join).</summary>
+    /// <summary>The node's address in the second IP family; null with a single stack, or in a join where it is not known yet.</summary>
     public string? SecondIp { get; init; }
 
     /// <summary>A worker runs no control plane: it needs fewer ports and images.</summary>
@@ -39,12 +38,12 @@ public sealed record PreflightSubject
     /// <summary>False when the kubelet is configured to run on a machine with swap; null when only the cluster knows (join).</summary>
     public bool? KubeletFailsOnSwap { get; init; } = true;
 
-    /// <summary>HOST:PORT of the cluster that the machine is about to join, when it is to be tried; null otherwise.</summary>
+    /// <summary>The HOST:PORT of the cluster to join; null when the endpoint is not to be probed.</summary>
     public string? Endpoint { get; init; }
 
-    /// <summary>Of the KMS plugins without which nothing reads the cluster's Secrets; of a cluster that there is already.</summary>
+    /// <summary>The endpoints of the KMS plugins needed to decrypt an existing cluster's Secrets.</summary>
     public IReadOnlyList<string> KmsEndpoints { get; init; } = [];
 
-    /// <summary>Names of checks whose problems somebody wants to be warnings.</summary>
+    /// <summary>Preflight checks whose errors are downgraded to warnings.</summary>
     public IReadOnlyList<string> Ignored { get; init; } = [];
 }

@@ -12,8 +12,8 @@ using Cpctl.StaticPods.Agent.Slots;
 namespace Cpctl.Bootstrap.Reset;
 
 /// <summary>
-/// Takes a control-plane node out of its cluster in the order that never harms it: out of etcd's member list first, acknowledged by the
-/// members; then out of the API; its files only after that.
+/// Removes a control-plane node from its cluster in the safe order: first from etcd's member list, confirmed by the members, then from the
+/// API. The node's files are touched only after that.
 /// </summary>
 internal sealed class ClusterLeaving(
     NodePaths paths,
@@ -39,7 +39,7 @@ internal sealed class ClusterLeaving(
             cancellationToken
         );
 
-        // Without a member its API server can only fail: the balancer is to see that at once.
+        // Without its etcd member, this node's API server can only fail. Remove the redirect so that the load balancer notices at once.
         await slots.RemoveAsync(cancellationToken);
         LeftClusterMarker.Write(paths);
         say("deleting this node's objects in the API");
@@ -53,7 +53,7 @@ internal sealed class ClusterLeaving(
         );
     }
 
-    /// <summary>Null when no member of this node is in the list any more, as another node's member says.</summary>
+    /// <summary>Null once this node's member has left etcd, as reported by another node's member; otherwise what is pending.</summary>
     private async Task<string?> MissingAsync(AgentSocketClient agent, CancellationToken cancellationToken)
     {
         try

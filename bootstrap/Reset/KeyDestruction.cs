@@ -3,13 +3,13 @@ using Cpctl.Api.Node;
 namespace Cpctl.Bootstrap.Reset;
 
 /// <summary>
-/// Overwrites and deletes what gives access to the cluster that a node leaves: its copies of the authorities' keys, of service accounts and
-/// of encryption at rest, the key that signers are sealed to, and every client's key and kubeconfig, which stay valid for up to a year.
-/// Safe to repeat. What a file system or a disk keeps of overwritten blocks stays.
+/// Overwrites and deletes a leaving node's credentials: its copies of the CA, service account and encryption keys, its sealing key, and all
+/// client keys and kubeconfigs, which stay valid for up to a year. Safe to repeat. The file system or the disk may still retain overwritten
+/// blocks.
 /// </summary>
 internal static class KeyDestruction
 {
-    /// <returns>What was destroyed, as paths on this machine.</returns>
+    /// <returns>The paths of the destroyed files on this machine.</returns>
     public static IReadOnlyList<string> Run(NodePaths paths)
     {
         var destroyed = new List<string>();
@@ -23,7 +23,9 @@ internal static class KeyDestruction
         return destroyed;
     }
 
-    /// <summary>What tells who else holds the keys goes last: interrupted, the same command asks again.</summary>
+    /// <summary>
+    /// The signers and admin.conf go last, because a rerun after an interruption needs them to check who else holds the keys.
+    /// </summary>
     private static IEnumerable<string> Files(NodePaths paths) =>
         [
             .. Below(paths.EncryptionConfigDirectory),
@@ -55,7 +57,7 @@ internal static class KeyDestruction
     /// <summary>Keys, kubeconfigs, and the kubelet's certificates, which are in one file with their keys.</summary>
     private static bool HoldsKey(string file) => Path.GetExtension(file) is ".key" or ".conf" or ".pem";
 
-    /// <summary>Files, not what links lead to: each would be found several times.</summary>
+    /// <summary>Lists the files recursively. Skips symbolic links, through which a file would be found several times.</summary>
     private static IEnumerable<string> Below(string directory) =>
         Directory.Exists(directory)
             ? Directory.EnumerateFiles(

@@ -3,10 +3,9 @@ using Cpctl.Api.Node;
 namespace Cpctl.Bootstrap.Reset;
 
 /// <summary>
-/// Remembers that no cluster needs this node's etcd member. Either the members have acknowledged its leave: a reset that was interrupted
-/// after that goes on without asking them again, which a node that is no member any more could hardly do. Or its bootstrap gave way to an
-/// older cluster at the same endpoint: nobody else ever belonged to what it had begun, and its etcd is stopped, so that nobody is there to
-/// ask.
+/// Records that no cluster needs this node's etcd member, so that a reset need not query etcd. It is set in two cases. The members have
+/// confirmed the node's removal, after which the node could hardly query them. Or the node's bootstrap yielded to an older cluster at the
+/// same endpoint, so its etcd is stopped and never had other nodes.
 /// </summary>
 internal static class LeftClusterMarker
 {

@@ -22,12 +22,11 @@ internal sealed class NodeCleaning(
 {
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(2);
 
-    /// <param name="destroyKeys">Another node holds the signers: this copy is of use to thieves only.</param>
-    /// <param name="say">What is being done.</param>
-    /// <param name="cancellationToken">Ends it between steps.</param>
+    /// <param name="destroyKeys">Destroys the node's keys instead of archiving them, because another node holds the signers.</param>
+    /// <param name="say">Receives progress messages.</param>
     public async Task RunAsync(bool destroyKeys, Action<string> say, CancellationToken cancellationToken)
     {
-        // One folder for all of it: what belongs together stays together.
+        // Archive all files of this reset in one folder.
         var folder = Path.Combine(paths.ArchiveDirectory, CompactTime.Seconds(time.GetUtcNow()) + "-reset");
         var archive = new Archive(folder, time);
         say("stopping the kubelet");
@@ -43,12 +42,12 @@ internal sealed class NodeCleaning(
         );
         await StopPodsAsync(say, cancellationToken);
 
-        // The agent was one of them, and may have written its revision's manifests until it was stopped.
+        // Archive the manifests again, because the agent may have rewritten them before its pod stopped.
         PutManifestsAside(archive);
         await slots.RemoveAsync(cancellationToken);
         if (destroyKeys)
         {
-            // Before anything is archived: what is moved first would be missed by a repeated run.
+            // Destroy the keys before archiving: a rerun would not find keys that were already moved.
             say("destroying this node's keys and its copies of the cluster's");
             KeyDestruction.Run(paths);
         }
@@ -59,10 +58,10 @@ internal sealed class NodeCleaning(
         File.Delete(paths.MachineReportFile);
     }
 
-    /// <summary>Where it was, in one name: several folders are called pki.</summary>
+    /// <summary>Flattens the full path into one name, because several folders are called pki.</summary>
     private string NameOf(string trace) => paths.OnNode(trace).Trim('/').Replace('/', '-');
 
-    /// <summary>Without manifests nothing is started again; without its own files the kubelet itself is not.</summary>
+    /// <summary>Archives the manifests and the kubelet's files, so that neither the pods nor the kubelet start again.</summary>
     private void StopKubeletBeforePods(Archive archive)
     {
         PutManifestsAside(archive);
@@ -92,7 +91,7 @@ internal sealed class NodeCleaning(
             cancellationToken
         );
 
-    /// <returns>What is left; null when every pod is gone.</returns>
+    /// <returns>The error that keeps a pod from being removed; null when no pod is left.</returns>
     private async Task<string?> StopPodsOnceAsync(Action<string> say, CancellationToken cancellationToken)
     {
         try
@@ -111,7 +110,7 @@ internal sealed class NodeCleaning(
         }
         catch (CriException e)
         {
-            // A container that was starting when the kubelet stopped cannot be removed until it has.
+            // A container that was starting when the kubelet stopped cannot be removed until it has started.
             return e.Message;
         }
 

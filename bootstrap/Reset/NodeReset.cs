@@ -7,16 +7,14 @@ using Cpctl.Bootstrap.Sequence;
 
 namespace Cpctl.Bootstrap.Reset;
 
-/// <summary><c>cpctl reset</c>: says what would become of this machine; with a confirmation, does it.</summary>
-/// <param name="services">The machine.</param>
-/// <param name="options">How the other nodes' API servers are asked.</param>
-/// <param name="dialog">The user.</param>
+/// <summary><c>cpctl reset</c>: shows the plan for this machine and carries it out after confirmation.</summary>
+/// <param name="options">Client options for requests to the other nodes' API servers.</param>
 public sealed class NodeReset(NodeServices services, KubernetesClientOptions options, IUserDialog dialog)
 {
     /// <param name="yes">The user confirmed already.</param>
-    /// <param name="dryRun">Only says what would be done.</param>
-    /// <param name="cancellationToken">Ends it; the same again goes on.</param>
-    /// <returns>What to tell the user.</returns>
+    /// <param name="dryRun">Only describes the plan.</param>
+    /// <param name="cancellationToken">Interrupts the reset; running it again resumes.</param>
+    /// <returns>The closing message for the user.</returns>
     /// <exception cref="CpctlException">Bad input (2), refused (3), or a phase failed (1).</exception>
     public async Task<string> RunAsync(bool yes, bool dryRun, CancellationToken cancellationToken)
     {

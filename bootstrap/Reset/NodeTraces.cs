@@ -3,7 +3,7 @@ using Cpctl.Bootstrap.Members;
 
 namespace Cpctl.Bootstrap.Reset;
 
-/// <summary>Everything cpctl leaves on a node, in the order in which a reset puts it aside: what says who the node is goes last.</summary>
+/// <summary>All paths that cpctl leaves on a node, in the order in which a reset archives them. The node's identity goes last.</summary>
 internal static class NodeTraces
 {
     public static IReadOnlyList<string> Of(NodePaths paths) =>
@@ -46,7 +46,7 @@ internal static class NodeTraces
             paths.NodeIdentityFile,
         ];
 
-    // The directory itself may be a mount point, and stays; so does what was archived in it.
+    // Lists the entries to archive. The directory itself stays, because it may be a mount point, and so does the archive in it.
     internal static IEnumerable<string> Contents(string directory) =>
         Directory.Exists(directory)
             ? Directory.EnumerateFileSystemEntries(directory).Where(entry => Path.GetFileName(entry) is not ("lost+found" or "archive"))

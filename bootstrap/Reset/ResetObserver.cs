@@ -6,7 +6,7 @@ using Cpctl.StaticPods.Agent.State;
 
 namespace Cpctl.Bootstrap.Reset;
 
-/// <summary>Looks at the node's files and asks etcd's members themselves.</summary>
+/// <summary>Gathers the facts for a reset from the node's files and directly from etcd's members.</summary>
 internal sealed class ResetObserver(NodePaths paths, TimeProvider time)
 {
     public async Task<ResetSituation> ObserveAsync(CancellationToken cancellationToken)
@@ -26,13 +26,13 @@ internal sealed class ResetObserver(NodePaths paths, TimeProvider time)
         }
     }
 
-    /// <summary>The members' own word where there is a quorum; a node that never had data needs nobody's.</summary>
+    /// <summary>Uses etcd's member list when there is a quorum. A node without etcd data may be reset without one.</summary>
     internal ResetSituation FromView(NodeIdentity identity, bool traces, ClusterView view)
     {
         var own = view.FindByPeerUrl(EtcdUrls.Peer(identity.Ip));
         if (!view.IsLinearizable)
         {
-            // The last voter's own etcd being down is no reason to keep it: there is nobody else to harm.
+            // The last voter may be reset while its etcd is down, because there are no other members to harm.
             var alone = IsBeingInstalled() || (view.Members.Count > 0 && view.Voters.All(member => member.Id == own?.Id));
             return new ResetSituation(
                 identity,
@@ -56,11 +56,11 @@ internal sealed class ResetObserver(NodePaths paths, TimeProvider time)
 
 /// <summary>What a reset has to know about the node and its cluster.</summary>
 /// <param name="Identity">Null when the machine is not a node, or not yet.</param>
-/// <param name="HasTraces">Something of cpctl's is on the machine.</param>
+/// <param name="HasTraces">Whether any files of cpctl are on the machine.</param>
 /// <param name="IsMember">This node has an etcd member.</param>
 /// <param name="OtherVoters">Voters of etcd besides this node's.</param>
-/// <param name="HealthyOtherVoters">How many of these serve.</param>
-/// <param name="Unknown">Why the members could not be asked; null when they could.</param>
+/// <param name="HealthyOtherVoters">How many of the other voters are healthy.</param>
+/// <param name="Unknown">Why etcd's members could not be queried; null when they could.</param>
 internal sealed record ResetSituation(
     NodeIdentity? Identity,
     bool HasTraces,

@@ -2,7 +2,7 @@ using Cpctl.Api.Node;
 
 namespace Cpctl.Bootstrap.Reset;
 
-/// <summary>What a reset comes to. Pure: the decision whether a node may go.</summary>
+/// <summary>Decides whether and how a node may be reset. Pure.</summary>
 internal sealed record ResetPlan(ResetKind Kind, string Reason)
 {
     public static ResetPlan For(ResetSituation situation) =>
@@ -22,21 +22,21 @@ internal sealed record ResetPlan(ResetKind Kind, string Reason)
         };
 }
 
-/// <summary>How a node goes.</summary>
+/// <summary>The kinds of reset.</summary>
 internal enum ResetKind
 {
     /// <summary>There is nothing to reset.</summary>
     Nothing,
 
-    /// <summary>Stop what runs and put files aside; the cluster needs no leave-taking.</summary>
+    /// <summary>Stop all pods and archive the files; the node need not leave a cluster first.</summary>
     CleanUp,
 
-    /// <summary>The same, and with it the cluster ends.</summary>
+    /// <summary>Clean up the last control-plane node, which ends the cluster.</summary>
     CleanUpLast,
 
     /// <summary>Leave etcd and the API first.</summary>
     LeaveFirst,
 
-    /// <summary>It would cost the cluster its quorum, or nobody knows.</summary>
+    /// <summary>The cluster would lose its quorum, or that can't be ruled out.</summary>
     Refuse,
 }

@@ -16,9 +16,8 @@ using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Cpctl.Bootstrap.Reset;
 
-/// <summary>From a node to a machine that is none: out of the cluster first, where there is one to leave, then its files aside.</summary>
-/// <param name="services">The machine.</param>
-/// <param name="options">How the other nodes' API servers are asked.</param>
+/// <summary>Resets a node: removes it from its cluster if necessary, then stops its pods and archives its files.</summary>
+/// <param name="options">Client options for requests to the other nodes' API servers.</param>
 internal sealed class ResetSequence(NodeServices services, KubernetesClientOptions options)
 {
     private const string LeavePhase = "leave";
@@ -29,11 +28,11 @@ internal sealed class ResetSequence(NodeServices services, KubernetesClientOptio
     public static IReadOnlyList<string> Phases(ResetPlan plan) =>
         plan.Kind == ResetKind.LeaveFirst ? [LeavePhase, CleanPhase] : [CleanPhase];
 
-    /// <summary>Looks at the machine and asks etcd's members; changes nothing.</summary>
+    /// <summary>Reads the node's files and queries etcd's members; changes nothing.</summary>
     public Task<ResetSituation> ObserveAsync(CancellationToken cancellationToken) => _observer.ObserveAsync(cancellationToken);
 
     /// <summary>
-    /// Who else holds this node's signers, by the other nodes' API servers; null when nobody is known to, or nobody answers.
+    /// Returns another node that holds the signers, according to the other nodes' API servers; null when none is known or none answers.
     /// </summary>
     public async Task<string?> HolderAsync(ResetSituation situation, CancellationToken cancellationToken)
     {
@@ -54,12 +53,12 @@ internal sealed class ResetSequence(NodeServices services, KubernetesClientOptio
         }
     }
 
-    /// <param name="plan">What was agreed to.</param>
-    /// <param name="situation">What it was made of.</param>
+    /// <param name="plan">The plan that the user confirmed.</param>
+    /// <param name="situation">The observations that the plan is based on.</param>
     /// <param name="destroyKeys">Another node holds the cluster's keys: this node's copies are destroyed instead of archived.</param>
-    /// <param name="progress">Told of each phase.</param>
-    /// <param name="cancellationToken">Ends it; the same again goes on.</param>
-    /// <exception cref="CpctlException">Refused (3): things are no longer as they were; else what a phase could not do.</exception>
+    /// <param name="cancellationToken">Interrupts the reset; running it again resumes.</param>
+    /// <exception cref="CpctlException">Refused (3): the situation has changed since the plan was made. Errors of the phases pass
+    /// through.</exception>
     public async Task RunAsync(
         ResetPlan plan,
         ResetSituation situation,
@@ -68,7 +67,7 @@ internal sealed class ResetSequence(NodeServices services, KubernetesClientOptio
         CancellationToken cancellationToken
     )
     {
-        // Whoever was asked may have thought for an hour.
+        // Observe again, because the user may have taken a long time to confirm.
         var now = ResetPlan.For(await ObserveAsync(cancellationToken));
         if (now.Kind != plan.Kind)
             throw Changed(now);
@@ -114,7 +113,10 @@ internal sealed class ResetSequence(NodeServices services, KubernetesClientOptio
         progress.End(name);
     }
 
-    /// <summary>The other nodes' API servers: this node's own loses its etcd on the way, and a balancer may still lead to it.</summary>
+    /// <summary>
+    /// A client for the other nodes' API servers. This node's own loses its etcd during the reset, and a load balancer may still route to
+    /// it.
+    /// </summary>
     private async Task<KubernetesClient> PeersAsync(NodeIdentity identity, CancellationToken cancellationToken)
     {
         var access = NodeAdministrator.Access(services.Paths, services.Time);

@@ -6,18 +6,17 @@ namespace Cpctl.Bootstrap.Reset;
 /// <summary>Whether the cluster can do without this node's copy of the signers. Pure.</summary>
 internal static class SignerHolders
 {
-    /// <summary>Four heartbeats.</summary>
+    /// <summary>The maximum age of a node's last heartbeat: four heartbeat intervals.</summary>
     private static readonly TimeSpan Silence = TimeSpan.FromMinutes(2);
 
     /// <summary>
-    /// A node that says that the same generation is on its disk, or a newer one, votes in etcd and was heard of just now; null when there
-    /// is none.
+    /// Returns another node that reports signers of the same or a newer generation, is a healthy etcd voter and has a recent heartbeat;
+    /// null when there is none.
     /// </summary>
     /// <param name="own">This node's signers.</param>
-    /// <param name="name">This node.</param>
+    /// <param name="name">This node's name.</param>
     /// <param name="nodes">Every ControlPlaneNode.</param>
-    /// <param name="members">As the operator sees etcd.</param>
-    /// <param name="now">The time.</param>
+    /// <param name="members">The etcd members as the operator reports them.</param>
     public static string? Another(
         SignerSet own,
         string name,
@@ -38,7 +37,7 @@ internal static class SignerHolders
             .Order(StringComparer.Ordinal)
             .FirstOrDefault();
 
-    /// <summary>Its agent says so of what it has just read: one that says nothing may have lost them.</summary>
+    /// <summary>Trusts only the agent's report of the signers on its disk. A node that reports nothing may have lost them.</summary>
     private static bool Holds(NodeSignersStatus? there, SignerSet own) =>
         there is { Problem: null, Generation: { } generation }
         && (generation > own.Generation || (generation == own.Generation && there.Authority == own.Cluster.Active.Fingerprint));

@@ -1,8 +1,8 @@
 namespace Cpctl.Bootstrap.Sequence;
 
 /// <summary>
-/// One phase of a sequence. It looks at the state of the machine and the cluster and does only what is missing: it may have been killed
-/// half-way before, or have been finished long ago.
+/// One idempotent phase of a sequence. It inspects the machine and the cluster and does only what is missing, because an earlier run may
+/// have been killed halfway or have finished.
 /// </summary>
 public interface IPhase
 {

@@ -1,6 +1,6 @@
 namespace Cpctl.Bootstrap.Sequence;
 
-/// <summary>Where a sequence tells what it is doing. Calls come from one sequence at a time, but from any thread.</summary>
+/// <summary>Receives a sequence's progress. Calls come from one sequence at a time, but from any thread.</summary>
 public interface IPhaseProgress
 {
     /// <summary>A phase begins; the one before it has ended.</summary>
@@ -15,6 +15,6 @@ public interface IPhaseProgress
     /// <summary>The phase is done.</summary>
     void End(string phase);
 
-    /// <summary>The phase failed; the error itself is told by whoever runs the command.</summary>
+    /// <summary>The phase failed. The caller of the sequence reports the error itself.</summary>
     void Fail(string phase);
 }

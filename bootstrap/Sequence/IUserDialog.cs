@@ -2,19 +2,18 @@ using Cpctl.Api.Contract;
 
 namespace Cpctl.Bootstrap.Sequence;
 
-/// <summary>The person who runs a command: sees its phases, is warned, and confirms what can't be undone.</summary>
+/// <summary>The interaction with the user of a command: progress, warnings, and confirmation of irreversible steps.</summary>
 public interface IUserDialog
 {
-    /// <param name="phases">Names of what is to come.</param>
-    /// <param name="work">The sequence; returns what to tell at its end.</param>
-    /// <param name="cancellationToken">Ends it.</param>
+    /// <param name="phases">The names of the phases that will run.</param>
+    /// <param name="work">The sequence; returns its closing message.</param>
     Task<string> ShowAsync(IReadOnlyList<string> phases, Func<IPhaseProgress, Task<string>> work, CancellationToken cancellationToken);
 
-    /// <summary>Something that the user should know and that is no obstacle.</summary>
+    /// <summary>Shows a warning that does not stop the command.</summary>
     void Warn(string text);
 
     /// <param name="plan">What is about to be done.</param>
     /// <param name="answer">What the user has to type.</param>
-    /// <exception cref="CpctlException">Bad input (2): there is nobody to ask, or the answer was no.</exception>
+    /// <exception cref="CpctlException">Bad input (2): there is no terminal to prompt on, or the user did not confirm.</exception>
     void Confirm(string plan, string answer = "yes");
 }

@@ -3,8 +3,7 @@ using Cpctl.Api.Node;
 namespace Cpctl.Bootstrap.Sequence;
 
 /// <summary>
-/// What a journal tells about earlier runs, to whoever may read it: to others the machine has no past, and preflight says that root is
-/// needed.
+/// Reads earlier runs from a journal. A user who may not read it sees no runs, and preflight then reports that root is needed.
 /// </summary>
 internal static class PastRuns
 {

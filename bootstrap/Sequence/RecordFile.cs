@@ -6,15 +6,14 @@ using Cpctl.Api.Contract.Resources;
 namespace Cpctl.Bootstrap.Sequence;
 
 /// <summary>
-/// What a sequence was begun with, in a file that tells how to go on. Written whole; damaged all the same when its disk is, or when
-/// somebody edits it.
+/// Reads the JSON file that holds the settings of an unfinished sequence. The file is written atomically, but a disk fault or a manual edit
+/// can still damage it.
 /// </summary>
 public static class RecordFile
 {
-    /// <param name="path">The file.</param>
-    /// <param name="read">Takes it apart; a field that is missing or of another type may throw whatever JSON nodes throw.</param>
-    /// <returns>Null when there is none.</returns>
-    /// <exception cref="CpctlException">Refused (3): it is there and damaged, and without it nobody knows how to go on.</exception>
+    /// <param name="read">Parses the object. It may let the exceptions of missing or mistyped fields propagate.</param>
+    /// <returns>Null when the file does not exist.</returns>
+    /// <exception cref="CpctlException">Refused (3): the file is damaged, so the sequence can't be resumed.</exception>
     public static T? TryRead<T>(string path, Func<JsonObject, T> read)
         where T : class
     {

@@ -2,9 +2,9 @@ using System.Globalization;
 
 namespace Cpctl.Bootstrap.Support;
 
-/// <summary>Takes so many bytes of what another machine sends, and no more.</summary>
-/// <param name="inner">Gets them.</param>
-/// <param name="limit">In bytes.</param>
+/// <summary>A write-only stream that limits how much data another machine can send.</summary>
+/// <param name="inner">The stream to write to.</param>
+/// <param name="limit">The limit in bytes.</param>
 internal sealed class BoundedStream(Stream inner, long limit) : Stream
 {
     private long _taken;
@@ -31,10 +31,10 @@ internal sealed class BoundedStream(Stream inner, long limit) : Stream
 
     public override void SetLength(long value) => throw new NotSupportedException();
 
-    /// <exception cref="InvalidDataException">It is more than the limit.</exception>
+    /// <exception cref="InvalidDataException">The limit is exceeded.</exception>
     public override void Write(byte[] buffer, int offset, int count) => inner.Write(Within(buffer.AsSpan(offset, count)));
 
-    /// <exception cref="InvalidDataException">It is more than the limit.</exception>
+    /// <exception cref="InvalidDataException">The limit is exceeded.</exception>
     public override ValueTask WriteAsync(ReadOnlyMemory<byte> buffer, CancellationToken cancellationToken = default)
     {
         Within(buffer.Span);

@@ -5,7 +5,7 @@ using Cpctl.StaticPods.Rendering;
 namespace Cpctl.Bootstrap.Support;
 
 /// <summary>
-/// Collects what the API knows: objects of the control plane, never Secrets, and from every other node what its agent's pod collects there.
+/// Collects the control plane's API objects (never Secrets), and each other node's data by running a collection in its agent's pod.
 /// </summary>
 internal sealed class ClusterCollector(KubernetesClient api)
 {
@@ -26,10 +26,12 @@ internal sealed class ClusterCollector(KubernetesClient api)
         ("default/endpoints.json", "/api/v1/namespaces/default/endpoints"),
     ];
 
-    /// <summary>Of what a node sends, compressed, in MiB at least: it is kept in memory, and a node may be anybody's.</summary>
+    /// <summary>
+    /// The limit on a node's compressed data in MiB, unless the log size is larger. The data is kept in memory and is untrusted.
+    /// </summary>
     private const int MostOfNode = 64;
 
-    /// <summary>What files that are no logs may have, in MiB.</summary>
+    /// <summary>The limit on one file from a node in MiB, unless the log size is larger.</summary>
     private const int MostOfFile = 16;
 
     /// <summary>A node that hangs must not hold up the rest; a few megabytes of logs take seconds.</summary>
@@ -48,7 +50,7 @@ internal sealed class ClusterCollector(KubernetesClient api)
     }
 
     /// <param name="except">The node that was collected already.</param>
-    /// <param name="logMegabytes">Of each file at most.</param>
+    /// <param name="logMegabytes">How much of the end of each file to keep, in MiB.</param>
     public async Task CollectNodesAsync(SupportArchive archive, string? except, int logMegabytes, CancellationToken cancellationToken)
     {
         var nodes = await api.ListAllAsync(ResourceTypes.ControlPlaneNodes, null, null, cancellationToken);
@@ -101,7 +103,7 @@ internal sealed class ClusterCollector(KubernetesClient api)
             archive.Miss(NodeCollector.Folder(node), error);
     }
 
-    /// <returns>Why it could not be had; null when it could.</returns>
+    /// <returns>The error; null on success.</returns>
     private async Task<Exception?> FetchAsync(
         string node,
         IEnumerable<Pod> pods,
@@ -110,7 +112,7 @@ internal sealed class ClusterCollector(KubernetesClient api)
         CancellationToken cancellationToken
     )
     {
-        // A successor runs beside its predecessor for a moment: either will do.
+        // During an upgrade the old and the new agent run side by side for a moment; either will do.
         var pod = pods.FirstOrDefault(pod =>
             pod.Spec?.NodeName == node
             && pod.Status?.Phase == "Running"
@@ -132,7 +134,7 @@ internal sealed class ClusterCollector(KubernetesClient api)
                 limit.Token
             );
 
-            // What could not be had there is said in its own index.
+            // A partial archive is accepted: its own index lists what the node could not collect.
             return outcome.Succeeded || content.Length > 0
                 ? null
                 : new InvalidOperationException($"{outcome.Message} {outcome.Error}".Trim());

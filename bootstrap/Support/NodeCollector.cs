@@ -9,11 +9,11 @@ using Cpctl.StaticPods.Agent.LocalApi;
 namespace Cpctl.Bootstrap.Support;
 
 /// <summary>
-/// Collects what this node knows, with or without an API: what its agent, its etcd and its container runtime say, its files and its logs.
+/// Collects this node's data without needing the API: the state of its agent, etcd and container runtime, its files and its logs.
 /// </summary>
 internal sealed class NodeCollector(NodeServices services, NodeIdentity identity, SupportTexts texts, int logBytes)
 {
-    /// <summary>Who hangs is left out.</summary>
+    /// <summary>The timeout of a metrics request; a source that hangs is left out.</summary>
     private static readonly TimeSpan Limit = TimeSpan.FromSeconds(5);
 
     private static readonly (string Name, int Port)[] Metrics =
@@ -67,7 +67,7 @@ internal sealed class NodeCollector(NodeServices services, NodeIdentity identity
     {
         var text = await SupportFiles.ReadEndAsync(file, logBytes, cancellationToken);
 
-        // The kubelet's, and those of each revision.
+        // Redact static pod manifests, both in the kubelet's directory and in each revision's.
         return Path.GetFileName(Path.GetDirectoryName(file)) == Path.GetFileName(services.Paths.ManifestsDirectory)
             ? ObjectRedactor.OfYaml(text)
             : text;

@@ -6,12 +6,12 @@ using Cpctl.Api.Node;
 namespace Cpctl.Bootstrap.Support;
 
 /// <summary>
-/// What is known to be secret on this node, to be looked for wherever it may have got to: every line of every private key, and the keys of
-/// encryption at rest.
+/// The secret strings on this node, to be redacted wherever they appear: each line of each private key, and the keys for encryption at
+/// rest.
 /// </summary>
 internal static class NodeSecrets
 {
-    /// <summary>Shorter ones would be found by chance: the last line of a key may be a few characters.</summary>
+    /// <summary>The minimum length of a secret. Shorter strings, such as the last line of a key, would match by chance.</summary>
     private const int Shortest = 20;
 
     public static IReadOnlyCollection<string> Of(NodePaths paths)
@@ -48,7 +48,7 @@ internal static class NodeSecrets
         }
         catch (JsonException)
         {
-            // Damaged, and none of it goes anywhere: the file itself is never taken.
+            // Ignoring a damaged signers file is safe, because the file itself is never collected.
             return [];
         }
     }

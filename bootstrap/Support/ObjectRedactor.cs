@@ -6,20 +6,22 @@ using Cpctl.Api.Contract.Resources;
 namespace Cpctl.Bootstrap.Support;
 
 /// <summary>
-/// Takes out of objects what people put secrets into whatever it looks like: values of a container's environment, variables and files of a
-/// ControlPlane's components, a machine's files and units, and the copy of the object that kubectl keeps in an annotation. Names stay.
+/// Redacts the fields of objects that may hold secrets of any form: container environment values, extraEnv and extraFiles of components, a
+/// machine's files and units, and kubectl's last-applied annotation. Names are kept.
 /// </summary>
 internal static class ObjectRedactor
 {
     private const string LastApplied = "kubectl.kubernetes.io/last-applied-configuration";
     private const string Machine = "poolMachine";
 
-    /// <summary>Name to value: of <see cref="ComponentSpec"/>, and a node's <see cref="MachineAssignment"/>.</summary>
+    /// <summary>
+    /// The maps whose values are redacted: those of <see cref="ComponentSpec"/> and a node's <see cref="MachineAssignment"/>.
+    /// </summary>
     private static readonly string[] Extras = ["extraEnv", "extraFiles", Machine];
 
     private static readonly JsonSerializerOptions Indented = new() { WriteIndented = true };
 
-    /// <param name="text">JSON as an API server gives it; what is none is returned as it is.</param>
+    /// <param name="text">A response of the API server; text that is not JSON is returned unchanged.</param>
     public static string OfJson(string text)
     {
         if (!IsConcerned(text))
@@ -35,7 +37,7 @@ internal static class ObjectRedactor
     }
 
     /// <param name="text">A manifest.</param>
-    /// <exception cref="InvalidDataException">It can't be read, so that nobody knows what is in it.</exception>
+    /// <exception cref="InvalidDataException">The text is not valid YAML, so it can't be redacted safely.</exception>
     public static string OfYaml(string text)
     {
         if (!IsConcerned(text))

@@ -6,8 +6,8 @@ using Cpctl.Api.Contract.Text;
 namespace Cpctl.Bootstrap.Support;
 
 /// <summary>
-/// Takes out of a text what would open something: what is known to be secret on this node, and what looks like it whoever made it. What is
-/// left stays readable: names, subjects, fingerprints and certificates are public.
+/// Removes credentials from a text: this node's known secrets, and anything that matches a secret pattern. Names, subjects, fingerprints
+/// and certificates are public and stay readable.
 /// </summary>
 internal sealed partial class Redaction(IReadOnlyCollection<string> secrets)
 {
@@ -15,10 +15,10 @@ internal sealed partial class Redaction(IReadOnlyCollection<string> secrets)
 
     private const RegexOptions Options = RegexOptions.CultureInvariant | RegexOptions.ExplicitCapture;
 
-    /// <summary>In milliseconds, for one text: whatever somebody logged must not hold up the rest.</summary>
+    /// <summary>The regex timeout for one text, in milliseconds, so that a pathological log can't stall the collection.</summary>
     private const int Limit = RegexTimeout.Milliseconds;
 
-    /// <summary>What stands before the secret says what it is, and is kept.</summary>
+    /// <summary>Patterns that match a label followed by a secret. The label is kept.</summary>
     private static readonly Regex[] Named =
     [
         BootstrapToken(),
@@ -31,7 +31,7 @@ internal sealed partial class Redaction(IReadOnlyCollection<string> secrets)
 
     private readonly SearchValues<string> _secrets = SearchValues.Create([.. secrets], StringComparison.Ordinal);
 
-    /// <exception cref="RegexMatchTimeoutException">The text is such that looking takes too long: it can't be passed on.</exception>
+    /// <exception cref="RegexMatchTimeoutException">Matching took too long, so the text must be left out.</exception>
     public string Apply(string text)
     {
         if (text.AsSpan().ContainsAny(_secrets))
@@ -47,7 +47,7 @@ internal sealed partial class Redaction(IReadOnlyCollection<string> secrets)
     }
 
     /// <summary>
-    /// Whether base64 text is a PEM file with a private key; the first line says so, and it may be cut off anywhere behind that.
+    /// Whether base64 text encodes a PEM private key. Decodes only the header line, because the text may be truncated after it.
     /// </summary>
     private static bool HoldsKey(string encoded)
     {
@@ -57,7 +57,7 @@ internal sealed partial class Redaction(IReadOnlyCollection<string> secrets)
             && Encoding.ASCII.GetString(head, 0, length).Contains("PRIVATE KEY", StringComparison.Ordinal);
     }
 
-    /// <summary>Also one whose end or beginning is cut off, and with its line ends escaped as in JSON.</summary>
+    /// <summary>Matches a PEM private key, even if it is truncated at either end or has JSON-escaped line breaks.</summary>
     [GeneratedRegex(
         @"-----BEGIN [A-Z ]*PRIVATE KEY( BLOCK)?-----.*?(-----END [A-Z ]*PRIVATE KEY( BLOCK)?-----|\z)|\A[A-Za-z0-9+/=\s]*-----END [A-Z ]*PRIVATE KEY( BLOCK)?-----",
         Options | RegexOptions.Singleline,
@@ -75,14 +75,16 @@ internal sealed partial class Redaction(IReadOnlyCollection<string> secrets)
     [GeneratedRegex(@"\beyJ[\w-]{10,}\.[\w-]{10,}\.[\w-]+", Options, Limit)]
     private static partial Regex WebToken();
 
-    /// <summary>Of Kubernetes: the first part names it, the second opens.</summary>
+    /// <summary>A Kubernetes bootstrap token. The id before the dot is public; the rest is secret.</summary>
     [GeneratedRegex(@"\b(?<kept>[a-z0-9]{6}\.)[a-z0-9]{16}\b", Options, Limit)]
     private static partial Regex BootstrapToken();
 
     [GeneratedRegex(@"\b(?<kept>(Bearer|Basic)\s+)[\w.~+/=-]{8,}", Options | RegexOptions.IgnoreCase, Limit)]
     private static partial Regex Bearer();
 
-    /// <summary>Other schemes than those two: all that follows, for some have several parts.</summary>
+    /// <summary>
+    /// An Authorization header other than Bearer or Basic. Matches the whole value, because some schemes have several parts.
+    /// </summary>
     [GeneratedRegex(
         @"(?<kept>\b(Proxy-)?Authorization\\?[""']?\s*[:=](?!\s*\\?[""']?(Bearer|Basic)\b)\s*\\?[""']?([A-Za-z][\w-]*[ \t]+)?)[^\r\n""'\\]{4,}",
         Options | RegexOptions.IgnoreCase,
@@ -90,7 +92,7 @@ internal sealed partial class Redaction(IReadOnlyCollection<string> secrets)
     )]
     private static partial Regex Authorization();
 
-    /// <summary>The object as somebody wrote it, with whatever stood in it: kubectl keeps it in an annotation.</summary>
+    /// <summary>kubectl's last-applied annotation, which holds a full copy of the object, including any secrets.</summary>
     [GeneratedRegex(
         @"(?<kept>kubectl\.kubernetes\.io/last-applied-configuration\\*[""']?\s*:\s*)(\\+"".*?[^\\]\\+""(?=\s*[,}])|""(\\.|[^""\\])*""|'[^']*'|[|>][-+]?[^\n]*(\n[ \t]+[^\n]*)*|[^\n]+)",
         Options,

@@ -3,17 +3,17 @@ using Cpctl.Api.Contract.Text;
 
 namespace Cpctl.Bootstrap.Support;
 
-/// <summary>What secrets of all sorts of programs look like: by the name that stands before them, or by themselves.</summary>
+/// <summary>Patterns for the secrets of common programs, recognized by a preceding label or by their own format.</summary>
 internal static partial class SecretShapes
 {
     private const RegexOptions Options = RegexOptions.CultureInvariant | RegexOptions.ExplicitCapture;
     private const RegexOptions AnyCase = Options | RegexOptions.IgnoreCase;
 
-    /// <summary>In milliseconds, for one text.</summary>
+    /// <summary>The regex timeout for one text, in milliseconds.</summary>
     private const int Limit = RegexTimeout.Milliseconds;
 
     /// <summary>
-    /// Names whose value opens something, with dashes, underscores or nothing between their words, and with any words before them.
+    /// Names of settings that hold a credential. Words may be joined by dashes, underscores or nothing, and may have any prefix.
     /// </summary>
     private const string Name =
         @"(pass(word|wd|phrase|code)s?|pwd|client-key-data"
@@ -23,12 +23,12 @@ internal static partial class SecretShapes
         + @"|[a-z0-9]+_(token|secret|pass)|credentials?)";
 
     /// <summary>
-    /// In the quotes that it began with, escaped or not, or up to what ends a bare word. What is a path names a file, and stays.
+    /// A setting's value: a quoted string (the quotes may be escaped) or a bare word. File paths do not match, so they are kept.
     /// </summary>
     private const string Value =
         @"(?<!/)((?<=\\[""'])[^""'\\][^""']*?(?=\\[""'])|(?<=(?<!\\)"")(\\.|[^""\\\n])+|(?<=(?<!\\)')[^'\n]+|(?!/)[^\s""'\\,;&}{\[\]]+)";
 
-    /// <summary>What is kept is in the group "kept".</summary>
+    /// <summary>Patterns that match a label and a secret. The label is in the group "kept" and is not redacted.</summary>
     public static IReadOnlyList<Regex> Named { get; } =
     [
         Assigned(),
@@ -46,7 +46,7 @@ internal static partial class SecretShapes
         Putty(),
     ];
 
-    /// <summary>The whole of it goes.</summary>
+    /// <summary>Patterns whose whole match is redacted.</summary>
     public static IReadOnlyList<Regex> Whole { get; } = [Vendor(), EncodedWebToken(), Hash(), SlackHook(), ClusterToken()];
 
     [GeneratedRegex(@"(?<kept>" + Name + @"\\?[""']?\s*[:=]\s*(\\?[""'])?)(?!\[redacted\])" + Value, AnyCase, Limit)]
@@ -67,7 +67,7 @@ internal static partial class SecretShapes
     )]
     private static partial Regex ListedFlag();
 
-    /// <summary>The word alone may name anything: only what is as long as one is taken for a token.</summary>
+    /// <summary>The label "token" alone is ambiguous, so only values of at least 16 characters match.</summary>
     [GeneratedRegex(@"(?<kept>\btoken\\?[""']?\s*[:=]\s*\\?[""']?)[\w.~+/=-]{16,}", AnyCase, Limit)]
     private static partial Regex Token();
 
@@ -81,7 +81,7 @@ internal static partial class SecretShapes
     [GeneratedRegex(@"(?<kept>\b(Set-)?Cookie\\?[""']?\s*:\s*\\?[""']?)[^\r\n""'\\]+", AnyCase, Limit)]
     private static partial Regex Cookie();
 
-    /// <summary>Signed addresses: whoever has one may fetch what it leads to.</summary>
+    /// <summary>Signatures and keys in URL queries, which grant access to anyone who has the URL.</summary>
     [GeneratedRegex(
         @"(?<kept>[?&](X-Amz-Signature|X-Amz-Security-Token|X-Goog-Signature|sig|signature|token|secret|key|code)=)[^&\s""'\\]+",
         AnyCase,
@@ -105,7 +105,7 @@ internal static partial class SecretShapes
     [GeneratedRegex(@"(?<kept>\b(Unseal Key \d+|Recovery Key \d+|Initial Root Token)\s*:\s*)\S+", Options, Limit)]
     private static partial Regex Vault();
 
-    /// <summary>kubeadm's, that its uploaded keys are encrypted with.</summary>
+    /// <summary>kubeadm's certificate key, which decrypts the keys that kubeadm uploads.</summary>
     [GeneratedRegex(@"(?<kept>certificate-?key[\s:=""']+)[0-9a-f]{64}", AnyCase, Limit)]
     private static partial Regex CertificateKey();
 
@@ -113,8 +113,8 @@ internal static partial class SecretShapes
     private static partial Regex Putty();
 
     /// <summary>
-    /// GitHub, GitLab, Slack, Google, Stripe, OpenAI, npm, HashiCorp, DigitalOcean, SendGrid, PyPI, Docker, Grafana, Atlassian, Shopify and
-    /// AWS.
+    /// Token formats of GitHub, GitLab, Slack, Google, Stripe, OpenAI, npm, HashiCorp, DigitalOcean, SendGrid, PyPI, Docker, Grafana,
+    /// Atlassian, Shopify and AWS.
     /// </summary>
     [GeneratedRegex(
         @"\b(gh[pousr]_[A-Za-z0-9]{30,}|github_pat_\w{20,}|gl(pat|dt|rt|ft)-[\w-]{20,}|xox[abeprs]-[\w-]{10,}|AIza[\w-]{35}|ya29\.[\w-]{10,}|[rs]k_(live|test)_\w{10,}"
@@ -125,18 +125,18 @@ internal static partial class SecretShapes
     )]
     private static partial Regex Vendor();
 
-    /// <summary>"eyJ", with which every JSON Web Token begins, in base64: as Secrets hold it.</summary>
+    /// <summary>A base64-encoded JSON Web Token, as stored in Secrets. "ZXlK" encodes "eyJ", the start of every such token.</summary>
     [GeneratedRegex(@"\bZXlK[A-Za-z0-9+/=]{40,}", Options, Limit)]
     private static partial Regex EncodedWebToken();
 
-    /// <summary>Of a password, as in /etc/shadow and htpasswd files: it can be guessed at leisure.</summary>
+    /// <summary>A password hash, as in /etc/shadow or htpasswd files, which can be cracked offline.</summary>
     [GeneratedRegex(@"\$(2[abxy]|1|5|6|y|apr1|argon2id?)\$[./A-Za-z0-9$=,+-]{16,}", Options, Limit)]
     private static partial Regex Hash();
 
     [GeneratedRegex(@"https://hooks\.slack\.com/(services|workflows)/[\w/-]+", Options, Limit)]
     private static partial Regex SlackHook();
 
-    /// <summary>Of k3s and RKE2.</summary>
+    /// <summary>A cluster token of k3s or RKE2.</summary>
     [GeneratedRegex(@"\bK10[0-9a-f]{64}::[\w-]+:[\w-]+", Options, Limit)]
     private static partial Regex ClusterToken();
 }

@@ -7,8 +7,8 @@ using Cpctl.Api.Node;
 namespace Cpctl.Bootstrap.Support;
 
 /// <summary>
-/// The file that is being made, a compressed tar archive. Every text passes through the redaction; what can't be had costs only itself, and
-/// the index at the end says so. For one user at a time.
+/// Writes a support archive, a compressed tar file. All text is redacted. An item that can't be collected is skipped and listed in the
+/// index at the end. Not thread-safe.
 /// </summary>
 internal sealed class SupportArchive : IAsyncDisposable
 {
@@ -32,12 +32,12 @@ internal sealed class SupportArchive : IAsyncDisposable
         _now = now;
     }
 
-    /// <summary>What could not be had and why, a line each.</summary>
+    /// <summary>One line for each item that could not be collected, with the reason.</summary>
     public IReadOnlyList<string> Missing => _missing;
 
     public bool IsEmpty => _contents.Count == 0;
 
-    /// <summary>Adds what <paramref name="make"/> gives; whatever goes wrong there is noted.</summary>
+    /// <summary>Adds the redacted result of <paramref name="make"/>; on any error, records the item as missing.</summary>
     public async Task TryAddAsync(string path, Func<Task<string>> make, CancellationToken cancellationToken)
     {
         string text;
@@ -47,7 +47,7 @@ internal sealed class SupportArchive : IAsyncDisposable
         }
         catch (Exception e) when (!cancellationToken.IsCancellationRequested)
         {
-            // The rest is wanted all the same, above all when something is broken.
+            // Keep collecting: the other items matter most when something is broken.
             Miss(path, e);
             return;
         }
@@ -57,14 +57,14 @@ internal sealed class SupportArchive : IAsyncDisposable
 
     public void Miss(string path, Exception error) => _missing.Add($"{path}: {error.Message.ReplaceLineEndings(" ")}");
 
-    /// <summary>Takes over what another node collected, all of it below <paramref name="folder"/>, and its index beside it.</summary>
-    /// <param name="archive">What that node sent.</param>
-    /// <param name="folder">Where it belongs.</param>
-    /// <param name="mostBytesOfEntry">No file of it can be larger.</param>
-    /// <param name="cancellationToken">Ends it.</param>
-    /// <exception cref="InvalidDataException">
-    /// It is not such an archive, reaches beyond its folder, or is larger than any node's part.
-    /// </exception>
+    /// <summary>
+    /// Copies another node's archive into this one. Its entries must be below <paramref name="folder"/>, where its index goes too.
+    /// </summary>
+    /// <param name="archive">The archive that the node sent.</param>
+    /// <param name="folder">The node's folder in this archive.</param>
+    /// <param name="mostBytesOfEntry">The size limit of one entry.</param>
+    /// <exception cref="InvalidDataException">The archive is malformed, has entries outside its folder, or exceeds the size
+    /// limits.</exception>
     public async Task MergeAsync(Stream archive, string folder, long mostBytesOfEntry, CancellationToken cancellationToken)
     {
         await using var plain = new GZipStream(archive, CompressionMode.Decompress, leaveOpen: true);
@@ -72,7 +72,7 @@ internal sealed class SupportArchive : IAsyncDisposable
         var (entries, left) = (0, MostFullEntries * mostBytesOfEntry);
         while (await StrictTar.NextEntryAsync(tar, cancellationToken) is { } entry)
         {
-            // A few compressed kilobytes may be gigabytes.
+            // Guard against a decompression bomb: a few compressed kilobytes can expand to gigabytes.
             left -= entry.Length;
             if (++entries > MostEntries || left < 0 || entry.Length > mostBytesOfEntry)
             {

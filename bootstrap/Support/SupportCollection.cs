@@ -7,20 +7,20 @@ using Cpctl.Bootstrap.Host;
 
 namespace Cpctl.Bootstrap.Support;
 
-/// <summary>Collects into one archive all that somebody needs who looks into a problem from elsewhere, and no key to anything.</summary>
+/// <summary>Collects the data needed to diagnose a problem remotely into one archive, without any credentials.</summary>
 /// <param name="services">The machine; its own files are taken when it is a node and the caller is root.</param>
-/// <param name="open">Connects to the API; not called for this node alone.</param>
-/// <param name="texts">How reports are written that are no texts yet.</param>
-/// <param name="tell">What is being done, a line each.</param>
+/// <param name="open">Connects to the API; not called when only this node is collected.</param>
+/// <param name="texts">Formats the container list and etcd's status as text.</param>
+/// <param name="tell">Prints one progress line.</param>
 public sealed class SupportCollection(NodeServices services, Func<KubernetesClient> open, SupportTexts texts, Func<string, Task> tell)
 {
     /// <summary>Writes a file that only its owner can read.</summary>
-    /// <param name="file">Null for a name of its own in the current directory.</param>
-    /// <param name="thisNode">Leave the API and the other nodes alone.</param>
-    /// <param name="logMegabytes">Of each file only so much of its end, in MiB.</param>
-    /// <param name="cancellationToken">Ends the work, and leaves no file.</param>
-    /// <returns>The file's full path, and what could not be had and why, a line each.</returns>
-    /// <exception cref="CpctlException">Refused (3): the file exists. Unreachable (4): nothing could be had at all.</exception>
+    /// <param name="file">The archive's path; null generates a name in the current directory.</param>
+    /// <param name="thisNode">Collects only from this node, without contacting the API or other nodes.</param>
+    /// <param name="logMegabytes">How much of the end of each file to keep, in MiB.</param>
+    /// <param name="cancellationToken">Cancels the collection and leaves no file.</param>
+    /// <returns>The file's full path, and one line for each item that could not be collected.</returns>
+    /// <exception cref="CpctlException">Refused (3): the file exists. Unreachable (4): nothing could be collected.</exception>
     public async Task<(string File, IReadOnlyList<string> Missing)> SaveAsync(
         string? file,
         bool thisNode,
@@ -45,9 +45,8 @@ public sealed class SupportCollection(NodeServices services, Func<KubernetesClie
     /// <param name="output">Gets the archive.</param>
     /// <param name="thisNode">As for <see cref="SaveAsync"/>.</param>
     /// <param name="logMegabytes">As for <see cref="SaveAsync"/>.</param>
-    /// <param name="cancellationToken">Ends the work.</param>
-    /// <returns>What could not be had and why, a line each.</returns>
-    /// <exception cref="CpctlException">Unreachable (4): nothing could be had at all.</exception>
+    /// <returns>One line for each item that could not be collected, with the reason.</returns>
+    /// <exception cref="CpctlException">Unreachable (4): nothing could be collected.</exception>
     public async Task<IReadOnlyList<string>> WriteAsync(Stream output, bool thisNode, int logMegabytes, CancellationToken cancellationToken)
     {
         var identity = services.Host.IsRoot ? NodeIdentity.TryLoad(services.Paths) : null;
@@ -88,7 +87,7 @@ public sealed class SupportCollection(NodeServices services, Func<KubernetesClie
             using var api = open();
             await tell("collecting from the API server and, through it, from the other nodes");
 
-            // Asked once before all others: without an API each would take its time to fail.
+            // Probe once first: without an API, each of the following requests would wait for its own timeout.
             await api.GetRawAsync("/version", cancellationToken);
             var cluster = new ClusterCollector(api);
             await cluster.CollectObjectsAsync(archive, cancellationToken);

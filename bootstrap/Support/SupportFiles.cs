@@ -7,8 +7,7 @@ using Cpctl.Api.Node;
 namespace Cpctl.Bootstrap.Support;
 
 /// <summary>
-/// The files of a node that go into a support archive: named one by one or by folder, never what signers, certificates' keys, kubeconfigs
-/// or encryption keys are in.
+/// The allowlist of node files for a support archive. It never includes signers, private keys, kubeconfigs or encryption keys.
 /// </summary>
 internal static class SupportFiles
 {
@@ -23,7 +22,7 @@ internal static class SupportFiles
         "/proc/pressure/memory",
     ];
 
-    /// <summary>Namespaces whose pods are the control plane; those of users are nobody's business here.</summary>
+    /// <summary>The log folders of the control plane's namespaces. Logs of users' namespaces are not collected.</summary>
     private static readonly string[] LogFolders = ["kube-system_*", "cpctl-system_*"];
 
     public static IEnumerable<string> Of(NodePaths paths)
@@ -45,10 +44,10 @@ internal static class SupportFiles
             .Concat(Logs(paths));
     }
 
-    /// <summary>The end of a text file, from the beginning of a line on.</summary>
-    /// <param name="path">May be written to meanwhile.</param>
-    /// <param name="limit">Bytes.</param>
-    /// <exception cref="IOException">It can't be read.</exception>
+    /// <summary>Reads the end of a text file, starting at a line boundary.</summary>
+    /// <param name="path">The file, which may be written to concurrently.</param>
+    /// <param name="limit">The number of bytes to read from the end.</param>
+    /// <exception cref="IOException">The file can't be read.</exception>
     public static async Task<string> ReadEndAsync(string path, int limit, CancellationToken cancellationToken)
     {
         await using var stream = new FileStream(path, FileMode.Open, FileAccess.Read, FileShare.ReadWrite | FileShare.Delete);
@@ -62,7 +61,7 @@ internal static class SupportFiles
         return $"({skipped} earlier bytes are omitted)\n{await reader.ReadToEndAsync(cancellationToken)}";
     }
 
-    /// <summary>What lies where, without a look inside: mode, size, time and path of everything that cpctl keeps on a node.</summary>
+    /// <summary>Lists the mode, size, time and path of everything that cpctl keeps on a node, without reading any content.</summary>
     public static string Listing(NodePaths paths)
     {
         string[] directories =
@@ -102,15 +101,15 @@ internal static class SupportFiles
         Directory.Exists(directory) ? Directory.EnumerateFiles(directory, "*", SearchOption.AllDirectories) : [];
 
     /// <summary>
-    /// Revisions as they are filled in for the node. What lies beside that holds the same files as one text, in which nothing could be
-    /// redacted by its name.
+    /// The files of each revision as rendered for this node. The revision's single-file form beside them is left out, because it holds the
+    /// same files in one text, where they could not be redacted by name.
     /// </summary>
     private static IEnumerable<string> Staged(NodePaths paths) =>
         Directory.Exists(paths.RevisionsDirectory)
             ? Directory.EnumerateDirectories(paths.RevisionsDirectory).SelectMany(Directory.EnumerateDirectories).SelectMany(Below)
             : [];
 
-    /// <summary>One of a component's extraFiles: it may have secrets in any form.</summary>
+    /// <summary>Whether the file is one of a component's extraFiles, which may hold secrets in any form.</summary>
     private static bool IsOfAPerson(string path) =>
         Path.GetFileName(Path.GetDirectoryName(path)) == Path.GetFileName(ComponentSpec.FilesDirectory);
 

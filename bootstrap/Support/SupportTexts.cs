@@ -3,7 +3,7 @@ using Cpctl.Etcd.Membership;
 
 namespace Cpctl.Bootstrap.Support;
 
-/// <summary>Writes for people what the archive holds of a node beside texts, as the commands do.</summary>
-/// <param name="Containers">What the container runtime runs.</param>
-/// <param name="Etcd">The members as the node's etcd sees them.</param>
+/// <summary>Formatters for the structured data in a support archive, so that it reads like the output of the commands.</summary>
+/// <param name="Containers">Formats the container runtime's containers.</param>
+/// <param name="Etcd">Formats the etcd members as seen from the node.</param>
 public sealed record SupportTexts(Func<IEnumerable<CriContainer>, string> Containers, Func<ClusterView, string> Etcd);

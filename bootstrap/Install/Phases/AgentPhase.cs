@@ -3,7 +3,7 @@ using Cpctl.StaticPods.Rendering;
 
 namespace Cpctl.Bootstrap.Install.Phases;
 
-/// <summary>Waits until this node's agent has reported to the API for the first time: from here on the node is in its hands.</summary>
+/// <summary>Waits for the first status report of this node's agent, which manages the node from then on.</summary>
 public sealed class AgentPhase(Installation installation) : IPhase
 {
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(3);

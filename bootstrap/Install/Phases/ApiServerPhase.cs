@@ -4,7 +4,7 @@ using Cpctl.StaticPods.Rendering;
 
 namespace Cpctl.Bootstrap.Install.Phases;
 
-/// <summary>Leads port 6443 to the first API server, unless a later one has it already, and waits until the API takes objects.</summary>
+/// <summary>Redirects port 6443 to the first API server, unless a redirect exists, and waits until the API accepts objects.</summary>
 public sealed class ApiServerPhase(Installation installation, IApiServerSlots slots) : IPhase
 {
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(5);
@@ -13,8 +13,8 @@ public sealed class ApiServerPhase(Installation installation, IApiServerSlots sl
 
     public async Task RunAsync(IPhaseProgress progress, CancellationToken cancellationToken)
     {
-        // Until the hand-over a redirect that is missing is ours to make: also after a reboot, which forgets redirects. Once the agent has
-        // led the port elsewhere, it is the agent's.
+        // Until the hand-over, bootstrap creates a missing redirect, also after a reboot has cleared it. Once the agent has redirected the
+        // port to another server, the agent owns the redirect.
         var podName = StaticPod.ApiServer.PodName(installation.Revision.ComponentRevisions[ComponentNames.ApiServer]);
         if (
             !installation.IsHandedOver

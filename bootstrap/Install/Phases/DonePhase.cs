@@ -4,7 +4,7 @@ using Cpctl.StaticPods.Rendering;
 
 namespace Cpctl.Bootstrap.Install.Phases;
 
-/// <summary>Proves that the control plane serves without anything temporary, and alone at its endpoint.</summary>
+/// <summary>Verifies that the API server is ready without the temporary etcd, and that no older cluster shares its endpoint.</summary>
 public sealed class DonePhase(Installation installation, EndpointGuard guard) : IPhase
 {
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(1);

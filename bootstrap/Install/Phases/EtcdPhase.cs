@@ -5,7 +5,7 @@ using Cpctl.StaticPods.Rendering;
 
 namespace Cpctl.Bootstrap.Install.Phases;
 
-/// <summary>Waits until the cluster's etcd serves: the temporary one, or, when the installation is past it, the node's own.</summary>
+/// <summary>Waits until etcd serves: the temporary member or, after the hand-over, the node's own.</summary>
 public sealed class EtcdPhase(Installation installation) : IPhase
 {
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(5);
@@ -14,8 +14,8 @@ public sealed class EtcdPhase(Installation installation) : IPhase
 
     public async Task RunAsync(IPhaseProgress progress, CancellationToken cancellationToken)
     {
-        // Both are asked: the operator may take the temporary member out at any moment after the revision was applied, also while nobody
-        // watches, and the record of the hand-over is written only after that.
+        // Probe both members. Once the revision is applied, the operator may remove the temporary member at any time, even while bootstrap
+        // is not running, and the hand-over is recorded only afterwards.
         using var temporary = EtcdConnection.Connect(new Uri(TemporaryEtcd.ClientUrl(installation.Node)), installation.Paths);
         using var own = EtcdConnection.Connect(EtcdConnection.LocalUrl, installation.Paths);
         await installation
@@ -41,7 +41,9 @@ public sealed class EtcdPhase(Installation installation) : IPhase
             await AddOwnMemberAsync(temporary.Member, cancellationToken);
     }
 
-    /// <summary>The agent starts the learner beside the API server, and the operator finds it ready to be promoted.</summary>
+    /// <summary>
+    /// Adds the node's own member as a learner early, so that it starts alongside the API server and is ready for promotion.
+    /// </summary>
     private async Task AddOwnMemberAsync(EtcdMember temporary, CancellationToken cancellationToken)
     {
         try
@@ -51,7 +53,7 @@ public sealed class EtcdPhase(Installation installation) : IPhase
         }
         catch (EtcdException)
         {
-            // An earlier run has added it, or the operator will.
+            // An earlier run has already added the learner, or the operator will add it.
         }
     }
 }

@@ -6,8 +6,8 @@ using Cpctl.StaticPods.Rendering;
 namespace Cpctl.Bootstrap.Install.Phases;
 
 /// <summary>
-/// Waits until the operator has taken the temporary member out of etcd, after proving that the rest serves writes; then nothing temporary
-/// is left on the node. The agent would do the same, had this process died.
+/// Waits until the operator has verified that etcd accepts writes without the temporary member and has removed it, then removes that
+/// member's leftovers from the node. The agent does the same if this process dies.
 /// </summary>
 public sealed class HandOverPhase(Installation installation) : IPhase
 {

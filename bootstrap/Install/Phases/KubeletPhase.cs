@@ -14,8 +14,8 @@ using Cpctl.StaticPods.Rendering;
 namespace Cpctl.Bootstrap.Install.Phases;
 
 /// <summary>
-/// Writes the kubelet's configuration and every manifest of the first minute, then has the kubelet started: it finds all of them at once,
-/// so that etcd, API server, agent and operator start side by side and wait for each other themselves.
+/// Writes the kubelet's configuration and the initial manifests, then starts the kubelet. etcd, the API server, the agent and the operator
+/// start in parallel and wait for their own dependencies.
 /// </summary>
 public sealed class KubeletPhase(Installation installation) : IPhase
 {
@@ -48,12 +48,12 @@ public sealed class KubeletPhase(Installation installation) : IPhase
 
         var kubelet = new KubeletSupervision(installation.Host, installation.Paths);
 
-        // Once: as soon as they are there the agent may have gone on with them, and what it took away must not come back.
+        // Write these files only once: the agent may have changed them since, and files that it removed must not reappear.
         if (!installation.Journal.IsDone(Name, FirstNodeFiles.Step))
         {
             progress.Say("manifests and configuration");
             await kubelet.StopPackagedAsync(cancellationToken);
-            // The agent would start the operator, too, which a restored cluster must not have yet.
+            // Skip this for a restore: the agent would start the operator too, which a restored cluster must not have yet.
             if (installation.Record.Restored is null)
                 FirstRevision.Assign(files.Revision, FirstNodeFiles.SlotPort, installation.Identity, paths);
             files.Write(installation.Paths);
@@ -72,8 +72,8 @@ public sealed class KubeletPhase(Installation installation) : IPhase
     }
 
     /// <summary>
-    /// False while the API server has to be led to the temporary etcd: until the node's own member serves. The kernel forgets the redirect
-    /// when the machine boots, so each run asks.
+    /// Whether the node's own etcd member serves. Until it does, the API server needs a redirect to the temporary etcd. A reboot clears
+    /// that redirect, so every run checks again.
     /// </summary>
     private async Task<bool> HasOwnEtcdAsync(CancellationToken cancellationToken)
     {
@@ -85,7 +85,9 @@ public sealed class KubeletPhase(Installation installation) : IPhase
         return await EtcdConnection.FaultAsync(own.Member, cancellationToken) is null;
     }
 
-    /// <summary>Of a cluster that is brought back: the first revision says what its API server needs, as later ones do.</summary>
+    /// <summary>
+    /// The KMS keys of a restored cluster, which its first revision must configure for the API server. Null without a KMS.
+    /// </summary>
     private static KeysStatus? KmsKeys(SignerSet signers) =>
         signers.Encryption.KmsEndpoints.Count == 0 ? null : SignerRotation.Describe(signers, [RotationName.Encryption]);
 }

@@ -3,9 +3,7 @@ using Cpctl.Bootstrap.Sequence;
 
 namespace Cpctl.Bootstrap.Install.Phases;
 
-/// <summary>
-/// Puts everything the cluster keeps about itself into the API. The node's own object comes last: it is what sets the agent to work.
-/// </summary>
+/// <summary>Creates cpctl's objects in the API. The ControlPlaneNode comes last, because it makes the agent start its work.</summary>
 public sealed class ObjectsPhase(Installation installation, EndpointGuard guard) : IPhase
 {
     private string? _token;

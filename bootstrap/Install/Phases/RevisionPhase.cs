@@ -6,8 +6,8 @@ using Cpctl.StaticPods.Rendering;
 namespace Cpctl.Bootstrap.Install.Phases;
 
 /// <summary>
-/// Waits while the agent applies revision 1, as it will apply every later one: its etcd joins the temporary one, and the API server, which
-/// is there already, goes over to it.
+/// Waits until the agent has applied revision 1, the same way as any later revision. The node's etcd member joins the temporary one, and
+/// the running API server switches to it.
 /// </summary>
 public sealed class RevisionPhase(Installation installation) : IPhase
 {
@@ -27,8 +27,8 @@ public sealed class RevisionPhase(Installation installation) : IPhase
                 cancellationToken
             );
 
-    /// <summary>Null when a revision is in force on the node, else how far it is.</summary>
-    /// <exception cref="CpctlException">The agent gave revision 1 up.</exception>
+    /// <summary>Null once the node runs a revision; otherwise a description of the progress.</summary>
+    /// <exception cref="CpctlException">The agent reports that the revision failed.</exception>
     internal static string? Missing(ControlPlaneNode? node)
     {
         if (node?.Status is not { } status)

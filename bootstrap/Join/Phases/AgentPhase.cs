@@ -8,7 +8,7 @@ using Cpctl.StaticPods.Rendering;
 namespace Cpctl.Bootstrap.Join.Phases;
 
 /// <summary>
-/// Waits until this node's agent answers, and on a control-plane node has reported to the API: from here on the node is in its hands.
+/// Waits until a worker's agent answers, or a control-plane node's agent has reported to the API. The agent manages the node from then on.
 /// </summary>
 internal sealed class AgentPhase(Joining joining) : IPhase
 {

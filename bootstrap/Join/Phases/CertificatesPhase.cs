@@ -7,7 +7,7 @@ using Cpctl.Pki.Signers;
 namespace Cpctl.Bootstrap.Join.Phases;
 
 /// <summary>
-/// Every certificate and kubeconfig of this node: issued by itself on a control-plane node, asked of the operator by a worker.
+/// Creates this node's certificates and kubeconfigs. A control-plane node signs them itself; a worker requests them from the operator.
 /// </summary>
 internal sealed class CertificatesPhase(Joining joining) : IPhase
 {
@@ -34,7 +34,7 @@ internal sealed class CertificatesPhase(Joining joining) : IPhase
         );
     }
 
-    /// <summary>All authorities the cluster trusts at the moment, not only the pinned one: one may be on its way in or out.</summary>
+    /// <summary>Fetches all CAs that the cluster trusts, not only the pinned one, because a rotation may be in progress.</summary>
     private async Task<string> AuthoritiesAsync(CancellationToken cancellationToken)
     {
         var info = await joining.Api.TryGetAsync(ResourceTypes.ConfigMaps, ClusterInfo.Namespace, ClusterInfo.Name, cancellationToken);

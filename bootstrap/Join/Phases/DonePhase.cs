@@ -5,7 +5,7 @@ using Cpctl.StaticPods.Rendering;
 
 namespace Cpctl.Bootstrap.Join.Phases;
 
-/// <summary>Proves that the cluster counts this node in: registered, and with a vote in etcd if it is a control-plane node.</summary>
+/// <summary>Waits until the node is registered and, on a control-plane node, its etcd member is a healthy voter.</summary>
 internal sealed class DonePhase(Joining joining) : IPhase
 {
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(5);

@@ -9,7 +9,7 @@ using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Cpctl.Bootstrap.Join.Phases;
 
-/// <summary>Asks the cluster for this node's identity. May be early: then it waits until there is an operator to answer.</summary>
+/// <summary>Requests this node's identity from the cluster. If no operator runs yet, waits for one.</summary>
 internal sealed class IdentityPhase(Joining joining) : IPhase
 {
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(10);
@@ -49,7 +49,7 @@ internal sealed class IdentityPhase(Joining joining) : IPhase
         }
         catch (CpctlException e) when (e.Code == ExitCode.Refused)
         {
-            // The cluster keeps itself from harm; to the user it is a wrong token, name or address: bad input.
+            // The cluster rejected the token, name or address, which from the user's side is bad input.
             throw new CpctlException(ExitCode.BadInput, e.What, e.Why, e.Remedy, e);
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
@@ -63,7 +63,7 @@ internal sealed class IdentityPhase(Joining joining) : IPhase
         }
     }
 
-    /// <summary>The same keys ask again: an API server that changes hands in between costs nothing.</summary>
+    /// <summary>Retries temporary failures with the same keys, so that an API server being replaced does not fail the join.</summary>
     private async Task RequestUntilAnsweredAsync(NodeJoin join, IPhaseProgress progress, CancellationToken cancellationToken)
     {
         var (node, role) = (joining.Input.Node, joining.Input.Role);

@@ -21,7 +21,7 @@ internal sealed class KubeletPhase(Joining joining, Journal journal) : IPhase
 {
     private const string FilesStep = "files";
 
-    /// <summary>The agent's API server slot does not matter here: no file of these names it.</summary>
+    /// <summary>An arbitrary API server slot; none of the files written here refers to it.</summary>
     private const int AnySlot = ComponentPorts.ApiServerFirstSlot;
 
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(2);
@@ -52,7 +52,7 @@ internal sealed class KubeletPhase(Joining joining, Journal journal) : IPhase
 
         var kubelet = new KubeletSupervision(joining.Host, joining.Paths);
 
-        // Once: as soon as the agent runs, these files are its own.
+        // Write these files only once: the agent owns them as soon as it runs.
         if (!journal.IsDone(Name, FilesStep))
         {
             progress.Say("manifests and configuration");
@@ -69,7 +69,9 @@ internal sealed class KubeletPhase(Joining joining, Journal journal) : IPhase
         await new KubeletStart(kubelet, joining.Cri, joining.Paths, joining.Wait()).EnsureAsync(progress, cancellationToken);
     }
 
-    /// <summary>What can't be read is no obstacle: images may be here already, or need no credentials.</summary>
+    /// <summary>
+    /// Fetches the cluster's registry credentials. Errors are ignored, because the images may be present or need no credentials.
+    /// </summary>
     private async Task<CredentialsFile?> ClustersCredentialsAsync(CancellationToken cancellationToken)
     {
         try
@@ -88,7 +90,7 @@ internal sealed class KubeletPhase(Joining joining, Journal journal) : IPhase
         }
     }
 
-    /// <summary>The cluster's, and those of the pool that the token assigned the node to.</summary>
+    /// <summary>Writes the registry settings of the cluster and of the pool that the token assigned the node to.</summary>
     private async Task PutRegistriesInPlaceAsync(IPhaseProgress progress, CancellationToken cancellationToken)
     {
         var registries = new NodeRegistries(joining.ControlPlane.Spec.Registries, await PoolsRegistriesAsync(cancellationToken)).Merge();
@@ -104,8 +106,10 @@ internal sealed class KubeletPhase(Joining joining, Journal journal) : IPhase
         }
     }
 
-    /// <summary>A worker may not read its object, but sees it in the answer to a report. This one reports nothing.</summary>
-    /// <returns>Null, too, when it can't be had: the agent gets it later.</returns>
+    /// <summary>
+    /// Reads the pool's registries from the response to an empty status patch, because a worker may not get its own object.
+    /// </summary>
+    /// <returns>Also null when the request fails; the agent applies the settings later.</returns>
     private async Task<string?> PoolsRegistriesAsync(CancellationToken cancellationToken)
     {
         try

@@ -45,8 +45,8 @@ internal sealed class RevisionPhase(Joining joining) : IPhase
     }
 
     /// <summary>
-    /// What the operator waits for with etcd's members: only the other nodes know that this one does not answer them, such as behind its
-    /// own firewall.
+    /// The membership change that the operator is waiting for. Only the other nodes can see that this one is unreachable, for example
+    /// behind its firewall.
     /// </summary>
     private async Task<string> MembershipAsync(CancellationToken cancellationToken) =>
         await joining.Api.TryGetAsync(ResourceTypes.ControlPlanes, null, ControlPlane.OnlyName, cancellationToken)

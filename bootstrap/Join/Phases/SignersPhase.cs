@@ -15,9 +15,7 @@ using Cpctl.Pki.Signers;
 
 namespace Cpctl.Bootstrap.Join.Phases;
 
-/// <summary>
-/// Takes over what makes this machine a node of that cluster: its settings and, on a control-plane node, the signers sealed to it.
-/// </summary>
+/// <summary>Fetches the cluster's settings and, on a control-plane node, the signers sealed to it, and saves the node's identity.</summary>
 internal sealed class SignersPhase(Joining joining) : IPhase
 {
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(2);
@@ -111,7 +109,7 @@ internal sealed class SignersPhase(Joining joining) : IPhase
         );
     }
 
-    /// <summary>What only an admitted node can check.</summary>
+    /// <summary>Runs preflight checks that need cluster data which only an admitted node can read.</summary>
     private async Task CheckAsync(
         PreflightChecks checks,
         PreflightSubject subject,
@@ -150,7 +148,7 @@ internal sealed class SignersPhase(Joining joining) : IPhase
             using var key = SealingKey.LoadOrCreate(joining.Staging.Paths);
             joining.Signers = SignerSet.TryLoad(joining.Paths)
                 ?? await new SealedSigners(joining.Api).TryOpenAsync(joining.Input.Node.Name, key, joining.Authority, cancellationToken);
-            // That operator does not sign the signers, so a new node can't tell who wrote them.
+            // An operator of an earlier release does not sign the signers, so a new node can't verify their origin.
             if (joining.Signers is null && EarlierOperator.Manages(controlPlane))
                 throw EarlierOperator.Refusal("this cpctl can't join a control-plane node");
             return joining.Signers is null ? "the operator has not sealed the signers to this node yet" : null;

@@ -9,7 +9,7 @@ using Cpctl.Pki.Joining;
 namespace Cpctl.Bootstrap.Join.Phases;
 
 /// <summary>
-/// Makes sure that the server is the cluster the pin means, before anything is sent to it; and that this machine's clock agrees with its.
+/// Verifies the server against the pinned CA before anything is sent to it, and compares this machine's clock with the server's.
 /// </summary>
 internal sealed class TrustPhase(Joining joining) : IPhase
 {

@@ -5,11 +5,12 @@ using Cpctl.Api.Node.Cri;
 namespace Cpctl.Bootstrap.Preflight.Checks;
 
 /// <summary>
-/// With two drivers, the kubelet and systemd each look for the containers where the other has not put them, and end them.
+/// Checks that the kubelet and the runtime use the same cgroup driver. Otherwise the kubelet and systemd expect containers in different
+/// cgroups, and kill them.
 /// </summary>
 internal sealed class CgroupDriverCheck(ICri cri) : IPreflightCheck
 {
-    /// <summary>Since this minor the kubelet asks the runtime, and containerd answers since its version 2.</summary>
+    /// <summary>From this minor on, the kubelet takes the driver from the runtime, which containerd supports since version 2.</summary>
     private static readonly ReleaseVersion AsksTheRuntime = new(1, 31, 0);
 
     public async Task<IReadOnlyList<Finding>> CheckAsync(PreflightSubject subject, CancellationToken cancellationToken)
@@ -24,15 +25,15 @@ internal sealed class CgroupDriverCheck(ICri cri) : IPreflightCheck
         }
         catch (CriException)
         {
-            // RuntimeCheck says so.
+            // RuntimeCheck reports a runtime that does not answer.
             return [];
         }
     }
 
     /// <param name="kubelet">The driver that the kubelet is configured for.</param>
     /// <param name="runtimeUsesSystemd">False for cgroupfs.</param>
-    /// <param name="runtimeIsOld">It does not tell the kubelet its driver.</param>
-    /// <param name="version">Of Kubernetes; null when only the cluster knows.</param>
+    /// <param name="runtimeIsOld">True for containerd 1, which does not report its driver to the kubelet.</param>
+    /// <param name="version">The Kubernetes version; null in a join, where it is not known yet.</param>
     internal static IReadOnlyList<Finding> Decide(string kubelet, bool runtimeUsesSystemd, bool runtimeIsOld, ReleaseVersion? version)
     {
         var runtime = runtimeUsesSystemd ? "systemd" : "cgroupfs";

@@ -9,7 +9,7 @@ internal sealed class CgroupsCheck(IHost host) : IPreflightCheck
 {
     private static readonly string[] Needed = ["cpu", "cpuset", "memory", "pids"];
 
-    /// <summary>From here on the kubelet's failCgroupV1 is true unless it is set.</summary>
+    /// <summary>From this version on, the kubelet's failCgroupV1 defaults to true.</summary>
     private static readonly ReleaseVersion FailsOnVersion1 = new(1, SupportedReleases.NeedsCgroup2SinceKubernetesMinor, 0);
 
     public Task<IReadOnlyList<Finding>> CheckAsync(PreflightSubject subject, CancellationToken cancellationToken)

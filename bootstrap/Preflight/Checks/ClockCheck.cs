@@ -3,14 +3,14 @@ using Cpctl.Api.Contract.Text;
 namespace Cpctl.Bootstrap.Preflight.Checks;
 
 /// <summary>
-/// Certificates are valid from the moment they are made: a clock far off makes a node nobody trusts. A joining node compares with the
-/// cluster; the first node has only the date this program was built, before which it can't run.
+/// Checks the clock, because certificates issued with a wrong time are rejected. A joining node compares it with the cluster's; the first
+/// node can only check that it is not before cpctl's build date.
 /// </summary>
 internal sealed class ClockCheck(TimeProvider time) : IPreflightCheck
 {
     private const string Remedy = "Set the clock, preferably with NTP (timedatectl set-ntp true).";
 
-    /// <summary>Certificates are issued with five minutes of grace backwards; half of it is left for drift.</summary>
+    /// <summary>Certificates are backdated by five minutes. About half of that is tolerated, which leaves the rest for drift.</summary>
     internal static readonly TimeSpan Tolerance = TimeSpan.FromMinutes(2);
 
     public Task<IReadOnlyList<Finding>> CheckAsync(PreflightSubject subject, CancellationToken cancellationToken)
@@ -30,7 +30,9 @@ internal sealed class ClockCheck(TimeProvider time) : IPreflightCheck
         );
     }
 
-    /// <summary>Compares with the time a cluster tells, once it is known to be the right one; null when it told none.</summary>
+    /// <summary>
+    /// Compares the local time with the time of a cluster that has been authenticated. Passes if the cluster's time is null.
+    /// </summary>
     public static IReadOnlyList<Finding> Compare(DateTimeOffset now, DateTimeOffset? cluster) =>
         cluster is { } theirs && (now - theirs).Duration() > Tolerance
             ?

@@ -5,7 +5,7 @@ namespace Cpctl.Bootstrap.Preflight.Checks;
 /// <summary>Without the image of agent and operator an installation would begin, and wait for an agent that can't start.</summary>
 internal sealed class CpctlImageCheck(IHost host) : IPreflightCheck
 {
-    // Without root nobody could look for an image on the node.
+    // Skip the check without root, which is needed to list the node's images.
     public Task<IReadOnlyList<Finding>> CheckAsync(PreflightSubject subject, CancellationToken cancellationToken) =>
         Task.FromResult<IReadOnlyList<Finding>>(
             !host.IsRoot || subject.Spec is null or { Images.Cpctl.Length: > 0 }

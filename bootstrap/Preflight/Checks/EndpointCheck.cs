@@ -5,7 +5,7 @@ using Cpctl.Bootstrap.Nodes;
 namespace Cpctl.Bootstrap.Preflight.Checks;
 
 /// <summary>
-/// All nodes find the cluster by its endpoint. Before the first one there may be nobody to answer, but its name has to mean something.
+/// Checks the cluster's endpoint. For a join it must answer. For a bootstrap nothing need listen yet, but its name must resolve.
 /// </summary>
 internal sealed class EndpointCheck(IHost host) : IPreflightCheck
 {

@@ -5,14 +5,14 @@ using Cpctl.Bootstrap.Host;
 namespace Cpctl.Bootstrap.Preflight.Checks;
 
 /// <summary>
-/// The firewalls that distributions activate, asked what they allow. Rules that somebody wrote for nftables cannot be judged from here.
-/// Nothing changes a firewall: the remedy is the command.
+/// Checks that firewalld or ufw, if active, allows the cluster's ports. Hand-written nftables rules are not evaluated. cpctl never changes
+/// a firewall; the remedy gives the command to run.
 /// </summary>
 internal sealed class FirewallCheck(IHost host) : IPreflightCheck
 {
     private const string Firewalld = "firewall-cmd";
 
-    /// <summary>What firewalld's own services open, of those that Kubernetes has there.</summary>
+    /// <summary>The ports that firewalld's predefined Kubernetes services open.</summary>
     private static readonly Dictionary<string, int[]> Services = new(StringComparer.Ordinal)
     {
         ["kube-apiserver"] = [6443],
@@ -27,7 +27,7 @@ internal sealed class FirewallCheck(IHost host) : IPreflightCheck
 
     public async Task<IReadOnlyList<Finding>> CheckAsync(PreflightSubject subject, CancellationToken cancellationToken)
     {
-        // Only root is told.
+        // Only root can query the firewall.
         if (!host.IsRoot)
             return [];
         int[] needed =
@@ -58,7 +58,9 @@ internal sealed class FirewallCheck(IHost host) : IPreflightCheck
     internal static int[] Missing(IEnumerable<int> needed, IReadOnlyList<(int First, int Last)> open) =>
         [.. needed.Where(port => !open.Any(range => range.First <= port && port <= range.Last)).Order()];
 
-    /// <summary>Of lines like "### tuple ### allow tcp 2379:2380 0.0.0.0/0 any 10.0.0.0/24 in", in which ufw remembers its rules.</summary>
+    /// <summary>
+    /// Parses the open ports from ufw's stored rules, lines like "### tuple ### allow tcp 2379:2380 0.0.0.0/0 any 10.0.0.0/24 in".
+    /// </summary>
     internal static IReadOnlyList<(int First, int Last)> UfwPorts(string rules) =>
         [
             .. rules
@@ -75,13 +77,15 @@ internal sealed class FirewallCheck(IHost host) : IPreflightCheck
             $"Run: {command}. To allow them for your machines only, see the table of ports in the documentation."
         );
 
-    /// <summary>Null when firewalld does not run, or has zones of which one may be trusted: then nobody can tell from here.</summary>
+    /// <summary>
+    /// The ports that firewalld opens. Null when it is not running, or when a trusted or non-default zone makes that unknown.
+    /// </summary>
     private async Task<IReadOnlyList<(int First, int Last)>?> FirewalldAsync(CancellationToken cancellationToken)
     {
         if (host.FindProgram(Firewalld) is not { } program || await Ask("--state") != "running")
             return null;
 
-        // None is active where nobody gave an interface to a zone: all of them are in the default one then.
+        // If no interface is assigned to a zone, no zone is active and all interfaces are in the default zone.
         var (zone, active) = (await Ask("--get-default-zone"), (await Ask("--get-active-zones") ?? "").Split(' ')[0]);
         if (zone is null or "trusted" || (active != "" && active != zone))
             return null;
@@ -98,7 +102,7 @@ internal sealed class FirewallCheck(IHost host) : IPreflightCheck
         Task<string?> Ask(string question) => host.FirstLineAsync(program, [question], cancellationToken);
     }
 
-    /// <summary>Null when ufw is not active, or lets everything in that no rule names.</summary>
+    /// <summary>The ports that ufw opens; null when it is inactive or its default input policy is ACCEPT.</summary>
     private static IReadOnlyList<(int First, int Last)>? Ufw(PreflightSubject subject)
     {
         string Read(string file) => $"\n{MachineFile.TryRead(subject.Paths.At(file))}";

@@ -8,7 +8,7 @@ internal sealed class ImagesCheck(ICri cri, IHost host) : IPreflightCheck
 {
     public async Task<IReadOnlyList<Finding>> CheckAsync(PreflightSubject subject, CancellationToken cancellationToken)
     {
-        // Without a socket RuntimeCheck has said what there is to say.
+        // RuntimeCheck already reports a missing socket.
         if (!Path.Exists(subject.Paths.RuntimeSocket))
             return [];
         var missing = await MissingAsync(subject, cancellationToken);
@@ -23,7 +23,7 @@ internal sealed class ImagesCheck(ICri cri, IHost host) : IPreflightCheck
             ];
     }
 
-    /// <summary>With the runtime's own: no pod starts without its sandbox.</summary>
+    /// <summary>Includes the runtime's sandbox image, without which no pod starts.</summary>
     private async Task<IReadOnlyList<string>> MissingAsync(PreflightSubject subject, CancellationToken cancellationToken)
     {
         try
@@ -40,7 +40,7 @@ internal sealed class ImagesCheck(ICri cri, IHost host) : IPreflightCheck
         }
         catch (CriException)
         {
-            // RuntimeCheck says so.
+            // RuntimeCheck reports a runtime that does not answer.
             return [];
         }
     }

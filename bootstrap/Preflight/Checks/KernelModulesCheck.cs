@@ -4,7 +4,7 @@ using Cpctl.Bootstrap.Preflight.Fixes;
 namespace Cpctl.Bootstrap.Preflight.Checks;
 
 /// <summary>
-/// Without br_netfilter, packets between pods of one bridge pass kube-proxy's rules by: a Service whose pod is on the same node does not
+/// Without br_netfilter, packets between pods on one bridge bypass kube-proxy's rules, so a Service whose pod is on the same node does not
 /// answer.
 /// </summary>
 internal sealed class KernelModulesCheck : IPreflightCheck

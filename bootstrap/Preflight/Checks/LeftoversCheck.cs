@@ -7,7 +7,7 @@ internal sealed class LeftoversCheck : IPreflightCheck
 {
     public Task<IReadOnlyList<Finding>> CheckAsync(PreflightSubject subject, CancellationToken cancellationToken)
     {
-        // A node that knows which cluster it belongs to is OtherClusterCheck's; its files are not leftovers.
+        // OtherClusterCheck reports a machine that is already a node; its files are not leftovers.
         if (subject.IsResumed || File.Exists(subject.Paths.NodeIdentityFile))
             return Task.FromResult<IReadOnlyList<Finding>>([]);
         var found = ManifestFolder
@@ -27,7 +27,7 @@ internal sealed class LeftoversCheck : IPreflightCheck
         ]);
     }
 
-    /// <summary>Packages keep their empty folders with hidden files.</summary>
+    /// <summary>Skips hidden files, which packages use as placeholders in empty folders.</summary>
     private static IEnumerable<string> Entries(string folder, string pattern) =>
         Directory.Exists(folder)
             ? Directory.EnumerateFileSystemEntries(folder, pattern).Where(entry => !Path.GetFileName(entry).StartsWith('.'))

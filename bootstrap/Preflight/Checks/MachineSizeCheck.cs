@@ -3,7 +3,9 @@ using Cpctl.Bootstrap.Host;
 
 namespace Cpctl.Bootstrap.Preflight.Checks;
 
-/// <summary>The same measures as kubeadm's. A smaller machine runs a control plane, slowly; etcd then misses heartbeats.</summary>
+/// <summary>
+/// Checks kubeadm's minimum of cores and memory. A smaller machine runs a control plane slowly, and etcd misses heartbeats.
+/// </summary>
 internal sealed class MachineSizeCheck : IPreflightCheck
 {
     private const int MinimumCores = 2;
@@ -22,8 +24,8 @@ internal sealed class MachineSizeCheck : IPreflightCheck
         return Task.FromResult(Decide(cores, kibibytes * 1024 / 1_000_000));
     }
 
-    /// <param name="cores">0 when the machine does not tell.</param>
-    /// <param name="megabytes">Null when it does not tell.</param>
+    /// <param name="cores">0 when unknown.</param>
+    /// <param name="megabytes">Null when unknown.</param>
     internal static IReadOnlyList<Finding> Decide(int cores, long? megabytes)
     {
         var little = new List<string>();

@@ -3,7 +3,7 @@ using Cpctl.Bootstrap.Host;
 namespace Cpctl.Bootstrap.Preflight.Checks;
 
 /// <summary>
-/// Hardened machines mount /var so that no program in it runs. etcd's launcher is there, for etcd's image does not have it.
+/// Hardened machines mount /var with noexec. That blocks etcd's launcher, which is stored there because etcd's image lacks it.
 /// </summary>
 internal sealed class MountOptionsCheck : IPreflightCheck
 {
@@ -25,9 +25,9 @@ internal sealed class MountOptionsCheck : IPreflightCheck
         );
     }
 
-    /// <summary>The file system that a path is on: the deepest mount above it, and of several in one place the last.</summary>
-    /// <param name="path">As the machine knows it.</param>
-    /// <param name="mounts">Of /proc/mounts: device, directory, type, options.</param>
+    /// <summary>The mount that contains a path: the deepest mount point above it, and the last one if several share that point.</summary>
+    /// <param name="path">An absolute path on the node.</param>
+    /// <param name="mounts">The fields of each line of /proc/mounts: device, directory, type, options.</param>
     internal static (string Point, string[] Options)? MountOf(string path, IEnumerable<string[]> mounts) =>
         mounts
             .Where(fields => fields.Length > 3 && (fields[1] == "/" || $"{path}/".StartsWith($"{fields[1]}/", StringComparison.Ordinal)))

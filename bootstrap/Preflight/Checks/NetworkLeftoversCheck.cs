@@ -3,14 +3,14 @@ using Cpctl.Api.Node;
 namespace Cpctl.Bootstrap.Preflight.Checks;
 
 /// <summary>
-/// The network plugin of an earlier cluster, which `kubeadm reset` leaves: containerd uses its configuration, and pods wait for a plugin
-/// that is gone.
+/// Finds the CNI configuration of an earlier cluster, which `kubeadm reset` leaves behind. containerd would use it, and pods would wait for
+/// a plugin that is gone.
 /// </summary>
 internal sealed class NetworkLeftoversCheck : IPreflightCheck
 {
     public const string Folder = "etc/cni/net.d";
 
-    /// <summary>What plugins write by themselves once they run in a cluster; nobody writes these by hand.</summary>
+    /// <summary>The files that network plugins generate when they run in a cluster; users do not write these by hand.</summary>
     private static readonly string[] Written =
     [
         "10-flannel.conflist",
@@ -38,7 +38,9 @@ internal sealed class NetworkLeftoversCheck : IPreflightCheck
                 : []
         );
 
-    /// <summary>On a machine that belongs to a cluster, its plugin has written them.</summary>
+    /// <summary>
+    /// Returns the leftover files. On a machine that is already a node there are none, because its current plugin wrote them.
+    /// </summary>
     public static IReadOnlyList<string> Find(PreflightSubject subject) =>
         subject.IsResumed || NodeIdentity.TryLoad(subject.Paths) is not null
             ? []

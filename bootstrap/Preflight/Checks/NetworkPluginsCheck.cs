@@ -12,7 +12,7 @@ internal sealed class NetworkPluginsCheck(ICri cri) : IPreflightCheck
 
     public async Task<IReadOnlyList<Finding>> CheckAsync(PreflightSubject subject, CancellationToken cancellationToken)
     {
-        // With a configuration that is there already, somebody has thought of the programs.
+        // If a CNI configuration exists, assume that the user has also installed the plugin binaries.
         var configurations = subject.Paths.At(NetworkLeftoversCheck.Folder);
         if (Directory.Exists(configurations) && Directory.EnumerateFiles(configurations, "*.conf*").Any())
             return [];
@@ -33,7 +33,7 @@ internal sealed class NetworkPluginsCheck(ICri cri) : IPreflightCheck
         }
         catch (CriException)
         {
-            // RuntimeCheck says so.
+            // RuntimeCheck reports a runtime that does not answer.
             return [];
         }
     }

@@ -84,7 +84,7 @@ internal sealed class NodeAddressCheck(IHost host) : IPreflightCheck
         }
     }
 
-    /// <summary>The cluster's own ranges must leave the node's address alone.</summary>
+    /// <summary>The pod and Service ranges must not contain the node's address.</summary>
     private static IEnumerable<Finding> Clashes(PreflightSubject subject, string address) =>
         subject.Spec is { } spec ? ControlPlaneRules.CheckNodeAddress(spec, IPAddress.Parse(address)).Select(ToFinding) : [];
 

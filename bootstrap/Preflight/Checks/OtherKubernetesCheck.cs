@@ -1,9 +1,11 @@
 namespace Cpctl.Bootstrap.Preflight.Checks;
 
-/// <summary>Distributions that bring their own kubelet. One that is stopped takes the ports back when the machine boots.</summary>
+/// <summary>
+/// Finds other Kubernetes distributions that bring their own kubelet. Even a stopped one takes the ports at the next boot.
+/// </summary>
 internal sealed class OtherKubernetesCheck : IPreflightCheck
 {
-    /// <summary>Each leaves a unit where it is installed, and has its own way to go.</summary>
+    /// <summary>Each distribution with the unit file that reveals it and the command that removes it.</summary>
     private static readonly (string Name, string Unit, string Removal)[] Known =
     [
         ("k3s", "etc/systemd/system/k3s.service", "/usr/local/bin/k3s-uninstall.sh"),

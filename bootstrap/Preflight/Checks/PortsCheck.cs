@@ -8,11 +8,11 @@ internal sealed class PortsCheck(IHost host) : IPreflightCheck
 {
     public Task<IReadOnlyList<Finding>> CheckAsync(PreflightSubject subject, CancellationToken cancellationToken)
     {
-        // An interrupted run's own pods hold these ports, which is as it should be.
+        // In a resumed run, cpctl's own pods are expected to hold these ports.
         if (subject.IsResumed)
             return Task.FromResult<IReadOnlyList<Finding>>([]);
 
-        // A package's kubelet starts and exits every few seconds, and its port may be seen without its process: look twice.
+        // Sample twice: a packaged kubelet restarts every few seconds, so its port may be seen without its process.
         var taken = Taken().IntersectBy(Taken().Select(port => port.Port), port => port.Port).ToDictionary(port => port.Port);
         var findings =
             from need in ComponentPorts.All
@@ -26,7 +26,7 @@ internal sealed class PortsCheck(IHost host) : IPreflightCheck
         return Task.FromResult<IReadOnlyList<Finding>>([.. findings]);
     }
 
-    /// <summary>RunningKubeletCheck decides whether a kubelet that runs already is in the way.</summary>
+    /// <summary>The listening ports, except a kubelet's: RunningKubeletCheck decides whether a running kubelet is a problem.</summary>
     private List<ListeningPort> Taken()
     {
         var kubelets = host.FindProcesses("kubelet");

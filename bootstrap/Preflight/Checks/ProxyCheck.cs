@@ -5,8 +5,8 @@ using Cpctl.Bootstrap.Nodes;
 namespace Cpctl.Bootstrap.Preflight.Checks;
 
 /// <summary>
-/// A proxy is for addresses outside. Without the right exceptions, kubectl and the control plane's components look for the cluster behind
-/// it.
+/// Checks that NO_PROXY excludes the cluster's addresses. Otherwise kubectl and the control plane's components send cluster traffic to the
+/// proxy.
 /// </summary>
 internal sealed class ProxyCheck(IHost host) : IPreflightCheck
 {

@@ -5,8 +5,8 @@ using Cpctl.Bootstrap.Host;
 namespace Cpctl.Bootstrap.Preflight.Checks;
 
 /// <summary>
-/// containerd reads mirrors and certificates of registries only where its configuration says so. Since 2.2 the default names two folders,
-/// but since 2.1 it takes them for the name of one.
+/// Checks that containerd's config_path names the folder with registry mirrors and certificates. Since 2.2 the default lists two folders,
+/// but since 2.1 containerd treats the list as the name of one.
 /// </summary>
 internal sealed class RegistriesCheck(ICri cri, IHost host) : IPreflightCheck
 {
@@ -22,12 +22,12 @@ internal sealed class RegistriesCheck(ICri cri, IHost host) : IPreflightCheck
         }
         catch (CriException)
         {
-            // RuntimeCheck says so.
+            // RuntimeCheck reports a runtime that does not answer.
             return [];
         }
     }
 
-    /// <summary>containerd 2 does not tell it beside its status.</summary>
+    /// <summary>Reads the setting from containerd's config dump, because containerd 2 omits it from its CRI status.</summary>
     private async Task<bool> IsConfiguredAsync(PreflightSubject subject, CancellationToken cancellationToken) =>
         await ContainerdDump.ReadAsync(host, subject.Paths, cancellationToken) is null or { RegistryFolders: RegistryHosts.Folder };
 }

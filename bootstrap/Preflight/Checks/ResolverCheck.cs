@@ -3,14 +3,14 @@ using Cpctl.Bootstrap.Host;
 namespace Cpctl.Bootstrap.Preflight.Checks;
 
 /// <summary>
-/// A DNS server on the machine's loopback: pods do not reach it, and the cluster's DNS asks itself. For that of systemd-resolved there is a
-/// way.
+/// Warns when all DNS servers are on loopback: pods can't reach them, and the cluster's DNS would forward to itself. systemd-resolved
+/// passes, because cpctl gives the kubelet its upstream servers.
 /// </summary>
 internal sealed class ResolverCheck : IPreflightCheck
 {
     public Task<IReadOnlyList<Finding>> CheckAsync(PreflightSubject subject, CancellationToken cancellationToken)
     {
-        // Whether a cluster to join has a file for its kubelets, only it knows.
+        // Skip this for a join, where it is not known yet whether the cluster sets resolvConf.
         var unusable =
             subject.Spec is { } spec && spec.Kubelet?.Configuration?["resolvConf"] is null ? HostResolver.Unusable(subject.Paths) : [];
         return Task.FromResult<IReadOnlyList<Finding>>(

@@ -5,8 +5,8 @@ using Cpctl.Bootstrap.Kubelets;
 namespace Cpctl.Bootstrap.Preflight.Checks;
 
 /// <summary>
-/// A kubelet that runs already is given cpctl's configuration when its package's unit runs it and it does nothing yet. One that serves
-/// another cluster, runs pods or has somebody else to start it would answer for the node, and start none of our pods.
+/// Checks a kubelet that is already running. cpctl can reconfigure an idle one that kubelet.service runs. One that serves another cluster,
+/// runs pods or has another supervisor would act as the node and start none of cpctl's pods.
 /// </summary>
 internal sealed class RunningKubeletCheck(IHost host, ICri cri) : IPreflightCheck
 {
@@ -14,7 +14,7 @@ internal sealed class RunningKubeletCheck(IHost host, ICri cri) : IPreflightChec
 
     public async Task<IReadOnlyList<Finding>> CheckAsync(PreflightSubject subject, CancellationToken cancellationToken)
     {
-        // Somebody who asks the program for its version, as another check does at this moment, runs no kubelet.
+        // Ignore `kubelet --version`, which another check runs concurrently.
         var foreign = host.FindProcesses("kubelet")
             .Where(process => !process.Arguments.Contains("--version") && process.Flag("config") != subject.Paths.KubeletConfigFile)
             .ToList();
@@ -62,7 +62,7 @@ internal sealed class RunningKubeletCheck(IHost host, ICri cri) : IPreflightChec
         }
         catch (CriException)
         {
-            // RuntimeCheck says so. Without a runtime there are no pods.
+            // RuntimeCheck reports a runtime that does not answer. Without a runtime there are no pods.
             return [];
         }
     }

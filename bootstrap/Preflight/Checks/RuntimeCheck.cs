@@ -22,7 +22,7 @@ internal sealed class RuntimeCheck(ICri cri, IHost host) : IPreflightCheck
             ];
         }
 
-        // The socket is root's alone: what others are told about it says nothing.
+        // Only root can use the socket, so another user's error would say nothing about the runtime.
         if (!host.IsRoot)
             return [];
         try
@@ -59,7 +59,8 @@ internal sealed class RuntimeCheck(ICri cri, IHost host) : IPreflightCheck
             : [];
 
     /// <summary>
-    /// A table in the configuration takes the place of containerd's own, which has the type: often somebody wrote only SystemdCgroup there.
+    /// A runtime table in the configuration replaces containerd's default table, including runtime_type. This often happens when a user
+    /// sets only SystemdCgroup there.
     /// </summary>
     private static Finding WithoutType(string runtime) =>
         Finding.Problem(

@@ -26,7 +26,7 @@ internal sealed class SELinuxCheck(ICri cri) : IPreflightCheck
         }
         catch (CriException)
         {
-            // RuntimeCheck says so.
+            // RuntimeCheck reports a runtime that does not answer.
             return [];
         }
     }

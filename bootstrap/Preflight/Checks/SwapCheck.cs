@@ -16,9 +16,9 @@ internal sealed class SwapCheck(IHost host) : IPreflightCheck
         );
     }
 
-    /// <param name="isOn">Now.</param>
-    /// <param name="comesBack">At the next boot.</param>
-    /// <param name="matters">Null when only the cluster knows.</param>
+    /// <param name="isOn">Whether swap is on now.</param>
+    /// <param name="comesBack">Whether /etc/fstab turns swap on at the next boot.</param>
+    /// <param name="matters">The kubelet's failSwapOn; null in a join, where it is not known yet.</param>
     internal static Finding? Decide(bool isOn, bool comesBack, bool? matters) =>
         (isOn, comesBack, matters) switch
         {

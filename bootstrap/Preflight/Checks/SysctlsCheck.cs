@@ -2,9 +2,7 @@ using Cpctl.Bootstrap.Preflight.Fixes;
 
 namespace Cpctl.Bootstrap.Preflight.Checks;
 
-/// <summary>
-/// A node forwards the packets of its pods. With protectKernelDefaults, the kubelet ends when the kernel is not set as it wants it.
-/// </summary>
+/// <summary>Checks the sysctls that pod networking needs, and those without which a kubelet with protectKernelDefaults exits.</summary>
 internal sealed class SysctlsCheck : IPreflightCheck
 {
     public Task<IReadOnlyList<Finding>> CheckAsync(PreflightSubject subject, CancellationToken cancellationToken)

@@ -4,13 +4,12 @@ using Cpctl.Bootstrap.Preflight.Checks;
 namespace Cpctl.Bootstrap.Preflight.Fixes;
 
 /// <summary>
-/// Decides what a program may change on a machine so that it can become a node. Empty on a machine that is right, so that a second run
-/// changes nothing.
+/// Plans the changes of <c>cpctl preflight --fix</c>. The plan is empty on a machine that passes, so a second run changes nothing.
 /// </summary>
 internal static class FixPlan
 {
     /// <param name="subject">Findings that are ignored are not corrected either.</param>
-    /// <param name="host">What is so on the machine now.</param>
+    /// <param name="host">The machine to inspect.</param>
     public static IReadOnlyList<FixStep> Of(PreflightSubject subject, IHost host) =>
         [
             .. Modules(subject)
@@ -61,7 +60,7 @@ internal static class FixPlan
         {
             yield return new FixStep.Run(check, "turn swap off", "swapoff", "-a");
 
-            // It also finds swap partitions and compressed memory by itself, without a line in fstab.
+            // systemd also activates swap partitions and zram devices that have no line in fstab.
             yield return new FixStep.Run(check, "keep systemd from turning it on at boot", "systemctl", "mask", "swap.target");
         }
 
@@ -97,13 +96,13 @@ internal static class FixPlan
 /// <param name="Text">What it does, as in "turn swap off".</param>
 internal abstract record FixStep(string Check, string Text)
 {
-    /// <summary>Runs a program to its end.</summary>
+    /// <summary>Runs a program and waits for it to exit.</summary>
     public sealed record Run(string Check, string Text, string Program, params string[] Arguments) : FixStep(Check, Text);
 
-    /// <summary>Writes a whole file; <paramref name="Path"/> is that on the machine.</summary>
+    /// <summary>Writes a whole file at <paramref name="Path"/> on the machine.</summary>
     public sealed record Write(string Check, string Text, string Path, string Content) : FixStep(Check, Text);
 
-    /// <summary>Has the kernel take a value at once.</summary>
+    /// <summary>Sets a sysctl in the running kernel.</summary>
     public sealed record Set(string Check, KernelSetting Setting) : FixStep(Check, $"set {Setting.Line} (was {Setting.Now})");
 
     /// <summary>Moves a file into the archive.</summary>

@@ -1,14 +1,14 @@
 namespace Cpctl.Bootstrap.Preflight.Fixes;
 
 /// <summary>A setting of sysctl, such as net.ipv4.ip_forward.</summary>
-/// <param name="Name">With dots.</param>
-/// <param name="Value">As it should be.</param>
+/// <param name="Name">The name in dotted form.</param>
+/// <param name="Value">The desired value.</param>
 internal sealed record KernelSetting(string Name, string Value)
 {
-    /// <summary>As it is; null when the kernel does not have it.</summary>
+    /// <summary>The current value; null when the kernel has no such setting.</summary>
     public string? Now { get; init; }
 
-    /// <summary>The kubelet does not start without.</summary>
+    /// <summary>Whether the kubelet refuses to start without this value.</summary>
     public bool IsRequired { get; init; }
 
     public string Line => $"{Name} = {Value}";

@@ -10,7 +10,7 @@ internal static class KernelSettings
     public const string BridgeFilter = "br_netfilter";
     public const string ModulesFile = "/etc/modules-load.d/cpctl.conf";
 
-    /// <summary>Read after files whose names begin with a number, such as 99-sysctl.conf.</summary>
+    /// <summary>sysctl reads this file after those whose names begin with a number, such as 99-sysctl.conf, so its values win.</summary>
     public const string SysctlFile = "/etc/sysctl.d/cpctl.conf";
 
     /// <summary>The kubelet sets these itself, unless protectKernelDefaults has it refuse to start.</summary>
@@ -29,7 +29,7 @@ internal static class KernelSettings
         && !Directory.Exists(paths.At("proc/sys/net/bridge"))
         && !Directory.Exists(paths.At($"sys/module/{BridgeFilter}"));
 
-    /// <summary>Those that the kernel has otherwise. One that it does not know at all is not wrong.</summary>
+    /// <summary>The settings whose current value differs from the desired one. Settings that the kernel lacks are skipped.</summary>
     public static IReadOnlyList<KernelSetting> Wrong(PreflightSubject subject) =>
         [
             .. Wanted(subject)
@@ -41,7 +41,8 @@ internal static class KernelSettings
     {
         if (subject.SecondIp is not null || subject.NodeIp.Contains(':', StringComparison.Ordinal))
         {
-            // Before it forwards: with 1, the kernel then drops the default route that a router announced, and the machine is cut off.
+            // Set accept_ra to 2 before enabling forwarding. With 1, the kernel would drop the default route from router advertisements and
+            // cut the machine off.
             foreach (var name in AnnouncedInterfaces(subject.Paths))
                 yield return new($"net.ipv6.conf.{name}.accept_ra", "2");
             yield return new("net.ipv6.conf.all.forwarding", "1");
@@ -57,7 +58,9 @@ internal static class KernelSettings
             yield return new(name, value) { IsRequired = true };
     }
 
-    /// <summary>Interfaces that take routes from routers. A name with a dot would be two parts of a setting's name.</summary>
+    /// <summary>
+    /// The interfaces that accept router advertisements. Names with a dot are skipped, because a dot separates parts of a sysctl name.
+    /// </summary>
     private static IEnumerable<string> AnnouncedInterfaces(NodePaths paths)
     {
         var folder = new DirectoryInfo(paths.At("proc/sys/net/ipv6/conf"));
@@ -71,6 +74,6 @@ internal static class KernelSettings
             .Order(StringComparer.Ordinal);
     }
 
-    /// <summary>Where the kernel shows a setting, and takes it.</summary>
+    /// <summary>The file under /proc/sys for reading and writing a setting.</summary>
     public static string FileOf(NodePaths paths, string name) => paths.At($"proc/sys/{name.Replace('.', '/')}");
 }

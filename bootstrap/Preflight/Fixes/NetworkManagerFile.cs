@@ -4,8 +4,8 @@ using Cpctl.Bootstrap.Host;
 namespace Cpctl.Bootstrap.Preflight.Fixes;
 
 /// <summary>
-/// Which interfaces NetworkManager leaves alone. It takes every new one for its own, and removes the addresses and routes that a network
-/// plugin has given it.
+/// The configuration that makes NetworkManager ignore pod interfaces. By default it manages every new interface and removes the addresses
+/// and routes that a network plugin set.
 /// </summary>
 internal static class NetworkManagerFile
 {
@@ -13,7 +13,7 @@ internal static class NetworkManagerFile
 
     private const string Key = "unmanaged-devices";
 
-    /// <summary>Of Flannel and bridges, Calico, and Cilium.</summary>
+    /// <summary>The interface names of Flannel and bridges, Calico, and Cilium.</summary>
     private static readonly string[] Interfaces =
     [
         "flannel*",
@@ -30,14 +30,14 @@ internal static class NetworkManagerFile
 
     private static readonly string[] Folders = ["usr/lib/NetworkManager/conf.d", "run/NetworkManager/conf.d", "etc/NetworkManager/conf.d"];
 
-    /// <summary>What is in the file: added to what others have excluded.</summary>
+    /// <summary>The file's lines. They add to the existing list of unmanaged devices.</summary>
     public static IReadOnlyList<string> Lines { get; } =
     ["[keyfile]", $"{Key}+={string.Join(';', Interfaces.Select(name => $"interface-name:{name}"))}"];
 
     public static string Text => string.Concat(Lines.Select(line => $"{line}\n"));
 
     /// <summary>
-    /// Whether it runs, and may manage the interfaces of pods. Who has excluded those of one network plugin has thought of it.
+    /// Whether NetworkManager runs without an exclusion for pod interfaces. An exclusion for any one network plugin is enough.
     /// </summary>
     public static bool IsMissing(NodePaths paths, IHost host) =>
         host.FindProcesses("NetworkManager").Count > 0 && !Files(paths).SelectMany(file => File.ReadLines(file)).Any(ExcludesPods);

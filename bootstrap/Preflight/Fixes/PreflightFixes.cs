@@ -4,8 +4,7 @@ using Cpctl.Bootstrap.Host;
 namespace Cpctl.Bootstrap.Preflight.Fixes;
 
 /// <summary>
-/// Makes the changes of <see cref="FixPlan"/>. One that fails does not keep the others from being made, and the checks then still find its
-/// cause.
+/// Applies the steps of <see cref="FixPlan"/>. A failed step does not stop the others; the checks report its problem again.
 /// </summary>
 public sealed class PreflightFixes(IHost host, TimeProvider time)
 {
