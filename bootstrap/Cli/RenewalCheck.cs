@@ -14,7 +14,7 @@ namespace Cpctl.Cli;
 /// </summary>
 internal sealed class RenewalCheck(IKubernetesClient api, CliConsole console, TimeProvider time)
 {
-    private static readonly TimeSpan LookAgain = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(1);
 
     /// <summary>How long to wait for a renewal. Added to the age at which a renewal becomes stale, this makes about 30 s.</summary>
     private static readonly TimeSpan Limit = TimeSpan.FromSeconds(12);
@@ -31,7 +31,7 @@ internal sealed class RenewalCheck(IKubernetesClient api, CliConsole console, Ti
         var started = time.GetTimestamp();
         while (time.GetElapsedTime(started) < Limit)
         {
-            await Task.Delay(LookAgain, time, cancellationToken);
+            await Task.Delay(PollInterval, time, cancellationToken);
             var now = await api.TryGetAsync(ResourceTypes.ControlPlanes, null, ControlPlane.OnlyName, cancellationToken);
             if (now is not null && await RenewalAsync(now, cancellationToken) is { At: not null } next && next != renewal)
                 return null;

@@ -11,9 +11,9 @@ namespace Cpctl.Bootstrap.Install;
 internal sealed class ApiStartupRetry(TimeProvider time)
 {
     public Task<T> TryAsync<T>(Func<Task<T>> write, CancellationToken cancellationToken) =>
-        RetryPipeline.ApiServerStarts.RunAsync(_ => write(), IsPassing, time, cancellationToken);
+        RetryPipeline.ApiServerStarts.RunAsync(_ => write(), IsTransient, time, cancellationToken);
 
-    private static bool IsPassing(Exception exception) =>
+    private static bool IsTransient(Exception exception) =>
         exception switch
         {
             KubernetesTransportException => true,

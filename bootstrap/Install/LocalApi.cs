@@ -12,7 +12,7 @@ public static class LocalApi
     public static Uri Url { get; } = new($"https://127.0.0.1:{ComponentPorts.ApiServer}");
 
     /// <summary>The timeout of one /readyz request. A starting server may accept the connection and then not respond.</summary>
-    private static readonly TimeSpan LookLimit = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan ProbeTimeout = TimeSpan.FromSeconds(2);
 
     public static KubernetesClient Connect(NodePaths paths, TimeProvider time) =>
         new(NodeAdministrator.Access(paths, time).WithEndpoints([Url]), time, NullLogger.Instance);
@@ -31,7 +31,7 @@ public static class LocalApi
     private static async Task<string?> FaultAsync(IKubernetesClient api, string path, CancellationToken cancellationToken)
     {
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        limit.CancelAfter(LookLimit);
+        limit.CancelAfter(ProbeTimeout);
         try
         {
             await api.GetRawAsync(path, limit.Token);

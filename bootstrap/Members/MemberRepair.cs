@@ -91,7 +91,7 @@ public sealed class MemberRepair(NodeServices services, Func<string, Task> tell)
                 since = services.Time.GetTimestamp();
             }
             catch (Exception e)
-                when (e is EtcdException or CpctlException && MayPass(removed, e) && services.Time.GetElapsedTime(since) < Settling)
+                when (e is EtcdException or CpctlException && IsTransient(removed, e) && services.Time.GetElapsedTime(since) < Settling)
             {
                 // Retry: an election is under way, or the removal of the member has not settled yet.
             }
@@ -113,7 +113,7 @@ public sealed class MemberRepair(NodeServices services, Func<string, Task> tell)
     /// <summary>
     /// Whether the error may be transient. A refusal is final before any removal; after one it may be a side effect of it.
     /// </summary>
-    private static bool MayPass(List<MemberInfo> removed, Exception e) => e is EtcdException || removed.Count > 0;
+    private static bool IsTransient(List<MemberInfo> removed, Exception e) => e is EtcdException || removed.Count > 0;
 
     private async Task RejoinedAsync(NodeEtcdAccess etcd, ClusterView first, List<MemberInfo> removed, CancellationToken cancellationToken)
     {

@@ -58,7 +58,7 @@ public sealed class BreakGlassAccess(NodeServices services, TextWriter output)
             await output.WriteAsync(kubeconfig);
         else
             AtomicFile.Write(file, kubeconfig, FileModes.Secret);
-        var hasEvent = await TryTellAsync(node, signers, detail, cancellationToken);
+        var hasEvent = await TryRecordEventAsync(node, signers, detail, cancellationToken);
         return string.Create(
                 CultureInfo.InvariantCulture,
                 $"This kubeconfig has all permissions until {ReadableTime.Minutes(until)}. "
@@ -102,7 +102,7 @@ public sealed class BreakGlassAccess(NodeServices services, TextWriter output)
     /// Records an Event about the certificate. Uses a separate short-lived identity, so that only the user ever acts as the break-glass
     /// identity.
     /// </summary>
-    private async Task<bool> TryTellAsync(NodeIdentity node, SignerSet signers, string detail, CancellationToken cancellationToken)
+    private async Task<bool> TryRecordEventAsync(NodeIdentity node, SignerSet signers, string detail, CancellationToken cancellationToken)
     {
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         limit.CancelAfter(EventLimit);

@@ -12,7 +12,7 @@ public sealed partial class ObjectRestoration(
     ILogger<ObjectRestoration> logger
 ) : IController
 {
-    private static readonly TimeSpan LookAgain = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(30);
 
     public string Name => "own-objects-of-node";
 
@@ -22,7 +22,7 @@ public sealed partial class ObjectRestoration(
         {
             foreach (var restorer in restorers)
                 await EnsureAsync(restorer, cancellationToken);
-            await Task.Delay(LookAgain, time, cancellationToken);
+            await Task.Delay(PollInterval, time, cancellationToken);
         }
     }
 

@@ -33,7 +33,7 @@ public sealed partial class OwnObjectsController(
     /// How often an operator checks its own status. The leader also checks the API on every second pass, so that deleted objects return
     /// within a minute.
     /// </summary>
-    private static readonly TimeSpan LookAgain = TimeSpan.FromSeconds(20);
+    private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(20);
 
     private bool _hadProblem;
     private bool _isTurn;
@@ -52,7 +52,7 @@ public sealed partial class OwnObjectsController(
             if (_isTurn || (now.Problem is not null && _hadProblem))
                 await EnsureAsync(cancellationToken);
             _hadProblem = now.Problem is not null;
-            await Task.Delay(LookAgain, time, cancellationToken);
+            await Task.Delay(PollInterval, time, cancellationToken);
         }
     }
 

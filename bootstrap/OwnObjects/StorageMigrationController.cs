@@ -19,13 +19,13 @@ public sealed partial class StorageMigrationController(
     ILogger logger
 ) : IController
 {
-    private static readonly TimeSpan LookAgain = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(30);
 
     /// <summary>
     /// How long to wait until every API server has seen a changed CRD through its watch; until then a server still writes the earlier
     /// version. API servers themselves wait half as long before they serve a new CRD.
     /// </summary>
-    private static readonly TimeSpan KnownEverywhere = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan PropagationDelay = TimeSpan.FromSeconds(10);
 
     /// <summary>
     /// The resourceVersion at which each CRD last needed no migration, by name. CRDs are large and rarely change, so one is fetched in full
@@ -49,7 +49,7 @@ public sealed partial class StorageMigrationController(
                 LogPostponed(logger, e.Message);
             }
 
-            await Task.Delay(LookAgain, time, cancellationToken);
+            await Task.Delay(PollInterval, time, cancellationToken);
         }
     }
 
@@ -58,7 +58,7 @@ public sealed partial class StorageMigrationController(
         var due = await DueAsync(cancellationToken);
         if (due.Count == 0)
             return;
-        await Task.Delay(KnownEverywhere, time, cancellationToken);
+        await Task.Delay(PropagationDelay, time, cancellationToken);
         foreach (var migration in (await DueAsync(cancellationToken)).Where(due.Contains))
         {
             try

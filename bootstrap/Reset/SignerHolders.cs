@@ -7,7 +7,7 @@ namespace Cpctl.Bootstrap.Reset;
 internal static class SignerHolders
 {
     /// <summary>The maximum age of a node's last heartbeat: four heartbeat intervals.</summary>
-    private static readonly TimeSpan Silence = TimeSpan.FromMinutes(2);
+    private static readonly TimeSpan MaxHeartbeatAge = TimeSpan.FromMinutes(2);
 
     /// <summary>
     /// Returns another node that reports signers of the same or a newer generation, is a healthy etcd voter and has a recent heartbeat;
@@ -29,7 +29,7 @@ internal static class SignerHolders
                 node.Metadata.Name != name
                 && node.Spec is { Role: NodeRoles.ControlPlane, Leave: not true }
                 && node.Status is { CurrentRevision: not null, LastHeartbeat: { } heard } status
-                && now - heard < Silence
+                && now - heard < MaxHeartbeatAge
                 && Holds(status.Signers, own)
                 && members.Any(member => member.Name == node.Metadata.Name && member is { IsLearner: false, Healthy: true })
             )

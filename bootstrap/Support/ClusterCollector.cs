@@ -29,10 +29,10 @@ internal sealed class ClusterCollector(KubernetesClient api)
     /// <summary>
     /// The limit on a node's compressed data in MiB, unless the log size is larger. The data is kept in memory and is untrusted.
     /// </summary>
-    private const int MostOfNode = 64;
+    private const int MaxNodeMiB = 64;
 
     /// <summary>The limit on one file from a node in MiB, unless the log size is larger.</summary>
-    private const int MostOfFile = 16;
+    private const int MaxFileMiB = 16;
 
     /// <summary>A node that hangs must not hold up the rest; a few megabytes of logs take seconds.</summary>
     private static readonly TimeSpan NodeLimit = TimeSpan.FromSeconds(60);
@@ -89,7 +89,7 @@ internal sealed class ClusterCollector(KubernetesClient api)
                 await archive.MergeAsync(
                     content,
                     NodeCollector.Folder(node),
-                    (long)Math.Max(MostOfFile, logMegabytes + 1) << 20,
+                    (long)Math.Max(MaxFileMiB, logMegabytes + 1) << 20,
                     cancellationToken
                 );
             }
@@ -130,7 +130,7 @@ internal sealed class ClusterCollector(KubernetesClient api)
                 pod.Metadata.Name!,
                 ComponentNames.Agent,
                 command,
-                new BoundedStream(content, (long)Math.Max(MostOfNode, logMegabytes) << 20),
+                new BoundedStream(content, (long)Math.Max(MaxNodeMiB, logMegabytes) << 20),
                 limit.Token
             );
 

@@ -40,7 +40,7 @@ internal static class SupportFiles
             .Where(File.Exists)
             .Concat(Below(paths.ManifestsDirectory))
             .Concat(Below(paths.JournalDirectory))
-            .Concat(Below(paths.ConfigDirectory).Concat(Staged(paths)).Where(path => !IsOfAPerson(path)))
+            .Concat(Below(paths.ConfigDirectory).Concat(Staged(paths)).Where(path => !IsExtraFile(path)))
             .Concat(Logs(paths));
     }
 
@@ -110,7 +110,7 @@ internal static class SupportFiles
             : [];
 
     /// <summary>Whether the file is one of a component's extraFiles, which may hold secrets in any form.</summary>
-    private static bool IsOfAPerson(string path) =>
+    private static bool IsExtraFile(string path) =>
         Path.GetFileName(Path.GetDirectoryName(path)) == Path.GetFileName(ComponentSpec.FilesDirectory);
 
     private static IEnumerable<string> Logs(NodePaths paths) =>

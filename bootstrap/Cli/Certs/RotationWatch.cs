@@ -10,7 +10,7 @@ namespace Cpctl.Cli.Certs;
 /// <summary>Polls a rotation and shows its steps until it is complete. The rotation continues if the command stops watching.</summary>
 internal sealed class RotationWatch(IKubernetesClient api, TimeProvider time)
 {
-    private static readonly TimeSpan LookAgain = TimeSpan.FromMilliseconds(500);
+    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(500);
 
     /// <summary>The steps that take time, as a list of phases.</summary>
     public static IReadOnlyList<string> Phases { get; } = [.. RotationSteps.All.Where(step => step != RotationSteps.Complete)];
@@ -31,7 +31,7 @@ internal sealed class RotationWatch(IKubernetesClient api, TimeProvider time)
                     return rotation;
             }
 
-            await Task.Delay(LookAgain, time, cancellationToken);
+            await Task.Delay(PollInterval, time, cancellationToken);
         }
     }
 

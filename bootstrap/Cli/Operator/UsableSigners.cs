@@ -10,7 +10,7 @@ namespace Cpctl.Cli.Operator;
 internal sealed class UsableSigners(OwnSigners signers, OperatorState state, TimeProvider time)
 {
     /// <summary>The poll interval. The agent restores lost signers within one or two passes of its loop.</summary>
-    private static readonly TimeSpan LookAgain = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(2);
 
     /// <summary>
     /// Runs <paramref name="compete"/> while the signers are usable: cancels it when they are lost, and restarts it when they return.
@@ -47,7 +47,7 @@ internal sealed class UsableSigners(OwnSigners signers, OperatorState state, Tim
                 : $"it does not lead because the cluster's keys on its node can't be used: {problem}";
             if (problem is null == usable)
                 return;
-            await Task.Delay(LookAgain, time, cancellationToken);
+            await Task.Delay(PollInterval, time, cancellationToken);
         }
     }
 }

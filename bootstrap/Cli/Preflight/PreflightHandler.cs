@@ -34,11 +34,11 @@ internal sealed class PreflightHandler(CliServices services)
             }
             else if (dryRun)
             {
-                Tell("would ", fixes.Preview(subject));
+                PrintFixes("would ", fixes.Preview(subject));
             }
             else
             {
-                Tell("", await fixes.RunAsync(subject, cancellationToken));
+                PrintFixes("", await fixes.RunAsync(subject, cancellationToken));
                 report = await checks.RunAsync(subject, cancellationToken);
             }
         }
@@ -51,7 +51,7 @@ internal sealed class PreflightHandler(CliServices services)
     }
 
     /// <summary>Prints the fixes to stderr, because stdout carries the report, which programs may parse.</summary>
-    private void Tell(string prefix, IReadOnlyList<string> steps)
+    private void PrintFixes(string prefix, IReadOnlyList<string> steps)
     {
         foreach (var step in steps)
             services.Console.Error.WriteLine($"{prefix}fix {step}");

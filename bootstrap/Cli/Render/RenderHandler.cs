@@ -45,10 +45,7 @@ internal sealed class RenderHandler(CliServices services)
         FirstNodeFiles.Of(spec, identity, paths).WriteAll(paths);
         AtomicFile.Write(Path.Combine(paths.Root, "README.txt"), Notice, FileModes.Public);
         foreach (
-            var file in Directory
-                .EnumerateFiles(paths.Root, "*", SearchOption.AllDirectories)
-                .Where(IsForPeople)
-                .Order(StringComparer.Ordinal)
+            var file in Directory.EnumerateFiles(paths.Root, "*", SearchOption.AllDirectories).Where(IsListed).Order(StringComparer.Ordinal)
         )
         {
             await services.Console.Out.WriteLineAsync(file);
@@ -58,7 +55,7 @@ internal sealed class RenderHandler(CliServices services)
     }
 
     /// <summary>Hides the "..data" links and versioned directories behind a key pair, which would list each file three times.</summary>
-    private static bool IsForPeople(string file) => !file.Contains("/..", StringComparison.Ordinal);
+    private static bool IsListed(string file) => !file.Contains("/..", StringComparison.Ordinal);
 
     private static void RequireEmpty(string output)
     {

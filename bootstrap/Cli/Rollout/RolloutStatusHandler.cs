@@ -12,7 +12,7 @@ namespace Cpctl.Cli.Rollout;
 /// <summary><c>cpctl rollout status</c>: shows each node's revision and what the node is waiting for.</summary>
 internal sealed class RolloutStatusHandler(IKubernetesClient api, CliConsole console, TimeProvider time)
 {
-    private static readonly TimeSpan LookAgain = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(1);
 
     /// <returns>Failed (1) when the latest revision failed, or no operator works.</returns>
     public async Task<int> ShowAsync(OutputFormat format, CancellationToken cancellationToken)
@@ -61,7 +61,7 @@ internal sealed class RolloutStatusHandler(IKubernetesClient api, CliConsole con
                 );
             }
 
-            await Task.Delay(LookAgain, time, cancellationToken);
+            await Task.Delay(PollInterval, time, cancellationToken);
         }
     }
 

@@ -16,7 +16,7 @@ namespace Cpctl.Bootstrap.Install.Endpoint;
 public sealed class EndpointGuard(Installation installation, IApiServerSlots slots)
 {
     /// <summary>How many probes to send. A load balancer spreads connections, so one probe would reach only one backend.</summary>
-    private const int Looks = 4;
+    private const int Probes = 4;
 
     /// <summary>Checks, before anything is created, that no API server answers at the endpoint.</summary>
     /// <exception cref="CpctlException">Refused (3): the endpoint serves a cluster already.</exception>
@@ -48,7 +48,7 @@ public sealed class EndpointGuard(Installation installation, IApiServerSlots slo
         using var ours = X509CertificateLoader.LoadCertificate(installation.Signers.Cluster.Active.Certificate.RawData);
         foreach (
             var look in await Task.WhenAll(
-                Enumerable.Range(0, Looks).Select(_ => EndpointProbe.AuthorityAtAsync(host, port, cancellationToken))
+                Enumerable.Range(0, Probes).Select(_ => EndpointProbe.AuthorityAtAsync(host, port, cancellationToken))
             )
         )
         {
