@@ -10,13 +10,15 @@ internal static class AppliedObject
 {
     public const string FieldManager = "cpctl-manifests";
 
-    /// <summary>With the name of the set.</summary>
+    /// <summary>The label whose value is the name of the object's set.</summary>
     public const string Label = "cpctl.dev/manifests";
 
     /// <summary>Hash of the manifest that was applied last.</summary>
     public const string HashAnnotation = "cpctl.dev/manifest-hash";
 
-    /// <summary>What only the API server writes; a manifest may come from "kubectl get -o yaml".</summary>
+    /// <summary>
+    /// Metadata fields that only the API server writes. They are removed, because a manifest may come from "kubectl get -o yaml".
+    /// </summary>
     private static readonly string[] OfTheServer =
     [
         "managedFields",
@@ -27,9 +29,8 @@ internal static class AppliedObject
         "selfLink",
     ];
 
-    /// <param name="set">Name of its set.</param>
-    /// <param name="manifest">As it was read.</param>
-    /// <param name="isNamespaced">Whether objects of its kind are in a namespace.</param>
+    /// <param name="set">The name of the object's set.</param>
+    /// <param name="isNamespaced">Whether the object's kind is namespaced.</param>
     public static JsonObject Of(string set, JsonObject manifest, bool isNamespaced)
     {
         var obj = manifest.DeepClone().AsObject();
@@ -48,11 +49,11 @@ internal static class AppliedObject
     }
 
     /// <summary>
-    /// Whether fields are taken over that others have changed: once for each change of the manifest, as with <c>kubectl apply</c>. Doing so
-    /// at every look would fight an autoscaler, or empty the certificate that another controller writes into a webhook.
+    /// Whether to force a conflicting apply. This happens once per change of the manifest, as with <c>kubectl apply</c>. Forcing on every
+    /// reconciliation would fight an autoscaler, or clear a certificate that another controller injects into a webhook.
     /// </summary>
-    /// <param name="stored">As the API server has it; null when it is not there.</param>
-    /// <param name="obj">What is to be applied.</param>
+    /// <param name="stored">The live object; null if it does not exist.</param>
+    /// <param name="obj">The object to apply.</param>
     public static bool TakesOver(JsonObject? stored, JsonObject obj) => HashOf(stored) != HashOf(obj);
 
     private static string? HashOf(JsonObject? obj) => obj?["metadata"]?["annotations"]?[HashAnnotation]?.ToString();

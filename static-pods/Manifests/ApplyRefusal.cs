@@ -5,11 +5,11 @@ using Cpctl.Api.Kubernetes;
 
 namespace Cpctl.StaticPods.Manifests;
 
-/// <summary>Why the API server did not take an object, and what a person can do.</summary>
+/// <summary>Explains why the API server rejected an object, and how to fix it.</summary>
 internal static partial class ApplyRefusal
 {
     /// <summary>
-    /// Without the value that had a wrong type: it may be a password, and the text goes into the status, an event and the log.
+    /// Omits a wrongly typed value from the message: it may be a password, and the text goes into the status, an Event and the log.
     /// </summary>
     public static string Explain(KubernetesApiException refusal) => Value().Replace(Quote(refusal), "got another type");
 

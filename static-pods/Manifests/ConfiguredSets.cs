@@ -28,9 +28,10 @@ internal static class ConfiguredSets
         return sets;
     }
 
-    /// <param name="entry">Of the spec.</param>
+    /// <param name="entry">The set's entry in spec.manifests.</param>
     /// <param name="map">
-    /// Null when there is none. One that holds nothing is taken for a mistake: everything that the set had would be deleted.
+    /// The set's ConfigMap; null if it does not exist. An empty one is treated as a mistake, because it would delete all objects of the
+    /// set.
     /// </param>
     internal static LoadedManifestSet Read(ManifestsReference entry, ConfigMap? map)
     {

@@ -5,16 +5,16 @@ using Cpctl.Pki.Joining;
 namespace Cpctl.StaticPods.Manifests;
 
 /// <summary>
-/// What the operator has applied or is about to, in a ConfigMap: what is in it and in no manifest any more may be deleted. It is written
-/// before an object is applied, so that none is forgotten.
+/// The objects that the operator has applied or is about to apply, stored in a ConfigMap. A listed object that is no longer in any manifest
+/// may be deleted. The inventory is written before an object is applied, so that none is forgotten.
 /// </summary>
-/// <param name="Objects">With the set that each came from.</param>
+/// <param name="Objects">Each object with the name of its set.</param>
 internal sealed record ManifestInventory(IReadOnlyList<(string Set, ManifestObjectReference Object)> Objects)
 {
     public const string Name = "manifests-inventory";
     private const string Key = "objects";
 
-    /// <summary>A line that nobody can read counts as none: at worst an object stays that could go.</summary>
+    /// <summary>Parses the inventory. Unreadable lines are skipped: at worst, an obsolete object is not deleted.</summary>
     public static ManifestInventory Of(ConfigMap? map) =>
         new([.. (map?.Data?.GetValueOrDefault(Key) ?? "").Split('\n').Select(Parse).OfType<(string, ManifestObjectReference)>()]);
 
@@ -28,7 +28,7 @@ internal sealed record ManifestInventory(IReadOnlyList<(string Set, ManifestObje
             ["data"] = new JsonObject { [Key] = ToString() },
         };
 
-    /// <summary>A line an object: set, API version, kind, namespace and name.</summary>
+    /// <summary>One line per object: set, API version, kind, namespace and name.</summary>
     public override string ToString() =>
         string.Join(
             '\n',

@@ -10,20 +10,22 @@ namespace Cpctl.StaticPods.Manifests;
 /// <param name="Name">Its name.</param>
 internal sealed record ManifestObjectReference(string ApiVersion, string Kind, string? Namespace, string Name)
 {
-    /// <summary>Whether it is one that cpctl works with: nobody's manifest may change it, or delete it by being changed.</summary>
+    /// <summary>Whether cpctl itself manages the object, so that no manifest may change it or cause its deletion.</summary>
     public bool BelongsToCpctl =>
         Group == "cpctl.dev"
         || Namespace == ClusterNames.SystemNamespace
         || (Kind, Name) is ("Namespace", ClusterNames.SystemNamespace)
         || (Kind == "CustomResourceDefinition" && Name.EndsWith(".cpctl.dev", StringComparison.Ordinal));
 
-    /// <summary>Whether all of it can stand in a URL as it is: the API server's rule for names.</summary>
+    /// <summary>Whether every part is a valid URL path segment, which the API server requires of names.</summary>
     public bool IsAddressable =>
         new[] { Kind, Namespace ?? "default", Name }
             .Concat(ApiVersion.Split('/', 2))
             .All(part => part is not ("" or "." or "..") && !part.Any(c => c is '/' or '%' || char.IsWhiteSpace(c)));
 
-    /// <summary>The same for every version of the API: an object stays the one it is when its manifest names a newer one.</summary>
+    /// <summary>
+    /// The object's identity without the API version, so that it stays the same object when its manifest moves to a newer version.
+    /// </summary>
     public (string Group, string Kind, string Namespace, string Name) Identity => (Group, Kind, Namespace ?? "default", Name);
 
     private string Group =>

@@ -2,12 +2,13 @@ using System.Text.Json.Nodes;
 
 namespace Cpctl.StaticPods.Manifests;
 
-/// <summary>What is to be done so that the cluster holds the sets and nothing that has left them.</summary>
-/// <param name="ToApply">In this order.</param>
+/// <summary>The objects to apply and to prune so that the cluster matches the manifest sets.</summary>
+/// <param name="ToApply">The objects in the order in which they are applied.</param>
 /// <param name="Leaving">
-/// Applied once and in no set any more, last applied first. Empty while any set can't be read: it may hold them.
+/// Previously applied objects that are no longer in any set, in reverse order. Empty while any set is unreadable, because that set may
+/// still contain them.
 /// </param>
-/// <param name="Inventory">To be written before anything is applied.</param>
+/// <param name="Inventory">The inventory to write before anything is applied.</param>
 /// <param name="Problems">What is wrong with the sets themselves.</param>
 internal sealed record ManifestPlan(
     IReadOnlyList<(string Set, JsonObject Object)> ToApply,
@@ -16,8 +17,8 @@ internal sealed record ManifestPlan(
     IReadOnlyList<string> Problems
 )
 {
-    /// <param name="sets">In their order.</param>
-    /// <param name="inventory">As it is stored.</param>
+    /// <param name="sets">The sets, in the order in which they are applied.</param>
+    /// <param name="inventory">The stored inventory.</param>
     public static ManifestPlan Of(IReadOnlyList<LoadedManifestSet> sets, ManifestInventory inventory)
     {
         var problems = sets.Select(set => set.Problem).OfType<string>().ToList();
@@ -52,7 +53,7 @@ internal sealed record ManifestPlan(
         );
     }
 
-    /// <summary>What others need comes first, whatever file it is in.</summary>
+    /// <summary>Orders namespaces and CRDs first, whichever file they are in, because other objects depend on them.</summary>
     private static int Rank(string kind) =>
         kind switch
         {
@@ -62,8 +63,7 @@ internal sealed record ManifestPlan(
         };
 }
 
-/// <summary>A set as it was read.</summary>
-/// <param name="Name">Of the set.</param>
+/// <summary>The result of loading a manifest set.</summary>
 /// <param name="Set">Null when it can't be read.</param>
-/// <param name="Problem">Why it can't, and what to do; null when it can.</param>
+/// <param name="Problem">Why the set can't be read, and what to do; null if it can.</param>
 internal sealed record LoadedManifestSet(string Name, ManifestSet? Set, string? Problem);

@@ -5,11 +5,11 @@ using Cpctl.Pki.Joining;
 namespace Cpctl.StaticPods.Manifests;
 
 /// <summary>
-/// Applies all sets once, and deletes what has left them. What is refused stands in nobody's way: everything else is applied all the same.
-/// Killed at any point, it can be run again.
+/// Applies all sets once, and deletes objects that have left them. A rejected object does not block the others. The run is safe to repeat
+/// after an interruption at any point.
 /// </summary>
-/// <param name="client">With the operator's rights: writes the inventory.</param>
-/// <param name="admin">May apply everything.</param>
+/// <param name="client">The operator's own client, which writes the inventory.</param>
+/// <param name="admin">A client that may apply any object.</param>
 internal sealed class ManifestRun(IKubernetesClient client, IObjectClient admin)
 {
     private readonly ServedKinds _kinds = new(admin);
@@ -22,7 +22,7 @@ internal sealed class ManifestRun(IKubernetesClient client, IObjectClient admin)
     /// <summary>What was deleted.</summary>
     public List<string> Deleted { get; } = [];
 
-    /// <summary>What was applied and runs pods.</summary>
+    /// <summary>The applied workloads and their pod counts.</summary>
     public Dictionary<ManifestObjectReference, WorkloadPods> Workloads { get; } = [];
 
     /// <exception cref="KubernetesTransportException">The API server does not answer.</exception>
@@ -97,7 +97,7 @@ internal sealed class ManifestRun(IKubernetesClient client, IObjectClient admin)
         }
         catch (KubernetesTransportException e) when (!_isSilent)
         {
-            // A webhook may let one object wait for ever. When the next one gets no answer either, it is the API server.
+            // A webhook may block a single object forever. If the next object gets no answer either, the API server is at fault.
             _isSilent = true;
             Refused($"the API server did not answer in time: {e.Message}");
         }
@@ -117,17 +117,17 @@ internal sealed class ManifestRun(IKubernetesClient client, IObjectClient admin)
         }
         catch (KubernetesApiException e) when (e.IsConflict)
         {
-            // What cpctl makes of the spec itself nobody else writes: a wrong version is corrected.
+            // Always force cpctl's own sets: nobody else should write them, so a changed version is corrected.
             if (!isOwn && !AppliedObject.TakesOver(await admin.TryGetAsync(path, cancellationToken), obj))
                 throw;
             return await admin.ApplyAsync(path, obj, AppliedObject.FieldManager, force: true, cancellationToken);
         }
     }
 
-    /// <summary>Whether an object that has left the sets may leave the inventory, too.</summary>
+    /// <summary>Prunes an object that has left the sets, and returns whether it may leave the inventory too.</summary>
     private async Task<bool> IsGoneAsync(ManifestObjectReference reference, CancellationToken cancellationToken)
     {
-        // It may be this very object that is refused under another group of the API.
+        // The rejected object may be this same object under another API group.
         if (_refused.Contains((reference.Kind, reference.Name)))
             return false;
         try

@@ -8,8 +8,8 @@ public static class ManifestText
 {
     /// <param name="source">Named in errors: a file, or a ConfigMap's key.</param>
     /// <param name="text">YAML or JSON, any number of documents.</param>
-    /// <returns>Each with apiVersion, kind and metadata.name; objects of a List stand by themselves.</returns>
-    /// <exception cref="FormatException">It is no YAML, or a document is no object that can be applied: where, and why.</exception>
+    /// <returns>The objects, each with apiVersion, kind and metadata.name. A List is flattened into its items.</returns>
+    /// <exception cref="FormatException">The text is not YAML, or a document can't be applied; the message says where and why.</exception>
     public static IReadOnlyList<JsonObject> Read(string source, string text)
     {
         IReadOnlyList<JsonNode> documents;

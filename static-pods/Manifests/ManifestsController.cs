@@ -6,15 +6,15 @@ using Microsoft.Extensions.Logging;
 
 namespace Cpctl.StaticPods.Manifests;
 
-/// <summary>Keeps manifests applied. Runs in the operator that leads; no revision and no rollout waits for it.</summary>
+/// <summary>Keeps manifests applied. Runs in the leading operator; revisions and rollouts never wait for it.</summary>
 internal sealed partial class ManifestsController : ControlPlaneController
 {
     private static readonly TimeSpan Debounce = TimeSpan.FromMilliseconds(250);
 
-    /// <summary>What others deleted is there again after this time.</summary>
+    /// <summary>The resync interval, within which deleted objects are recreated.</summary>
     private static readonly TimeSpan Again = TimeSpan.FromMinutes(5);
 
-    /// <summary>While pods are missing, or are replaced.</summary>
+    /// <summary>The shorter resync interval while pods are missing or being replaced.</summary>
     private static readonly TimeSpan AgainForPods = TimeSpan.FromMinutes(1);
 
     private readonly IKubernetesClient _client;
@@ -25,12 +25,11 @@ internal sealed partial class ManifestsController : ControlPlaneController
     private volatile ManifestsReport? _report;
     private int _failures;
 
-    /// <param name="client">With the operator's rights.</param>
-    /// <param name="caches">Run by the caller. What nodes run decides about sets of cpctl's own.</param>
-    /// <param name="administrate">Runs work with a client that may apply everything, for that moment.</param>
-    /// <param name="ownSets">Sets that cpctl makes of the spec itself; they are applied before the user's.</param>
-    /// <param name="time">Clock.</param>
-    /// <param name="logger">Lists every problem; the status names the first ones.</param>
+    /// <param name="client">The operator's own client.</param>
+    /// <param name="caches">The caller runs these. cpctl's own sets depend on the versions that nodes run.</param>
+    /// <param name="administrate">Runs work with a short-lived client that may apply any object.</param>
+    /// <param name="ownSets">Returns the sets that cpctl renders from the spec; they are applied before the user's.</param>
+    /// <param name="logger">Receives every problem; the status names only the first few.</param>
     public ManifestsController(
         IKubernetesClient client,
         ClusterCaches caches,
@@ -58,15 +57,15 @@ internal sealed partial class ManifestsController : ControlPlaneController
         );
     }
 
-    /// <summary>What became of the sets at the last look; null before the first.</summary>
+    /// <summary>The result of the last reconciliation; null before the first.</summary>
     public ManifestsReport? Report => _report;
 
     protected override async Task<ReconcileResult> ReconcileAsync(ControlPlane controlPlane, CancellationToken cancellationToken)
     {
         try
         {
-            // Not from the cache: after another operator led, it may lack a set whose objects are in the inventory already, and they would
-            // be deleted.
+            // Bypass the cache: after a leader change it may lack a set whose objects are already in the inventory, and those would be
+            // deleted.
             return await _client.TryGetAsync(ResourceTypes.ControlPlanes, null, ControlPlane.OnlyName, cancellationToken) is { } present
                 ? await ApplyAsync(EffectiveSpec.Of(present), cancellationToken)
                 : ReconcileResult.Done;
@@ -111,7 +110,7 @@ internal sealed partial class ManifestsController : ControlPlaneController
         return ReconcileResult.After(waits ? AgainForPods : Again);
     }
 
-    /// <summary>Who has just corrected something does not wait as long as for the failures before.</summary>
+    /// <summary>Resets the back-off on a relevant change, so that a user's fix is not delayed by earlier failures.</summary>
     private bool IsNews(bool isIt)
     {
         if (isIt)

@@ -8,12 +8,14 @@ using Cpctl.StaticPods.Revisions;
 
 namespace Cpctl.StaticPods.Manifests;
 
-/// <summary>What the sets that cpctl makes of the spec have in common: those of kube-proxy and of DNS.</summary>
+/// <summary>Helpers for the sets that cpctl renders from the spec: kube-proxy and DNS.</summary>
 internal static class OwnSets
 {
     public static bool Contains(string set) => set is ManifestsReference.KubeProxy or ManifestsReference.Dns;
 
-    /// <summary>The versions of the API servers that run; empty while no set may change, for lack of signers or of a valid spec.</summary>
+    /// <summary>
+    /// The versions of the running API servers. Empty while signers are missing or the spec is invalid, so that no set changes.
+    /// </summary>
     public static IReadOnlyList<string> ApiServerVersions(
         ControlPlaneSpec spec,
         SignerSet? signers,

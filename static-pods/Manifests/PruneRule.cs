@@ -2,11 +2,11 @@ using System.Text.Json.Nodes;
 
 namespace Cpctl.StaticPods.Manifests;
 
-/// <summary>Deletes only what the operator has applied itself and what nobody misses.</summary>
+/// <summary>Decides which objects to prune: only those that the operator applied itself and whose deletion loses no data.</summary>
 internal static class PruneRule
 {
-    /// <param name="stored">As the API server has it; null when it is not there.</param>
-    /// <param name="applied">The uids of what has just been applied: one object may be served under two API groups.</param>
+    /// <param name="stored">The live object; null if it does not exist.</param>
+    /// <param name="applied">The UIDs of the objects just applied, because one object may be served under two API groups.</param>
     public static Pruning Decide(JsonObject? stored, IReadOnlySet<string> applied)
     {
         if (stored?["metadata"] is not JsonObject metadata || metadata["deletionTimestamp"] is not null || !IsOwn(metadata))
@@ -19,8 +19,8 @@ internal static class PruneRule
     }
 
     /// <summary>
-    /// A person removes the label to keep the object. The field manager shows that this very object was applied, not made again by others
-    /// with the same labels.
+    /// Whether the operator owns the object. A user removes the label to keep it. The field manager proves that the operator applied this
+    /// very object, not one that another client recreated with the same labels.
     /// </summary>
     private static bool IsOwn(JsonObject metadata) =>
         metadata["labels"]?[AppliedObject.Label] is not null
@@ -33,10 +33,10 @@ internal static class PruneRule
 /// <summary>What becomes of an object that is in no manifest any more.</summary>
 internal enum Pruning
 {
-    /// <summary>It is gone already, or not ours to delete: it leaves the inventory.</summary>
+    /// <summary>The object is already gone, or is not cpctl's to delete; it only leaves the inventory.</summary>
     Forget,
 
-    /// <summary>Data or objects of others would go with it: a person decides.</summary>
+    /// <summary>Deleting it would also delete data or other objects, so a user must decide.</summary>
     Keep,
 
     /// <summary>It is deleted.</summary>

@@ -3,13 +3,11 @@ using Cpctl.Api.Kubernetes;
 
 namespace Cpctl.StaticPods.Manifests;
 
-/// <summary>Where the API server has objects of a kind, as its discovery says; asked once for each version of a group.</summary>
+/// <summary>Resolves kinds to API paths through discovery, with one request per group version.</summary>
 internal sealed class ServedKinds(IObjectClient client)
 {
     private readonly Dictionary<string, JsonObject?> _versions = new(StringComparer.Ordinal);
 
-    /// <param name="reference">The object.</param>
-    /// <param name="cancellationToken">Ends the wait.</param>
     /// <returns>Null while the API server does not know the kind.</returns>
     public async Task<ObjectPlace?> FindAsync(ManifestObjectReference reference, CancellationToken cancellationToken)
     {
@@ -22,8 +20,7 @@ internal sealed class ServedKinds(IObjectClient client)
     }
 
     /// <param name="version">An APIResourceList; null when there is no such version.</param>
-    /// <param name="root">Its path.</param>
-    /// <param name="reference">The object.</param>
+    /// <param name="root">The API path of the group version.</param>
     internal static ObjectPlace? Place(JsonObject? version, string root, ManifestObjectReference reference)
     {
         // Subresources are listed as well, as in deployments/status, some with the kind of their object.
@@ -38,6 +35,6 @@ internal sealed class ServedKinds(IObjectClient client)
     }
 }
 
-/// <param name="Path">Of the object.</param>
-/// <param name="IsNamespaced">Whether objects of its kind are in a namespace.</param>
+/// <param name="Path">The object's API path.</param>
+/// <param name="IsNamespaced">Whether the object's kind is namespaced.</param>
 internal sealed record ObjectPlace(string Path, bool IsNamespaced);

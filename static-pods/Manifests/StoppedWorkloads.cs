@@ -1,8 +1,8 @@
 namespace Cpctl.StaticPods.Manifests;
 
 /// <summary>
-/// Tells of workloads without a running pod, once their pods have had time to start. A pod that is missing on one node is that node's
-/// matter; without any, the manifest is wrong, or its image.
+/// Reports workloads that have no available pod after a start-up period. A pod missing on one node is that node's problem; no pods at all
+/// point to a wrong manifest or image.
 /// </summary>
 internal sealed class StoppedWorkloads(TimeProvider time)
 {
@@ -10,8 +10,8 @@ internal sealed class StoppedWorkloads(TimeProvider time)
 
     private Dictionary<ManifestObjectReference, long> _since = [];
 
-    /// <param name="workloads">As they are now.</param>
-    /// <returns>One clause for each that has had no pod for long.</returns>
+    /// <param name="workloads">The current pod counts.</param>
+    /// <returns>One clause for each workload that has had no pod for the whole period.</returns>
     public IReadOnlyList<string> Tell(IReadOnlyDictionary<ManifestObjectReference, WorkloadPods> workloads)
     {
         var now = time.GetTimestamp();

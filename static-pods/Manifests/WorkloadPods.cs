@@ -5,14 +5,14 @@ namespace Cpctl.StaticPods.Manifests;
 /// <summary>The pods of a Deployment, DaemonSet or StatefulSet.</summary>
 /// <param name="Desired">How many there should be.</param>
 /// <param name="Available">How many serve.</param>
-/// <param name="IsUpdated">All of them are of the manifest that was applied last, as far as its controller has told.</param>
+/// <param name="IsUpdated">Whether the workload's controller reports that all pods match the last applied manifest.</param>
 internal sealed record WorkloadPods(int Desired, int Available, bool IsUpdated)
 {
     public bool AreComplete => IsUpdated && Available >= Desired;
 
     public bool AreMissing => Desired > 0 && Available == 0;
 
-    /// <param name="stored">As the API server has it, with its status.</param>
+    /// <param name="stored">The live object, with its status.</param>
     /// <returns>Null for an object that runs no pods.</returns>
     public static WorkloadPods? Of(JsonObject stored)
     {

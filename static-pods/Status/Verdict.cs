@@ -3,7 +3,7 @@ using Cpctl.Api.Contract.Text;
 
 namespace Cpctl.StaticPods.Status;
 
-/// <summary>A condition without its transition time and generation, which <see cref="After"/> adds.</summary>
+/// <summary>A condition without its transition time and generation, which <c>After</c> adds.</summary>
 /// <param name="Type">One of <see cref="ConditionTypes"/>, or another feature's.</param>
 /// <param name="Status">One of <see cref="ConditionStatus"/>.</param>
 /// <param name="Reason">One word for programs.</param>

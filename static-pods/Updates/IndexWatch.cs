@@ -4,10 +4,8 @@ using Microsoft.Extensions.Logging;
 
 namespace Cpctl.StaticPods.Updates;
 
-/// <summary>Looks at the index every hour, after each edit of the spec, and sooner when something was wrong with it.</summary>
-/// <param name="read">Fetches the index; throws <see cref="InvalidDataException"/> when it can't be had.</param>
-/// <param name="time">Clock.</param>
-/// <param name="logger">Says why an index can't be used.</param>
+/// <summary>Fetches the release index hourly and after each spec change, and retries sooner after a failure.</summary>
+/// <param name="read">Fetches the index; throws <see cref="InvalidDataException"/> if that fails.</param>
 internal sealed partial class IndexWatch(Func<UpdatesSpec, CancellationToken, Task<SignedIndex>> read, TimeProvider time, ILogger logger)
 {
     internal static readonly TimeSpan Every = TimeSpan.FromHours(1);
@@ -16,9 +14,8 @@ internal sealed partial class IndexWatch(Func<UpdatesSpec, CancellationToken, Ta
     private long? _generation;
     private IndexLook? _last;
 
-    /// <param name="controlPlane">With updates.</param>
+    /// <param name="controlPlane">Must have spec.updates.</param>
     /// <param name="seen">The sequence of the newest index that was accepted; null before the first.</param>
-    /// <param name="cancellationToken">Stops fetching.</param>
     public async Task<IndexLook> LookAsync(ControlPlane controlPlane, long? seen, CancellationToken cancellationToken)
     {
         var now = time.GetUtcNow();
@@ -38,7 +35,7 @@ internal sealed partial class IndexWatch(Func<UpdatesSpec, CancellationToken, Ta
         return _last;
     }
 
-    /// <summary>Another operator may have led meanwhile, and have seen a newer one. A clock may have been set back.</summary>
+    /// <summary>A fetch is also due if another leader has accepted a newer index meanwhile, or if the clock was set back.</summary>
     private static bool IsDue(IndexLook last, long? seen, DateTimeOffset now) =>
         now < last.At || now - last.At >= (last.Index is null ? Again : Every) || last.Index?.Sequence < seen;
 
@@ -59,8 +56,8 @@ internal sealed partial class IndexWatch(Func<UpdatesSpec, CancellationToken, Ta
     private static partial void LogUnusable(ILogger logger, string source, string problem);
 }
 
-/// <summary>What a look at the index has given.</summary>
-/// <param name="At">When.</param>
-/// <param name="Index">What may be acted on; null when nothing may.</param>
-/// <param name="Problem">Why not; null when it may.</param>
+/// <summary>The result of fetching the index.</summary>
+/// <param name="At">The time of the fetch.</param>
+/// <param name="Index">The verified index; null if there is no usable one.</param>
+/// <param name="Problem">Why the index is unusable; null if it is usable.</param>
 internal sealed record IndexLook(DateTimeOffset At, ReleaseIndex? Index, string? Problem);

@@ -9,26 +9,26 @@ using Cpctl.StaticPods.Rollouts;
 namespace Cpctl.StaticPods.Updates;
 
 /// <summary>
-/// How far the kubelets that follow the API servers are. A node that is off counts for nothing: it follows when it is back.
+/// The progress of the kubelets that follow the API servers' version. A node that is off is ignored; it catches up when it returns.
 /// </summary>
 internal sealed record KubeletOutcome
 {
     /// <summary>How many kubelets, of any source, have the version of the API servers.</summary>
     public int Changed { get; init; }
 
-    /// <summary>Nodes that have not proved a kubelet of that version.</summary>
+    /// <summary>The nodes that do not yet run a verified kubelet of that version.</summary>
     public IReadOnlyList<string> Behind { get; init; } = [];
 
-    /// <summary>A node is drained and changes its kubelet: pods may find no place.</summary>
+    /// <summary>Whether a node is drained to change its kubelet, so that pods may be unschedulable.</summary>
     public bool IsBusy { get; init; }
 
-    /// <summary>Which node gave the kubelet up, and why; null while none has.</summary>
+    /// <summary>The node on which the new kubelet failed, and why; null if it failed on none.</summary>
     public ReleaseFailure? Failure { get; init; }
 
     /// <summary>Drains that need a person; null for none.</summary>
     public string? BlockedDrains { get; init; }
 
-    /// <param name="spec">The effective one.</param>
+    /// <param name="spec">The effective spec.</param>
     public static KubeletOutcome Of(
         ControlPlaneSpec spec,
         IReadOnlyList<NodePool> pools,
@@ -71,7 +71,7 @@ internal sealed record KubeletOutcome
     {
         var package = node.Spec.PoolMachine is { } machine ? MachineConfiguration.Read(machine)?.KubeletPackage : null;
         var what = $"kubelet v{version} failed on {node.Metadata.Name}";
-        // A package source that lags behind, or a package manager that is busy, looks like any other failure of the machine.
+        // A lagging package repository or a busy package manager can't be distinguished from other failures of the machine.
         if (ReleaseVersion.TryParse(package) == version)
             return MachineProgress.Failure(node) is { } problem ? new($"{what}: {problem}", MayBeMissing: true) : null;
 

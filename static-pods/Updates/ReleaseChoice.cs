@@ -3,17 +3,15 @@ using Cpctl.StaticPods.NodePools;
 
 namespace Cpctl.StaticPods.Updates;
 
-/// <summary>Which release of an index concerns a cluster. Pure.</summary>
+/// <summary>Chooses the release of an index that a cluster should install next. Pure.</summary>
 internal static class ReleaseChoice
 {
     /// <summary>
-    /// The newest release that can be taken now; if there is none, the newest that is too young; if there is none either, one that failed
-    /// here. Patch releases come before the next minor version, which may wait for a person.
+    /// Prefers the newest installable release, then the newest that is still soaking, then one that failed in this cluster. Patch releases
+    /// come before the next minor version, which may need a user's action.
     /// </summary>
-    /// <param name="index">Of releases.</param>
-    /// <param name="controlPlane">With the effective spec: its versions run, or are on their way.</param>
+    /// <param name="controlPlane">Must carry the effective spec, whose versions are running or being rolled out.</param>
     /// <param name="failed">Releases that failed in this cluster.</param>
-    /// <param name="now">The clock.</param>
     /// <returns>Null when the cluster runs the newest.</returns>
     public static Release? Of(ReleaseIndex index, ControlPlane controlPlane, IReadOnlyList<FailedRelease> failed, DateTimeOffset now)
     {
@@ -37,7 +35,9 @@ internal static class ReleaseChoice
             .FirstOrDefault();
     }
 
-    /// <summary>Whether updates may take a component there: to a later patch, or with automatic: Minor to the next minor version.</summary>
+    /// <summary>
+    /// Whether updates may move a component to this version: a later patch, or with automatic: Minor the next minor version.
+    /// </summary>
     public static bool IsNext(string version, string runs, ControlPlaneSpec spec) =>
         (ReleaseVersion.TryParse(version), ReleaseVersion.TryParse(runs)) is ({ } next, { } present)
         && next > present
@@ -47,14 +47,16 @@ internal static class ReleaseChoice
     public static bool IsOtherMinor(string one, string other) =>
         ReleaseVersion.TryParse(one)?.Minor != ReleaseVersion.TryParse(other)?.Minor;
 
-    /// <summary>Why it is not tried; null when it may be.</summary>
+    /// <summary>The recorded failure that still excludes the release; null if it may be tried.</summary>
     public static FailedRelease? Failure(Release release, IEnumerable<FailedRelease> failed, DateTimeOffset now) =>
         failed.LastOrDefault(one => one.Name == release.Name && (one.RetryAt is not { } again || again > now));
 
     public static bool IsOldEnough(Release release, UpdatesSpec updates, DateTimeOffset now) =>
         release.Published + GoDuration.Parse(updates.SoakDuration) <= now;
 
-    /// <summary>What later patch releases have corrected, whatever their channel; withdrawn ones may have corrected it badly.</summary>
+    /// <summary>
+    /// The vulnerabilities that later patch releases of any channel fix. Withdrawn releases are ignored: their fix may be faulty.
+    /// </summary>
     public static IReadOnlyList<string> MissingSecurityFixes(ReleaseIndex index, ControlPlane controlPlane) =>
         [
             .. index
@@ -66,7 +68,7 @@ internal static class ReleaseChoice
         ];
 
     /// <summary>
-    /// The next Kubernetes; or the same one with the next etcd, with a later cpctl, or with kubelets that have not followed.
+    /// Whether the release brings the next Kubernetes, or the same one with the next etcd, a later cpctl or an update for lagging kubelets.
     /// </summary>
     private static bool BringsNews(Release release, ControlPlane controlPlane)
     {

@@ -6,11 +6,13 @@ using Cpctl.StaticPods.Updates.Releases;
 
 namespace Cpctl.StaticPods.Updates;
 
-/// <summary>What nodes are to run: with a release, before it, and after it has failed. Pure.</summary>
+/// <summary>Computes update targets: for a new release, for the state before it, and for the fallback after a failure. Pure.</summary>
 internal static class ReleaseTargets
 {
-    /// <summary>What the release brings. Where it has nothing later, or an etcd that is a step too far, what runs stays.</summary>
-    /// <param name="controlPlane">With the effective spec, and with updates in it.</param>
+    /// <summary>
+    /// The target for a release. A component keeps its running version if the release has no later one, or if etcd would skip a step.
+    /// </summary>
+    /// <param name="controlPlane">Must carry the effective spec, with spec.updates.</param>
     public static UpdateTarget Of(Release release, ControlPlane controlPlane, DateTimeOffset now)
     {
         var running = Before(release, controlPlane, now);
@@ -28,7 +30,7 @@ internal static class ReleaseTargets
             : WithEtcdOf(running, target);
     }
 
-    /// <summary>What runs now: the spec may not name it when the cluster has to return to it.</summary>
+    /// <summary>Records the running versions for a rollback, because the spec may no longer name them by then.</summary>
     /// <inheritdoc cref="Of"/>
     public static UpdateTarget Before(Release release, ControlPlane controlPlane, DateTimeOffset now)
     {
@@ -44,7 +46,7 @@ internal static class ReleaseTargets
             Etcd = spec.EtcdVersion,
             Images = [.. present.Images.Where(image => IsOfEtcd(image) ? isEtcd : isKubernetes)],
             CpctlImage = CpctlImage(release, controlPlane) is null ? present.CpctlImage : RunningCpctl(controlPlane),
-            // Kubelets that have yet to follow must not do so on the way back, where nothing is verified.
+            // Lagging kubelets must not be upgraded during a rollback, where nothing is verified.
             KubeletTag =
                 UpdateGate.UnderWay(controlPlane) is not null && controlPlane.Status!.Updates!.Previous is { } earlier
                     ? KubeletsOf(earlier)
@@ -55,13 +57,13 @@ internal static class ReleaseTargets
         };
     }
 
-    /// <summary>The image of the release's cpctl, from the repository of the one that runs; null unless it is a later version.</summary>
+    /// <summary>The release's cpctl image, in the running image's repository; null unless its version is later.</summary>
     public static string? CpctlImage(Release release, ControlPlane controlPlane) =>
         RunningCpctl(controlPlane) is { } running && EffectiveSpec.IsLater(release.Cpctl, ImageTag.Of(running))
             ? $"{ImageTag.Repository(running)}:{release.Cpctl}{EffectiveSpec.DigestOf("cpctl", release.Images)}"
             : null;
 
-    /// <summary>The control plane keeps the release, and kubelets return to what they had.</summary>
+    /// <summary>The fallback target in which the control plane keeps the release and kubelets return to their previous version.</summary>
     public static UpdateTarget WithoutKubelets(UpdateTarget failed, UpdateTarget before, DateTimeOffset now) =>
         failed with
         {

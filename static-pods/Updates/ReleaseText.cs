@@ -3,7 +3,7 @@ using Cpctl.Api.Contract.Resources;
 
 namespace Cpctl.StaticPods.Updates;
 
-/// <summary>A release in words: its name, and the versions in it.</summary>
+/// <summary>Formats a release as its name and its component versions.</summary>
 internal static class ReleaseText
 {
     public static string Of(AvailableRelease release) => Of(release.Name, release.Kubernetes, release.Etcd, release.Cpctl);

@@ -5,29 +5,28 @@ using Cpctl.StaticPods.Rollouts;
 
 namespace Cpctl.StaticPods.Updates;
 
-/// <summary>What became of the effective spec's versions on the control-plane nodes.</summary>
+/// <summary>The progress of the effective spec's versions on the control-plane nodes.</summary>
 internal sealed record TargetOutcome
 {
-    /// <summary>How many nodes have proved them.</summary>
+    /// <summary>The number of nodes that have committed the versions.</summary>
     public int Changed { get; init; }
 
-    /// <summary>Every node has, with the newest revision.</summary>
+    /// <summary>Whether every node has committed the newest revision with these versions.</summary>
     public bool IsInstalled { get; init; }
 
-    /// <summary>No node that serves has other versions to fall back to, whatever revision it runs.</summary>
+    /// <summary>Whether every serving node's last good revision has these versions, so that none can fall back to others.</summary>
     public bool IsEverywhere { get; init; }
 
-    /// <summary>Every node that serves has been told to run them.</summary>
+    /// <summary>Whether every serving node's target revision has these versions.</summary>
     public bool HasReachedAll { get; init; }
 
     /// <summary>A node is changing right now.</summary>
     public bool IsBusy { get; init; }
 
-    /// <summary>Which node gave them up, and why; null while none has.</summary>
+    /// <summary>The node on which the versions failed, and why; null if they failed on none.</summary>
     public ReleaseFailure? Failure { get; init; }
 
-    /// <param name="spec">The effective one.</param>
-    /// <param name="revisions">Those that exist.</param>
+    /// <param name="spec">The effective spec.</param>
     /// <param name="nodes">The control-plane nodes.</param>
     /// <param name="step">What the rollout decided last; null before its first decision.</param>
     public static TargetOutcome Of(ControlPlaneSpec spec, RevisionStore revisions, IReadOnlyList<RolloutNode> nodes, RolloutStep? step)
@@ -39,7 +38,7 @@ internal sealed record TargetOutcome
             IsEverywhere = HaveVersions(serving.Select(node => node.LastGood!.Value)),
             HasReachedAll = HaveVersions(serving.Select(node => node.Target)),
         };
-        // A revision from before the target tells nothing about it.
+        // A revision that predates the target says nothing about its progress.
         if (revisions.Latest() is not { } latest || !HasVersions(latest, spec))
             return outcome;
 
@@ -64,7 +63,7 @@ internal sealed record TargetOutcome
         && (spec.Images.Cpctl is null || spec.Images.Cpctl == Images.OfAgent(revision));
 }
 
-/// <summary>Why a release is given up.</summary>
+/// <summary>Why a release failed.</summary>
 /// <param name="Message">Node and cause.</param>
-/// <param name="MayBeMissing">An image or package may not have been there, which says nothing about the release.</param>
+/// <param name="MayBeMissing">Whether the cause may be a missing image or package, which would not be the release's fault.</param>
 internal sealed record ReleaseFailure(string Message, bool MayBeMissing = false);

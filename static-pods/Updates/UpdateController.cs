@@ -9,17 +9,19 @@ using Microsoft.Extensions.Logging;
 namespace Cpctl.StaticPods.Updates;
 
 /// <summary>
-/// Looks for releases, chooses the one that nodes run and verifies the cluster on the way, as <see cref="UpdateDecision"/> decides. It
-/// writes status.updates alone: revisions, rollouts and pools do the rest, as after an edit. Runs in the operator that leads.
+/// Finds releases, chooses the one to install and verifies the cluster during the update, as <see cref="UpdateDecision"/> decides. It
+/// writes only status.updates; revisions, rollouts and pools do the rest, as after a spec change. Runs in the leading operator.
 /// </summary>
 internal sealed partial class UpdateController : ControlPlaneController
 {
     private static readonly TimeSpan Debounce = TimeSpan.FromMilliseconds(250);
 
-    /// <summary>Windows, and the age of backups and releases, make no event.</summary>
+    /// <summary>The poll interval: update windows and the age of backups and releases produce no watch events.</summary>
     private static readonly TimeSpan LookAfter = TimeSpan.FromMinutes(1);
 
-    /// <summary>A plan lists all nodes, and all objects of the APIs that go away.</summary>
+    /// <summary>
+    /// How long a plan is reused. Planning is expensive: it lists all nodes, and all objects of APIs that will be removed.
+    /// </summary>
     private static readonly TimeSpan PlanAgain = TimeSpan.FromMinutes(10);
 
     private static readonly TimeSpan VerifyAgain = TimeSpan.FromSeconds(5);
@@ -34,7 +36,7 @@ internal sealed partial class UpdateController : ControlPlaneController
     private readonly ILogger _logger;
     private ((string Release, DateTimeOffset Look, int Kubelets) Of, long At, IReadOnlyList<UpdateObstacle> Objections)? _plan;
 
-    /// <summary>The caches are run by whoever composes the operator.</summary>
+    /// <summary>The caller runs the caches.</summary>
     public UpdateController(
         IKubernetesClient client,
         EventRecorder recorder,
@@ -88,13 +90,15 @@ internal sealed partial class UpdateController : ControlPlaneController
         if (await _reporter.ReportAsync(controlPlane, next, cancellationToken) || step is null)
             return ReconcileResult.After(LookAfter);
 
-        // The next look judges the result, with the objects as they are by then.
+        // The next reconciliation evaluates the result, with fresh objects.
         await VerifyAsync(known.Target!, step, cancellationToken);
         LookAgain();
         return ReconcileResult.Done;
     }
 
-    /// <summary>Another source has numbers of its own. What nodes run, and what failed on them, stays true.</summary>
+    /// <summary>
+    /// Resets the status if the source has changed, because each source has its own sequence. Targets and failed releases are kept.
+    /// </summary>
     private static UpdatesStatus Known(UpdatesStatus? status, UpdatesSpec updates, DateTimeOffset now) =>
         status is not null && UrlPasswords.Hide(status.Source) == UrlPasswords.Hide(updates.Source)
             ? status with
@@ -128,7 +132,9 @@ internal sealed partial class UpdateController : ControlPlaneController
         };
     }
 
-    /// <summary>An earlier plan is good enough to say why a release waits, and never to begin it.</summary>
+    /// <summary>
+    /// Decides the next status. A cached plan may explain why a release waits, but starting one always needs a fresh plan.
+    /// </summary>
     private async Task<UpdatesStatus> DecideAsync(UpdateSituation situation, DateTimeOffset look, CancellationToken cancellationToken)
     {
         if (situation.Release is not { } release || !UpdateDecision.MayChoose(situation))
@@ -156,7 +162,9 @@ internal sealed partial class UpdateController : ControlPlaneController
         LogVerified(_logger, target.Name, step.Changed, found);
     }
 
-    /// <summary>A machine that is off, or has joined since the update began, says nothing about the release.</summary>
+    /// <summary>
+    /// Whether to ignore a node's problems: a machine that is off, or joined after the update began, says nothing about the release.
+    /// </summary>
     private bool IsExcused(string name, UpdateTarget target) =>
         (_caches.KubeNodes.Get(null, name), _caches.Nodes.Get(null, name)) switch
         {

@@ -4,24 +4,24 @@ using Cpctl.StaticPods.Status;
 namespace Cpctl.StaticPods.Updates;
 
 /// <summary>
-/// The next step of updates. Holds always: nothing new begins before the control plane runs the present target or has left it; a release
-/// that failed here is never chosen again, unless it may only have lacked an image or package; without an index that is signed and
-/// valid now, nothing begins. Pure.
+/// Decides the next step of automatic updates. Invariants: no new release begins until the control plane runs the current target or has
+/// abandoned it; a release that failed in this cluster is never chosen again, unless it may only have lacked an image or package; nothing
+/// begins without a signed, unexpired index. Pure.
 /// </summary>
 internal static class UpdateDecision
 {
-    /// <returns>The status to write: with another target, nodes change their versions.</returns>
+    /// <returns>The status to write. A changed target makes nodes change their versions.</returns>
     public static UpdatesStatus Next(UpdateSituation situation)
     {
         var status = situation.Status with { Available = null, Blocked = null };
-        // Somebody has chosen another cpctl since: a spec that names none later must not bring the older one back.
+        // A user has chosen another cpctl image. Forget the target's, so that a later spec without an image does not restore the older one.
         if (status.Target is { FinishedAt: not null, CpctlImage: { } image } done && image != situation.ControlPlane.Spec.Images.Cpctl)
             return status with { Target = done with { CpctlImage = null } };
 
         if (status.Target is not { FinishedAt: null } target)
             return Choose(status, situation);
 
-        // Kubelets may wait for days: a later patch release takes the place of the one that they wait for.
+        // Kubelets may wait for days, so a later patch release may replace the one that they are waiting for.
         var next = UpdateProgress.Next(status, situation);
         return next.Target == target && MayChoose(situation) && Choose(status, situation) is var chosen && chosen.Target != target
             ? chosen

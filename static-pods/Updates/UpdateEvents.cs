@@ -3,10 +3,10 @@ using Cpctl.StaticPods.Events;
 
 namespace Cpctl.StaticPods.Updates;
 
-/// <summary>What is told when the state of updates becomes another one.</summary>
+/// <summary>Derives Events from changes of status.updates.</summary>
 internal static class UpdateEvents
 {
-    /// <param name="before">Null before the first look.</param>
+    /// <param name="before">The previous status; null before the first reconciliation.</param>
     /// <param name="after">Null when the spec has no updates any more.</param>
     public static IEnumerable<EventText> Of(UpdatesStatus? before, UpdatesStatus? after)
     {

@@ -5,7 +5,7 @@ using Cpctl.Api.Kubernetes.Runtime;
 
 namespace Cpctl.StaticPods.Updates;
 
-/// <summary>How updates stand, as the operator that leads reports. Whether one is available or blocked, conditions tell.</summary>
+/// <summary>Metrics of updates, served by the leading operator. Conditions report whether an update is available or blocked.</summary>
 internal static class UpdateMetrics
 {
     private static readonly MetricDefinition LastLook = new(
@@ -20,11 +20,10 @@ internal static class UpdateMetrics
         "Vulnerabilities of the running versions that a later patch release corrects."
     );
 
-    /// <summary>For the reference.</summary>
+    /// <summary>All definitions, for the generated metrics reference.</summary>
     public static IReadOnlyList<MetricDefinition> All { get; } = [LastLook, MissingFixes];
 
-    /// <param name="meter">What the metrics belong to.</param>
-    /// <param name="controlPlanes">Where updates are reported.</param>
+    /// <param name="controlPlanes">Supplies status.updates.</param>
     /// <param name="leads">Whether this operator leads; the others serve none of these.</param>
     public static void Observe(Meter meter, Informer<ControlPlane> controlPlanes, Func<bool> leads)
     {

@@ -7,13 +7,13 @@ using Cpctl.StaticPods.Upgrades;
 
 namespace Cpctl.StaticPods.Updates;
 
-/// <summary>Everything that keeps a release from being installed now, so that people see all of it at once. Pure.</summary>
+/// <summary>Lists everything that blocks a release now, so that users see all obstacles at once. Pure.</summary>
 internal static class UpdateObstacles
 {
-    /// <summary>Older backups would lose more than a day.</summary>
+    /// <summary>The maximum age of the newest verified backup, so that a restore loses at most a day.</summary>
     private static readonly TimeSpan OldestBackup = TimeSpan.FromDays(1);
 
-    /// <summary>Control-plane nodes of which none can restart its etcd without an outage of the others.</summary>
+    /// <summary>With this many control-plane nodes, restarting any etcd member loses quorum.</summary>
     private const int NeedsConsent = 2;
 
     private const int MostNodesNamed = 5;
@@ -21,8 +21,8 @@ internal static class UpdateObstacles
     public static UpdateObstacle Of(string reason, string message) => new() { Reason = reason, Message = message };
 
     /// <summary>
-    /// A person may decide to upgrade although an API that goes away is in use, or a kubelet would not start. Nobody is asked here, so
-    /// both are obstacles.
+    /// The obstacles in an upgrade plan. A user may upgrade although a removed API is in use or a kubelet would not start; an automatic
+    /// update has nobody to confirm that, so both block it.
     /// </summary>
     public static IReadOnlyList<UpdateObstacle> Of(UpgradePlan plan) =>
         [
@@ -44,7 +44,7 @@ internal static class UpdateObstacles
         if (updates.Hold)
             yield return UpdateGate.Held;
 
-        // Nodes would change when it is resumed, whatever the windows say.
+        // An update that began now would change nodes whenever the rollout is resumed, even outside the windows.
         if (PauseAnnotation.IsRolloutPaused(controlPlane))
             yield return Of(ConditionReasons.UpdatesHeld, "the rollout is paused");
 
@@ -94,8 +94,8 @@ internal static class UpdateObstacles
     }
 
     /// <summary>
-    /// This condition sums up whether something is wrong, and whether a rollout is under way. Right after an edit it is about the spec
-    /// before: an update that begins then would be in one revision with the edit, and be taken back if that fails.
+    /// Checks the Upgradeable condition, which covers problems and running rollouts. Right after an edit it still describes the previous
+    /// spec; an update that began then would share a revision with the edit, and be rolled back if the edit fails.
     /// </summary>
     private static string? NotUpgradeable(ControlPlane controlPlane) =>
         controlPlane.Status?.Conditions.FirstOrDefault(condition => condition.Type == ConditionTypes.Upgradeable) switch
@@ -121,7 +121,7 @@ internal static class UpdateObstacles
         if (UpdateWindows.OpenUntil(windows, situation.Now) is not { } closes)
             return next;
 
-        // A node that fails is given up after that time at the latest.
+        // Each node succeeds or fails within verifyTimeout.
         var needed = GoDuration.Parse(situation.ControlPlane.Spec.Rollout.VerifyTimeout) * situation.Nodes;
         return closes - situation.Now >= needed
             ? null

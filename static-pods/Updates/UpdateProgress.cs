@@ -6,8 +6,8 @@ using Cpctl.StaticPods.Status;
 namespace Cpctl.StaticPods.Updates;
 
 /// <summary>
-/// The next step of an update that is under way: the cluster is verified as it is, then after each control-plane node, then as kubelets
-/// follow. Holds always: only what has become worse counts against a release, and nothing returns to a version that can't read the stored
+/// Decides the next step of an update in progress. The cluster is verified before the update, after each control-plane node, and as
+/// kubelets follow. Invariants: only new problems count against a release, and nothing returns to a version that can't read the stored
 /// data. Pure.
 /// </summary>
 internal static class UpdateProgress
@@ -17,7 +17,7 @@ internal static class UpdateProgress
     /// <summary>Mirrors get new images and packages within a day.</summary>
     private static readonly TimeSpan RetryAfter = TimeSpan.FromDays(1);
 
-    /// <summary>For how many changed nodes the cluster is to be verified now; null when no verification is due.</summary>
+    /// <summary>The number of changed nodes for which a verification is due; null if none is due.</summary>
     public static int? DueVerification(UpdateSituation situation)
     {
         var (nodes, kubelets) = (situation.Outcome, situation.Kubelets);
@@ -33,12 +33,11 @@ internal static class UpdateProgress
         };
     }
 
-    /// <param name="status">With a target that is not finished.</param>
-    /// <param name="situation">What became of it.</param>
+    /// <param name="status">Must have an unfinished target.</param>
     public static UpdatesStatus Next(UpdatesStatus status, UpdateSituation situation)
     {
         var (target, now) = (status.Target!, Rfc3339.WholeSecond(situation.Now));
-        // Somebody has asked for a later version meanwhile: what fails now is theirs.
+        // The spec now requests a later version, so failures are no longer attributed to this update.
         if (UpdateGate.UnderWay(situation.ControlPlane) is null)
             return situation.Outcome.IsInstalled ? status with { Target = target with { CompletedAt = now, FinishedAt = now } } : status;
 
@@ -75,7 +74,7 @@ internal static class UpdateProgress
         UpdateGate.Pause(situation.ControlPlane.Spec, situation.Now)
         ?? (situation.Kubelets.BlockedDrains is { } drains ? UpdateObstacles.Of(ConditionReasons.DrainBlocked, drains) : null);
 
-    /// <summary>The cluster has as long to pass as a node has to become healthy.</summary>
+    /// <summary>Evaluates a verification. The cluster has spec.rollout.verifyTimeout, and at least two attempts, to pass.</summary>
     private static UpdatesStatus Judge(UpdatesStatus status, int changed, VerificationResult result, UpdateSituation situation)
     {
         var target = status.Target!;
@@ -115,7 +114,9 @@ internal static class UpdateProgress
         return status with { Target = next, Previous = null, Failed = [.. status.Failed, failed] };
     }
 
-    /// <summary>As far back as stored data allows. A minor version may write its own format as soon as the last node runs it.</summary>
+    /// <summary>
+    /// Rolls back as far as the stored data allows: a minor version may write its own format as soon as the last node runs it.
+    /// </summary>
     /// <param name="mayBeMissing">The update failed, and perhaps only for lack of an image or package.</param>
     private static (UpdateTarget? Target, string Consequence) Retreat(
         UpdateTarget target,
@@ -135,7 +136,7 @@ internal static class UpdateProgress
             return (kept, $"the control plane keeps the release, and kubelets run {kept.KubeletTag!.Split('@')[0]}");
         }
 
-        // A node that lacks an image has stopped nothing.
+        // A node that lacks an image has not stopped its old components.
         var mayBeEverywhere = isEverywhere || (situation.Outcome.HasReachedAll && !mayBeMissing);
         return mayBeEverywhere && ReleaseChoice.IsOtherMinor(target.Etcd, before.Etcd)
             ? (ReleaseTargets.WithEtcdOf(target, before), $"nodes return to {before.Name}, but keep etcd {target.Etcd}")

@@ -7,14 +7,13 @@ using Cpctl.StaticPods.Events;
 
 namespace Cpctl.StaticPods.Updates;
 
-/// <summary>Writes status.updates when it has changed, and tells by Events what is new in it.</summary>
+/// <summary>Writes status.updates when it changes, and records Events for the changes.</summary>
 internal sealed class UpdateReporter(IKubernetesClient client, EventRecorder recorder)
 {
     private static readonly string[] Optional = ["sequence", "lastLookAt", "available", "blocked", "target", "previous"];
 
-    /// <param name="controlPlane">With the status of before.</param>
-    /// <param name="status">Null removes it.</param>
-    /// <param name="cancellationToken">Stops writing.</param>
+    /// <param name="controlPlane">Carries the previous status.</param>
+    /// <param name="status">The new status; null removes it.</param>
     /// <returns>Whether it had changed.</returns>
     public async Task<bool> ReportAsync(ControlPlane controlPlane, UpdatesStatus? status, CancellationToken cancellationToken)
     {
@@ -27,7 +26,7 @@ internal sealed class UpdateReporter(IKubernetesClient client, EventRecorder rec
             ControlPlane.OnlyName,
             new JsonObject
             {
-                // A decision from an outdated cache could take the last one back.
+                // Guard with resourceVersion: a decision from a stale cache could undo the previous one.
                 ["metadata"] = new JsonObject { ["resourceVersion"] = controlPlane.Metadata.ResourceVersion },
                 ["status"] = new JsonObject { ["updates"] = patch },
             },
@@ -38,7 +37,7 @@ internal sealed class UpdateReporter(IKubernetesClient client, EventRecorder rec
         return true;
     }
 
-    /// <summary>What a merge makes of it: a field that is gone is written as null.</summary>
+    /// <summary>Builds the merge patch, in which a removed field must be written as null.</summary>
     internal static JsonNode? Patch(UpdatesStatus? status)
     {
         if (status is null)

@@ -5,25 +5,25 @@ namespace Cpctl.StaticPods.Updates;
 /// <summary>Everything that the next step of an update depends on.</summary>
 internal sealed record UpdateSituation
 {
-    /// <summary>With the effective spec, and with updates in it.</summary>
+    /// <summary>Carries the effective spec, with spec.updates.</summary>
     public required ControlPlane ControlPlane { get; init; }
 
-    /// <summary>What is known so far: the status of this source, or a new one.</summary>
+    /// <summary>The current status for this index source, or a new one.</summary>
     public required UpdatesStatus Status { get; init; }
 
     /// <summary>The index that may be acted on; null when there is none.</summary>
     public ReleaseIndex? Index { get; init; }
 
-    /// <summary>Why there is none; null before the first look.</summary>
+    /// <summary>Why there is no usable index; null before the first fetch.</summary>
     public string? IndexProblem { get; init; }
 
     /// <summary>As <see cref="ReleaseChoice"/> finds it; null when the cluster runs the newest.</summary>
     public Release? Release { get; init; }
 
-    /// <summary>What `cpctl upgrade plan` holds against it.</summary>
+    /// <summary>The obstacles that `cpctl upgrade plan` finds for the release.</summary>
     public IReadOnlyList<UpdateObstacle> Objections { get; init; } = [];
 
-    /// <summary>Of the present target.</summary>
+    /// <summary>The progress of the current target.</summary>
     public required TargetOutcome Outcome { get; init; }
 
     public KubeletOutcome Kubelets { get; init; } = new();

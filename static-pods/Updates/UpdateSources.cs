@@ -7,20 +7,21 @@ using Cpctl.StaticPods.Verification;
 
 namespace Cpctl.StaticPods.Updates;
 
-/// <summary>What updates learn from outside the operator's caches.</summary>
+/// <summary>The inputs of updates that do not come from the operator's caches.</summary>
 /// <param name="ReadIndex">As in <see cref="IndexWatch"/>.</param>
-/// <param name="Plan">What `cpctl upgrade plan` says of a target.</param>
-/// <param name="Verify">What `cpctl verify` finds.</param>
+/// <param name="Plan">Computes `cpctl upgrade plan` for a target.</param>
+/// <param name="Verify">Runs the checks of `cpctl verify`.</param>
 internal sealed record UpdateSources(
     Func<UpdatesSpec, CancellationToken, Task<SignedIndex>> ReadIndex,
     Func<UpdateTarget, CancellationToken, Task<UpgradePlan>> Plan,
     Func<CancellationToken, Task<IReadOnlyList<CheckResult>>> Verify
 )
 {
-    /// <summary>Plans list objects of every kind, and checks run pods: the operator's own role allows neither.</summary>
+    /// <summary>
+    /// Uses an administrator client: plans list objects of any kind and checks run pods, and the operator's own role allows neither.
+    /// </summary>
     /// <param name="readIndex">Fetches the index.</param>
-    /// <param name="administrate">Runs work with a client that may do everything, for that moment.</param>
-    /// <param name="time">Clock.</param>
+    /// <param name="administrate">Runs work with a short-lived administrator client.</param>
     public static UpdateSources Of(
         Func<UpdatesSpec, CancellationToken, Task<SignedIndex>> readIndex,
         Func<Func<KubernetesClient, Task>, Task> administrate,

@@ -7,7 +7,7 @@ namespace Cpctl.StaticPods.Updates;
 
 /// <summary>Runs the checks of <c>cpctl verify</c> for one step of an update, and remembers for how long it has tried.</summary>
 /// <param name="verify">Runs the checks.</param>
-/// <param name="time">Measures that time; no change of the clock moves it.</param>
+/// <param name="time">Supplies monotonic time, which clock changes do not affect.</param>
 internal sealed class UpdateVerifier(Func<CancellationToken, Task<IReadOnlyList<CheckResult>>> verify, TimeProvider time)
 {
     private (VerificationStep Step, long Began, VerificationResult Result)? _last;
@@ -17,7 +17,6 @@ internal sealed class UpdateVerifier(Func<CancellationToken, Task<IReadOnlyList<
 
     /// <param name="step">What is verified.</param>
     /// <param name="isExcused">Whether the problems of a node are no fault of the release.</param>
-    /// <param name="cancellationToken">Stops the checks.</param>
     public async Task<VerificationResult> RunAsync(VerificationStep step, Func<string, bool> isExcused, CancellationToken cancellationToken)
     {
         var before = ResultOf(step);
@@ -47,7 +46,7 @@ internal sealed class UpdateVerifier(Func<CancellationToken, Task<IReadOnlyList<
     }
 }
 
-/// <summary>Tells one verification of an update from the others.</summary>
+/// <summary>Identifies one verification within an update.</summary>
 internal sealed record VerificationStep(DateTimeOffset? SetAt, DateTimeOffset? CompletedAt, int Changed)
 {
     public static VerificationStep Of(UpdateTarget target, int changed) => new(target.SetAt, target.CompletedAt, changed);
@@ -55,12 +54,12 @@ internal sealed record VerificationStep(DateTimeOffset? SetAt, DateTimeOffset? C
 
 /// <summary>What the last attempt found.</summary>
 /// <param name="Problems">Empty when every check passed.</param>
-/// <param name="Attempts">For this step.</param>
+/// <param name="Attempts">The number of attempts for this step.</param>
 /// <param name="Elapsed">From the beginning of the first attempt to the end of this one.</param>
 internal sealed record VerificationResult(IReadOnlyList<VerificationProblem> Problems, int Attempts, TimeSpan Elapsed);
 
 /// <summary>A check that failed.</summary>
 /// <param name="Key">As in <see cref="UpdateTarget.KnownProblems"/>.</param>
-/// <param name="Text">A clause for people.</param>
-/// <param name="IsExcused">It is of a node that says nothing about the release.</param>
+/// <param name="Text">A human-readable clause.</param>
+/// <param name="IsExcused">Whether it concerns a node whose problems say nothing about the release.</param>
 internal sealed record VerificationProblem(string Key, string Text, bool IsExcused = false);

@@ -5,7 +5,7 @@ namespace Cpctl.StaticPods.Updates.Releases;
 /// <summary>A change of an index by its publisher. Each one makes a new index, which has to be signed again. Pure.</summary>
 public sealed record IndexEdit
 {
-    /// <summary>Added, or put in the place of the one with its name; null for none.</summary>
+    /// <summary>The release to add, or to replace the one with the same name; null for none.</summary>
     public Release? Release { get; init; }
 
     /// <summary>Name of a release that nobody should install any more; null for none.</summary>
@@ -18,7 +18,6 @@ public sealed record IndexEdit
     public required TimeSpan ValidFor { get; init; }
 
     /// <param name="before">The present index; null for a first one.</param>
-    /// <param name="now">The clock.</param>
     /// <exception cref="InvalidDataException">No cluster would accept the result; the message says why.</exception>
     public ReleaseIndex Apply(ReleaseIndex? before, DateTimeOffset now)
     {
@@ -53,8 +52,8 @@ public sealed record IndexEdit
     }
 
     /// <summary>
-    /// With the same versions it is the same release, which keeps what is not given. Clusters wait again for anything else: nobody has run
-    /// it.
+    /// Merges a release that is added again. With the same versions it is the same release, and omitted fields are kept. New versions or
+    /// digests restart the soak time, because nobody has run them.
     /// </summary>
     private static Release Again(Release before, Release release, DateTimeOffset now)
     {

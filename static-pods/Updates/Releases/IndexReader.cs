@@ -7,10 +7,10 @@ using Cpctl.StaticPods.Updates.Releases.Oci;
 
 namespace Cpctl.StaticPods.Updates.Releases;
 
-/// <summary>Reads an index of releases. Fields that it does not know are of a later cpctl, and left out.</summary>
+/// <summary>Parses and validates a release index. Unknown fields come from a later cpctl and are ignored.</summary>
 internal static partial class IndexReader
 {
-    /// <exception cref="InvalidDataException">It is none, or says something that can't be.</exception>
+    /// <exception cref="InvalidDataException">The content is not a valid index.</exception>
     public static ReleaseIndex Read(byte[] json)
     {
         ReleaseIndex? index;
@@ -72,7 +72,7 @@ internal static partial class IndexReader
 
     private static IEnumerable<string> Pinned(Release release) => ReleaseImage.Pins(release).Select(image => image.Split('@')[0]);
 
-    /// <summary>Null takes any component: a later cpctl may pin further add-ons.</summary>
+    /// <summary>Whether a pin is well-formed. A null list accepts any component, because a later cpctl may pin further add-ons.</summary>
     private static bool IsImage(string image, IReadOnlyList<string>? components) =>
         image.Split('@') is [var component, var digest]
         && components?.Contains(component, StringComparer.Ordinal) != false

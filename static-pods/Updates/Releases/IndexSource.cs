@@ -15,10 +15,10 @@ namespace Cpctl.StaticPods.Updates.Releases;
 /// <summary>Fetches the index and its signature for the operator.</summary>
 internal sealed class IndexSource(IKubernetesClient client, TimeProvider time)
 {
-    /// <summary>For all requests together.</summary>
+    /// <summary>The time limit for all requests together.</summary>
     public TimeSpan Limit { get; init; } = TimeSpan.FromSeconds(30);
 
-    /// <exception cref="InvalidDataException">The server does not give them; the message says why.</exception>
+    /// <exception cref="InvalidDataException">The index can't be fetched; the message says why.</exception>
     public async Task<SignedIndex> ReadAsync(UpdatesSpec updates, CancellationToken cancellationToken)
     {
         var credentials = ArtifactAddress.IsMeant(updates.Source) ? await CredentialsAsync(cancellationToken) : null;

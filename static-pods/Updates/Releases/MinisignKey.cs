@@ -4,7 +4,7 @@ using System.Globalization;
 namespace Cpctl.StaticPods.Updates.Releases;
 
 /// <summary>A public key as minisign writes it: base64 of "Ed", the key's id and an Ed25519 key.</summary>
-/// <param name="Id">Tells which key a signature is of.</param>
+/// <param name="Id">The key id, by which a signature names its key.</param>
 /// <param name="Key">32 bytes.</param>
 internal sealed record MinisignKey(ulong Id, byte[] Key)
 {
@@ -12,13 +12,13 @@ internal sealed record MinisignKey(ulong Id, byte[] Key)
     private const int KeyAt = 10;
     private const int Length = 42;
 
-    /// <summary>As minisign prints it.</summary>
+    /// <summary>The key id as minisign prints it.</summary>
     public string Name => NameOf(Id);
 
     /// <summary>As in spec.updates.publicKeys.</summary>
     public string Text => Convert.ToBase64String([.. "Ed"u8, .. BytesOf(Id), .. Key]);
 
-    /// <exception cref="InvalidDataException">It is no such key.</exception>
+    /// <exception cref="InvalidDataException">The text is not a minisign public key.</exception>
     public static MinisignKey Parse(string text)
     {
         var bytes = new byte[Length];

@@ -18,10 +18,10 @@ internal sealed class MinisignSecretKey
     private const int HiddenAt = 54;
     private const int Length = 158;
 
-    /// <summary>Of scrypt; libsodium knows no other.</summary>
+    /// <summary>scrypt's block size, which libsodium fixes at this value.</summary>
     private const int BlockSize = 8;
 
-    /// <summary>What minisign chooses, and the most that it accepts.</summary>
+    /// <summary>minisign's default limits, which are also the highest that it accepts.</summary>
     private const ulong MostOperations = 1 << 25;
     private const ulong MostMemory = 1 << 30;
 
@@ -31,9 +31,9 @@ internal sealed class MinisignSecretKey
 
     public MinisignKey Public { get; }
 
-    /// <param name="text">The file.</param>
-    /// <param name="password">Asked only if the key has one.</param>
-    /// <exception cref="InvalidDataException">It is no such file, or the password is wrong.</exception>
+    /// <param name="text">The content of the key file.</param>
+    /// <param name="password">Called only if the key is encrypted.</param>
+    /// <exception cref="InvalidDataException">The text is not a minisign secret key, or the password is wrong.</exception>
     public static MinisignSecretKey Open(string text, Func<string> password)
     {
         var bytes = new byte[Length];
@@ -52,7 +52,7 @@ internal sealed class MinisignSecretKey
         if (hasPassword)
             secret = [.. secret.Zip(Mask(bytes, password), (one, other) => (byte)(one ^ other))];
 
-        // Keys without a password have no checksum. The public key proves the seed of both kinds.
+        // Keys without a password have no checksum, so the seed of both kinds is verified against the public key.
         var (seed, stated) = (secret[8..40], secret[40..72]);
         var derived = new byte[Ed25519.PublicKeySize];
         Ed25519.GeneratePublicKey(seed, 0, derived, 0);
@@ -68,7 +68,9 @@ internal sealed class MinisignSecretKey
         return signature;
     }
 
-    /// <summary>The file has limits of work and memory; scrypt's parameters follow from them as in libsodium.</summary>
+    /// <summary>
+    /// Derives the XOR mask with scrypt, computing its parameters from the file's work and memory limits as libsodium does.
+    /// </summary>
     private static byte[] Mask(byte[] file, Func<string> password)
     {
         var operations = Math.Max(BinaryPrimitives.ReadUInt64LittleEndian(file.AsSpan(OperationsAt)), 1 << 15);

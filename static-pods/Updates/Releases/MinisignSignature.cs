@@ -21,7 +21,7 @@ internal sealed record MinisignSignature(ulong KeyId, bool IsOfHash, byte[] Sign
     private const int SignatureAt = 10;
     private const int HashLength = 64;
 
-    /// <summary>The file.</summary>
+    /// <summary>The content of the signature file.</summary>
     public string Text =>
         $"""
             untrusted comment: signature from minisign key {MinisignKey.NameOf(KeyId)}
@@ -44,7 +44,7 @@ internal sealed record MinisignSignature(ulong KeyId, bool IsOfHash, byte[] Sign
         );
     }
 
-    /// <exception cref="InvalidDataException">It is no such file.</exception>
+    /// <exception cref="InvalidDataException">The text is not a minisign signature.</exception>
     public static MinisignSignature Parse(string text)
     {
         var lines = text.TrimEnd('\n', '\r').Split('\n').Select(line => line.TrimEnd('\r')).ToArray();
@@ -68,7 +68,7 @@ internal sealed record MinisignSignature(ulong KeyId, bool IsOfHash, byte[] Sign
         );
     }
 
-    /// <summary>Finds the key that made it, and checks both signatures.</summary>
+    /// <summary>Finds the signing key and verifies both signatures.</summary>
     /// <exception cref="InvalidDataException">None of the keys signed this content with this comment.</exception>
     public MinisignKey Verify(byte[] content, IReadOnlyList<MinisignKey> keys)
     {

@@ -5,25 +5,25 @@ namespace Cpctl.StaticPods.Updates.Releases;
 /// <summary>An image of a release. Clusters find it at spec.imageRepository/COMPONENT:TAG.</summary>
 /// <param name="Component">One of <see cref="Components"/> or <see cref="Addons"/>.</param>
 /// <param name="Tag">Its version.</param>
-/// <param name="Pin">The digest that the release demands; null for whatever has the tag.</param>
+/// <param name="Pin">The digest that the release requires; null to accept any image with the tag.</param>
 internal sealed record ReleaseImage(string Component, string Tag, string? Pin)
 {
     public const string OfCpctl = "cpctl";
 
-    /// <summary>Those whose images a release may pin.</summary>
+    /// <summary>The components whose images a release may pin.</summary>
     public static IReadOnlyList<string> Components { get; } =
     ["etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler", "kube-proxy", "kubelet", OfCpctl];
 
-    /// <summary>Those that a release pins in <see cref="Release.AddonImages"/>.</summary>
+    /// <summary>The components that a release pins in <see cref="Release.AddonImages"/>.</summary>
     public static IReadOnlyList<string> Addons { get; } = [CoreDnsReleases.Component];
 
-    /// <summary>Many clusters run without it, so a registry need not have it.</summary>
+    /// <summary>Whether a registry may lack the image, because many clusters run without this component.</summary>
     public bool IsOptional => Pin is null && Component is "kube-proxy" or "kubelet" or CoreDnsReleases.Component;
 
     /// <summary>COMPONENT@sha256:… of every image that the release pins.</summary>
     public static IReadOnlyList<string> Pins(Release release) => [.. release.Images, .. release.AddonImages ?? []];
 
-    /// <summary>The release with each of these pins in the field where an index has it.</summary>
+    /// <summary>Returns the release with the given pins, each sorted into the field for components or for add-ons.</summary>
     public static Release WithPins(Release release, IEnumerable<string> pins)
     {
         var isAddon = pins.ToLookup(pin => Addons.Contains(pin.Split('@')[0], StringComparer.Ordinal));

@@ -12,11 +12,10 @@ using Cpctl.StaticPods.Updates.Releases.Oci;
 
 namespace Cpctl.StaticPods.Updates.Releases;
 
-/// <summary>Requests to web servers and registries: each has a limit in time, is tried again, and fails with an explanation.</summary>
-/// <param name="trust">Null for the machine's authorities.</param>
+/// <summary>Sends requests to web servers and registries, with timeouts, retries and errors that explain the failure.</summary>
+/// <param name="trust">The trusted CAs; null for the system's.</param>
 /// <param name="credentials">For registries; null for none.</param>
 /// <param name="proxies">Choose the proxy of each request.</param>
-/// <param name="time">Clock.</param>
 internal sealed class RemoteAccess(TrustAnchors? trust, CredentialsFile? credentials, ProxyRules proxies, TimeProvider time) : IDisposable
 {
     /// <summary>How long a server may be silent.</summary>
@@ -37,7 +36,7 @@ internal sealed class RemoteAccess(TrustAnchors? trust, CredentialsFile? credent
     {
         Timeout = Timeout.InfiniteTimeSpan,
 
-        // Firewalls in front of registries refuse requests without one.
+        // Firewalls in front of registries refuse requests without a User-Agent.
         DefaultRequestHeaders = { { "User-Agent", "cpctl" } },
     };
 
@@ -47,7 +46,7 @@ internal sealed class RemoteAccess(TrustAnchors? trust, CredentialsFile? credent
 
     /// <param name="address">As spec.updates.source.</param>
     /// <param name="push">Whether the index is going to be written.</param>
-    /// <exception cref="CpctlException">BadInput (2): it is no such address.</exception>
+    /// <exception cref="CpctlException">BadInput (2): the address is invalid.</exception>
     public IIndexPlace IndexAt(string address, bool push = false)
     {
         if (Uri.TryCreate(address, UriKind.Absolute, out var url) && url.Scheme is "http" or "https")
@@ -64,7 +63,7 @@ internal sealed class RemoteAccess(TrustAnchors? trust, CredentialsFile? credent
 
     /// <param name="prefix">As spec.imageRepository.</param>
     /// <param name="push">Whether images are going to be written.</param>
-    /// <exception cref="CpctlException">BadInput (2): it is no such prefix.</exception>
+    /// <exception cref="CpctlException">BadInput (2): the prefix is invalid.</exception>
     public RegistryClient Registry(string prefix, bool push = false)
     {
         var registry = new RegistryClient(this, _credentials, prefix, push);
@@ -80,12 +79,13 @@ internal sealed class RemoteAccess(TrustAnchors? trust, CredentialsFile? credent
             );
     }
 
-    /// <summary>Follows redirects itself, because .NET drops the login also when a redirect stays on the same server.</summary>
+    /// <summary>
+    /// Sends a request and follows redirects itself, because .NET drops the Authorization header even on a same-server redirect.
+    /// </summary>
     /// <param name="url">Where the first request goes.</param>
     /// <param name="build">Makes the request for each URL, and decides whether that server gets a login.</param>
     /// <param name="mayLeaveTls">Follows a redirect from https to http: for content that is verified by its digest.</param>
-    /// <param name="cancellationToken">Ends the wait.</param>
-    /// <returns>The answer as soon as its headers are there.</returns>
+    /// <returns>The response, as soon as its headers have arrived.</returns>
     public async Task<HttpResponseMessage> SendAsync(
         Uri url,
         Func<Uri, HttpRequestMessage> build,
@@ -118,7 +118,7 @@ internal sealed class RemoteAccess(TrustAnchors? trust, CredentialsFile? credent
     public static bool IsSameServer(Uri one, Uri other) =>
         Uri.Compare(one, other, UriComponents.SchemeAndServer, UriFormat.UriEscaped, StringComparison.OrdinalIgnoreCase) == 0;
 
-    /// <summary>Adds fields behind those that the URL has.</summary>
+    /// <summary>Appends fields to the URL's query.</summary>
     public static Uri WithQuery(Uri url, IEnumerable<KeyValuePair<string, string>> fields) =>
         new(
             $"{url.GetLeftPart(UriPartial.Path)}{(url.Query.Length > 1 ? url.Query + '&' : "?")}"
@@ -126,9 +126,12 @@ internal sealed class RemoteAccess(TrustAnchors? trust, CredentialsFile? credent
         );
 
     /// <param name="what">What a failure means, as in "x can't be fetched".</param>
-    /// <param name="call">May be repeated. Its argument cancels after <see cref="RequestTimeout"/>, unless the call puts that off.</param>
-    /// <param name="cancellationToken">Ends it.</param>
-    /// <exception cref="CpctlException">Unreachable (4): the server is away, slow or overloaded. Failed (1): it says no.</exception>
+    /// <param name="call">
+    /// The request, which may be retried. Its argument cancels after <see cref="RequestTimeout"/> unless the call extends that.
+    /// </param>
+    /// <exception cref="CpctlException">
+    /// Unreachable (4): the server is down, slow or overloaded. Failed (1): it refuses the request.
+    /// </exception>
     public Task<T> RunAsync<T>(string what, Func<CancellationTokenSource, Task<T>> call, CancellationToken cancellationToken) =>
         RetryPipeline.ReleaseTransfer.RunAsync(
             async token =>
@@ -151,7 +154,7 @@ internal sealed class RemoteAccess(TrustAnchors? trust, CredentialsFile? credent
             cancellationToken
         );
 
-    /// <exception cref="HttpRequestException">The status is no success, or the body is larger than <paramref name="largest"/>.</exception>
+    /// <exception cref="HttpRequestException">The status is an error, or the body is larger than <paramref name="largest"/>.</exception>
     public static async Task<byte[]> BodyAsync(HttpResponseMessage response, int largest, CancellationToken cancellationToken)
     {
         await ServerRefusal.ThrowIfFailedAsync(response, cancellationToken);

@@ -7,13 +7,13 @@ using Cpctl.StaticPods.Updates.Releases.Oci;
 
 namespace Cpctl.StaticPods.Updates.Releases;
 
-/// <summary>Turns a response that is no success into an exception that holds the server's own explanation.</summary>
+/// <summary>Turns an error response into an exception that includes the server's own explanation.</summary>
 internal static class ServerRefusal
 {
     private const int LargestBody = 64 << 10;
     private const int LongestQuote = 600;
 
-    /// <exception cref="HttpRequestException">The status is no success.</exception>
+    /// <exception cref="HttpRequestException">The status is an error.</exception>
     public static async Task ThrowIfFailedAsync(HttpResponseMessage response, CancellationToken cancellationToken)
     {
         if (response.IsSuccessStatusCode)

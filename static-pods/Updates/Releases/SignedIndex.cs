@@ -8,20 +8,19 @@ namespace Cpctl.StaticPods.Updates.Releases;
 /// <param name="Signature">The text of its .minisig file; empty when there is none.</param>
 internal sealed record SignedIndex(byte[] Content, string Signature)
 {
-    /// <summary>Larger files are refused. Thousand releases with their digests fit.</summary>
+    /// <summary>Larger files are refused. A thousand releases with their digests fit.</summary>
     public const int LargestBytes = 1024 * 1024;
 
     /// <summary>The name of the index in a directory, an artifact and an archive.</summary>
     public const string FileName = "index.json";
 
-    /// <summary>Follows the name of the index in that of its signature.</summary>
+    /// <summary>Appended to the index's file name to name its signature.</summary>
     public const string SignatureSuffix = ".minisig";
 
-    /// <summary>Verifies it, and only then reads what it says.</summary>
+    /// <summary>Verifies the signature before parsing the index, then checks its sequence and expiry.</summary>
     /// <param name="publicKeys">As in spec.updates.publicKeys.</param>
     /// <param name="seen">The sequence of the newest index that was accepted; null before the first.</param>
-    /// <param name="now">The clock.</param>
-    /// <exception cref="InvalidDataException">Nobody may act on it; the message says why.</exception>
+    /// <exception cref="InvalidDataException">The index must not be used; the message says why.</exception>
     public ReleaseIndex Open(IReadOnlyList<string> publicKeys, long? seen, DateTimeOffset now)
     {
         CheckSize(Content);

@@ -4,7 +4,9 @@ using System.Text;
 
 namespace Cpctl.StaticPods.Updates.Releases;
 
-/// <summary>Two files on a web server. Redirects are followed: the signature tells whether it is the right file.</summary>
+/// <summary>
+/// An index and its signature on a web server. Following redirects is safe, because the signature authenticates the file.
+/// </summary>
 internal sealed class WebIndex(RemoteAccess remote, string url) : IIndexPlace
 {
     public async Task<SignedIndex?> ReadAsync(CancellationToken cancellationToken) =>

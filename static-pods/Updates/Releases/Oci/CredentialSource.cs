@@ -15,8 +15,7 @@ namespace Cpctl.StaticPods.Updates.Releases.Oci;
 /// Finds credentials as Docker does: from the registry's credential helper, else in the file. A helper's failure is returned and not
 /// thrown, because a public registry needs no credentials.
 /// </summary>
-/// <param name="file">Null for none.</param>
-/// <param name="time">Clock.</param>
+/// <param name="file">The credentials file; null for none.</param>
 internal sealed class CredentialSource(CredentialsFile? file, TimeProvider time)
 {
     private const int LongestQuote = 300;

@@ -5,17 +5,19 @@ using Cpctl.Api.Contract.Resources;
 
 namespace Cpctl.StaticPods.Updates.Releases.Oci;
 
-/// <summary>The manifest of an image or artifact, or a list of manifests. It is copied byte by byte, so that its digest stays.</summary>
-/// <param name="Content">As it was received.</param>
+/// <summary>
+/// The manifest of an image or artifact, or a list of manifests. It is copied byte for byte, so that its digest is preserved.
+/// </summary>
+/// <param name="Content">The bytes as received.</param>
 /// <param name="Self">Its own descriptor.</param>
-/// <param name="Manifests">Of a list: one for each architecture.</param>
-/// <param name="Blobs">Of an image: configuration and layers, without those that registries do not hold.</param>
+/// <param name="Manifests">For a list, the manifest of each architecture.</param>
+/// <param name="Blobs">For an image, its configuration and layers, except foreign layers.</param>
 internal sealed record OciManifest(byte[] Content, OciPart Self, IReadOnlyList<OciPart> Manifests, IReadOnlyList<OciPart> Blobs)
 {
     public const string ImageType = "application/vnd.oci.image.manifest.v1+json";
     public const string ListType = "application/vnd.oci.image.index.v1+json";
 
-    /// <summary>Registries take no larger ones.</summary>
+    /// <summary>Registries accept no larger manifests.</summary>
     public const int LargestBytes = 4 << 20;
 
     public static IReadOnlyList<string> Types { get; } =
@@ -26,10 +28,10 @@ internal sealed record OciManifest(byte[] Content, OciPart Self, IReadOnlyList<O
         "application/vnd.docker.distribution.manifest.list.v2+json",
     ];
 
-    /// <param name="name">Of the image, for messages.</param>
+    /// <param name="name">The image's name, for messages.</param>
     /// <param name="reference">The tag or digest that was asked for. A digest is verified.</param>
     /// <param name="content">What was received.</param>
-    /// <exception cref="CpctlException">Refused (3): it is no manifest, or another one.</exception>
+    /// <exception cref="CpctlException">Refused (3): the content is not a manifest, or has another digest.</exception>
     public static OciManifest Read(string name, string reference, byte[] content)
     {
         var self = OciPart.Of("", content);

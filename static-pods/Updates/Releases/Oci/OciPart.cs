@@ -28,7 +28,7 @@ internal sealed record OciPart(string MediaType, string Digest, long Size, strin
     public static OciPart Of(string mediaType, byte[] content, string? title = null) =>
         new(mediaType, Algorithm + Convert.ToHexStringLower(SHA256.HashData(content)), content.Length, title);
 
-    /// <exception cref="FormatException">It is none.</exception>
+    /// <exception cref="FormatException">The descriptor lacks a size or a valid digest.</exception>
     /// <exception cref="InvalidOperationException">A field has another type.</exception>
     public static OciPart Read(JsonNode? json) =>
         (string?)json?["digest"] is { } digest && IsDigest(digest) && (long?)json["size"] is >= 0 and { } size
@@ -49,7 +49,7 @@ internal sealed record OciPart(string MediaType, string Digest, long Size, strin
     }
 
     /// <summary>Compares all of a stream with the digest, and rewinds it.</summary>
-    /// <exception cref="CpctlException">Refused (3): it is something else.</exception>
+    /// <exception cref="CpctlException">Refused (3): the digest does not match.</exception>
     public async Task VerifyAsync(string name, Stream content, CancellationToken cancellationToken)
     {
         content.Position = 0;

@@ -5,10 +5,9 @@ using Cpctl.Api.Node.Registries;
 
 namespace Cpctl.StaticPods.Updates.Releases.Oci;
 
-/// <summary>Pull and push of the OCI distribution specification, over https. One request at a time.</summary>
-/// <param name="remote">Sends requests.</param>
+/// <summary>Pulls and pushes over HTTPS as the OCI distribution specification defines, one request at a time.</summary>
 /// <param name="credentials">Finds the credentials of a repository.</param>
-/// <param name="prefix">A registry, with or without a path: what stands before every name.</param>
+/// <param name="prefix">A registry with an optional path, which is prepended to every image name.</param>
 /// <param name="push">
 /// Asks for the right to push from the first request on. Some registries hide a repository that does not exist yet from a token that can
 /// only pull, and some never name push in a challenge.
@@ -17,10 +16,10 @@ internal sealed class RegistryClient(RemoteAccess remote, CredentialSource crede
     : IImageSource,
         IImageTarget
 {
-    /// <summary>Bytes in a second. An upload gets as much time as it takes at this rate.</summary>
+    /// <summary>The slowest expected upload rate in bytes per second, from which an upload's timeout is computed.</summary>
     private const long SlowestUpload = 50_000;
 
-    /// <summary>By name: a token is for one repository.</summary>
+    /// <summary>One login per image name, because a token is valid for one repository.</summary>
     private readonly Dictionary<string, RegistryLogin> _logins = new(StringComparer.Ordinal);
 
     public string Describe(string name) => ImageName.Repository(CoreDnsReleases.PathOf(prefix.TrimEnd('/'), name));
@@ -54,7 +53,7 @@ internal sealed class RegistryClient(RemoteAccess remote, CredentialSource crede
                 await using var body = await response.Content.ReadAsStreamAsync(limit.Token);
                 target.SetLength(0);
                 var buffer = new byte[64 << 10];
-                // What is longer than announced has another digest, and need not fill the disk to prove it.
+                // Stop at the announced size: a longer blob can't match the digest, and must not fill the disk.
                 while (target.Position <= blob.Size && await body.ReadAsync(buffer, limit.Token) is > 0 and var length)
                 {
                     await target.WriteAsync(buffer.AsMemory(0, length), cancellationToken);
@@ -74,7 +73,7 @@ internal sealed class RegistryClient(RemoteAccess remote, CredentialSource crede
             async limit =>
             {
                 using var response = await SendAsync(name, HttpMethod.Head, Url(name, $"blobs/{blob.Digest}"), body: null, limit.Token);
-                return response.IsSuccessStatusCode; // The upload tells of any other problem.
+                return response.IsSuccessStatusCode; // The upload reports any other problem.
             },
             cancellationToken
         );
@@ -191,7 +190,9 @@ internal sealed class RegistryClient(RemoteAccess remote, CredentialSource crede
         return new Uri($"https://{(parts[0] == "docker.io" ? "registry-1.docker.io" : parts[0])}/v2/{parts[1]}/{rest}");
     }
 
-    /// <summary>Logs in when the registry asks for it. Other servers, named by redirects or for uploads, never see the login.</summary>
+    /// <summary>
+    /// Sends a request, logging in if the registry demands it. Redirect and upload targets on other servers never get the login.
+    /// </summary>
     private async Task<HttpResponseMessage> SendAsync(
         string name,
         HttpMethod method,
@@ -235,7 +236,7 @@ internal sealed class RegistryClient(RemoteAccess remote, CredentialSource crede
             }
             catch (HttpRequestException e) when (push && IsDenial(e.StatusCode) && isRead)
             {
-                // Some token services refuse all if they can't grant all. A dry run needs no right to push.
+                // Some token services deny the whole request if they can't grant every scope. A dry run needs no push access.
                 return await login.AnswerAsync(challenges, push: false, cancellationToken);
             }
         }

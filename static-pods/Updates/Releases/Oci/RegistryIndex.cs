@@ -5,7 +5,9 @@ using Cpctl.Api.Contract.Resources;
 
 namespace Cpctl.StaticPods.Updates.Releases.Oci;
 
-/// <summary>One artifact with the index and its signature as two layers, named as files: its tag changes both at once.</summary>
+/// <summary>
+/// Stores the index and its signature as two layers of one OCI artifact, so that moving the tag replaces both atomically.
+/// </summary>
 internal sealed class RegistryIndex(RegistryClient registry, ArtifactAddress address) : IIndexTarget
 {
     private const string ArtifactType = "application/vnd.cpctl.release-index.v1";

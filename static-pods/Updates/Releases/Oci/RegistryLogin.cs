@@ -9,7 +9,6 @@ using Cpctl.Api.Node.Cri;
 namespace Cpctl.StaticPods.Updates.Releases.Oci;
 
 /// <summary>The login to one repository. It answers challenges with the password, or with a token from the service they name.</summary>
-/// <param name="remote">Sends requests.</param>
 /// <param name="repository">Its path in the registry.</param>
 /// <param name="credentials">Null for none: public registries give tokens to everybody.</param>
 internal sealed class RegistryLogin(RemoteAccess remote, string repository, RegistryCredentials? credentials)
@@ -18,7 +17,7 @@ internal sealed class RegistryLogin(RemoteAccess remote, string repository, Regi
 
     private string? _refreshToken = credentials?.IdentityToken;
 
-    /// <summary>What requests to the registry carry. Null until a challenge is answered.</summary>
+    /// <summary>The Authorization header for requests to the registry; null until a challenge is answered.</summary>
     public AuthenticationHeaderValue? Authorization { get; private set; }
 
     private AuthenticationHeaderValue? Password =>
@@ -32,10 +31,9 @@ internal sealed class RegistryLogin(RemoteAccess remote, string repository, Regi
             _ => null,
         };
 
-    /// <param name="challenges">Of the registry's response.</param>
+    /// <param name="challenges">The challenges in the registry's response.</param>
     /// <param name="push">Asks for the right to push, whatever the challenge names.</param>
-    /// <param name="cancellationToken">Ends the request for a token.</param>
-    /// <returns>False when there is nothing to answer with.</returns>
+    /// <returns>False if there are no credentials with which to answer.</returns>
     public async Task<bool> AnswerAsync(IReadOnlyList<Challenge> challenges, bool push, CancellationToken cancellationToken)
     {
         var bearer = challenges.FirstOrDefault(one => one.IsBearer && RealmOf(one) is not null);

@@ -2,7 +2,9 @@ using System.Net;
 
 namespace Cpctl.StaticPods.Updates.Releases.Oci;
 
-/// <summary>All of a stream as the body of a request. Unlike <see cref="StreamContent"/>, it leaves the stream for another try.</summary>
+/// <summary>
+/// A request body with a stream's whole content. Unlike <see cref="StreamContent"/>, it keeps the stream open for a retry.
+/// </summary>
 internal sealed class StreamBody(Stream content) : HttpContent
 {
     protected override Task SerializeToStreamAsync(Stream stream, TransportContext? context) =>

@@ -19,12 +19,12 @@ internal sealed class ArchiveReader(string path) : IIndexPlace, IImageSource
     /// <summary>Names of the releases whose images it has.</summary>
     public IReadOnlyList<string> Releases { get; private set; } = [];
 
-    /// <summary>What the names of its images begin with.</summary>
+    /// <summary>The repository prefix of the archive's image names.</summary>
     public string Repository { get; private set; } = "";
 
     public string Describe(string name) => $"{name} in {path}";
 
-    /// <summary>Comes before everything else: it finds the files of the archive.</summary>
+    /// <summary>Reads the index and locates the archive's files. Call it before any other member.</summary>
     public async Task<SignedIndex?> ReadAsync(CancellationToken cancellationToken)
     {
         if (!File.Exists(path))
@@ -88,7 +88,7 @@ internal sealed class ArchiveReader(string path) : IIndexPlace, IImageSource
         await blob.VerifyAsync(Describe(name), target, cancellationToken);
     }
 
-    /// <exception cref="CpctlException">Refused (3): it is too large for an index or a manifest.</exception>
+    /// <exception cref="CpctlException">Refused (3): the file is too large for an index or a manifest.</exception>
     private async Task<byte[]?> FileAsync(string name, CancellationToken cancellationToken)
     {
         if (!_files.TryGetValue(name, out var file))

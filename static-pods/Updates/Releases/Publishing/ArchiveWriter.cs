@@ -27,12 +27,11 @@ internal sealed class ArchiveWriter : IImageTarget
 
     public static string FileOf(string digest) => "blobs/" + digest.Replace(':', '/');
 
-    /// <param name="path">Appears when it is complete.</param>
-    /// <param name="index">With its signature.</param>
+    /// <param name="path">The archive, which appears only once it is complete.</param>
+    /// <param name="index">The index with its signature.</param>
     /// <param name="releases">Names of the releases whose images are added.</param>
-    /// <param name="repository">As spec.imageRepository: what the names of the images begin with.</param>
-    /// <param name="addImages">Adds them.</param>
-    /// <param name="cancellationToken">Ends the work.</param>
+    /// <param name="repository">The prefix of the image names, as in spec.imageRepository.</param>
+    /// <param name="addImages">Adds the images to the archive.</param>
     public static Task WriteAsync(
         string path,
         SignedIndex index,
@@ -52,7 +51,7 @@ internal sealed class ArchiveWriter : IImageTarget
                 await archive.AddAsync(IndexFile + SignedIndex.SignatureSuffix, index.Signature, cancellationToken);
                 await addImages(archive);
                 await archive.AddAsync("oci-layout", """{"imageLayoutVersion":"1.0.0"}""", cancellationToken);
-                // The last file: an archive that was cut short anywhere lacks it.
+                // Written last, so that any truncated archive lacks it.
                 await archive.AddAsync(LayoutIndex, archive.Layout(releases), cancellationToken);
             },
             _ => Task.CompletedTask

@@ -2,7 +2,9 @@ using Cpctl.Api.Node;
 
 namespace Cpctl.StaticPods.Updates.Releases.Publishing;
 
-/// <summary>Two files on this machine. Each is replaced whole; who reads between the two finds a signature that does not match.</summary>
+/// <summary>
+/// An index and its signature as two local files. Each is replaced atomically; a reader between the two writes sees a signature mismatch.
+/// </summary>
 internal sealed class FileIndex(string path) : IIndexTarget
 {
     public string SignaturePath => path + SignedIndex.SignatureSuffix;

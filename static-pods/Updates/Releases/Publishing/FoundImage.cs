@@ -5,15 +5,15 @@ using Cpctl.StaticPods.Updates.Releases.Oci;
 namespace Cpctl.StaticPods.Updates.Releases.Publishing;
 
 /// <summary>An image of a release in a source, with all its architectures.</summary>
-/// <param name="Image">What was looked for.</param>
+/// <param name="Image">The requested image.</param>
 /// <param name="Source">Where its blobs are.</param>
-/// <param name="Manifests">Each after those that it names, so the image's own is the last. Empty when an optional image is absent.</param>
+/// <param name="Manifests">The manifests, children first, so the image's own is last. Empty if an optional image is absent.</param>
 internal sealed record FoundImage(ReleaseImage Image, IImageSource Source, IReadOnlyList<OciManifest> Manifests)
 {
-    /// <summary>A list may lead to another one; more often nobody does that.</summary>
+    /// <summary>The maximum nesting of manifests. A list may contain another list, but real images go no deeper.</summary>
     private const int MostLevels = 3;
 
-    /// <summary>All are kept in memory. An image has one or two for each architecture.</summary>
+    /// <summary>The maximum number of manifests, which are all kept in memory. An image has one or two per architecture.</summary>
     private const int MostManifests = 64;
 
     public ImageReport Report =>
@@ -63,8 +63,7 @@ internal sealed record FoundImage(ReleaseImage Image, IImageSource Source, IRead
     }
 
     /// <summary>Copies what the target lacks. Each blob is verified in a temporary file first.</summary>
-    /// <param name="target">Null only verifies.</param>
-    /// <param name="cancellationToken">Ends the work.</param>
+    /// <param name="target">The destination; null to only verify the image.</param>
     public async Task CopyAsync(IImageTarget? target, CancellationToken cancellationToken)
     {
         await using var content = new FileStream(

@@ -10,7 +10,7 @@ internal static class PublishRules
 
     public static bool IsArchive(string address) => !IsRemote(address) && address.EndsWith(".tar", StringComparison.Ordinal);
 
-    /// <exception cref="CpctlException">BadInput (2): images have only one end of their way.</exception>
+    /// <exception cref="CpctlException">BadInput (2): the images have a source but no target, or the reverse.</exception>
     public static bool CopiesImages(PublishRequest request)
     {
         var hasSource = request.ImagesFrom is not null || IsArchive(request.Source);
@@ -28,9 +28,9 @@ internal static class PublishRules
             );
     }
 
-    /// <param name="index">Verified.</param>
-    /// <param name="names">Empty for all that are not withdrawn.</param>
-    /// <exception cref="CpctlException">BadInput (2): the index lacks one.</exception>
+    /// <param name="index">A verified index.</param>
+    /// <param name="names">The releases to choose; empty for all that are not withdrawn.</param>
+    /// <exception cref="CpctlException">BadInput (2): the index lacks a named release.</exception>
     public static IReadOnlyList<Release> Choose(ReleaseIndex index, IReadOnlyList<string> names)
     {
         if (names.Except(index.Releases.Select(release => release.Name), StringComparer.Ordinal).FirstOrDefault() is { } unknown)
@@ -51,8 +51,11 @@ internal static class PublishRules
         ];
     }
 
-    /// <summary>The signature of what is there does not count: its key may be replaced, or its writer may have been interrupted.</summary>
-    /// <returns>Whether the target has just this already.</returns>
+    /// <summary>
+    /// Checks that the target's index may be replaced. Its signature is not verified: the key may have been rotated, or its writer
+    /// interrupted.
+    /// </summary>
+    /// <returns>Whether the target already has this index and signature.</returns>
     /// <exception cref="CpctlException">Refused (3): the target has anything but this index or an older one.</exception>
     public static bool CheckReplacement(string target, SignedIndex? present, SignedIndex next, long sequence)
     {

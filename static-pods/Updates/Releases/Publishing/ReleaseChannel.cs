@@ -13,16 +13,15 @@ using Cpctl.StaticPods.Updates.Releases.Oci;
 namespace Cpctl.StaticPods.Updates.Releases.Publishing;
 
 /// <summary>
-/// What a publisher does with an index. Everything throws <see cref="CpctlException"/>, or what files throw when they can't be used.
+/// A publisher's operations on a release index. Methods throw <see cref="CpctlException"/>, or the usual file system exceptions.
 /// </summary>
 public sealed class ReleaseChannel : IDisposable
 {
     private readonly RemoteAccess _remote;
     private readonly TimeProvider _time;
 
-    /// <param name="caFile">PEM of authorities that are trusted besides the machine's; null for none.</param>
+    /// <param name="caFile">A PEM file of CAs to trust in addition to the system's; null for none.</param>
     /// <param name="credentialsFile">In the format of Docker's config.json; null for none.</param>
-    /// <param name="time">Clock.</param>
     public ReleaseChannel(string? caFile, string? credentialsFile, TimeProvider time)
     {
         var credentials = credentialsFile is null ? null : CredentialsFile.Read(credentialsFile, withHelpers: true);
@@ -32,11 +31,11 @@ public sealed class ReleaseChannel : IDisposable
 
     public void Dispose() => _remote.Dispose();
 
-    /// <summary>Makes or changes the file.</summary>
+    /// <summary>Creates or edits an index file.</summary>
     /// <param name="file">The index.</param>
-    /// <param name="edit">The change.</param>
-    /// <param name="imageRepository">Asked for the digests that the edit does not give; null pins nothing more.</param>
-    /// <param name="cancellationToken">Ends the work.</param>
+    /// <param name="imageRepository">
+    /// The repository in which to look up digests that the edit does not give; null to pin nothing more.
+    /// </param>
     public async Task<IndexReport> BuildAsync(string file, IndexEdit edit, string? imageRepository, CancellationToken cancellationToken)
     {
         var present = await new FileIndex(file).ReadAsync(cancellationToken);
@@ -79,8 +78,7 @@ public sealed class ReleaseChannel : IDisposable
     /// <summary>Writes the signature beside the file.</summary>
     /// <param name="file">The index.</param>
     /// <param name="keyFile">A secret key of minisign.</param>
-    /// <param name="password">Asked only if the key has one.</param>
-    /// <param name="cancellationToken">Ends the work.</param>
+    /// <param name="password">Called only if the key is encrypted.</param>
     /// <returns>The index, and the key as in spec.updates.publicKeys.</returns>
     public async Task<(ReleaseIndex Index, string PublicKey)> SignAsync(
         string file,
@@ -127,9 +125,8 @@ public sealed class ReleaseChannel : IDisposable
     }
 
     /// <summary>Copies images first and the index last, so that no cluster learns of a release before its images are there.</summary>
-    /// <param name="request">What is copied where.</param>
-    /// <param name="copying">Told the name of each image before it is copied.</param>
-    /// <param name="cancellationToken">Ends the work; the same request continues it.</param>
+    /// <param name="copying">Called with the name of each image before it is copied.</param>
+    /// <param name="cancellationToken">Cancels the copy; repeating the request resumes it.</param>
     public async Task<IndexReport> PublishAsync(PublishRequest request, Action<string> copying, CancellationToken cancellationToken)
     {
         var copiesImages = PublishRules.CopiesImages(request);
@@ -230,7 +227,7 @@ public sealed class ReleaseChannel : IDisposable
         return (signed, index);
     }
 
-    /// <summary>For people, too: they review it before they sign it.</summary>
+    /// <summary>Writes indented JSON, because people review the index before they sign it.</summary>
     private static byte[] Json(ReleaseIndex index)
     {
         using var buffer = new MemoryStream();
