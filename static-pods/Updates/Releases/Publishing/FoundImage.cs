@@ -106,7 +106,7 @@ internal sealed record FoundImage(ReleaseImage Image, IImageSource Source, IRead
                 && e.InnerException is HttpRequestException { StatusCode: HttpStatusCode.Unauthorized or HttpStatusCode.Forbidden }
             )
         {
-            return null; // Many registries answer so for a repository that does not exist.
+            return null; // Many registries deny access to a repository that does not exist.
         }
     }
 }
