@@ -13,10 +13,10 @@ namespace Cpctl.StaticPods.ClusterService;
 public sealed partial class ServiceEndpointsController : IController
 {
     private const string FieldManager = ComponentNames.Operator;
-    private static readonly TimeSpan Between = TimeSpan.FromSeconds(3);
+    private static readonly TimeSpan ProbeInterval = TimeSpan.FromSeconds(3);
 
     /// <summary>The objects are rewritten at this interval, in case another client has changed them.</summary>
-    private static readonly TimeSpan WriteAgain = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan RewriteInterval = TimeSpan.FromMinutes(1);
 
     private readonly IKubernetesClient _client;
     private readonly Informer<ControlPlane> _controlPlanes;
@@ -61,7 +61,7 @@ public sealed partial class ServiceEndpointsController : IController
         while (true)
         {
             await ObserveAsync(cancellationToken);
-            var due = writtenAt is not { } at || _time.GetElapsedTime(at) >= WriteAgain;
+            var due = writtenAt is not { } at || _time.GetElapsedTime(at) >= RewriteInterval;
             if (
                 _servers.Published.Count > 0
                 && (due || !_servers.Published.SequenceEqual(written))
@@ -72,7 +72,7 @@ public sealed partial class ServiceEndpointsController : IController
                 writtenAt = _time.GetTimestamp();
             }
 
-            await Task.Delay(Between, _time, cancellationToken);
+            await Task.Delay(ProbeInterval, _time, cancellationToken);
         }
     }
 

@@ -36,9 +36,9 @@ internal sealed class ClusterEventPublisher : IController
         secrets.Subscribe(change =>
         {
             if (change.Type == WatchEventType.Added && RevisionSecret.NumberOf(change.Object) is { } number)
-                Made(number);
+                OnRevisionCreated(number);
         });
-        progress.Subscribe(Decided);
+        progress.Subscribe(OnRolloutDecision);
     }
 
     public string Name => "events";
@@ -58,15 +58,15 @@ internal sealed class ClusterEventPublisher : IController
         }
     }
 
-    private void Decided()
+    private void OnRolloutDecision()
     {
         var (before, after) = (_lastStep, _progress.Step);
         _lastStep = after;
         if (after is not null)
-            Tell(RolloutEvents.Of(before, after));
+            Publish(RolloutEvents.Of(before, after));
     }
 
-    private void Made(long number)
+    private void OnRevisionCreated(long number)
     {
         if (number <= _lastRevision)
             return;
@@ -76,10 +76,10 @@ internal sealed class ClusterEventPublisher : IController
         if (!_leads)
             return;
 
-        Tell([EventText.Normal(EventReasons.RevisionMade, $"created revision {number}, which changes {Changed(number)}")]);
+        Publish([EventText.Normal(EventReasons.RevisionMade, $"created revision {number}, which changes {Changed(number)}")]);
         if (_lastStep is RolloutStep.SetTarget or RolloutStep.Wait or RolloutStep.Paused)
         {
-            Tell([
+            Publish([
                 EventText.Normal(
                     EventReasons.RolloutSuperseded,
                     $"revision {number} replaces revision {previous}, which had not reached every node"
@@ -103,10 +103,10 @@ internal sealed class ClusterEventPublisher : IController
     private void Conditions(ControlPlane? before, ControlPlane after)
     {
         if (before is not null)
-            Tell(ConditionEvents.Of(before.Status?.Conditions ?? [], after.Status?.Conditions ?? []));
+            Publish(ConditionEvents.Of(before.Status?.Conditions ?? [], after.Status?.Conditions ?? []));
     }
 
-    private void Tell(IEnumerable<EventText> news)
+    private void Publish(IEnumerable<EventText> news)
     {
         if (!_leads || _controlPlanes.List() is not [var controlPlane, ..])
             return;

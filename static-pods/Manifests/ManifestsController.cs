@@ -12,10 +12,10 @@ internal sealed partial class ManifestsController : ControlPlaneController
     private static readonly TimeSpan Debounce = TimeSpan.FromMilliseconds(250);
 
     /// <summary>The resync interval, within which deleted objects are recreated.</summary>
-    private static readonly TimeSpan Again = TimeSpan.FromMinutes(5);
+    private static readonly TimeSpan ResyncInterval = TimeSpan.FromMinutes(5);
 
     /// <summary>The shorter resync interval while pods are missing or being replaced.</summary>
-    private static readonly TimeSpan AgainForPods = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan PodPollInterval = TimeSpan.FromMinutes(1);
 
     private readonly IKubernetesClient _client;
     private readonly Func<Func<IObjectClient, Task>, Task> _administrate;
@@ -45,7 +45,7 @@ internal sealed partial class ManifestsController : ControlPlaneController
         _ownSets = ownSets;
         _stopped = new StoppedWorkloads(time);
         _logger = logger;
-        Follow(caches.ControlPlanes, change => IsNews(change.Previous?.Metadata.Generation != change.Object.Metadata.Generation));
+        Follow(caches.ControlPlanes, change => ResetBackoffIf(change.Previous?.Metadata.Generation != change.Object.Metadata.Generation));
         Follow(caches.Nodes, change => change.Previous?.Status?.LastGoodRevision != change.Object.Status?.LastGoodRevision);
         Follow(caches.KubeNodes, change =>
             change.Type == WatchEventType.Deleted
@@ -53,7 +53,9 @@ internal sealed partial class ManifestsController : ControlPlaneController
             || change.Previous?.Status?.NodeInfo?.KubeletVersion != change.Object.Status?.NodeInfo?.KubeletVersion
         );
         Follow(caches.ConfigMaps, change =>
-            IsNews(caches.ControlPlanes.List().Any(one => one.Spec.Manifests.Any(entry => entry.ConfigMap == change.Object.Metadata.Name)))
+            ResetBackoffIf(
+                caches.ControlPlanes.List().Any(one => one.Spec.Manifests.Any(entry => entry.ConfigMap == change.Object.Metadata.Name))
+            )
         );
     }
 
@@ -107,11 +109,11 @@ internal sealed partial class ManifestsController : ControlPlaneController
         if (report.Problems.Count > 0)
             return ReconcileResult.After(TimeSpan.FromSeconds(Math.Min(60, 1 << Math.Min(_failures++, 6))));
         _failures = 0;
-        return ReconcileResult.After(waits ? AgainForPods : Again);
+        return ReconcileResult.After(waits ? PodPollInterval : ResyncInterval);
     }
 
     /// <summary>Resets the back-off on a relevant change, so that a user's fix is not delayed by earlier failures.</summary>
-    private bool IsNews(bool isIt)
+    private bool ResetBackoffIf(bool isIt)
     {
         if (isIt)
             _failures = 0;

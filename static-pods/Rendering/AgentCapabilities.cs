@@ -60,9 +60,9 @@ internal static class AgentCapabilities
     /// </param>
     internal static IReadOnlyList<string> Of(IEnumerable<ControlPlaneNode> nodes, Revision? latest)
     {
-        var reports = nodes.Select(Told).OfType<IReadOnlyList<string>>().ToArray();
+        var reports = nodes.Select(ReportedByControlPlane).OfType<IReadOnlyList<string>>().ToArray();
         return reports.Length == 0
-            ? AskedBy(latest)
+            ? RequiredBy(latest)
             : [.. All.Where(name => reports.All(told => told.Contains(name, StringComparer.Ordinal)))];
     }
 
@@ -70,11 +70,11 @@ internal static class AgentCapabilities
     /// Whether a node of either role lacks its local endpoint. Leaving and unreported nodes are ignored, as in <see cref="Of"/>.
     /// </summary>
     internal static bool LacksLocalEndpoint(ControlPlaneNode node) =>
-        ToldByAny(node) is { } told && !told.Contains(LocalEndpoint, StringComparer.Ordinal);
+        ReportedCapabilities(node) is { } told && !told.Contains(LocalEndpoint, StringComparer.Ordinal);
 
     /// <summary>Whether the node's reported capabilities have changed, which may require a new revision.</summary>
     internal static bool IsChanged(ControlPlaneNode before, ControlPlaneNode now) =>
-        (Told(before), Told(now)) switch
+        (ReportedByControlPlane(before), ReportedByControlPlane(now)) switch
         {
             (null, null) => false,
             ({ } told, { } tells) => !told.SequenceEqual(tells, StringComparer.Ordinal),
@@ -85,15 +85,16 @@ internal static class AgentCapabilities
     /// The capabilities that a control-plane node's agent reported; null if the node does not count. After a rollback, an agent that
     /// predates capabilities leaves the newer agent's report in the status; the report's version identifies it as stale.
     /// </summary>
-    private static IReadOnlyList<string>? Told(ControlPlaneNode node) => node.Spec.Role == NodeRoles.ControlPlane ? ToldByAny(node) : null;
+    private static IReadOnlyList<string>? ReportedByControlPlane(ControlPlaneNode node) =>
+        node.Spec.Role == NodeRoles.ControlPlane ? ReportedCapabilities(node) : null;
 
     /// <summary>The reported capabilities of a node of either role; null if the node does not count.</summary>
-    private static IReadOnlyList<string>? ToldByAny(ControlPlaneNode node) =>
+    private static IReadOnlyList<string>? ReportedCapabilities(ControlPlaneNode node) =>
         node is not { Spec.Leave: not true, Status: { LastHeartbeat: not null } status } ? null
         : status.Capabilities is { } told && told.AgentVersion == status.AgentVersion ? told.Names
         : [];
 
-    private static IReadOnlyList<string> AskedBy(Revision? revision) =>
+    private static IReadOnlyList<string> RequiredBy(Revision? revision) =>
         revision is null
         || revision.Content.Files.Any(file =>
             file.IsManifest && file.Text.Contains(NodeFiles.Paths.CredentialsDirectory, StringComparison.Ordinal)

@@ -54,8 +54,8 @@ public sealed partial class RevisionController : ControlPlaneController
         _time = time;
         _logger = logger;
         _burst = new RevisionDebounce(time);
-        Follow(caches.ControlPlanes, IsNews);
-        Follow(caches.Nodes, change => IsOtherAgent(change) | IsOtherPool(change) | IsWaitedFor(change) | _isMoving);
+        Follow(caches.ControlPlanes, AffectsRevision);
+        Follow(caches.Nodes, change => IsOtherAgent(change) | IsOtherPool(change) | MayUnblockSpec(change) | _isMoving);
 
         // Handle a deleted or foreign Secret at once instead of at the next spec change.
         Follow(caches.RevisionSecrets, change => change.Type == WatchEventType.Deleted || caches.Revisions.Refused().Count > 0);
@@ -66,7 +66,9 @@ public sealed partial class RevisionController : ControlPlaneController
 
     protected override async Task<ReconcileResult> ReconcileAsync(ControlPlane controlPlane, CancellationToken cancellationToken)
     {
-        if (await _authenticity.PutRightAsync(controlPlane, cancellationToken) || await BringBackAsync(controlPlane, cancellationToken))
+        if (
+            await _authenticity.PutRightAsync(controlPlane, cancellationToken) || await RestoreDeletedAsync(controlPlane, cancellationToken)
+        )
         {
             // Reconcile again when the cache has caught up.
             LookAgain();
@@ -100,7 +102,7 @@ public sealed partial class RevisionController : ControlPlaneController
         return ReconcileResult.Done;
     }
 
-    private bool IsNews(InformerChange<ControlPlane> change)
+    private bool AffectsRevision(InformerChange<ControlPlane> change)
     {
         if (change.Previous is null)
             return true;
@@ -151,7 +153,7 @@ public sealed partial class RevisionController : ControlPlaneController
     /// <summary>
     /// Whether a node committed a revision while the spec is rejected; it may be accepted once every node runs the last one.
     /// </summary>
-    private bool IsWaitedFor(InformerChange<ControlPlaneNode> change) =>
+    private bool MayUnblockSpec(InformerChange<ControlPlaneNode> change) =>
         _isRefused && change.Previous?.Status?.LastGoodRevision != change.Object.Status?.LastGoodRevision;
 
     /// <summary>Whether a kubelet's version changed, which may unblock a requested Kubernetes version.</summary>
@@ -161,7 +163,7 @@ public sealed partial class RevisionController : ControlPlaneController
 
     /// <summary>Recreates deleted revision Secrets unchanged from this node's disk. Rollbacks and joining nodes depend on them.</summary>
     /// <returns>True if the cache is stale.</returns>
-    private async Task<bool> BringBackAsync(ControlPlane controlPlane, CancellationToken cancellationToken)
+    private async Task<bool> RestoreDeletedAsync(ControlPlane controlPlane, CancellationToken cancellationToken)
     {
         var isBehind = false;
         foreach (var number in RevisionNumbers.Missing(_caches.Revisions.Numbers(), controlPlane, _caches.Nodes.List()))

@@ -18,7 +18,7 @@ namespace Cpctl.StaticPods.Rollouts;
 public sealed partial class RolloutController : ControlPlaneController
 {
     /// <summary>The poll interval: etcd's health and expiring heartbeats produce no watch events.</summary>
-    private static readonly TimeSpan LookAfter = TimeSpan.FromSeconds(3);
+    private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(3);
 
     private readonly IKubernetesClient _client;
     private readonly Informer<ControlPlaneNode> _nodes;
@@ -66,7 +66,7 @@ public sealed partial class RolloutController : ControlPlaneController
 
         Report(step);
         var restarts = step is not RolloutStep.SetTarget && await HandOutRestartAsync(controlPlane, cancellationToken);
-        return step is RolloutStep.Settled or RolloutStep.Paused && !restarts ? ReconcileResult.Done : ReconcileResult.After(LookAfter);
+        return step is RolloutStep.Settled or RolloutStep.Paused && !restarts ? ReconcileResult.Done : ReconcileResult.After(PollInterval);
     }
 
     /// <summary>

@@ -12,7 +12,7 @@ public sealed class RolloutRetry(IKubernetesClient api, TimeProvider time, TextW
 {
     /// <summary>A reachable agent starts within a second; an unreachable one starts when it returns.</summary>
     private static readonly TimeSpan BeginsWithin = TimeSpan.FromSeconds(15);
-    private static readonly TimeSpan LookAgain = TimeSpan.FromMilliseconds(500);
+    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(500);
 
     private readonly RolloutObjects _objects = new(api);
 
@@ -81,7 +81,7 @@ public sealed class RolloutRetry(IKubernetesClient api, TimeProvider time, TextW
             if (report.Phase != RolloutPhase.Failed && !report.Nodes.Any(node => nodes.Contains(node.Name) && node.State == "failed"))
                 return;
 
-            await Task.Delay(LookAgain, time, cancellationToken);
+            await Task.Delay(PollInterval, time, cancellationToken);
         }
     }
 }

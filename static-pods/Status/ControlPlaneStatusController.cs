@@ -19,7 +19,7 @@ public sealed partial class ControlPlaneStatusController : ControlPlaneControlle
     private static readonly TimeSpan Debounce = TimeSpan.FromMilliseconds(250);
 
     /// <summary>The poll interval: an agent's silence produces no watch event, and the status must be renewed.</summary>
-    private static readonly TimeSpan LookAfter = StatusRenewal.Every;
+    private static readonly TimeSpan PollInterval = StatusRenewal.Every;
 
     private readonly IKubernetesClient _client;
     private readonly ClusterCaches _caches;
@@ -73,7 +73,7 @@ public sealed partial class ControlPlaneStatusController : ControlPlaneControlle
             LogTransitions(controlPlane.Status, status);
         }
 
-        return ReconcileResult.After(LookAfter);
+        return ReconcileResult.After(PollInterval);
     }
 
     private async Task WriteAsync(JsonObject patch, CancellationToken cancellationToken)

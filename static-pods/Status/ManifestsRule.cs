@@ -8,7 +8,7 @@ namespace Cpctl.StaticPods.Status;
 internal sealed class ManifestsRule(Func<ManifestsReport?> lastReport) : IConditionRule
 {
     /// <summary>The maximum number of problems in the message; the operator's log has all of them.</summary>
-    private const int Told = 3;
+    private const int MaxListed = 3;
 
     public Verdict? Decide(ControlPlane controlPlane, DateTimeOffset now)
     {
@@ -17,13 +17,13 @@ internal sealed class ManifestsRule(Func<ManifestsReport?> lastReport) : ICondit
         if (report.Problems.Count > 0)
         {
             var more =
-                report.Problems.Count > Told
-                    ? $"; and {report.Problems.Count - Told} more, which the log of the leading operator lists"
+                report.Problems.Count > MaxListed
+                    ? $"; and {report.Problems.Count - MaxListed} more, which the log of the leading operator lists"
                     : "";
             return Verdict.False(
                 ConditionTypes.ManifestsApplied,
                 ConditionReasons.ManifestsRefused,
-                string.Join("; ", report.Problems.Take(Told)) + more
+                string.Join("; ", report.Problems.Take(MaxListed)) + more
             );
         }
 
@@ -38,7 +38,7 @@ internal sealed class ManifestsRule(Func<ManifestsReport?> lastReport) : ICondit
             return Verdict.True(
                 ConditionTypes.ManifestsApplied,
                 ConditionReasons.NoPods,
-                $"{applied}, but {string.Join("; ", report.Stopped.Take(Told))}; "
+                $"{applied}, but {string.Join("; ", report.Stopped.Take(MaxListed))}; "
                     + $"`kubectl describe` and `kubectl logs` of the pods show why{kept}"
             );
         }

@@ -24,7 +24,7 @@ internal static class ReleaseChoice
             .Where(release =>
                 release.From.Count == 0 || release.From.Append(release.Kubernetes).Contains(spec.Version, StringComparer.Ordinal)
             )
-            .Where(release => BringsNews(release, controlPlane))
+            .Where(release => IsUpgrade(release, controlPlane))
             .OrderBy(release => Failure(release, failed, now) is not null)
             .ThenByDescending(release => IsOldEnough(release, updates, now))
             .ThenBy(release => IsOtherMinor(release.Kubernetes, spec.Version))
@@ -60,7 +60,7 @@ internal static class ReleaseChoice
     public static IReadOnlyList<string> MissingSecurityFixes(ReleaseIndex index, ControlPlane controlPlane) =>
         [
             .. index
-                .Releases.Where(release => release.Withdrawn is null && BringsNews(release, controlPlane))
+                .Releases.Where(release => release.Withdrawn is null && IsUpgrade(release, controlPlane))
                 .Where(release => !IsOtherMinor(release.Kubernetes, controlPlane.Spec.Version))
                 .SelectMany(release => release.SecurityFixes)
                 .Distinct(StringComparer.Ordinal)
@@ -70,7 +70,7 @@ internal static class ReleaseChoice
     /// <summary>
     /// Whether the release brings the next Kubernetes, or the same one with the next etcd, a later cpctl or an update for lagging kubelets.
     /// </summary>
-    private static bool BringsNews(Release release, ControlPlane controlPlane)
+    private static bool IsUpgrade(Release release, ControlPlane controlPlane)
     {
         var spec = controlPlane.Spec;
         return EffectiveSpec.IsSame(release.Kubernetes, spec.Version)

@@ -17,14 +17,14 @@ internal sealed partial class UpdateController : ControlPlaneController
     private static readonly TimeSpan Debounce = TimeSpan.FromMilliseconds(250);
 
     /// <summary>The poll interval: update windows and the age of backups and releases produce no watch events.</summary>
-    private static readonly TimeSpan LookAfter = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan PollInterval = TimeSpan.FromMinutes(1);
 
     /// <summary>
     /// How long a plan is reused. Planning is expensive: it lists all nodes, and all objects of APIs that will be removed.
     /// </summary>
-    private static readonly TimeSpan PlanAgain = TimeSpan.FromMinutes(10);
+    private static readonly TimeSpan PlanLifetime = TimeSpan.FromMinutes(10);
 
-    private static readonly TimeSpan VerifyAgain = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan VerifyRetryDelay = TimeSpan.FromSeconds(5);
 
     private readonly ClusterCaches _caches;
     private readonly RolloutProgress _progress;
@@ -88,7 +88,7 @@ internal sealed partial class UpdateController : ControlPlaneController
             cancellationToken
         );
         if (await _reporter.ReportAsync(controlPlane, next, cancellationToken) || step is null)
-            return ReconcileResult.After(LookAfter);
+            return ReconcileResult.After(PollInterval);
 
         // The next reconciliation evaluates the result, with fresh objects.
         await VerifyAsync(known.Target!, step, cancellationToken);
@@ -141,7 +141,7 @@ internal sealed partial class UpdateController : ControlPlaneController
             return UpdateDecision.Next(situation);
 
         var of = (release.Name, look, situation.Kubelets.Changed);
-        if (_plan is { } earlier && earlier.Of == of && _time.GetElapsedTime(earlier.At) < PlanAgain)
+        if (_plan is { } earlier && earlier.Of == of && _time.GetElapsedTime(earlier.At) < PlanLifetime)
         {
             var waiting = UpdateDecision.Next(situation with { Objections = earlier.Objections });
             if (waiting.Target is not { CompletedAt: null })
@@ -156,7 +156,7 @@ internal sealed partial class UpdateController : ControlPlaneController
     private async Task VerifyAsync(UpdateTarget target, VerificationStep step, CancellationToken cancellationToken)
     {
         if (_verifier.ResultOf(step) is not null)
-            await Task.Delay(VerifyAgain, _time, cancellationToken);
+            await Task.Delay(VerifyRetryDelay, _time, cancellationToken);
         var result = await _verifier.RunAsync(step, node => IsExcused(node, target), cancellationToken);
         var found = result.Problems.Count == 0 ? "every check passed" : string.Join("; ", result.Problems.Select(problem => problem.Text));
         LogVerified(_logger, target.Name, step.Changed, found);

@@ -24,7 +24,7 @@ internal static class PodProblem
         if (state?.Waiting is { Reason: { } reason } waiting && reason.Contains("Image", StringComparison.Ordinal))
         {
             var remedy = $"Load the image on {name} with `cpctl images load`, or make its registry reachable.";
-            return new(name, $"the image of cpctl can't be used: {Said(reason, waiting.Message)}", remedy);
+            return new(name, $"the image of cpctl can't be used: {Describe(reason, waiting.Message)}", remedy);
         }
 
         if (OfNode(node) is { } unready)
@@ -33,7 +33,7 @@ internal static class PodProblem
         if (warning is not null)
         {
             var remedy = $"Check the network plugin and the container runtime on {name}: `journalctl -u kubelet`.";
-            return new(name, $"the pod does not start: {Said(warning.Reason, warning.Message)}", remedy);
+            return new(name, $"the pod does not start: {Describe(warning.Reason, warning.Message)}", remedy);
         }
 
         return pod.Status?.HostIP is null
@@ -53,7 +53,7 @@ internal static class PodProblem
             ? null
             : new(
                 node.Metadata.Name,
-                ready is null ? "the kubelet has not reported yet" : $"the node is not Ready: {Said(ready.Reason, ready.Message)}",
+                ready is null ? "the kubelet has not reported yet" : $"the node is not Ready: {Describe(ready.Reason, ready.Message)}",
                 $"Check the machine {node.Metadata.Name} and its kubelet: `systemctl status kubelet`, `journalctl -u kubelet`."
             );
     }
@@ -74,9 +74,12 @@ internal static class PodProblem
 
     private static string Ended(PodStatus status, EndedContainer? container) =>
         container is null
-            ? $"the pod was refused: {Said(status.Reason, status.Message)}"
-            : string.Create(CultureInfo.InvariantCulture, $"the pod ended: {Said($"exit code {container.ExitCode}", container.Message)}");
+            ? $"the pod was refused: {Describe(status.Reason, status.Message)}"
+            : string.Create(
+                CultureInfo.InvariantCulture,
+                $"the pod ended: {Describe($"exit code {container.ExitCode}", container.Message)}"
+            );
 
-    private static string Said(string? reason, string? message) =>
+    private static string Describe(string? reason, string? message) =>
         string.Join(": ", new[] { reason, message?.Trim() }.Where(part => !string.IsNullOrEmpty(part)));
 }

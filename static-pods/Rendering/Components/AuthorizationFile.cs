@@ -16,7 +16,7 @@ internal static class AuthorizationFile
     /// The conditions under which a webhook is called. Anonymous users are exempt because kubelet probes are anonymous: denying them would
     /// make the kubelets kill every API server.
     /// </summary>
-    private static readonly string[] AskedAbout =
+    private static readonly string[] MatchConditions =
     [
         "!request.user.startsWith('cpctl:')",
         "!(request.user in ['system:anonymous', 'system:kube-controller-manager', 'system:kube-scheduler'])",
@@ -34,7 +34,7 @@ internal static class AuthorizationFile
         {
             webhook["matchConditionSubjectAccessReviewVersion"] = "v1";
             webhook["matchConditions"] = new JsonArray([
-                .. AskedAbout.Select(expression => new JsonObject { ["expression"] = expression }),
+                .. MatchConditions.Select(expression => new JsonObject { ["expression"] = expression }),
                 .. (webhook["matchConditions"] as JsonArray ?? []).Select(condition => condition?.DeepClone()),
             ]);
         }
