@@ -8,12 +8,12 @@ using Microsoft.Extensions.Logging;
 namespace Cpctl.StaticPods.Drains;
 
 /// <summary>
-/// Cordons the nodes that have <c>spec.drain</c> and evicts their pods; uncordons them when it is gone. A cordon that somebody else set
-/// stays. Runs in the operator that leads.
+/// Cordons the nodes that have <c>spec.drain</c> and evicts their pods, and uncordons them when the field is removed. A cordon that cpctl
+/// did not set stays. Runs in the leading operator.
 /// </summary>
 internal sealed partial class DrainController : ControlPlaneController
 {
-    /// <summary>On a Node that cpctl has cordoned: why.</summary>
+    /// <summary>The annotation that marks a Node as cordoned by cpctl. Its value is the reason.</summary>
     public const string CordonedFor = "cpctl.dev/cordoned-for";
 
     private static readonly TimeSpan WhileEvicting = TimeSpan.FromSeconds(2);
@@ -24,7 +24,7 @@ internal sealed partial class DrainController : ControlPlaneController
     private readonly TimeProvider _time;
     private readonly ILogger _logger;
 
-    /// <summary>The caches are run by whoever composes the operator.</summary>
+    /// <summary>Creates the controller. The caller runs the caches.</summary>
     public DrainController(IKubernetesClient client, ClusterCaches caches, TimeProvider time, ILogger<DrainController> logger)
         : base("drains", caches.ControlPlanes, TimeSpan.FromMilliseconds(250), time, logger)
     {
@@ -73,7 +73,7 @@ internal sealed partial class DrainController : ControlPlaneController
         var name = node.Metadata.Name!;
         if (_caches.KubeNodes.Get(null, name) is { } kubeNode && kubeNode.Spec?.Unschedulable != true)
         {
-            // Also when somebody has uncordoned it: pods may have come since.
+            // Also when a user has uncordoned the node. Start over, because pods may have been scheduled since.
             await CordonAsync(kubeNode, drain.Reason, cancellationToken);
             return drain with { State = NodeDrain.Evicting, Pods = null };
         }
@@ -99,7 +99,7 @@ internal sealed partial class DrainController : ControlPlaneController
         return EvictionPlan.After(drain, remaining, policy, _time.GetUtcNow());
     }
 
-    /// <returns>Why the pod is still there.</returns>
+    /// <returns>Why the pod is still on the node.</returns>
     private async Task<string> EvictAsync(Pod pod, CancellationToken cancellationToken)
     {
         const string stopping = "is stopping";
@@ -111,7 +111,7 @@ internal sealed partial class DrainController : ControlPlaneController
             var eviction = new PodEviction
             {
                 Metadata = new ObjectMeta { Name = pod.Metadata.Name, Namespace = pod.Metadata.Namespace },
-                // The next pod of a StatefulSet has the same name, on another node.
+                // Match the UID: a StatefulSet's replacement pod has the same name, on another node.
                 DeleteOptions = new JsonObject { ["preconditions"] = new JsonObject { ["uid"] = pod.Metadata.Uid } },
             };
             await _client.CreateAsync(ResourceTypes.Evictions(pod.Metadata.Name!), eviction, cancellationToken);
@@ -125,7 +125,7 @@ internal sealed partial class DrainController : ControlPlaneController
         }
     }
 
-    /// <param name="reason">Null uncordons it.</param>
+    /// <param name="reason">The reason for the cordon; null uncordons the node.</param>
     private Task<KubeNode> CordonAsync(KubeNode node, string? reason, CancellationToken cancellationToken) =>
         _client.MergePatchAsync(
             ResourceTypes.Nodes,

@@ -8,16 +8,16 @@ using Cpctl.StaticPods.Rendering;
 namespace Cpctl.StaticPods.Drains;
 
 /// <summary>
-/// Which nodes are drained. Holds always: one control-plane node at a time, and no more workers of a pool than it allows; a node stays
-/// cordoned until it has finished what it was drained for. Pure.
+/// Decides which nodes are drained. Invariants: at most one control-plane node at a time, and no more workers than their pool allows; a
+/// node stays cordoned until the change that it was drained for is complete. Pure.
 /// </summary>
 internal static class DrainPlan
 {
     public const string ForReboot = "a reboot";
 
-    /// <param name="nodes">All there are.</param>
-    /// <param name="reasons">Why nodes need a drain now, by name.</param>
-    /// <param name="maxUnavailable">Of a pool, or of null for nodes without one.</param>
+    /// <param name="nodes">All nodes of the cluster.</param>
+    /// <param name="reasons">Why a node needs a drain now, by node name.</param>
+    /// <param name="maxUnavailable">Returns the limit for a pool's name; the name is null for nodes without a pool.</param>
     /// <param name="now">The operator's clock.</param>
     public static IEnumerable<NodeChange> Next(
         IReadOnlyList<ControlPlaneNode> nodes,
@@ -32,7 +32,7 @@ internal static class DrainPlan
             foreach (var node in drained.Where(node => !reasons.ContainsKey(node.Metadata.Name!) && !IsChanging(node)))
                 yield return new NodeChange.EndDrain(node);
 
-            // Pods of a machine that is off never end: it would hold the others up.
+            // Skip silent nodes: pods on a machine that is off never terminate, so its drain would block the others.
             var waiting = group
                 .Where(node => node.Spec.Drain is null && reasons.ContainsKey(node.Metadata.Name!) && !AgentLiveness.IsSilent(node, now))
                 .OrderBy(node => node.Metadata.Name, StringComparer.Ordinal);
@@ -43,9 +43,9 @@ internal static class DrainPlan
     }
 
     /// <summary>Why a node must be drained before it gets another kubelet; null when it need not.</summary>
-    /// <param name="policy">Of its pool.</param>
-    /// <param name="node">Says which kubelet runs.</param>
-    /// <param name="next">Null when cpctl does not choose it.</param>
+    /// <param name="policy">The drain policy of the node's pool.</param>
+    /// <param name="node">The Node, which reports the running kubelet's version.</param>
+    /// <param name="next">The next kubelet's version; null when cpctl does not manage it.</param>
     public static string? ForKubelet(DrainSpec policy, KubeNode? node, ReleaseVersion? next) =>
         next is not null
         && ReleaseVersion.TryParse(node?.Status?.NodeInfo?.KubeletVersion) is { } present
@@ -59,7 +59,8 @@ internal static class DrainPlan
             : null;
 
     /// <summary>
-    /// Whoever asked for that, and even if the request is withdrawn: its etcd member looks healthy until the last moment.
+    /// A node that is shutting down counts as unavailable, whoever requested that and even if the request is withdrawn. Its etcd member
+    /// looks healthy until the last moment.
     /// </summary>
     private static bool IsGoingDown(ControlPlaneNode node, DateTimeOffset now) =>
         AgentPhases.IsShuttingDown(node.Status?.Phase) && !AgentLiveness.IsSilent(node, now);
@@ -68,7 +69,7 @@ internal static class DrainPlan
         node.Spec.Drain?.State == NodeDrain.Done && (MachineProgress.IsUnderWay(node) || IsKubeletChanging(node));
 
     /// <summary>
-    /// A node that was drained for a kubelet that failed stays so for the next attempt. Not one that was drained to reboot.
+    /// Whether a kubelet change is pending. After a failed one the node stays drained for the retry, unless it was drained for a reboot.
     /// </summary>
     private static bool IsKubeletChanging(ControlPlaneNode node) =>
         PoolKubelet.IdOf(node.Spec.PoolKubelet) != node.Status?.PoolKubeletId

@@ -2,13 +2,13 @@ using Cpctl.Api.Contract.Resources;
 
 namespace Cpctl.StaticPods.Drains;
 
-/// <summary>Puts drains and reboots into words, for conditions and commands alike. Pure.</summary>
+/// <summary>Describes the progress of drains and reboots, for conditions and commands. Pure.</summary>
 internal static class DrainProgress
 {
     /// <summary>Why a control-plane node waits for the operator's approval.</summary>
     public const string Gate = "control-plane nodes go one at a time, after any rollout, and only while etcd keeps its quorum without them";
 
-    /// <summary>A clause; null when the node is neither drained nor to reboot.</summary>
+    /// <summary>Describes the node's progress as a clause; null when it has neither a drain nor a pending reboot.</summary>
     public static string? Of(ControlPlaneNode node)
     {
         var name = node.Metadata.Name;
@@ -26,7 +26,7 @@ internal static class DrainProgress
         };
     }
 
-    /// <summary>The drains that need a person; null when there is none.</summary>
+    /// <summary>Describes the blocked drains, which need a user's action; null when there is none.</summary>
     public static string? Blocked(IEnumerable<ControlPlaneNode> nodes) =>
         string.Join("; ", nodes.Where(node => node.Spec.Drain?.State == NodeDrain.Blocked).Select(Of)) is { Length: > 0 } text
             ? text

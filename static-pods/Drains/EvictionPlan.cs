@@ -2,14 +2,14 @@ using Cpctl.Api.Contract.Resources;
 
 namespace Cpctl.StaticPods.Drains;
 
-/// <summary>Which pods leave a node that is drained, and when the drain is over. Pure.</summary>
+/// <summary>Decides which pods a drain evicts, and when the drain is complete. Pure.</summary>
 internal static class EvictionPlan
 {
     private const int MostNamed = 3;
 
     /// <summary>
-    /// As with `kubectl drain`, only pods that were there when the node was cordoned: one that ignores cordons would come back for ever.
-    /// Static pods and those of DaemonSets stay. So do pods without a controller, which nobody would create again.
+    /// The pods still to evict. Like `kubectl drain`, considers only pods that existed at the cordon, because one that tolerates cordons
+    /// would return forever. Skips static pods, DaemonSet pods, and pods without a controller to recreate them.
     /// </summary>
     public static IReadOnlyList<Pod> Remaining(NodeDrain drain, IEnumerable<Pod> onNode) =>
         [
@@ -20,9 +20,9 @@ internal static class EvictionPlan
             ),
         ];
 
-    /// <param name="drain">As it was.</param>
-    /// <param name="remaining">Each pod with why it is still there.</param>
-    /// <param name="policy">Of the node's pool.</param>
+    /// <param name="drain">The drain's previous state.</param>
+    /// <param name="remaining">The remaining pods, each with the reason why it is still there.</param>
+    /// <param name="policy">The drain policy of the node's pool.</param>
     /// <param name="now">The operator's clock.</param>
     public static NodeDrain After(NodeDrain drain, IReadOnlyList<(Pod Pod, string Why)> remaining, DrainSpec policy, DateTimeOffset now)
     {

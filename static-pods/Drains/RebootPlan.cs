@@ -5,7 +5,7 @@ using Cpctl.StaticPods.NodePools;
 
 namespace Cpctl.StaticPods.Drains;
 
-/// <summary>When the operator asks for a reboot, and when a request is over. Pure.</summary>
+/// <summary>Decides when the operator requests a reboot, and when it clears the request. Pure.</summary>
 internal static class RebootPlan
 {
     public static NodeChange? Next(ControlPlaneNode node, DateTimeOffset now)
@@ -21,8 +21,8 @@ internal static class RebootPlan
                 : null;
         }
 
-        // By what the machine says: it may be rebooting with the configuration that was withdrawn. Or it needs none any more: it
-        // gave the configuration up, or somebody else rebooted it.
+        // Judge by the machine's status, because it may be rebooting with a withdrawn configuration. The request is also obsolete if the
+        // machine has rejected the configuration or was rebooted by someone else.
         var isWithdrawn =
             reboot.Configuration is { } id
             && node.Status?.Machine is { } machine

@@ -7,7 +7,7 @@ using Tomlyn.Model;
 namespace Cpctl.StaticPods.Machines;
 
 /// <summary>
-/// Merges a pool's settings over containerd's configuration. Not by its `imports`: before containerd 2, an imported file replaces a
+/// Merges a pool's settings into containerd's configuration. `imports` can't be used: before containerd 2, an imported file replaces a
 /// plugin's whole section. Pure.
 /// </summary>
 internal static class ContainerdConfig
@@ -20,7 +20,9 @@ internal static class ContainerdConfig
     private const string CriRuntime = "io.containerd.cri.v1.runtime";
     private const string RuntimeType = "runtime_type";
 
-    /// <summary>What containerd 2.2.0 and 2.2.1 write as their default. Their pulls take it for the name of one folder.</summary>
+    /// <summary>
+    /// The default config_path of containerd 2.2.0 and 2.2.1, whose image pulls treat it as the name of a single directory.
+    /// </summary>
     private const string TwoFolders = "/etc/containerd/certs.d:/etc/docker/certs.d";
 
     /// <summary>The settings that <see cref="Cri"/> still has in version 3.</summary>
@@ -34,7 +36,7 @@ internal static class ContainerdConfig
         "x509_key_pair_streaming",
     ];
 
-    /// <summary>Why a text is no TOML; null when it is.</summary>
+    /// <summary>Why a text is not valid TOML; null when it is.</summary>
     public static string? Problem(string text)
     {
         try
@@ -48,10 +50,10 @@ internal static class ContainerdConfig
         }
     }
 
-    /// <param name="own">The machine's file; null when it has none.</param>
+    /// <param name="own">The content of the machine's own file; null when it has none.</param>
     /// <param name="spec">The pool's settings.</param>
-    /// <returns>The machine's text itself if it has the settings already, so that containerd does not restart.</returns>
-    /// <exception cref="TomlException">The machine's file is no TOML, or has version 1.</exception>
+    /// <returns>The merged text, or the original one if it already has the settings, so that containerd does not restart.</returns>
+    /// <exception cref="TomlException">The machine's file is not valid TOML, or has version 1.</exception>
     public static string Merge(string? own, ContainerdSpec spec)
     {
         var config = Parse(own ?? "");
@@ -79,10 +81,10 @@ internal static class ContainerdConfig
         return own is not null && after == before ? own : after;
     }
 
-    /// <summary>Why containerd ignores settings of the pool that its file has; null when it does not.</summary>
+    /// <summary>Why containerd ignores some of the pool's settings in the merged file; null when it does not.</summary>
     /// <param name="merged">The text of the file.</param>
     /// <param name="spec">The pool's settings. They may be written for both versions of the format.</param>
-    /// <param name="isContainerd1">The program is of release 1.x.</param>
+    /// <param name="isContainerd1">Whether containerd is of release 1.x.</param>
     public static string? Ignored(string merged, ContainerdSpec spec, bool isContainerd1)
     {
         var over = Parse(spec.Config ?? "");
@@ -103,13 +105,13 @@ internal static class ContainerdConfig
     /// <summary>The first setting of the pool that an imported file overrides; null for none.</summary>
     /// <param name="imported">The text of that file.</param>
     /// <param name="spec">The pool's settings.</param>
-    /// <param name="isContainerd1">The file then replaces the whole section of each plugin that it mentions.</param>
+    /// <param name="isContainerd1">containerd 1 replaces the whole section of each plugin that an imported file mentions.</param>
     public static string? Overridden(string imported, ContainerdSpec spec, bool isContainerd1)
     {
         var file = Parse(imported);
         var wanted = new TomlTable { ["version"] = Version(file) };
         Apply(wanted, spec);
-        // The type is only a default, which another one may replace.
+        // The runtime type is only a default, so an import may override it.
         Runc(wanted).Remove(RuntimeType);
         wanted.Remove("version");
         return Differences(wanted, file, []).Select(path => string.Join('.', path)).FirstOrDefault();
@@ -126,7 +128,7 @@ internal static class ContainerdConfig
             });
     }
 
-    /// <summary>Running containers can't change their driver for control groups.</summary>
+    /// <summary>Whether the configuration selects the systemd cgroup driver. Running containers can't change their driver.</summary>
     public static bool HasSystemdCgroups(string? text) =>
         text is not null
         && Problem(text) is null
@@ -142,7 +144,7 @@ internal static class ContainerdConfig
 
         if (spec.CgroupDriver is { } driver)
         {
-            // containerd 1 forgets the defaults of a runtime that the file mentions.
+            // containerd 1 drops the defaults of any runtime that the file mentions.
             Runc(config).TryAdd(RuntimeType, "io.containerd.runc.v2");
             At(Runc(config), "options")["SystemdCgroup"] = driver == "systemd";
         }
@@ -157,7 +159,10 @@ internal static class ContainerdConfig
         && plugin is TomlTable settings
         && settings.Keys.Except(ServerSettings, StringComparer.Ordinal).Any();
 
-    /// <summary>The mirrors of spec.registries are there. containerd refuses the setting beside older settings for registries.</summary>
+    /// <summary>
+    /// Points config_path at the directory with the mirrors of spec.registries, unless the file has its own registry settings. containerd
+    /// rejects config_path together with the older settings.
+    /// </summary>
     private static void ReadHostsDirectory(TomlTable registry)
     {
         var hasOwn = registry.Any(setting =>
@@ -187,7 +192,7 @@ internal static class ContainerdConfig
         }
     }
 
-    /// <summary>Creates what is missing.</summary>
+    /// <summary>Returns the nested table at the keys, creating missing tables.</summary>
     private static TomlTable At(TomlTable table, params string[] keys)
     {
         foreach (var key in keys)
@@ -208,7 +213,7 @@ internal static class ContainerdConfig
         }
         catch (Exception e) when (e is not TomlException)
         {
-            // Tomlyn lets others escape, as for a \u at the end of the text.
+            // Tomlyn also throws other exceptions, for example for a \u at the end of the text.
             throw new TomlException($"it can't be read: {e.Message}", e);
         }
     }

@@ -20,17 +20,17 @@ internal sealed record MachineConfiguration
 
     public bool CorrectsDrift { get; set; } = true;
 
-    /// <summary>Version of the package kubelet, as in 1.20.2; null leaves it to the machine.</summary>
+    /// <summary>The version of the kubelet package, such as 1.20.2; null if cpctl does not manage it.</summary>
     public string? KubeletPackage { get; set; }
 
     /// <summary>Content of the files from Secrets, by path. Filled only on the node.</summary>
     public Dictionary<string, byte[]> Secrets { get; set; } = new(StringComparer.Ordinal);
 
-    /// <param name="pool">What people ask for.</param>
-    /// <param name="kubeletPackage">Null for none.</param>
+    /// <param name="pool">The pool's spec.</param>
+    /// <param name="kubeletPackage">The version of the kubelet package; null for none.</param>
     /// <param name="versions">
-    /// What else makes it another configuration. Secrets count by their resource versions: a hash of their content would let anybody who
-    /// reads the id test guesses.
+    /// Further inputs to the id. Secrets contribute their resource versions, because a hash of their content would let anyone who reads the
+    /// id test guesses.
     /// </param>
     public static MachineConfiguration Of(NodePoolSpec pool, string? kubeletPackage, IEnumerable<string?> versions)
     {
@@ -46,7 +46,7 @@ internal sealed record MachineConfiguration
         return configuration with { Id = PoolKubelet.IdOf(string.Join('\n', versions.Prepend(configuration.Write())))! };
     }
 
-    /// <summary>Without the content of Secrets; null when the text is no configuration.</summary>
+    /// <summary>Parses the configuration without the content of Secrets; null when the text is malformed.</summary>
     public static MachineConfiguration? Read(MachineAssignment assignment)
     {
         try
@@ -64,7 +64,9 @@ internal sealed record MachineConfiguration
         }
     }
 
-    /// <summary>With the content of Secrets; null when the text is no configuration, or this node can't decrypt them.</summary>
+    /// <summary>
+    /// Parses the configuration and decrypts its Secrets; null when the text is malformed or this node can't decrypt them.
+    /// </summary>
     public static MachineConfiguration? Open(MachineAssignment assignment, SealingKey key, NodeIdentity node)
     {
         var configuration = Read(assignment);
@@ -83,7 +85,8 @@ internal sealed record MachineConfiguration
     }
 
     /// <summary>
-    /// For one node, which alone can read <paramref name="secrets"/>: more people may read ControlPlaneNodes than Secrets.
+    /// Builds one node's assignment, with <paramref name="secrets"/> sealed to that node: more users may read ControlPlaneNodes than
+    /// Secrets.
     /// </summary>
     public MachineAssignment Assign(ControlPlaneNode node, Dictionary<string, byte[]> secrets, Guid clusterId)
     {
@@ -101,7 +104,7 @@ internal sealed record MachineConfiguration
         return assignment with { Secrets = Encoding.UTF8.GetString(SealedBox.Seal(content, key, clusterId, node.Metadata.Name!)) };
     }
 
-    /// <summary>The same text for the same configuration.</summary>
+    /// <summary>Serializes to canonical JSON, so that equal configurations give the same text.</summary>
     public string Write() =>
         JsonTree.Canonical(JsonSerializer.SerializeToNode(this, MachineJson.Default.MachineConfiguration)!.AsObject()).ToJsonString();
 }

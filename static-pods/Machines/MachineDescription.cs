@@ -4,10 +4,10 @@ using Cpctl.StaticPods.NodePools;
 
 namespace Cpctl.StaticPods.Machines;
 
-/// <summary>What a machine has from the cluster, for <c>cpctl node describe</c>. Pure.</summary>
+/// <summary>Describes a node's machine configuration for <c>cpctl node describe</c>. Pure.</summary>
 internal static class MachineDescription
 {
-    /// <summary>Each setting that was handed out to the node. Never the content of a file.</summary>
+    /// <summary>Each setting that is assigned to the node. Never includes the content of a file.</summary>
     public static IReadOnlyList<SettingOrigin> Settings(ControlPlaneNodeSpec node)
     {
         if (node.PoolMachine is not { } given || MachineConfiguration.Read(given) is not { Spec: var spec } configuration)
@@ -36,7 +36,7 @@ internal static class MachineDescription
         ];
     }
 
-    /// <summary>What is under way or wrong on the machine, a line each.</summary>
+    /// <summary>Changes in progress and problems on the machine, one per line.</summary>
     public static IEnumerable<string> Notes(ControlPlaneNode node)
     {
         var machine = node.Status?.Machine;

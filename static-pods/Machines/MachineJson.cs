@@ -19,7 +19,7 @@ namespace Cpctl.StaticPods.Machines;
 internal sealed partial class MachineJson : JsonSerializerContext
 {
     /// <summary>Null when the file does not exist.</summary>
-    /// <exception cref="InvalidDataException">The file holds something else.</exception>
+    /// <exception cref="InvalidDataException">The file is malformed.</exception>
     public static T? Load<T>(string file, JsonTypeInfo<T> type)
         where T : class
     {

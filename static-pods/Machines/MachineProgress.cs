@@ -2,14 +2,14 @@ using Cpctl.Api.Contract.Resources;
 
 namespace Cpctl.StaticPods.Machines;
 
-/// <summary>Reads from a ControlPlaneNode how far its machine is. Pure.</summary>
+/// <summary>Derives the progress of a machine's configuration from its ControlPlaneNode. Pure.</summary>
 internal static class MachineProgress
 {
-    /// <summary>Id of the configuration that the machine is to have.</summary>
+    /// <summary>The id of the machine's desired configuration.</summary>
     public static string Given(ControlPlaneNode node) =>
         node.Spec.PoolMachine?.Id ?? node.Status?.Machine?.Id ?? MachineConfiguration.NoneId;
 
-    /// <summary>One of <see cref="MachinePhases"/>, for the configuration that the machine is to have.</summary>
+    /// <summary>The phase of the desired configuration, one of <see cref="MachinePhases"/>.</summary>
     public static string Phase(ControlPlaneNode node) =>
         (node.Status?.Machine, Given(node)) switch
         {
@@ -19,14 +19,14 @@ internal static class MachineProgress
             _ => MachinePhases.Applying,
         };
 
-    /// <summary>It has neither proved its configuration nor given it up.</summary>
+    /// <summary>Whether the desired configuration has neither been committed nor failed.</summary>
     public static bool IsUnderWay(ControlPlaneNode node) => Phase(node) is not (MachinePhases.Applied or MachinePhases.Failed);
 
-    /// <summary>Why it gave its configuration up; null when it did not.</summary>
+    /// <summary>Why the configuration failed; null when it did not.</summary>
     public static string? Failure(ControlPlaneNode node) =>
         Phase(node) is MachinePhases.Failed or MachinePhases.FallingBack ? node.Status?.Machine?.Message ?? "no reason is given" : null;
 
-    /// <summary>Ids of the reboot and the configuration that may take the machine down, as soon as they are approved.</summary>
+    /// <summary>The ids of the pending reboot and configuration, either of which may take the machine down once approved.</summary>
     public static IEnumerable<string> Disruptions(ControlPlaneNode node)
     {
         if (

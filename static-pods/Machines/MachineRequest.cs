@@ -2,7 +2,7 @@ using Cpctl.Api.Contract.Resources;
 
 namespace Cpctl.StaticPods.Machines;
 
-/// <summary>What a node's agent, which runs in a container, asks of the machine service on the host.</summary>
+/// <summary>The request of the agent, which runs in a container, to the machine service on the host.</summary>
 internal sealed record MachineRequest
 {
     public MachineConfiguration Configuration { get; set; } = new();
@@ -20,17 +20,17 @@ internal sealed record MachineRequest
     public string? Reboot { get; set; }
 }
 
-/// <summary>What the machine service answers.</summary>
-/// <param name="Status">For the API.</param>
-/// <param name="Trial">Tells one attempt from another while the service waits for the agent's confirmation; else null.</param>
+/// <summary>The machine service's report to the agent.</summary>
+/// <param name="Status">The status that the agent reports to the API.</param>
+/// <param name="Trial">Identifies the attempt that awaits the agent's confirmation; null when none does.</param>
 internal sealed record MachineReport(MachineStatus Status, long? Trial = null)
 {
-    /// <summary>Of a machine of which nothing is asked.</summary>
+    /// <summary>The report for a machine without a request.</summary>
     public static MachineReport Untouched { get; } =
         new(new MachineStatus { Id = MachineConfiguration.NoneId, Phase = MachinePhases.Applied });
 }
 
-/// <summary>The words of ControlPlaneNode.status.machine.phase.</summary>
+/// <summary>The values of ControlPlaneNode.status.machine.phase.</summary>
 internal static class MachinePhases
 {
     public const string Applying = "Applying";
@@ -45,6 +45,6 @@ internal static class MachinePhases
     /// <summary>The machine has no service that could configure or reboot it.</summary>
     public const string Unavailable = "Unavailable";
 
-    /// <summary>The machine may be unhealthy at any moment.</summary>
+    /// <summary>Whether the machine is being changed, and may therefore become unhealthy at any moment.</summary>
     public static bool IsChanging(string phase) => phase is Applying or Verifying or FallingBack;
 }

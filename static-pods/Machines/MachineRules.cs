@@ -8,17 +8,17 @@ using Cpctl.StaticPods.Machines.Service;
 
 namespace Cpctl.StaticPods.Machines;
 
-/// <summary>What the schema can't say about NodePool.spec.machine. Pure.</summary>
+/// <summary>Validates the rules for NodePool.spec.machine that the schema can't express. Pure.</summary>
 internal static partial class MachineRules
 {
-    /// <summary>Each ControlPlaneNode of the pool has a copy, and every operator keeps them all in memory.</summary>
+    /// <summary>The size limit. Each ControlPlaneNode of the pool holds a copy, and every operator keeps them all in memory.</summary>
     private const int MostBytes = 256 * 1024;
 
     private const string Field = "spec.machine";
 
     private static readonly NodePaths Paths = new();
 
-    /// <summary>Files and directories that something else writes, and what to do instead.</summary>
+    /// <summary>Paths that cpctl or the system manages, each with the remedy for the error message.</summary>
     private static readonly (string Path, string Remedy)[] Reserved =
     [
         (Paths.KubernetesDirectory, "Use extraFiles of the component, or another path."),
@@ -40,8 +40,8 @@ internal static partial class MachineRules
         ("/var/run", "Choose a path that outlives a reboot."),
     ];
 
-    /// <param name="pool">What is asked for.</param>
-    /// <param name="secrets">Those that it names and that exist, by name.</param>
+    /// <param name="pool">The pool's spec.</param>
+    /// <param name="secrets">The existing Secrets that the pool references, by name.</param>
     public static IEnumerable<ConfigProblem> Check(NodePoolSpec pool, IReadOnlyDictionary<string, Secret> secrets) =>
         pool.Machine is not { } machine
             ? []

@@ -6,7 +6,6 @@ using Cpctl.Pki.Joining;
 namespace Cpctl.StaticPods.Machines;
 
 /// <summary>The Secrets that machines get files from. Each is read again only when it has changed.</summary>
-/// <param name="client">The API.</param>
 /// <param name="cache">Secrets of cpctl's namespace, without their data.</param>
 internal sealed class MachineSecrets(IKubernetesClient client, Informer<Secret> cache)
 {
@@ -19,7 +18,7 @@ internal sealed class MachineSecrets(IKubernetesClient client, Informer<Secret> 
     public static byte[]? Content(SecretKeyReference source, IReadOnlyDictionary<string, Secret> secrets) =>
         secrets.GetValueOrDefault(source.Name)?.Data?.GetValueOrDefault(source.Key);
 
-    /// <summary>Content by path, of the files whose source exists.</summary>
+    /// <summary>The content of each file whose Secret and key exist, by path.</summary>
     public static Dictionary<string, byte[]> Files(MachineSpec machine, IReadOnlyDictionary<string, Secret> secrets)
     {
         var files = new Dictionary<string, byte[]>(StringComparer.Ordinal);
@@ -32,7 +31,7 @@ internal sealed class MachineSecrets(IKubernetesClient client, Informer<Secret> 
         return files;
     }
 
-    /// <summary>Those that the pools name and that exist, by name.</summary>
+    /// <summary>Fetches the existing Secrets that the pools reference, by name.</summary>
     public async Task<IReadOnlyDictionary<string, Secret>> ReadAsync(IEnumerable<NodePool> pools, CancellationToken cancellationToken)
     {
         var secrets = new Dictionary<string, Secret>(StringComparer.Ordinal);

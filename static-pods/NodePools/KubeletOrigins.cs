@@ -5,14 +5,14 @@ using Cpctl.StaticPods.Rendering;
 
 namespace Cpctl.StaticPods.NodePools;
 
-/// <summary>What a node's kubelet gets beside cpctl's own settings, and who set it. Pure.</summary>
+/// <summary>Lists a node's kubelet settings beyond cpctl's defaults, each with the object that set it. Pure.</summary>
 internal static class KubeletOrigins
 {
-    /// <summary>The origin of what every node has.</summary>
+    /// <summary>The origin of cluster-wide settings.</summary>
     internal const string Cluster = "ControlPlane";
 
     /// <param name="cluster">ControlPlane.spec.kubelet.</param>
-    /// <param name="node">What was handed out to it from its pool counts, not what the pool has by now.</param>
+    /// <param name="node">The node's spec. The settings assigned to it count, not the pool's current ones.</param>
     public static IReadOnlyList<SettingOrigin> Of(KubeletSpec? cluster, ControlPlaneNodeSpec node)
     {
         var settings = new SortedDictionary<string, SettingOrigin>(StringComparer.Ordinal);
@@ -24,7 +24,7 @@ internal static class KubeletOrigins
         return [.. settings.Values];
     }
 
-    /// <summary>The origin of what a node has from a pool.</summary>
+    /// <summary>The origin of the settings that a node has from a pool.</summary>
     internal static string PoolOf(ControlPlaneNodeSpec node) => node.Pool is null ? "former NodePool" : $"NodePool {node.Pool}";
 
     private static IEnumerable<(string Name, string Value)> Settings(KubeletSpec? kubelet) =>
@@ -47,7 +47,7 @@ internal static class KubeletOrigins
 }
 
 /// <summary>One setting of a kubelet or a machine.</summary>
-/// <param name="Name">Of a kubelet, the path of the field in KubeletConfiguration, or the flag with its dashes.</param>
-/// <param name="Value">As a person would write it.</param>
-/// <param name="From">Which object has it.</param>
+/// <param name="Name">For a kubelet setting, the path of the field in KubeletConfiguration, or the flag with its dashes.</param>
+/// <param name="Value">The value as a user would write it.</param>
+/// <param name="From">The object that sets it.</param>
 public sealed record SettingOrigin(string Name, string Value, string From);

@@ -7,8 +7,8 @@ using Cpctl.StaticPods.Rendering;
 namespace Cpctl.StaticPods.NodePools;
 
 /// <summary>
-/// What the operator writes into ControlPlaneNodes next: what their pools hand out, after a drain where that is needed, and reboots. At
-/// most one change for each node. Pure.
+/// Decides the operator's next changes to ControlPlaneNodes: pool settings (after a drain where needed) and reboots. At most one change per
+/// node. Pure.
 /// </summary>
 internal static class NodeChanges
 {
@@ -52,11 +52,13 @@ internal static class NodeChanges
         return [.. changes.DistinctBy(change => change.Node.Metadata.Name, StringComparer.Ordinal)];
     }
 
-    /// <summary>It has left its pool, and gives the kubelet settings back at once. A kubelet from an image waits for its turn.</summary>
+    /// <summary>
+    /// Whether the node has left its pool and must drop its kubelet settings at once. A kubelet from an image waits for its turn.
+    /// </summary>
     private static bool HasFormerSettings(ControlPlaneNode node) =>
         node.Spec is { Pool: null, PoolKubelet: { } given } && PoolKubelet.Read(given)?.Program is null;
 
-    /// <summary>Each with the version of the kubelet that it brings, if it brings one.</summary>
+    /// <summary>The changes that are due in a pool, each with the kubelet version that it installs, if any.</summary>
     private static IEnumerable<(NodeChange Change, ReleaseVersion? Kubelet)> Turns(PoolView pool)
     {
         var package = ReleaseVersion.TryParse(pool.Machine.Configuration.KubeletPackage);
@@ -71,7 +73,7 @@ internal static class NodeChanges
         }
     }
 
-    /// <summary>The kubelet is not done with its last settings, and the machine may wait for that.</summary>
+    /// <summary>Whether the kubelet has not finished applying its previous settings, which may be blocking the machine's change.</summary>
     private static bool IsCorrection(ControlPlaneNode node) => PoolKubelet.IdOf(node.Spec.PoolKubelet) != node.Status?.PoolKubeletId;
 
     private static bool IsTurnOf(ControlPlaneNode node, PoolStep step) =>
@@ -79,8 +81,8 @@ internal static class NodeChanges
 }
 
 /// <summary>One change of a node's spec.</summary>
-/// <param name="Node">As it was when this was decided.</param>
-/// <param name="Text">What happens to it, for the log.</param>
+/// <param name="Node">The node as observed when the change was decided.</param>
+/// <param name="Text">Describes the change for the log.</param>
 internal abstract record NodeChange(ControlPlaneNode Node, string Text)
 {
     public JsonObject Patch(Guid clusterId) =>

@@ -5,12 +5,12 @@ using Cpctl.StaticPods.Machines;
 
 namespace Cpctl.StaticPods.NodePools;
 
-/// <summary>What a node has from its pool and from the cluster, for <c>cpctl node describe</c>.</summary>
-/// <param name="Node">As the API has it.</param>
+/// <summary>A node's settings from its pool and from the cluster, for <c>cpctl node describe</c>.</summary>
+/// <param name="Node">The node's object.</param>
 /// <param name="Kubelet">Its kubelet's settings, without those that cpctl gives every kubelet.</param>
-/// <param name="Registries">Where it pulls images.</param>
+/// <param name="Registries">Its registry settings.</param>
 /// <param name="Machine">Its machine's settings.</param>
-/// <param name="Notes">What is under way or wrong on the machine, a line each.</param>
+/// <param name="Notes">Changes in progress and problems on the machine, one per line.</param>
 public sealed record NodeDescription(
     ControlPlaneNode Node,
     IReadOnlyList<SettingOrigin> Kubelet,

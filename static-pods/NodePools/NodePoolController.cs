@@ -13,15 +13,14 @@ using Microsoft.Extensions.Logging;
 namespace Cpctl.StaticPods.NodePools;
 
 /// <summary>
-/// Gives nodes what their pool has for them: kubelet and machine as <see cref="NodeChanges"/> decides, the rest at once. Agents read no
-/// pool: a node has in its ControlPlaneNode what was handed out to it, and keeps that when its pool is invalid or gone. Runs in the
-/// operator that leads.
+/// Assigns pools' settings to nodes: kubelet and machine settings as <see cref="NodeChanges"/> decides, the rest at once. Agents read only
+/// their ControlPlaneNode, so a node keeps its settings when its pool is invalid or deleted. Runs in the leading operator.
 /// </summary>
 internal sealed partial class NodePoolController : ControlPlaneController
 {
     private static readonly TimeSpan Debounce = TimeSpan.FromMilliseconds(250);
 
-    /// <summary>Silence of an agent makes no event.</summary>
+    /// <summary>The resync interval, because an agent that goes silent causes no event.</summary>
     private static readonly TimeSpan LookAfter = TimeSpan.FromMinutes(1);
 
     private readonly IKubernetesClient _client;
@@ -33,7 +32,7 @@ internal sealed partial class NodePoolController : ControlPlaneController
     private readonly TimeProvider _time;
     private readonly ILogger _logger;
 
-    /// <summary>The caches are run by whoever composes the operator.</summary>
+    /// <summary>Creates the controller. The caller runs the caches.</summary>
     public NodePoolController(
         IKubernetesClient client,
         ClusterCaches caches,
@@ -72,7 +71,7 @@ internal sealed partial class NodePoolController : ControlPlaneController
         var (views, changes) = Decide(controlPlane, nodes, secrets);
         if (changes.Count > 0 || nodes.Any(HasLeftovers))
         {
-            // The cache may lag behind what this controller itself did last: what is done is decided from the objects as they are.
+            // The cache may lag behind this controller's own writes, so decide again from a fresh list before acting.
             nodes = [.. (await _client.ListAllAsync(ResourceTypes.ControlPlaneNodes, null, null, cancellationToken)).Select(WithOwnClock)];
             (views, changes) = Decide(controlPlane, nodes, secrets);
         }
@@ -112,7 +111,9 @@ internal sealed partial class NodePoolController : ControlPlaneController
         return (views, NodeChanges.Next(views, nodes, kubeNodes, now));
     }
 
-    /// <summary>The cache tells heartbeats by this process's clock; a node's own may be wrong by hours.</summary>
+    /// <summary>
+    /// Replaces the heartbeat with the cached one, which uses this process's clock. A node's own clock may be wrong by hours.
+    /// </summary>
     private ControlPlaneNode WithOwnClock(ControlPlaneNode node) =>
         node.Status is { } status && _nodes.Get(null, node.Metadata.Name!)?.Status is { } heard
             ? node with
@@ -121,15 +122,15 @@ internal sealed partial class NodePoolController : ControlPlaneController
             }
             : node;
 
-    /// <summary>They pause a rollout, and ask for another attempt.</summary>
+    /// <summary>The cluster's annotations, which can pause a rollout or request a retry.</summary>
     private static IEnumerable<KeyValuePair<string, string>> Annotations(ControlPlane? cluster) =>
         cluster?.Metadata.Annotations?.AsEnumerable() ?? [];
 
-    /// <summary>It is in no pool any more, and still has mirrors, labels or taints of one.</summary>
+    /// <summary>Whether a node without a pool still has a former pool's registries, labels or taints.</summary>
     private static bool HasLeftovers(ControlPlaneNode node) =>
         node.Spec is { Pool: null } and ({ PoolRegistries: not null } or { PoolLabels: not null } or { PoolTaints: not null });
 
-    /// <summary>A mirror changes nothing that runs: every node gets it at once.</summary>
+    /// <summary>Assigns the pool's registries. They do not affect running pods, so all nodes get them at once.</summary>
     private async Task<ControlPlaneNode> GiveRegistriesAsync(
         ControlPlaneNode node,
         string? registries,
@@ -142,7 +143,7 @@ internal sealed partial class NodePoolController : ControlPlaneController
     private Task<ControlPlaneNode> PatchAsync(ControlPlaneNode node, JsonObject patch, CancellationToken cancellationToken) =>
         NodePatch.SendAsync(_client, node, patch, cancellationToken);
 
-    /// <returns>Why the API server does not take the pool's labels or taints; null when it does.</returns>
+    /// <returns>Why the API server rejects the pool's labels or taints; null when it accepts them.</returns>
     private async Task<string?> MarkAsync(PoolView view, CancellationToken cancellationToken)
     {
         try
@@ -191,7 +192,7 @@ internal sealed partial class NodePoolController : ControlPlaneController
             LogStep(_logger, pool.Metadata.Name!, condition.Message!);
     }
 
-    /// <summary>What of a node concerns pools: heartbeats are frequent.</summary>
+    /// <summary>The fields of a node that matter to pools, so that frequent heartbeats do not trigger a reconcile.</summary>
     private object? Essence(ControlPlaneNode? node) =>
         node is null
             ? null

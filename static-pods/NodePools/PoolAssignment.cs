@@ -5,7 +5,7 @@ using Cpctl.Api.Kubernetes;
 
 namespace Cpctl.StaticPods.NodePools;
 
-/// <summary>To which NodePool a node belongs, as commands ask and change it.</summary>
+/// <summary>Reads and changes a node's NodePool, for commands.</summary>
 public sealed class PoolAssignment(IKubernetesClient api)
 {
     /// <exception cref="CpctlException">Bad input (2): there is no such node.</exception>
@@ -19,9 +19,8 @@ public sealed class PoolAssignment(IKubernetesClient api)
         );
 
     /// <param name="name">The node.</param>
-    /// <param name="pool">Null takes it out of its pool.</param>
+    /// <param name="pool">The new pool; null removes the node from its pool.</param>
     /// <param name="dryRun">Only check.</param>
-    /// <param name="cancellationToken">Ends the request.</param>
     /// <exception cref="CpctlException">Bad input (2): there is no such node or pool.</exception>
     public async Task ChangeAsync(string name, string? pool, bool dryRun, CancellationToken cancellationToken)
     {
@@ -33,11 +32,8 @@ public sealed class PoolAssignment(IKubernetesClient api)
         await ClusterErrors.ExplainAsync(() => api.MergePatchAsync(ResourceTypes.ControlPlaneNodes, null, name, patch, cancellationToken));
     }
 
-    /// <summary>
-    /// A NodePool that a person names in a command must exist: a node that names another one would silently keep what it has.
-    /// </summary>
+    /// <summary>Checks that a NodePool exists. A node assigned to a missing pool would silently keep its settings.</summary>
     /// <param name="pool">Null for none.</param>
-    /// <param name="cancellationToken">Ends the request.</param>
     /// <exception cref="CpctlException">Bad input (2): there is no such pool. Refused (3): the cluster's release has no pools.</exception>
     public async Task RequirePoolAsync(string? pool, CancellationToken cancellationToken)
     {

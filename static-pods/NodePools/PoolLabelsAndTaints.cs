@@ -5,12 +5,11 @@ using Cpctl.Api.Contract.Resources;
 namespace Cpctl.StaticPods.NodePools;
 
 /// <summary>
-/// The labels and taints of a pool on one Node. Which of them are the pool's is noted in the ControlPlaneNode before they are there, and
-/// forgotten after they are gone, so that an operator that ends in between leaves nothing behind. It is not noted on the Node, which its
-/// kubelet may change. Pure.
+/// Applies a pool's labels and taints to one Node. Ownership is recorded in the ControlPlaneNode before they are added and cleared after
+/// they are removed, so an interrupted operator leaves nothing behind. It is not recorded on the Node, which the kubelet may change. Pure.
 /// </summary>
-/// <param name="Labels">What the pool wants; empty without one.</param>
-/// <param name="Taints">As <paramref name="Labels"/>.</param>
+/// <param name="Labels">The pool's labels; empty without a pool.</param>
+/// <param name="Taints">The pool's taints; empty if there is no pool, like <paramref name="Labels"/>.</param>
 internal sealed record PoolLabelsAndTaints(IReadOnlyDictionary<string, string> Labels, IReadOnlyList<Taint> Taints)
 {
     public static PoolLabelsAndTaints None { get; } = new(new Dictionary<string, string>(), []);
@@ -28,10 +27,12 @@ internal sealed record PoolLabelsAndTaints(IReadOnlyDictionary<string, string> L
             ]
         );
 
-    /// <summary>A Node has one taint of a key and an effect.</summary>
+    /// <summary>Identifies a taint by its key and effect, which are unique on a Node.</summary>
     public static string IdOf(Taint taint) => $"{taint.Key}:{taint.Effect}";
 
-    /// <summary>What to note before the Node is changed: everything that is or will be there. Null when it is noted.</summary>
+    /// <summary>
+    /// The patch that records ownership of both old and new entries before the Node changes; null if it is already recorded.
+    /// </summary>
     public JsonObject? Before(ControlPlaneNodeSpec noted) =>
         Note(
             noted,
@@ -39,10 +40,12 @@ internal sealed record PoolLabelsAndTaints(IReadOnlyDictionary<string, string> L
             Taints.Select(IdOf).Union(noted.PoolTaints ?? [], StringComparer.Ordinal)
         );
 
-    /// <summary>What to note once the Node is as wanted; null when it is noted.</summary>
+    /// <summary>
+    /// The patch that records ownership of only the desired entries after the Node has changed; null if it is already recorded.
+    /// </summary>
     public JsonObject? After(ControlPlaneNodeSpec noted) => Note(noted, Labels.Keys, Taints.Select(IdOf));
 
-    /// <summary>The patch of the Node; null when it is as wanted. Labels and taints of others stay as they are.</summary>
+    /// <summary>The patch for the Node; null when it is up to date. Labels and taints that the pool does not own are kept.</summary>
     public JsonObject? On(KubeNode node, ControlPlaneNodeSpec noted)
     {
         var present = node.Metadata.Labels ?? new Dictionary<string, string>();
@@ -63,7 +66,7 @@ internal sealed record PoolLabelsAndTaints(IReadOnlyDictionary<string, string> L
         if (labels.Count == 0 && areSame)
             return null;
 
-        // The list is replaced as a whole: refused when anybody changed the Node since it was looked at.
+        // The list of taints is replaced as a whole, so the resourceVersion guards against concurrent changes.
         var patch = new JsonObject
         {
             ["metadata"] = new JsonObject { ["resourceVersion"] = node.Metadata.ResourceVersion, ["labels"] = labels },

@@ -3,12 +3,12 @@ using Cpctl.StaticPods.Machines;
 
 namespace Cpctl.StaticPods.NodePools;
 
-/// <summary>What the machines of a pool are to have. Pure.</summary>
-/// <param name="Configuration">Without the content of Secrets.</param>
+/// <summary>The desired machine configuration of a pool. Pure.</summary>
+/// <param name="Configuration">The configuration without the content of Secrets.</param>
 /// <param name="Secrets">The files from Secrets, by path.</param>
 internal sealed record PoolMachine(MachineConfiguration Configuration, Dictionary<string, byte[]> Secrets)
 {
-    /// <summary>Another value of this annotation makes machines try the same configuration again.</summary>
+    /// <summary>Changing this annotation's value makes machines retry the same configuration.</summary>
     public const string Retry = "cpctl.dev/retry";
 
     public static PoolMachine Of(NodePool pool, ControlPlane cluster, IReadOnlyDictionary<string, Secret> secrets)
@@ -22,11 +22,11 @@ internal sealed record PoolMachine(MachineConfiguration Configuration, Dictionar
     }
 
     /// <summary>
-    /// The node as <see cref="PoolPlan"/> needs it for its machine. Control-plane nodes take turns as workers do, for no revision carries
-    /// the change; each then waits for the approval that a restart of etcd needs.
+    /// The node as input to <see cref="PoolPlan"/> for its machine. Control-plane nodes take turns like workers, because no revision
+    /// carries the change; each then waits for the same approval as a restart of etcd.
     /// </summary>
-    /// <param name="node">As the API has it.</param>
-    /// <param name="kubelet">The same node, as it is for its kubelet.</param>
+    /// <param name="node">The node's object.</param>
+    /// <param name="kubelet">The same node as input to the plan for kubelets.</param>
     public static PoolMember Member(ControlPlaneNode node, PoolMember kubelet) =>
         kubelet with
         {
@@ -36,7 +36,7 @@ internal sealed record PoolMachine(MachineConfiguration Configuration, Dictionar
             Failure = MachineProgress.Failure(node),
         };
 
-    /// <summary>The node has this configuration, with Secrets for a key that it no longer has.</summary>
+    /// <summary>Whether the node has this configuration with Secrets sealed to a key that it no longer has.</summary>
     public bool NeedsSealing(ControlPlaneNode node) =>
         node is { Spec.PoolMachine: { SealedTo: { } sealedTo } given, Status.Machine.SealingKey: { } key }
         && given.Id == Configuration.Id

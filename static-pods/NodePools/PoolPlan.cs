@@ -3,15 +3,15 @@ using Cpctl.Api.Contract.Text;
 namespace Cpctl.StaticPods.NodePools;
 
 /// <summary>
-/// Which nodes of a pool get its settings next. Holds always: no worker follows before the first one runs with them and is Ready;
-/// no more change at a time than the pool allows; settings that failed on one node are given to nobody else; a node that is off delays only
-/// itself. Control-plane nodes go first, all at once, because the rollout takes them one at a time.
+/// Decides which nodes of a pool get its settings next. Invariants: no other worker changes until the first runs the settings and is Ready;
+/// no more change at once than the pool allows; settings that failed on one node go to no other; a node that is off delays only itself.
+/// Control-plane nodes are assigned first and together, because the rollout updates them one at a time.
 /// </summary>
 internal static class PoolPlan
 {
     /// <param name="wanted">Id of the pool's settings; null for none.</param>
-    /// <param name="maxUnavailable">Of workers.</param>
-    /// <param name="isPaused">The rollout is.</param>
+    /// <param name="maxUnavailable">How many workers may be unavailable at once.</param>
+    /// <param name="isPaused">Whether the rollout is paused.</param>
     /// <param name="members">Every node of the pool.</param>
     public static PoolStep Next(string? wanted, int maxUnavailable, bool isPaused, IReadOnlyList<PoolMember> members)
     {
@@ -34,9 +34,8 @@ internal static class PoolPlan
         var hasWorker = given.Any(node => !node.IsControlPlane && node.Has(wanted) && node.IsReady);
         var room = (hasWorker ? maxUnavailable : 1) - busy.Count(node => !node.IsControlPlane);
 
-        // Whoever failed with earlier settings, or is not done with them, goes first: these may be what keeps it from being Ready. A
-        // kubelet that has stopped working with settings that it had proved goes last: it may have another reason, and then hold the others
-        // up.
+        // Nodes that failed or have not finished earlier settings go first, because those may be why they are not Ready. Unready nodes with
+        // proved settings go last: they may have another fault and would block the others.
         var able = outdated
             .Where(node => node.IsReady || node.Answers || node.Given != node.Runs)
             .OrderByDescending(node => node.Given != node.Runs)

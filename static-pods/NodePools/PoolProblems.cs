@@ -7,16 +7,18 @@ using Cpctl.StaticPods.Upgrades;
 
 namespace Cpctl.StaticPods.NodePools;
 
-/// <summary>What the schema of a NodePool can't express. Kubelet settings and registries obey the ControlPlane's rules.</summary>
+/// <summary>
+/// Validates the rules for a NodePool that its schema can't express. Kubelet settings and registries obey the ControlPlane's rules.
+/// </summary>
 internal static class PoolProblems
 {
-    /// <summary>Labels that the kubelet or cpctl sets: two writers would never end.</summary>
+    /// <summary>Labels that the kubelet or cpctl sets. A pool that also set them would fight with that writer.</summary>
     private static readonly string[] Owned = ["kubernetes.io/hostname", "kubernetes.io/os", "kubernetes.io/arch", NodeLabels.ControlPlane];
 
-    /// <param name="pool">What is asked for.</param>
-    /// <param name="cluster">The ControlPlane's, of which only the version matters.</param>
-    /// <param name="kubelets">Of the pool's nodes.</param>
-    /// <param name="secrets">Those that its files come from, by name.</param>
+    /// <param name="pool">The pool's spec.</param>
+    /// <param name="cluster">The ControlPlane's spec; only its version matters.</param>
+    /// <param name="kubelets">The kubelets of the pool's nodes.</param>
+    /// <param name="secrets">The Secrets that the pool's files come from, by name.</param>
     public static IReadOnlyList<ConfigProblem> Of(
         NodePoolSpec pool,
         ControlPlaneSpec cluster,

@@ -11,13 +11,13 @@ internal static class PoolReasons
     /// <summary>Nodes are changing, or wait for their turn.</summary>
     public const string RollingOut = "RollingOut";
 
-    /// <summary>The pool breaks a rule: its nodes keep what they have.</summary>
+    /// <summary>The pool is invalid, and its nodes keep their current settings.</summary>
     public const string Invalid = "Invalid";
 
-    /// <summary>A kubelet did not work with the settings and went back: no other node gets them.</summary>
+    /// <summary>A kubelet failed with the settings and fell back. No other node gets them.</summary>
     public const string KubeletFailed = "KubeletFailed";
 
-    /// <summary>A machine did not take its configuration, or was not healthy with it: no other node gets it.</summary>
+    /// <summary>A machine could not apply its configuration, or was unhealthy with it. No other node gets it.</summary>
     public const string MachineFailed = "MachineFailed";
 
     /// <summary>Pods are still on a node after the drain's timeout.</summary>
@@ -29,6 +29,6 @@ internal static class PoolReasons
     /// <summary>The API server refuses the labels or taints.</summary>
     public const string MarksRefused = "MarksRefused";
 
-    /// <summary>Those that a person has to do something about.</summary>
+    /// <summary>The reasons that require a user's action.</summary>
     public static IReadOnlyList<string> Obstacles { get; } = [Invalid, KubeletFailed, MachineFailed, DrainBlocked, Drifted, MarksRefused];
 }

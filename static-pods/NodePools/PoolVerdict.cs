@@ -10,7 +10,7 @@ internal static class PoolVerdict
     private const int MostNamed = 5;
 
     /// <param name="pool">The pool and its nodes.</param>
-    /// <param name="refusal">Why the API server does not take labels or taints of a node; null when it does.</param>
+    /// <param name="refusal">Why the API server rejects a node's labels or taints; null when it accepts them.</param>
     public static (string Reason, string Message) Of(PoolView pool, string? refusal)
     {
         if (pool.Problems.Count > 0)

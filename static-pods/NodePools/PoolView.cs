@@ -11,14 +11,14 @@ using Cpctl.StaticPods.Upgrades;
 
 namespace Cpctl.StaticPods.NodePools;
 
-/// <summary>One pool and its nodes as the API has them, and what is next for their kubelets and machines. Pure.</summary>
-/// <param name="Pool">As a person wrote it.</param>
-/// <param name="Nodes">Those that name the pool and do not leave the cluster.</param>
-/// <param name="Problems">Why it is not applied; empty when it can be.</param>
-/// <param name="Step">What is next for the kubelets; with problems nothing.</param>
-/// <param name="Kubelet">What its nodes are to have in ControlPlaneNode.spec.poolKubelet; null for nothing.</param>
-/// <param name="Machine">What their machines are to have.</param>
-/// <param name="MachineStep">What is next for the machines.</param>
+/// <summary>One pool and its nodes, with the next steps for their kubelets and machines. Pure.</summary>
+/// <param name="Pool">The NodePool object.</param>
+/// <param name="Nodes">The nodes that name the pool and are not leaving the cluster.</param>
+/// <param name="Problems">Why the pool is invalid; empty when it is valid.</param>
+/// <param name="Step">The next step for the kubelets; a wait if the pool is invalid.</param>
+/// <param name="Kubelet">The desired value of ControlPlaneNode.spec.poolKubelet; null for none.</param>
+/// <param name="Machine">The desired machine configuration.</param>
+/// <param name="MachineStep">The next step for the machines.</param>
 internal sealed record PoolView(
     NodePool Pool,
     IReadOnlyList<ControlPlaneNode> Nodes,
@@ -29,13 +29,13 @@ internal sealed record PoolView(
     PoolStep MachineStep
 )
 {
-    /// <summary>Stands for the nodes without a pool, which get kubelets from images and packages by the same rules.</summary>
+    /// <summary>A pseudo-pool for the nodes without a pool, which get kubelets from images and packages by the same rules.</summary>
     public static NodePool Rest { get; } = new();
 
-    /// <summary>Kubelets wait for that: their settings may name a file that the machines are about to get.</summary>
+    /// <summary>Kubelets wait while this is true, because their settings may name a file that the machines are about to get.</summary>
     public bool AreMachinesChanging => MachineStep is PoolStep.Give || Nodes.Any(MachineProgress.IsUnderWay);
 
-    /// <summary>Whether <see cref="Rest"/> has anything to hand out or take back.</summary>
+    /// <summary>Whether <see cref="Rest"/> has any settings to assign or remove.</summary>
     public static bool IsRestManaged(ControlPlane cluster, IEnumerable<ControlPlaneNode> nodes) =>
         cluster.Spec.Kubelet?.Source is { Type: not KubeletSourceSpec.NoneType }
         || nodes.Any(node =>
@@ -88,7 +88,7 @@ internal sealed record PoolView(
     }
 
     /// <param name="kubeNodes">Every Node.</param>
-    /// <param name="refusal">Why the API server does not take labels or taints of a node; null when it does.</param>
+    /// <param name="refusal">Why the API server rejects a node's labels or taints; null when it accepts them.</param>
     /// <param name="now">The operator's clock.</param>
     public NodePoolStatus Status(IReadOnlyList<KubeNode> kubeNodes, string? refusal, DateTimeOffset now)
     {
@@ -109,14 +109,15 @@ internal sealed record PoolView(
         };
     }
 
-    /// <summary>Why the node's agent gave its last change up; null when it did not.</summary>
+    /// <summary>Why the node's last revision failed; null when it did not.</summary>
     public static string? FailureOf(ControlPlaneNode node) =>
         node.Status?.Phase is AgentPhases.Failed or AgentPhases.FallingBack
             ? node.Status.FailureReason ?? "its agent gives no reason"
             : null;
 
     /// <summary>
-    /// An update looks between nodes, so control-plane nodes take turns as workers do. A node that has just joined does not wait for it.
+    /// Plans during an automatic update, whose gate is checked between nodes, so control-plane nodes take turns like workers. A node that
+    /// has just joined bypasses the gate.
     /// </summary>
     private static PoolStep DuringUpdate(Func<PoolMember[], PoolStep> plan, PoolMember[] members, string? gate)
     {

@@ -3,11 +3,11 @@ using Cpctl.StaticPods.Agent.Registries;
 
 namespace Cpctl.StaticPods.NodePools;
 
-/// <summary>Which registries a node's container runtime has settings for, and who set them. Pure.</summary>
+/// <summary>Lists a node's registry settings, each with the object that set it. Pure.</summary>
 internal static class RegistryOrigins
 {
     /// <param name="cluster">ControlPlane.spec.registries.</param>
-    /// <param name="node">What was handed out to it from its pool counts, not what the pool has by now.</param>
+    /// <param name="node">The node's spec. The registries assigned to it count, not the pool's current ones.</param>
     public static IReadOnlyList<RegistryOrigin> Of(IReadOnlyList<RegistrySpec> cluster, ControlPlaneNodeSpec node)
     {
         var registries = new NodeRegistries(cluster, node.PoolRegistries);
@@ -27,5 +27,5 @@ internal static class RegistryOrigins
 
 /// <summary>One registry of a node.</summary>
 /// <param name="Registry">Its settings.</param>
-/// <param name="From">Which object has them.</param>
+/// <param name="From">The object that sets them.</param>
 public sealed record RegistryOrigin(RegistrySpec Registry, string From);

@@ -3,12 +3,12 @@ using Cpctl.Api.Contract.Resources;
 namespace Cpctl.StaticPods.Nodes;
 
 /// <summary>
-/// Whether a node's new address is taken over into its spec, where everybody else looks. Only a control-plane node's: what a worker says of
-/// itself could have the operator sign a serving certificate for somebody else's address. Pure.
+/// Decides whether a node's reported address is copied into its spec, which all other components read. Only control-plane nodes qualify: a
+/// worker could otherwise have the operator sign a serving certificate for another host's address. Pure.
 /// </summary>
 internal static class AddressPlan
 {
-    /// <returns>The address to write, and why it is not when it is not; both null when there is nothing to do.</returns>
+    /// <returns>The address to write, or why it is rejected; both null when there is nothing to do.</returns>
     public static (string? Address, string? Refusal) For(ControlPlaneNode node, IEnumerable<ControlPlaneNode> all)
     {
         if (
@@ -19,7 +19,7 @@ internal static class AddressPlan
             return (null, null);
         }
 
-        // Another node that is known by the address, and has not said that it is elsewhere itself.
+        // Reject the address if another node has it and has not reported a different one.
         var owner = all.FirstOrDefault(other =>
             other.Metadata.Name != node.Metadata.Name && (other.Status?.Address ?? other.Spec.Ip) == now
         );

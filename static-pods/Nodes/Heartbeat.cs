@@ -1,25 +1,24 @@
 namespace Cpctl.StaticPods.Nodes;
 
 /// <summary>
-/// A node's last sign of life. Nodes tell the time by clocks of their own, which may be wrong by hours: the moment that a node tells counts
-/// only while its clock and that of whoever hears it agree. Pure.
+/// A node's last heartbeat. A node's clock may be wrong by hours, so its timestamp is trusted only while that clock agrees with the
+/// receiver's. Pure.
 /// </summary>
-/// <param name="Told">As the node's agent wrote it.</param>
-/// <param name="Heard">When it was, by the clock of whoever hears it.</param>
+/// <param name="Told">The timestamp that the node's agent wrote.</param>
+/// <param name="Heard">The time of the heartbeat by the receiver's clock.</param>
 /// <param name="Offset">
-/// How far the node's clock is ahead of that one, negative when behind; null while they agree, and before it is known.
+/// How far the node's clock is ahead of the receiver's, negative when behind; null while they agree or it is unknown.
 /// </param>
 internal sealed record Heartbeat(DateTimeOffset Told, DateTimeOffset Heard, TimeSpan? Offset)
 {
     /// <summary>
-    /// Longer than a heartbeat is on its way, with a connection that has to be opened anew; shorter than the silence that is made something
-    /// of.
+    /// Longer than a heartbeat takes to arrive, even over a new connection, and shorter than the silence that triggers any action.
     /// </summary>
     public static readonly TimeSpan Tolerance = TimeSpan.FromMinutes(1);
 
-    /// <param name="before">What was heard before; null for nothing, and then nobody knows how long ago this one was written.</param>
-    /// <param name="told">As it arrives now.</param>
-    /// <param name="now">By the hearer's clock.</param>
+    /// <param name="before">The previous heartbeat; null if there is none, in which case the age of this one is unknown.</param>
+    /// <param name="told">The timestamp in the heartbeat just received.</param>
+    /// <param name="now">The current time by the receiver's clock.</param>
     public static Heartbeat Next(Heartbeat? before, DateTimeOffset told, DateTimeOffset now)
     {
         if (before is not { } last)

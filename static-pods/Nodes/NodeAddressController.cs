@@ -8,8 +8,7 @@ using Microsoft.Extensions.Logging;
 namespace Cpctl.StaticPods.Nodes;
 
 /// <summary>
-/// Takes over what control-plane nodes say of a changed address, so that clients and members look for them there. Runs in the operator that
-/// leads.
+/// Copies a control-plane node's changed address into its spec, so that clients and members find it there. Runs in the leading operator.
 /// </summary>
 internal sealed partial class NodeAddressController : IController, IDisposable
 {
@@ -19,10 +18,10 @@ internal sealed partial class NodeAddressController : IController, IDisposable
     private readonly ILogger _logger;
     private readonly WorkQueue<string> _queue;
 
-    /// <summary>What was said already: a node's heartbeat brings it here every few seconds.</summary>
+    /// <summary>The refusals already reported, because every heartbeat reconciles the node again.</summary>
     private readonly Dictionary<string, string> _refused = new(StringComparer.Ordinal);
 
-    /// <summary>The informer is run by whoever composes the operator.</summary>
+    /// <summary>Creates the controller. The caller runs the informer.</summary>
     public NodeAddressController(
         IKubernetesClient client,
         EventRecorder events,

@@ -5,14 +5,12 @@ using Cpctl.Api.Kubernetes.Runtime;
 
 namespace Cpctl.StaticPods.Nodes;
 
-/// <summary>
-/// Puts what nodes tell of the time into the terms of this process's clock, as it arrives, and knows whose clock is wrong.
-/// </summary>
+/// <summary>Converts nodes' heartbeats to this process's clock as they arrive, and tracks each node's clock offset.</summary>
 public sealed class NodeClocks(TimeProvider time)
 {
     private readonly ConcurrentDictionary<string, Heartbeat> _heard = new(StringComparer.Ordinal);
 
-    /// <summary>The same node, with the moment at which it was heard of in the place of the one that it told.</summary>
+    /// <summary>Returns the node with its heartbeat's timestamp converted to this process's clock.</summary>
     public ControlPlaneNode Receive(ControlPlaneNode node)
     {
         if (node.Status is not { LastHeartbeat: { } told } status)
@@ -29,7 +27,7 @@ public sealed class NodeClocks(TimeProvider time)
     /// </summary>
     public TimeSpan? OffsetOf(string node) => _heard.TryGetValue(node, out var heartbeat) ? heartbeat.Offset : null;
 
-    /// <summary>Where machines come and go, each has a name of its own.</summary>
+    /// <summary>Drops the entry of a deleted node, so that the map does not grow as machines with new names come and go.</summary>
     internal void ForgetDeleted(InformerChange<ControlPlaneNode> change)
     {
         if (change.Type == WatchEventType.Deleted)

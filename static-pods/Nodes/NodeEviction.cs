@@ -7,14 +7,15 @@ using Cpctl.Pki.Signers;
 namespace Cpctl.StaticPods.Nodes;
 
 /// <summary>
-/// Puts a node out whose machine may be in somebody else's hands: what stays of it is written down first, then it is given nothing more.
+/// Evicts a node whose machine may be compromised: records its identity and keys first, then revokes its access to the signers and deletes
+/// the bootstrap tokens.
 /// </summary>
 internal sealed class NodeEviction(IKubernetesClient client, Func<SignerSet> signers, TimeProvider time)
 {
     private readonly BootstrapTokens _tokens = new(client, time);
 
-    /// <summary>Repeatable: killed anywhere, the next one finishes it.</summary>
-    /// <returns>False when it was written down already.</returns>
+    /// <summary>Performs the eviction. Idempotent: after an interruption at any point, the next call completes it.</summary>
+    /// <returns>False when the eviction was already recorded.</returns>
     public async Task<bool> RecordAsync(ControlPlaneNode node, CancellationToken cancellationToken)
     {
         var name = node.Metadata.Name!;

@@ -8,8 +8,7 @@ using Microsoft.Extensions.Logging;
 namespace Cpctl.StaticPods.Nodes;
 
 /// <summary>
-/// Labels the Nodes of the control plane as such: their kubelets may not do it themselves (NodeRestriction). Runs in the operator that
-/// leads.
+/// Labels control-plane Nodes with their role, which NodeRestriction forbids their kubelets to do. Runs in the leading operator.
 /// </summary>
 public sealed partial class NodeLabelController : IController, IDisposable
 {
@@ -19,7 +18,7 @@ public sealed partial class NodeLabelController : IController, IDisposable
     private readonly ILogger _logger;
     private readonly WorkQueue<string> _queue;
 
-    /// <summary>The informers are run by whoever composes the operator.</summary>
+    /// <summary>Creates the controller. The caller runs the informers.</summary>
     public NodeLabelController(
         IKubernetesClient client,
         Informer<ControlPlaneNode> controlPlaneNodes,

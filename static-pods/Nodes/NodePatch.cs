@@ -9,10 +9,11 @@ namespace Cpctl.StaticPods.Nodes;
 /// <summary>Merge patches of a ControlPlaneNode's spec.</summary>
 internal static class NodePatch
 {
-    /// <summary>Sets one field as a whole: a merge would keep what the new value lacks.</summary>
-    /// <param name="field">Its name in the spec.</param>
-    /// <param name="value">Null removes it.</param>
-    /// <param name="type">Of the value.</param>
+    /// <summary>
+    /// Replaces one field as a whole. Absent properties are set to null, because a merge patch would otherwise keep them.
+    /// </summary>
+    /// <param name="field">The field's name in the spec.</param>
+    /// <param name="value">The new value; null removes the field.</param>
     public static JsonObject Of<T>(string field, T? value, JsonTypeInfo<T> type)
         where T : class
     {
@@ -26,7 +27,7 @@ internal static class NodePatch
         return new JsonObject { ["spec"] = new JsonObject { [field] = json } };
     }
 
-    /// <summary>Refused when anybody changed the object since it was looked at.</summary>
+    /// <summary>Sends the patch with the node's resourceVersion, so that it fails if the object has changed since it was read.</summary>
     public static Task<ControlPlaneNode> SendAsync(
         IKubernetesClient client,
         ControlPlaneNode node,

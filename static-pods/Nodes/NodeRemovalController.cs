@@ -12,16 +12,16 @@ using Microsoft.Extensions.Logging;
 namespace Cpctl.StaticPods.Nodes;
 
 /// <summary>
-/// Takes control-plane nodes out of the cluster: those that a person removes or replaces, and those whose Node was deleted after they died.
-/// The member of etcd goes first (the membership controller's work), the node's objects after it. Forgets workers whose Node was deleted.
-/// Runs in the operator that leads.
+/// Removes control-plane nodes that a user removes or replaces, and dead ones whose Node was deleted. The membership controller removes the
+/// etcd member first; this controller then deletes the node's objects. Also removes workers that leave or whose Node was deleted. Runs in
+/// the leading operator.
 /// </summary>
 public sealed partial class NodeRemovalController : IController, IDisposable
 {
-    /// <summary>While a node goes: its member is taken out by others, which makes no event of the node.</summary>
+    /// <summary>The poll interval while a node leaves, because the removal of its etcd member causes no event for the node.</summary>
     private static readonly TimeSpan Soon = TimeSpan.FromSeconds(1);
 
-    /// <summary>Silence makes no event either.</summary>
+    /// <summary>The poll interval for detecting a silent agent, which causes no event.</summary>
     private static readonly TimeSpan Later = TimeSpan.FromSeconds(5);
 
     private readonly IKubernetesClient _client;
@@ -36,7 +36,7 @@ public sealed partial class NodeRemovalController : IController, IDisposable
     private readonly ILogger _logger;
     private readonly WorkQueue<string> _queue;
 
-    /// <summary>The caches are run by whoever composes the operator.</summary>
+    /// <summary>Creates the controller. The caller runs the caches.</summary>
     public NodeRemovalController(
         IKubernetesClient client,
         EventRecorder events,
@@ -95,7 +95,7 @@ public sealed partial class NodeRemovalController : IController, IDisposable
             && await _eviction.IsEvictedAsync(name, cancellationToken)
         )
         {
-            // Its kubelet has made it again; until its certificates are worthless it may do so at any time.
+            // The evicted kubelet has registered the Node again, which it can do until its certificates are no longer accepted.
             await _client.DeleteAsync(ResourceTypes.Nodes, null, name, cancellationToken);
             return ReconcileResult.Done;
         }
@@ -150,7 +150,7 @@ public sealed partial class NodeRemovalController : IController, IDisposable
         var isRegistered = _kubeNodes.Get(null, name) is not null;
         if (worker.Spec.Leave == true)
         {
-            // Its object last: as long as that is there, an interruption is made up for.
+            // Delete the ControlPlaneNode last: while it exists, an interrupted removal is resumed.
             await _client.DeleteAsync(ResourceTypes.Nodes, null, name, cancellationToken);
             await _client.DeleteAsync(ResourceTypes.ControlPlaneNodes, null, name, cancellationToken);
             await TellAsync(worker, EventReasons.NodeRemoved, $"{name} is no longer a worker: it was removed", cancellationToken);
@@ -170,7 +170,7 @@ public sealed partial class NodeRemovalController : IController, IDisposable
         return ReconcileResult.Done;
     }
 
-    /// <summary>Its own object last: as long as that is there, an interruption is made up for.</summary>
+    /// <summary>Deletes the node's objects, the ControlPlaneNode last: while that exists, an interrupted removal is resumed.</summary>
     private async Task ForgetAsync(string name, CancellationToken cancellationToken)
     {
         await new SealedSigners(_client).RemoveAsync(name, _signers(), cancellationToken);

@@ -6,20 +6,20 @@ using Cpctl.Etcd.Membership;
 namespace Cpctl.StaticPods.Nodes;
 
 /// <summary>
-/// Decides when a control-plane node leaves and when it is forgotten. Invariants: nothing is decided without a quorum's word; a node is
-/// forgotten only when its etcd member is out; a node that is replaced goes only when its successor votes, or when it is dead itself.
+/// Decides when a control-plane node leaves and when its objects are deleted. Invariants: nothing is decided without an etcd quorum; the
+/// objects are deleted only after the etcd member is removed; a replaced node leaves only when its successor is a voter, or when it is
+/// dead.
 /// </summary>
 internal static class NodeRemovalPlan
 {
     /// <summary>
-    /// A heartbeat and a half: with the Node deleted and the member dead, a third sign need not be waited for as long as a single one.
+    /// One and a half heartbeats. Shorter than usual, because the deleted Node and the dead member already indicate a dead machine.
     /// </summary>
     private static readonly TimeSpan Silence = TimeSpan.FromSeconds(45);
 
-    /// <param name="node">The node in question.</param>
     /// <param name="isRegistered">Its Kubernetes Node exists.</param>
     /// <param name="others">All control-plane nodes.</param>
-    /// <param name="view">What the members of etcd say.</param>
+    /// <param name="view">The observed etcd cluster.</param>
     /// <param name="now">The time of the view.</param>
     public static NodeRemovalStep Next(
         ControlPlaneNode node,
@@ -48,8 +48,8 @@ internal static class NodeRemovalPlan
     }
 
     /// <summary>
-    /// A Node can be deleted of a machine that lives; when that boots later it looks like one that is gone. An agent that has answered
-    /// after the deletion is the proof that it lives: from then on only a person says that it does not come back.
+    /// Handles a missing Node. A machine whose Node was deleted by mistake looks dead during a later reboot. So once its agent has answered
+    /// after the deletion, only a user can remove the node.
     /// </summary>
     private static NodeRemovalStep Unregistered(ControlPlaneNode node, ObservedMember? member, DateTimeOffset now) =>
         node.Spec.RegisterNode is { } asked && node.Status?.RegisteredNode == asked ? new NodeRemovalStep.Stays()
@@ -57,7 +57,7 @@ internal static class NodeRemovalPlan
         : node.Spec.RegisterNode is null && IsHeard(node, now) ? new NodeRemovalStep.Register(CompactTime.Milliseconds(now))
         : new NodeRemovalStep.Stays();
 
-    /// <summary>Whether there is anything to decide about: asking etcd costs.</summary>
+    /// <summary>Whether the node needs a decision at all; avoids needless queries to etcd.</summary>
     public static bool Concerns(ControlPlaneNode node, bool isRegistered) =>
         node.Spec.Role == NodeRoles.ControlPlane
         && (node.Spec.Leave == true || node.Spec.ReplacedBy is not null || node.Spec.RegisterNode is not null || !isRegistered);
@@ -80,8 +80,8 @@ internal static class NodeRemovalPlan
     }
 
     /// <summary>
-    /// A node that is being installed has no Node yet, and one that lives keeps its member: deleting the Node of a running machine is a
-    /// mistake.
+    /// Whether the machine is dead. A missing Node is not enough: a node being installed has none yet, and a running machine's may have
+    /// been deleted by mistake.
     /// </summary>
     private static bool IsGone(ControlPlaneNode node, ObservedMember? member, DateTimeOffset now) =>
         member is null or { IsHealthy: false }
@@ -94,7 +94,7 @@ internal static class NodeRemovalPlan
     private static string PeerUrl(ControlPlaneNode node) => node.Status?.Etcd?.PeerURL ?? EtcdUrls.Peer(node.Spec.Ip);
 }
 
-/// <summary>What to do about one control-plane node that goes, or seems to have gone.</summary>
+/// <summary>The next step for a control-plane node that is leaving or appears to be gone.</summary>
 internal abstract record NodeRemovalStep
 {
     private NodeRemovalStep() { }
@@ -102,18 +102,18 @@ internal abstract record NodeRemovalStep
     /// <summary>The node stays.</summary>
     public sealed record Stays : NodeRemovalStep;
 
-    /// <summary>Its Node was deleted while its agent reports: the kubelet is to make it again.</summary>
+    /// <summary>Its Node was deleted while its agent still reports, so the kubelet must register it again.</summary>
     public sealed record Register(string Request) : NodeRemovalStep;
 
-    /// <summary>Its Node is there again.</summary>
+    /// <summary>Its Node has been registered again.</summary>
     public sealed record Registered : NodeRemovalStep;
 
-    /// <summary>It goes later.</summary>
+    /// <summary>The removal has to wait.</summary>
     public sealed record Wait(string Reason) : NodeRemovalStep;
 
-    /// <summary>It is told to leave: its etcd member is taken out next.</summary>
+    /// <summary>Mark the node as leaving; its etcd member is removed next.</summary>
     public sealed record Leave(string Reason) : NodeRemovalStep;
 
-    /// <summary>Nothing of the cluster depends on it any more: its objects go.</summary>
+    /// <summary>The cluster no longer depends on the node; delete its objects.</summary>
     public sealed record Forget(string Reason) : NodeRemovalStep;
 }

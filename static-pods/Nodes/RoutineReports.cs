@@ -5,12 +5,15 @@ using Cpctl.Api.Contract.Resources;
 namespace Cpctl.StaticPods.Nodes;
 
 /// <summary>
-/// Which reports of nodes tell nothing but that they are still there. A thousand workers send forty a second, so no controller may look at
-/// the cluster for each. Whoever waits for a node to fall silent needs a timer anyway. Pure.
+/// Detects node updates that are only heartbeats. A thousand workers send forty a second, so controllers must not reconcile for each. A
+/// controller that waits for a node to go silent needs a timer anyway. Pure.
 /// </summary>
 internal static class RoutineReports
 {
-    /// <summary>Only a worker's: control-plane nodes are few, and a rollout waits for their next heartbeat.</summary>
+    /// <summary>
+    /// Whether an agent's update is only a heartbeat. True only for workers: control-plane nodes are few, and rollouts wait for their
+    /// heartbeats.
+    /// </summary>
     public static bool OfAgent(ControlPlaneNode before, ControlPlaneNode after, DateTimeOffset now) =>
         before is { Spec.Role: NodeRoles.Worker, Status: { } status }
         && after.Status?.LastHeartbeat is { } heartbeat
@@ -26,7 +29,9 @@ internal static class RoutineReports
             ApiJson.Default.ControlPlaneNode
         );
 
-    /// <summary>What a kubelet changes at rest, times of heartbeats and its list of images, is not read.</summary>
+    /// <summary>
+    /// Whether a kubelet's update changes nothing that cpctl reads. An idle kubelet changes only heartbeat times and its image list.
+    /// </summary>
     public static bool OfKubelet(KubeNode before, KubeNode after) =>
         AreSame(
             before with
@@ -37,7 +42,7 @@ internal static class RoutineReports
             ApiJson.Default.KubeNode
         );
 
-    /// <summary>Records compare their lists by reference.</summary>
+    /// <summary>Compares serialized values, because records compare their lists by reference.</summary>
     private static bool AreSame<T>(T one, T other, JsonTypeInfo<T> json) =>
         JsonSerializer.SerializeToUtf8Bytes(one, json).AsSpan().SequenceEqual(JsonSerializer.SerializeToUtf8Bytes(other, json));
 }

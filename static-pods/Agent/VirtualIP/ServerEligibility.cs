@@ -3,17 +3,16 @@ using System.Net;
 namespace Cpctl.StaticPods.Agent.VirtualIP;
 
 /// <summary>
-/// Whether the node's API server may have the virtual address: when it is ready, or when it runs and no other one is ready. When all are
-/// slow, or lack their KMS plugin, people need the address to correct that.
+/// Decides whether the node may hold the virtual address: its API server is ready, or it listens and no other is ready. When all servers
+/// are slow or lack their KMS plugin, users need the address to fix that.
 /// </summary>
-/// <param name="isReady">Asks the API server at an address; answers within <see cref="ProbeTimeout"/>.</param>
-/// <param name="isListening">Whether the node's own takes connections.</param>
+/// <param name="isReady">Probes the API server at an address; returns within <see cref="ProbeTimeout"/>.</param>
+/// <param name="isListening">Whether the node's own API server accepts connections.</param>
 /// <param name="others">The addresses of the other control-plane nodes.</param>
 /// <param name="isDraining">
-/// The node has the address and shuts down. Its API server keeps the address for as long as it listens: a connection can't move with the
+/// The node holds the address and is shutting down. It keeps the address while its API server listens: connections can't move with the
 /// address, and the server asks its clients to reconnect only when it stops listening.
 /// </param>
-/// <param name="time">Clock.</param>
 internal sealed class ServerEligibility(
     Func<string, CancellationToken, Task<bool>> isReady,
     Func<CancellationToken, Task<bool>> isListening,
@@ -22,7 +21,7 @@ internal sealed class ServerEligibility(
     TimeProvider time
 )
 {
-    /// <summary>Two of these and a hand-over take less than two seconds.</summary>
+    /// <summary>Two timeouts and a hand-over take less than two seconds.</summary>
     public static readonly TimeSpan ProbeTimeout = TimeSpan.FromMilliseconds(650);
 
     private DebouncedReadiness _readiness;
@@ -30,14 +29,14 @@ internal sealed class ServerEligibility(
     private long _probeStart;
 
     /// <summary>
-    /// Takes up the last probe if it has ended, and begins the next. It never waits: a slow server must not delay renewals.
+    /// Consumes the last probe if it has finished, and starts the next. Never waits, so that a slow server can't delay renewals.
     /// </summary>
     public async ValueTask<bool> PollAsync(CancellationToken cancellationToken)
     {
         if (_probe is { IsCompleted: true } ended)
         {
             _probe = null;
-            // A server that has drained does not come back, and the address must have moved when TCP repeats a SYN, after a second.
+            // Skip the debouncing while draining: the server won't return, and the address must move before TCP's SYN retry after 1 s.
             _readiness = isDraining() ? new(await ended) : _readiness.After(await ended, time.GetElapsedTime(_probeStart));
         }
 

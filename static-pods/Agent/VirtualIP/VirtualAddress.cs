@@ -10,7 +10,6 @@ namespace Cpctl.StaticPods.Agent.VirtualIP;
 /// <inheritdoc cref="IVirtualAddress"/>
 /// <param name="spec">One address, or one of each family: both move together.</param>
 /// <param name="node">The node's own addresses, which must never get a lifetime.</param>
-/// <param name="time">Clock.</param>
 public sealed class VirtualAddress(VirtualIPSpec spec, IReadOnlyCollection<string> node, TimeProvider time) : IVirtualAddress
 {
     private IReadOnlyList<ExpiringAddress> _addresses = [];
@@ -26,7 +25,7 @@ public sealed class VirtualAddress(VirtualIPSpec spec, IReadOnlyCollection<strin
 
     public bool IsPresent => _addresses.All(address => address.Link.Addresses.Any(own => own.Address.Equals(address.Address)));
 
-    /// <summary>Why this machine may not take it; null when it may.</summary>
+    /// <summary>Why this machine may not take the address; null when it may.</summary>
     public async Task<string?> FindProblemAsync(CancellationToken cancellationToken) =>
         Locate() ?? await FindConflictAsync(cancellationToken);
 
@@ -71,7 +70,7 @@ public sealed class VirtualAddress(VirtualIPSpec spec, IReadOnlyCollection<strin
             }
             catch (SocketException)
             {
-                // An interface that is down for a moment.
+                // The interface is temporarily down.
             }
         }
     }

@@ -2,7 +2,7 @@ using Cpctl.StaticPods.Agent.Slots;
 
 namespace Cpctl.StaticPods.Agent.Worker;
 
-/// <summary>A worker has no API server to lead anybody to.</summary>
+/// <summary>A worker has no API server and needs no redirect.</summary>
 internal sealed class NoSlots : IApiServerSlots
 {
     public Task<int?> CurrentAsync(CancellationToken cancellationToken) => Task.FromResult<int?>(null);

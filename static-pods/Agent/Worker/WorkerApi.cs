@@ -14,9 +14,9 @@ using Microsoft.Extensions.Logging;
 namespace Cpctl.StaticPods.Agent.Worker;
 
 /// <summary>
-/// The API as a worker's agent sees it: the control plane's settings and nothing else. It reads no Secret, so it renders its few files
-/// itself and numbers them for itself. What its pool gives its kubelet comes with the answers to its reports, so that it needs no right to
-/// read its own object.
+/// The API access of a worker's agent, which reads only the ControlPlane. It can't read the revisions' Secrets, so it renders and numbers
+/// its own revisions. The pool's kubelet settings arrive in the responses to its status patches, so it needs no permission to read its own
+/// object.
 /// </summary>
 internal sealed class WorkerApi : IAgentApi
 {
@@ -33,14 +33,11 @@ internal sealed class WorkerApi : IAgentApi
     private volatile string? _poolRegistries;
     private volatile bool _hasAnswer;
 
-    /// <param name="client">The API as this node's agent.</param>
-    /// <param name="node">Who it is.</param>
-    /// <param name="staged">The revisions that it has made.</param>
-    /// <param name="memory">What it goes by without an API.</param>
-    /// <param name="capabilities">What this agent can carry out here, as in <see cref="AgentCapabilities"/>.</param>
+    /// <param name="client">A client with the agent's identity.</param>
+    /// <param name="staged">The revisions that this worker has rendered.</param>
+    /// <param name="memory">The persistent state, used while there is no API.</param>
+    /// <param name="capabilities">What this agent supports on this node, as in <see cref="AgentCapabilities"/>.</param>
     /// <param name="wakeup">Set when something has changed.</param>
-    /// <param name="time">Clock.</param>
-    /// <param name="logger">Told about the watch.</param>
     public WorkerApi(
         IKubernetesClient client,
         NodeIdentity node,
@@ -96,8 +93,8 @@ internal sealed class WorkerApi : IAgentApi
     public ControlPlane? ControlPlane => _controlPlanes.Get(null, ControlPlane.OnlyName);
 
     /// <summary>
-    /// At once, whatever the control-plane nodes have proven: containerd asks the registry itself when a mirror fails. Not before the first
-    /// answer, so that those of the pool don't go and come back.
+    /// Applied without waiting for the control plane's rollout, because containerd falls back to the registry when a mirror fails. Null
+    /// before the first status response, so that the pool's registries are not removed and then restored.
     /// </summary>
     public NodeRegistries? Registries => _hasAnswer && ControlPlane is { } cluster ? new(cluster.Spec.Registries, _poolRegistries) : null;
 
@@ -109,7 +106,7 @@ internal sealed class WorkerApi : IAgentApi
             : Task.FromException<Revision>(new InvalidDataException($"revision {number} of this worker was never made"));
 
     /// <summary>
-    /// The operator makes its object when it admits the worker. Without one, reading says as well whether there is an API.
+    /// Patches the object that the operator created when it admitted the worker. If there is none, a read checks that the API is reachable.
     /// </summary>
     public async Task PatchStatusAsync(JsonObject patch, CancellationToken cancellationToken)
     {
@@ -123,15 +120,15 @@ internal sealed class WorkerApi : IAgentApi
         catch (KubernetesApiException e) when (e.IsNotFound || e.Status == HttpStatusCode.Forbidden)
         {
             await _client.TryGetAsync(ResourceTypes.ControlPlanes, null, ControlPlane.OnlyName, cancellationToken);
-            // Who may not write may still have a pool.
+            // Only NotFound shows that the node has no pool. A node that may not write can still have one.
             if (e.IsNotFound)
                 HearRegistries(_poolRegistries);
         }
     }
 
     /// <summary>
-    /// A new revision when the settings give other files than the last. Control-plane nodes go first: settings that none of them has proven
-    /// are left until one has, and those for a release that they do not all run yet until they do.
+    /// Renders a new revision when the settings produce different files. Control-plane nodes go first: new settings wait until one of them
+    /// has proven them, and a new release until all of them run it.
     /// </summary>
     internal void Follow(ControlPlane controlPlane)
     {
@@ -139,7 +136,7 @@ internal sealed class WorkerApi : IAgentApi
             Render(controlPlane);
     }
 
-    /// <summary>Keeps it: an agent that starts while the API is down must not take it back.</summary>
+    /// <summary>Persists the pool's kubelet settings, so that an agent that starts while the API is down does not revert them.</summary>
     private void Hear(string? poolKubelet)
     {
         if (poolKubelet == _memory.State.PoolKubelet && _renderedFor.SequenceEqual(_capabilities()))
@@ -167,7 +164,7 @@ internal sealed class WorkerApi : IAgentApi
         if (last is not null && !IsProven(controlPlane))
             return;
 
-        // A ControlPlane that was just created from a file without an image has no status yet. The agent from the join runs on.
+        // A ControlPlane just created from a file without an image has no status yet. Keep the agent image from the join.
         var image = controlPlane.Spec.Images.Cpctl ?? controlPlane.Status?.CpctlImage ?? (last is null ? null : Images.OfAgent(last));
         if (image is null)
             return;
@@ -184,7 +181,7 @@ internal sealed class WorkerApi : IAgentApi
         _latest = last is not null && last.Content.Hash == content.Hash ? last : Revision.After(last, content);
     }
 
-    /// <summary>An operator of an earlier release tells no generation.</summary>
+    /// <summary>Whether the control plane has proven the spec. An operator of an earlier release reports no proven generation.</summary>
     private static bool IsProven(ControlPlane controlPlane) =>
         controlPlane.Status is { } status
         && status.Version == controlPlane.Spec.Version

@@ -13,8 +13,8 @@ using Microsoft.Extensions.Logging;
 
 namespace Cpctl.StaticPods.Agent.Worker;
 
-/// <summary>A worker's certificates: signed by the operator on request, for a worker has no signers.</summary>
-/// <param name="committed">The revision that the node runs, of which it reports the keys; null while there is none.</param>
+/// <summary>Prepares a worker's files. A worker has no signers, so it requests its certificates from the operator.</summary>
+/// <param name="committed">The node's committed revision, whose keys it reports; null while there is none.</param>
 internal sealed class WorkerPreparation(
     IKubernetesClient client,
     NodePaths paths,
@@ -28,7 +28,7 @@ internal sealed class WorkerPreparation(
     private readonly WorkerTrust _trust = new(client, paths);
     private readonly LaunchPrograms _programs = new(paths);
 
-    /// <summary>What its components were started with, not what lies on its disk.</summary>
+    /// <summary>The keys with which the components were started, which may differ from those on disk.</summary>
     public KeysStatus? Keys => committed() is { } revision ? RevisionKeys.Of(revision) : null;
 
     public IReadOnlyList<CertificateStatus> Certificates { get; private set; } = [];

@@ -6,15 +6,12 @@ using Cpctl.Pki.Signers;
 
 namespace Cpctl.StaticPods.Agent.Worker;
 
-/// <summary>
-/// The authorities that a worker trusts: those on its disk, or, when its revision is made for others, those that the operator publishes.
-/// </summary>
+/// <summary>Provides the CAs that a worker trusts: those on its disk, or the published ones if its revision needs others.</summary>
 internal sealed class WorkerTrust(IKubernetesClient client, NodePaths paths)
 {
-    /// <summary>The bundle to work with, PEM, the authority that signs first.</summary>
-    /// <param name="wanted">What the revision was made for; null takes what is here.</param>
-    /// <param name="cancellationToken">Ends the reading.</param>
-    /// <exception cref="IOException">Others are published than the revision was made for, or none.</exception>
+    /// <summary>Returns the CA bundle as PEM, with the signing CA first.</summary>
+    /// <param name="wanted">The CAs that the revision needs; null accepts those on disk.</param>
+    /// <exception cref="IOException">The published CAs are missing or are not the ones that the revision needs.</exception>
     public async Task<string> TakeUpAsync(KeyRingStatus? wanted, CancellationToken cancellationToken)
     {
         var own = await File.ReadAllTextAsync(Path.Combine(paths.PkiDirectory, "ca.crt"), cancellationToken);

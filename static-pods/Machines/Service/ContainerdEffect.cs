@@ -5,12 +5,12 @@ using Cpctl.Api.Node.Cri;
 
 namespace Cpctl.StaticPods.Machines.Service;
 
-/// <summary>Checks that the running containerd uses the pool's settings. It ignores many without a word.</summary>
+/// <summary>Checks that the running containerd uses the pool's settings, because it silently ignores many.</summary>
 internal sealed class ContainerdEffect(NodePaths paths, HostPrograms programs)
 {
     private (string Process, bool IsContainerd1)? _release;
 
-    /// <returns>No changes: only the machine's owner can remove the cause.</returns>
+    /// <returns>Always empty: only the machine's owner can fix a setting that has no effect.</returns>
     /// <exception cref="MachineException">A setting has no effect.</exception>
     public async Task<IReadOnlyList<MachineChange>> CompareAsync(MachineConfiguration wanted, CancellationToken cancellationToken)
     {

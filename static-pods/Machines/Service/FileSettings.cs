@@ -4,8 +4,8 @@ using Cpctl.Api.Node;
 namespace Cpctl.StaticPods.Machines.Service;
 
 /// <summary>
-/// The files of a configuration. Nothing is lost: the machine's own file is kept, and returns when the configuration no longer names it.
-/// Of what is overwritten later, the last version is kept.
+/// Manages the files of a configuration without losing data. The machine's original file is saved, and restored when the configuration no
+/// longer names it. The last version that was overwritten is saved too.
 /// </summary>
 internal sealed class FileSettings(NodePaths paths, MachineLedger ledger, HostPrograms programs)
 {
@@ -51,7 +51,7 @@ internal sealed class FileSettings(NodePaths paths, MachineLedger ledger, HostPr
 
     private string? Own(string path) => OwnContent(path) is { } content ? Encoding.UTF8.GetString(content) : null;
 
-    /// <summary>The copy of a link leads to the same file only from the link's own directory.</summary>
+    /// <summary>The content of the machine's original file. A saved link is resolved relative to its original directory.</summary>
     private byte[]? OwnContent(string path) =>
         !ledger.Entries.Files.ContainsKey(path) ? Read(paths.At(path))
         : new FileInfo(Original(path)).LinkTarget is { } target ? Read(Path.Combine(Path.GetDirectoryName(paths.At(path))!, target))
@@ -76,7 +76,7 @@ internal sealed class FileSettings(NodePaths paths, MachineLedger ledger, HostPr
     private async Task<string> WantedOwnerAsync(WantedFile file, CancellationToken cancellationToken) =>
         file.Owner ?? (_root ??= (await OwnerAsync(paths.MachineDirectory, cancellationToken))[^1]);
 
-    /// <summary>In each way that people write it, numbers last.</summary>
+    /// <summary>The file's owner and group in every combination of names and ids, with the numeric form last.</summary>
     private async Task<string[]> OwnerAsync(string file, CancellationToken cancellationToken) =>
         (await programs.RunAsync(["stat", "--dereference", "--printf=%U:%G %U:%g %u:%G %u:%g", file], cancellationToken)).Split(' ');
 
@@ -111,7 +111,9 @@ internal sealed class FileSettings(NodePaths paths, MachineLedger ledger, HostPr
         ledger.Update(entries => entries.Files.Remove(path));
     }
 
-    /// <summary>Before a file gets other content, so that an interruption loses neither the present one nor a restart.</summary>
+    /// <summary>
+    /// Saves the current content and records the required restarts before a file changes, so that an interruption loses neither.
+    /// </summary>
     private async Task PrepareAsync(string path, byte[]? next, CancellationToken cancellationToken)
     {
         if (IsSame(Read(paths.At(path)), next))
@@ -126,7 +128,7 @@ internal sealed class FileSettings(NodePaths paths, MachineLedger ledger, HostPr
         });
     }
 
-    /// <summary>Makes the target what the source is: a file with its owner and labels, a link, or absent.</summary>
+    /// <summary>Makes the target mirror the source: a file with its owner and labels, a link, or absent.</summary>
     private async Task CopyAsync(string source, string target, CancellationToken cancellationToken)
     {
         if (!File.Exists(source))

@@ -2,7 +2,7 @@ using Cpctl.Api.Node;
 
 namespace Cpctl.StaticPods.Machines.Service;
 
-/// <summary>Runs the machine's own programs, each with a time limit and without questions.</summary>
+/// <summary>Runs the host's programs non-interactively, each with a time limit.</summary>
 internal sealed class HostPrograms(Func<string, IReadOnlyList<string>, CancellationToken, Task<ProgramRun>> run)
 {
     /// <summary>Exit code of timeout(1).</summary>
@@ -10,7 +10,9 @@ internal sealed class HostPrograms(Func<string, IReadOnlyList<string>, Cancellat
 
     /// <param name="command">The program and its arguments.</param>
     /// <param name="cancellationToken">Ends the wait.</param>
-    /// <param name="limit">As timeout(1) takes it. By default longer than systemd gives a unit to stop and start.</param>
+    /// <param name="limit">
+    /// A duration in the format of timeout(1). The default is longer than systemd gives a unit to stop and start.
+    /// </param>
     public Task<ProgramRun> TryAsync(IReadOnlyList<string> command, CancellationToken cancellationToken, string limit = "200s") =>
         run("env", ["LC_ALL=C", "DEBIAN_FRONTEND=noninteractive", "timeout", "--kill-after=10s", limit, .. command], cancellationToken);
 

@@ -2,7 +2,9 @@ using Cpctl.Api.Node;
 
 namespace Cpctl.StaticPods.Machines.Service;
 
-/// <summary>Modules and parameters of the running kernel. A module that is no longer configured stays until the next boot.</summary>
+/// <summary>
+/// Manages the running kernel's modules and sysctls. A module that is no longer configured stays loaded until the next boot.
+/// </summary>
 internal sealed class KernelParameters(NodePaths paths, MachineLedger ledger, HostPrograms programs)
 {
     public async Task<IReadOnlyList<MachineChange>> ModulesAsync(MachineConfiguration wanted, CancellationToken cancellationToken)
@@ -10,7 +12,7 @@ internal sealed class KernelParameters(NodePaths paths, MachineLedger ledger, Ho
         var changes = new List<MachineChange>();
         foreach (var module in wanted.Spec.KernelModules.Where(name => !Directory.Exists(paths.At($"sys/module/{name.Replace('-', '_')}"))))
         {
-            // Aliases and some built-in modules have no directory. For what is loaded, modprobe would do nothing.
+            // Aliases and some built-in modules have no directory. A dry run of modprobe prints nothing if the module is loaded.
             var dryRun = await programs.TryAsync(["modprobe", "--dry-run", "--verbose", module], cancellationToken);
             if (dryRun is not { ExitCode: 0, Output: "" })
                 changes.Add(new($"module {module} is not loaded", () => programs.RunAsync(["modprobe", module], cancellationToken)));
@@ -35,7 +37,7 @@ internal sealed class KernelParameters(NodePaths paths, MachineLedger ledger, Ho
         return changes;
     }
 
-    /// <summary>The kernel prints tabs between the numbers of a value.</summary>
+    /// <summary>Normalizes whitespace, because the kernel prints tabs between the numbers of a value.</summary>
     private static string Words(string value) => string.Join(' ', value.Split([' ', '\t', '\n'], StringSplitOptions.RemoveEmptyEntries));
 
     private string FileOf(string name) => paths.At($"proc/sys/{string.Join('/', name.Split('.').Select(part => part.Replace('/', '.')))}");
@@ -56,7 +58,7 @@ internal sealed class KernelParameters(NodePaths paths, MachineLedger ledger, Ho
 
     private async Task ReleaseAsync(string name, CancellationToken cancellationToken)
     {
-        // Some parameters can't be taken back, and some have gone with their interface. The next boot sets them right.
+        // Ignore failures: some parameters can't be reverted, and some vanish with their interface. The next boot resets them.
         if (File.Exists(FileOf(name)))
             await MachineException.ProblemOfAsync(() => WriteAsync(name, ledger.Entries.Sysctls[name], cancellationToken));
         ledger.Update(entries => entries.Sysctls.Remove(name));

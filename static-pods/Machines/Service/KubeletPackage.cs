@@ -2,7 +2,7 @@ using Cpctl.Api.Node;
 
 namespace Cpctl.StaticPods.Machines.Service;
 
-/// <summary>Keeps the package kubelet at the cluster's version, and holds it against the machine's own upgrades.</summary>
+/// <summary>Keeps the kubelet package at the cluster's version, and holds it against the machine's own upgrades.</summary>
 internal sealed class KubeletPackage(NodePaths paths, MachineLedger ledger, HostPrograms programs)
 {
     private const string DownloadLimit = "15m";
@@ -26,7 +26,7 @@ internal sealed class KubeletPackage(NodePaths paths, MachineLedger ledger, Host
             : [new("package kubelet is not held", () => HoldAsync(cancellationToken))];
     }
 
-    /// <summary>The way back for a machine whose good configuration names no version.</summary>
+    /// <summary>Reinstalls the previous package during a fallback, if the good configuration names no version.</summary>
     public async Task<IReadOnlyList<MachineChange>> BeforeAsync(MachineConfiguration good, CancellationToken cancellationToken) =>
         good.KubeletPackage is null && ledger.Entries.KubeletBefore is { } before && before != await InstalledAsync(cancellationToken)
             ? [new($"package kubelet was {before}", () => InstallAsync(before, cancellationToken))]
@@ -43,7 +43,7 @@ internal sealed class KubeletPackage(NodePaths paths, MachineLedger ledger, Host
 
     private async Task UpgradeAsync(string? installed, string release, CancellationToken cancellationToken)
     {
-        // One source that does not answer fails it, although another may have the package.
+        // Tolerate a failed refresh: one unreachable source fails it, although another may have the package.
         var refresh = await programs.TryAsync(Commands.Refresh, cancellationToken);
         var offered = await programs.TryAsync(Commands.Offered, cancellationToken);
         var version = offered.Output.Split([' ', '\n']).FirstOrDefault(word => IsRelease(word, release))

@@ -1,9 +1,9 @@
 namespace Cpctl.StaticPods.Machines.Service;
 
-/// <summary>The machine does not take a setting. The message is a clause for people.</summary>
+/// <summary>A setting could not be applied to the machine. The message is a human-readable clause.</summary>
 internal sealed class MachineException(string message) : Exception(message)
 {
-    /// <summary>Why work on the machine failed; null when it did not.</summary>
+    /// <summary>Runs the work and returns its error message; null when it succeeded.</summary>
     public static async Task<string?> ProblemOfAsync(Func<Task> work)
     {
         try
@@ -13,7 +13,7 @@ internal sealed class MachineException(string message) : Exception(message)
         }
         catch (Exception e) when (e is not OperationCanceledException)
         {
-            // Whatever it is: a service that ended here would start again with the same step, and never go back.
+            // Catch everything: a service that crashed here would restart at the same step and never fall back.
             return e.Message;
         }
     }

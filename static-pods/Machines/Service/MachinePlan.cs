@@ -3,15 +3,13 @@ using Cpctl.Api.Contract.Resources;
 namespace Cpctl.StaticPods.Machines.Service;
 
 /// <summary>
-/// What the machine service does next. Holds always: a configuration stays only if the agent confirms it in time; one that failed is not
-/// tried again; the machine reboots once for each request, and by itself only to leave a configuration that it has booted with. Pure.
+/// Decides the machine service's next step. Invariants: a configuration stays only if the agent confirms it in time; a failed one is not
+/// retried; the machine reboots once per request, and unrequested only to revert a configuration that it has booted with. Pure.
 /// </summary>
 internal static class MachinePlan
 {
-    /// <param name="state">As it was saved.</param>
-    /// <param name="request">The agent's.</param>
-    /// <param name="boot">Tells the present boot from others.</param>
-    /// <param name="uptime">Since the boot.</param>
+    /// <param name="boot">The id of the current boot.</param>
+    /// <param name="uptime">The time since the boot.</param>
     public static MachineStep Next(MachineState state, MachineRequest request, string boot, TimeSpan uptime)
     {
         if (state.Boot != boot)
@@ -31,8 +29,8 @@ internal static class MachinePlan
         if (!MachinePhases.IsChanging(state.Phase) && request.Reboot is { } reboot && reboot != state.Rebooted)
             return new MachineStep.Reboot(reboot);
 
-        // A correction need not wait for a trial to fail. But after a reboot, the node is drained and may reboot again only until this one
-        // ends.
+        // A new configuration interrupts a trial, unless the machine has rebooted for it: the node stays drained, and may reboot again,
+        // only until that trial ends.
         if (request.Configuration.Id != state.Target.Id && !state.BootedWithTarget)
             return new MachineStep.Begin(request.Configuration);
 
@@ -42,7 +40,7 @@ internal static class MachinePlan
         {
             MachinePhases.Applying => new MachineStep.Apply(),
             MachinePhases.Verifying when isConfirmed => new MachineStep.Commit(),
-            // A node that is cut off would never hear that it may reboot, nor of a correction.
+            // Time out while awaiting a reboot too: a node that is cut off would never receive the approval or a fix.
             MachinePhases.Verifying or MachinePhases.RebootRequired when isOverdue => new MachineStep.GiveUp(
                 $"the node was not healthy after {GoDuration.Format(request.VerifyTimeout)}: "
                     + $"{request.Objection ?? "its agent did not answer"}"
@@ -55,18 +53,18 @@ internal static class MachinePlan
         state.Phase switch
         {
             MachinePhases.RebootRequired => state.Verifying(uptime) with { BootedWithTarget = true },
-            // The configuration may be what crashed it.
+            // The configuration may have caused the crash.
             MachinePhases.Applying or MachinePhases.Verifying => state.GivenUp("the machine restarted unexpectedly") with
             {
                 BootedWithTarget = true,
             },
-            // Once: a file that something rewrites at every boot would ask for the next.
+            // Reboot back only once: a file that is rewritten at every boot would otherwise cause a reboot loop.
             _ when state.RebootsBack => state with { BootedWithTarget = false, RebootsBack = false },
             _ => state,
         };
 }
 
-/// <summary>The one thing that the machine service does next. Each can be repeated.</summary>
+/// <summary>The machine service's next step. Every step can be repeated.</summary>
 internal abstract record MachineStep
 {
     internal sealed record Wait : MachineStep;

@@ -13,7 +13,7 @@ public sealed class MachineService
     private static readonly TimeSpan Pause = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan DriftInterval = TimeSpan.FromSeconds(20);
 
-    /// <summary>What can't be corrected may involve a package mirror.</summary>
+    /// <summary>The back-off after a failed correction. It is long because each attempt may contact a package mirror.</summary>
     private static readonly TimeSpan AfterFailedCorrection = TimeSpan.FromMinutes(2);
 
     private readonly NodePaths _paths;
@@ -37,7 +37,7 @@ public sealed class MachineService
         _settings = new MachineSettings(paths, _ledger, programs, log);
         _state = MachineJson.Load(paths.MachineStateFile, MachineJson.Default.MachineState) ?? new();
         _boot = BootOf(paths);
-        // After a boot, units have yet to start.
+        // Delay the first drift check: after a boot, units may not have started yet.
         _nextCheck = Uptime + DriftInterval;
     }
 
@@ -57,7 +57,7 @@ public sealed class MachineService
 
     private TimeSpan Uptime => _time.GetElapsedTime(0);
 
-    /// <summary>Returns when nothing is asked any more, or the agent has brought another release, which systemd then starts.</summary>
+    /// <summary>Runs until the request is removed, or the agent installs another release of cpctl, which systemd then starts.</summary>
     /// <exception cref="InvalidDataException">One of its files is damaged.</exception>
     public static async Task RunAsync(NodePaths paths, TextWriter output, TimeProvider time, CancellationToken cancellationToken)
     {
@@ -104,7 +104,9 @@ public sealed class MachineService
         return Save(next);
     }
 
-    /// <summary>Not the kernel's boot_id, which machines that are containers share with their host.</summary>
+    /// <summary>
+    /// An id of the current boot. The kernel's boot_id can't be used, because machines that are containers share it with their host.
+    /// </summary>
     private static string BootOf(NodePaths paths)
     {
         var file = Path.Combine(paths.RunDirectory, "machine.boot");

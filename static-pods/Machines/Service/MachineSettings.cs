@@ -2,7 +2,7 @@ using Cpctl.Api.Node;
 
 namespace Cpctl.StaticPods.Machines.Service;
 
-/// <summary>Compares the machine with a configuration, and removes the differences. Problems are returned as clauses for people.</summary>
+/// <summary>Compares the machine with a configuration and fixes the differences. Problems are returned as human-readable clauses.</summary>
 internal sealed class MachineSettings
 {
     private readonly MachineLedger _ledger;
@@ -21,7 +21,7 @@ internal sealed class MachineSettings
         _package = new KubeletPackage(paths, ledger, programs);
         _containerd = new ContainerdEffect(paths, programs);
         var kernel = new KernelParameters(paths, ledger, programs);
-        // A unit stops while it has its file. Files name package sources and options of modules. Modules bring their parameters.
+        // The order matters: units stop before their files go, files define package sources and module options, modules add sysctls.
         _inOrder =
         [
             _units.ReleasedAsync,
@@ -37,22 +37,22 @@ internal sealed class MachineSettings
 
     private delegate Task<IReadOnlyList<MachineChange>> Comparison(MachineConfiguration wanted, CancellationToken cancellationToken);
 
-    /// <summary>A file that takes effect at a boot is not what the machine booted with.</summary>
+    /// <summary>Whether a file that takes effect at boot has changed since the machine booted.</summary>
     public bool NeedsReboot => _files.NeedsReboot;
 
-    /// <summary>The differences. What can't be compared counts as one.</summary>
+    /// <summary>Lists the differences. A comparison that fails counts as a difference.</summary>
     public Task<IReadOnlyList<string>> CompareAsync(MachineConfiguration wanted, CancellationToken cancellationToken) =>
         CompareAsync(_inOrder, wanted, cancellationToken);
 
-    /// <summary>A unit may start and fail a moment later.</summary>
+    /// <summary>Rechecks the units and containerd, because a unit may start and fail a moment later.</summary>
     public async Task<string?> UnitProblemAsync(MachineConfiguration wanted, CancellationToken cancellationToken) =>
         await CompareAsync([_units.CompareAsync, _containerd.CompareAsync], wanted, cancellationToken) is [var first, ..] ? first : null;
 
-    /// <summary>For a new configuration: stops at the first problem.</summary>
+    /// <summary>Applies a new configuration and stops at the first problem.</summary>
     public Task<string?> ApplyAsync(MachineConfiguration wanted, CancellationToken cancellationToken) =>
         ChangeAsync(_inOrder, wanted, stopsAtProblem: true, cancellationToken);
 
-    /// <summary>Goes back, as far as possible: what fails must not keep the kubelet or the network from returning.</summary>
+    /// <summary>Reverts as much as possible, so that one failure does not keep the kubelet or the network from recovering.</summary>
     public Task<string?> RevertAsync(MachineConfiguration good, CancellationToken cancellationToken) =>
         ChangeAsync(
             [.. _inOrder, _package.BeforeAsync, _package.CompareAsync, _units.RestartsAsync],
@@ -125,6 +125,6 @@ internal sealed class MachineSettings
 }
 
 /// <summary>One way in which the machine differs from its configuration.</summary>
-/// <param name="Difference">A clause for people. Never the content of a file.</param>
-/// <param name="ApplyAsync">Removes it.</param>
+/// <param name="Difference">A human-readable clause. Never includes the content of a file.</param>
+/// <param name="ApplyAsync">Fixes the difference.</param>
 internal sealed record MachineChange(string Difference, Func<Task> ApplyAsync);

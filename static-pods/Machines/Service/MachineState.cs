@@ -1,12 +1,12 @@
 namespace Cpctl.StaticPods.Machines.Service;
 
-/// <summary>What the machine service remembers, across its restarts and the machine's.</summary>
+/// <summary>The machine service's persistent state, which survives its restarts and reboots.</summary>
 internal sealed record MachineState
 {
     /// <summary>The last configuration with which the node was healthy.</summary>
     public MachineConfiguration Good { get; set; } = new();
 
-    /// <summary>The configuration that <see cref="Phase"/> speaks of.</summary>
+    /// <summary>The configuration to which <see cref="Phase"/> refers.</summary>
     public MachineConfiguration Target { get; set; } = new();
 
     /// <summary>One of <see cref="MachinePhases"/>.</summary>
@@ -14,16 +14,16 @@ internal sealed record MachineState
 
     public string? Failure { get; set; }
 
-    /// <summary>When verifying or the wait for a reboot began, by the time since the boot, which no change of the clock moves.</summary>
+    /// <summary>The uptime at which verification or the wait for a reboot began. Unlike wall-clock time, it can't jump.</summary>
     public TimeSpan Since { get; set; }
 
-    /// <summary>Tells the boot in which this was written from others.</summary>
+    /// <summary>The id of the boot in which this state was written.</summary>
     public string? Boot { get; set; }
 
-    /// <summary>The machine has booted with a target that is not proved: going back may need a boot, too.</summary>
+    /// <summary>The machine has booted with an unconfirmed target, so reverting may need another reboot.</summary>
     public bool BootedWithTarget { get; set; }
 
-    /// <summary>The reboot that leaves such a target has begun.</summary>
+    /// <summary>The reboot that reverts such a target has begun.</summary>
     public bool RebootsBack { get; set; }
 
     /// <summary>Id of the reboot that has begun.</summary>

@@ -2,7 +2,7 @@ using Cpctl.Api.Node;
 
 namespace Cpctl.StaticPods.Machines.Service;
 
-/// <summary>How one package manager handles the package kubelet.</summary>
+/// <summary>One package manager's commands for the kubelet package.</summary>
 internal sealed record PackageCommands
 {
     private static readonly PackageCommands[] All =
@@ -15,7 +15,7 @@ internal sealed record PackageCommands
             HeldMark = "hold",
             Refresh = ["apt-get", "update"],
             Offered = ["apt-cache", "madison", "kubelet"],
-            // After an installation that was interrupted, apt refuses every other.
+            // After an interrupted installation, apt refuses to install anything else.
             Prepare = ["dpkg", "--force-confold", "--configure", "--pending"],
             Install = version =>
                 [
@@ -36,7 +36,7 @@ internal sealed record PackageCommands
         Dnf("dnf5", "--setopt=disable_excludes=*", "/etc/dnf/versionlock.toml"),
     ];
 
-    /// <summary>A machine that has it uses these commands.</summary>
+    /// <summary>The path of the program whose presence selects these commands.</summary>
     public required string Program { get; init; }
 
     /// <summary>Prints "installed VERSION".</summary>
@@ -52,7 +52,7 @@ internal sealed record PackageCommands
     /// <summary>Prints the versions that can be installed, among other words.</summary>
     public required string[] Offered { get; init; }
 
-    /// <summary>Removes what stands in the way of <see cref="Install"/>, if anything does.</summary>
+    /// <summary>Clears anything that would block <see cref="Install"/>.</summary>
     public required string[] Prepare { get; init; }
 
     public required Func<string, string[]> Install { get; init; }
@@ -69,8 +69,10 @@ internal sealed record PackageCommands
         All.Where(commands => File.Exists(paths.At(commands.Program)))
             .FirstOrDefault(commands => Path.GetFileName(new FileInfo(paths.At(commands.Program)).LinkTarget) != "dnf5");
 
-    /// <param name="dnf">The program.</param>
-    /// <param name="withoutExcludes">Kubernetes' own instructions exclude the package in its repository.</param>
+    /// <param name="dnf">The program's name.</param>
+    /// <param name="withoutExcludes">
+    /// The option that disables excludes. Kubernetes' installation instructions exclude the package in its repository.
+    /// </param>
     /// <param name="locks">The file in which versionlock keeps its entries.</param>
     private static PackageCommands Dnf(string dnf, string withoutExcludes, string locks) =>
         new()

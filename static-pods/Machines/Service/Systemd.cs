@@ -11,7 +11,9 @@ internal sealed class Systemd(HostPrograms programs)
         programs.RunAsync(["systemctl", .. arguments], cancellationToken);
 
     /// <summary>Starts or restarts a unit, also one that has failed so often that systemd refuses to.</summary>
-    /// <exception cref="MachineException">It did not start. The message has the end of its log, for people who can't log in.</exception>
+    /// <exception cref="MachineException">
+    /// The unit did not start. The message includes the end of its log, for users who can't log in.
+    /// </exception>
     public async Task RestartAsync(string unit, CancellationToken cancellationToken)
     {
         await programs.TryAsync(["systemctl", "reset-failed", unit], cancellationToken);
@@ -43,8 +45,8 @@ internal sealed class Systemd(HostPrograms programs)
     }
 }
 
-/// <summary>A unit, in the words of systemctl(1).</summary>
-/// <param name="Exists">It has a file.</param>
+/// <summary>A unit's state in the terms of systemctl(1).</summary>
+/// <param name="Exists">Whether the unit has a file.</param>
 /// <param name="Activity">active, inactive, failed, activating and so on.</param>
 /// <param name="Enablement">enabled, disabled, static and so on.</param>
 internal sealed record UnitState(bool Exists, string Activity, string Enablement)

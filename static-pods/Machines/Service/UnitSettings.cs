@@ -2,10 +2,10 @@ using Cpctl.Api.Contract.Resources;
 
 namespace Cpctl.StaticPods.Machines.Service;
 
-/// <summary>Whether units run and are enabled, and the restarts that changed files need.</summary>
+/// <summary>Manages whether units run and are enabled, and performs the restarts that changed files need.</summary>
 internal sealed class UnitSettings(MachineLedger ledger, Systemd systemd)
 {
-    /// <summary>Units whose state is no longer configured return to the one that they had.</summary>
+    /// <summary>Restores the original state of units that are no longer configured.</summary>
     public Task<IReadOnlyList<MachineChange>> ReleasedAsync(MachineConfiguration wanted, CancellationToken cancellationToken) =>
         Task.FromResult<IReadOnlyList<MachineChange>>([
             .. ledger
@@ -64,8 +64,8 @@ internal sealed class UnitSettings(MachineLedger ledger, Systemd systemd)
     }
 
     /// <summary>
-    /// Also a unit that has failed, perhaps of the files before. Not a slice or a mount, whose restart stops everything in it, nor a
-    /// template.
+    /// Restarts a unit, including a failed one, which the previous files may have broken. Skips templates, and slices and mounts, whose
+    /// restart stops everything in them.
     /// </summary>
     private async Task RestartAsync(string unit, CancellationToken cancellationToken)
     {
@@ -77,7 +77,7 @@ internal sealed class UnitSettings(MachineLedger ledger, Systemd systemd)
             canRestart && (isEssential || await systemd.StateAsync(unit, cancellationToken) is { Exists: true, Activity: not "inactive" })
                 ? await MachineException.ProblemOfAsync(() => systemd.RestartAsync(unit, cancellationToken))
                 : null;
-        // Tried once: a unit that was broken before must not fail every later configuration.
+        // Try only once: a unit that was already broken must not fail every later configuration.
         ledger.Update(entries => entries.Restarts.Remove(unit));
         if (problem is not null)
             throw new MachineException(problem);

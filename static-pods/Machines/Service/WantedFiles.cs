@@ -5,12 +5,12 @@ using Cpctl.Api.Node;
 
 namespace Cpctl.StaticPods.Machines.Service;
 
-/// <summary>The files that a configuration amounts to on one machine. Pure.</summary>
+/// <summary>Translates a configuration into the files that one machine must have. Pure.</summary>
 internal static class WantedFiles
 {
     public const string UnitsDirectory = "/etc/systemd/system";
 
-    /// <summary>Read after those of packages and of `cpctl preflight --fix`.</summary>
+    /// <summary>Named to sort after the files of packages and of `cpctl preflight --fix`, so that it overrides them.</summary>
     public const string SysctlFile = "/etc/sysctl.d/zz-cpctl-pool.conf";
 
     public const string ModulesFile = "/etc/modules-load.d/cpctl-pool.conf";
@@ -24,9 +24,9 @@ internal static class WantedFiles
         ("/etc/chrony.conf", "chronyd.service"),
     ];
 
-    /// <param name="wanted">With its Secrets.</param>
-    /// <param name="own">The text of a file as it was before cpctl changed it; null when the machine had none.</param>
-    /// <exception cref="MachineException">The machine can't take it.</exception>
+    /// <param name="wanted">The configuration, including its Secrets.</param>
+    /// <param name="own">Returns a file's text from before cpctl changed it; null when the machine had none.</param>
+    /// <exception cref="MachineException">The configuration can't be applied to this machine.</exception>
     public static IReadOnlyList<WantedFile> Of(MachineConfiguration wanted, Func<string, string?> own)
     {
         var spec = wanted.Spec;
@@ -48,8 +48,9 @@ internal static class WantedFiles
             : files;
     }
 
-    /// <summary>The part of a file that takes effect only at a boot. Of containerd's, a restart takes up all but one setting.</summary>
-    /// <param name="path">Of the file.</param>
+    /// <summary>
+    /// The part of a file that takes effect only at boot. For containerd that is the cgroup driver; a restart applies the rest.
+    /// </summary>
     /// <param name="content">Null when it does not exist.</param>
     public static string BootPart(string path, byte[]? content) =>
         path == ContainerdConfig.Path ? ContainerdConfig.HasSystemdCgroups(Encoding.UTF8.GetString(content ?? [])).ToString()
@@ -104,17 +105,16 @@ internal static class WantedFiles
     private static string Lines(IEnumerable<string> lines) => $"{Header}{string.Join('\n', lines)}\n";
 }
 
-/// <summary>A file as the machine is to have it.</summary>
-/// <param name="Path">Absolute.</param>
-/// <param name="Content">All of it.</param>
-/// <param name="Mode">Null keeps that of the machine's own file, which may hold passwords.</param>
-/// <param name="Owner">user:group; null for the user of the service, who is root.</param>
-/// <param name="Effects">What a change needs.</param>
+/// <summary>The desired state of one file.</summary>
+/// <param name="Path">An absolute path.</param>
+/// <param name="Mode">Null keeps the mode of the machine's own file, which may contain passwords.</param>
+/// <param name="Owner">user:group; null for the service's user, root.</param>
+/// <param name="Effects">The restarts or reboot that a change requires.</param>
 internal sealed record WantedFile(string Path, byte[] Content, UnixFileMode? Mode, string? Owner, FileEffects Effects);
 
 /// <summary>What makes a change of a file take effect.</summary>
-/// <param name="Restart">Units.</param>
-/// <param name="Reboot">A boot, if its <see cref="WantedFiles.BootPart"/> changes.</param>
+/// <param name="Restart">The units to restart.</param>
+/// <param name="Reboot">A reboot is required if the file's <see cref="WantedFiles.BootPart"/> changes.</param>
 internal sealed record FileEffects(IReadOnlyList<string> Restart, bool Reboot)
 {
     public bool IsSame(FileEffects? other) =>

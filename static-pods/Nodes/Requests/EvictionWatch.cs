@@ -7,11 +7,9 @@ using Cpctl.Pki.Rotation;
 
 namespace Cpctl.StaticPods.Nodes.Requests;
 
-/// <summary>Shows how the operator rotates what an evicted node knew. It goes on without being watched.</summary>
-/// <param name="api">The cluster.</param>
-/// <param name="time">Clock.</param>
-/// <param name="output">Told the result.</param>
-/// <param name="news">Told what happens until then.</param>
+/// <summary>Shows the progress of the key rotations after an eviction. The operator continues whether or not it is watched.</summary>
+/// <param name="output">Receives the result.</param>
+/// <param name="news">Receives progress messages.</param>
 internal sealed class EvictionWatch(IKubernetesClient api, TimeProvider time, TextWriter output, TextWriter news)
 {
     private static readonly TimeSpan LookAgain = TimeSpan.FromSeconds(1);
@@ -29,11 +27,11 @@ internal sealed class EvictionWatch(IKubernetesClient api, TimeProvider time, Te
         );
     }
 
-    /// <summary>Whether a node of that name was evicted and something that it knew is still in use.</summary>
+    /// <summary>Whether a node of that name was evicted and a key that it held is still in use.</summary>
     public async Task<bool> IsUnfinishedAsync(string name, CancellationToken cancellationToken) =>
         await LeftAsync(name, cancellationToken) is { Count: > 0 };
 
-    /// <returns>Failed when what is left can't be rotated now.</returns>
+    /// <returns>Failed when the remaining keys can't be rotated now.</returns>
     public async Task<ExitCode> FollowAsync(string name, CancellationToken cancellationToken)
     {
         string? said = null;
@@ -48,7 +46,7 @@ internal sealed class EvictionWatch(IKubernetesClient api, TimeProvider time, Te
         }
     }
 
-    /// <summary>An API server that is just being replaced is no reason to stop watching.</summary>
+    /// <summary>Checks the progress once. Tolerates an API server that is being replaced.</summary>
     private async Task<(string Text, ExitCode? Code)> LookAsync(string name, CancellationToken cancellationToken)
     {
         try

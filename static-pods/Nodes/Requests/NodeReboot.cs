@@ -10,18 +10,16 @@ using Cpctl.StaticPods.Rollouts;
 
 namespace Cpctl.StaticPods.Nodes.Requests;
 
-/// <summary><c>cpctl node reboot</c>: asks for reboots, by a field of each ControlPlaneNode, and waits until the nodes are back.</summary>
-/// <param name="api">The cluster.</param>
-/// <param name="time">Clock.</param>
-/// <param name="news">Told what the nodes wait for.</param>
+/// <summary><c>cpctl node reboot</c>: requests reboots through each ControlPlaneNode's spec, and waits until the nodes are back.</summary>
+/// <param name="news">Receives warnings and progress messages.</param>
 public sealed class NodeReboot(IKubernetesClient api, TimeProvider time, TextWriter news)
 {
-    /// <summary>A drain's default limit, and as long for a server's firmware.</summary>
+    /// <summary>A drain's default timeout, plus as long again for a server's firmware to boot.</summary>
     private static readonly TimeSpan LimitForEach = TimeSpan.FromMinutes(30);
 
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(1);
 
-    /// <returns>What to tell the user.</returns>
+    /// <returns>The message for the user.</returns>
     /// <exception cref="CpctlException">Bad input (2), refused (3), or it takes too long (1).</exception>
     public async Task<string> RunAsync(
         IReadOnlyList<string> names,
@@ -41,7 +39,7 @@ public sealed class NodeReboot(IKubernetesClient api, TimeProvider time, TextWri
         var ids = new Dictionary<string, string>(StringComparer.Ordinal);
         foreach (var node in nodes)
         {
-            // The same command again continues to watch.
+            // Reuse a pending request, so that repeating the command resumes the wait.
             var request = (node.Spec.Reboot ?? new() { Id = CompactTime.Milliseconds(time.GetUtcNow()) }) with { SkipDrain = skipDrain };
             await SetAsync(node, request, cancellationToken);
             ids[node.Metadata.Name!] = request.Id;

@@ -8,23 +8,20 @@ using Cpctl.Api.Kubernetes.Resilience;
 namespace Cpctl.StaticPods.Nodes.Requests;
 
 /// <summary>
-/// <c>cpctl node remove</c> and <c>replace</c>: asks the operator to remove a node, by a field of its ControlPlaneNode, and waits until it
-/// has.
+/// <c>cpctl node remove</c> and <c>replace</c>: requests a node's removal through its ControlPlaneNode's spec, and waits for it.
 /// </summary>
-/// <param name="api">The cluster.</param>
-/// <param name="time">Clock.</param>
-/// <param name="output">Told results.</param>
-/// <param name="news">Told what is missing.</param>
+/// <param name="output">Receives the result.</param>
+/// <param name="news">Receives progress messages.</param>
 public sealed class NodeRemoval(IKubernetesClient api, TimeProvider time, TextWriter output, TextWriter news)
 {
-    /// <summary>A member that died without its Node being deleted is waited for.</summary>
+    /// <summary>Long enough to also wait for a member that died without its Node being deleted.</summary>
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(5);
 
-    /// <param name="name">The node that goes.</param>
-    /// <param name="evict">It may be in somebody else's hands.</param>
-    /// <param name="dryRun">Only says what would be done.</param>
-    /// <param name="wait">Until it is done.</param>
-    /// <param name="cancellationToken">Ends the watching; what was asked for goes on.</param>
+    /// <param name="name">The node to remove.</param>
+    /// <param name="evict">The machine may be compromised, so its keys are rotated too.</param>
+    /// <param name="dryRun">Only describes what would be done.</param>
+    /// <param name="wait">Waits for completion.</param>
+    /// <param name="cancellationToken">Stops waiting; the operator still carries out the request.</param>
     /// <exception cref="CpctlException">Bad input (2), refused (3), or it takes too long (1).</exception>
     public async Task<ExitCode> RemoveAsync(string name, bool evict, bool dryRun, bool wait, CancellationToken cancellationToken)
     {
@@ -47,7 +44,7 @@ public sealed class NodeRemoval(IKubernetesClient api, TimeProvider time, TextWr
             return evict ? await SayAsync($"{new IndentedText(EvictionWatch.Forecast(node, nodes), 0)}") : ExitCode.Done;
         }
 
-        // The one that was looked at, and not one that has been given the name meanwhile.
+        // The UID ensures that the patch applies to the node that was checked, not to a new one with the same name.
         var patch = new JsonObject
         {
             ["metadata"] = new JsonObject { ["uid"] = node.Metadata.Uid },
@@ -60,11 +57,11 @@ public sealed class NodeRemoval(IKubernetesClient api, TimeProvider time, TextWr
         return evict ? await eviction.FollowAsync(name, cancellationToken) : ExitCode.Done;
     }
 
-    /// <param name="old">The node that goes.</param>
-    /// <param name="next">The one that takes its place.</param>
-    /// <param name="dryRun">Only says what would be done.</param>
-    /// <param name="wait">Until it is done.</param>
-    /// <param name="cancellationToken">Ends the watching; what was asked for goes on.</param>
+    /// <param name="old">The node to replace.</param>
+    /// <param name="next">Its replacement.</param>
+    /// <param name="dryRun">Only describes what would be done.</param>
+    /// <param name="wait">Waits for completion.</param>
+    /// <param name="cancellationToken">Stops waiting; the operator still carries out the request.</param>
     /// <exception cref="CpctlException">Bad input (2), refused (3), or it takes too long (1).</exception>
     public async Task<ExitCode> ReplaceAsync(string old, string next, bool dryRun, bool wait, CancellationToken cancellationToken)
     {

@@ -7,15 +7,14 @@ using Cpctl.StaticPods.Rendering;
 namespace Cpctl.StaticPods.Nodes.Requests;
 
 /// <summary>
-/// Whether what a person asks of a node may be asked: pure checks before anything is written. The operator checks again, with the members'
-/// own word.
+/// Validates a user's request for a node before anything is written. The operator checks again against etcd itself. Pure.
 /// </summary>
 internal static class NodeRequest
 {
-    /// <summary>What a person can do when a command gives up waiting.</summary>
+    /// <summary>The hint that a command prints when it stops waiting.</summary>
     internal const string ContinuesAlone = "The operator continues without this command; `cpctl status` shows the progress.";
 
-    /// <summary>A worker can always go.</summary>
+    /// <summary>Checks that the node may be removed, and returns it. A worker always may.</summary>
     /// <exception cref="CpctlException">Bad input (2): no such node. Refused (3): it would cost the quorum, or is the last one.</exception>
     internal static ControlPlaneNode ToRemove(
         string name,
@@ -46,7 +45,7 @@ internal static class NodeRequest
     }
 
     /// <exception cref="CpctlException">
-    /// Bad input (2): no such nodes. Refused (3): the replacement is on its way out itself, or as for a removal.
+    /// Bad input (2): no such nodes. Refused (3): the replacement is itself leaving, or as for a removal.
     /// </exception>
     internal static void ToReplace(
         string old,

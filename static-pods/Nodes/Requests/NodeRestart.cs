@@ -7,23 +7,18 @@ using Cpctl.Api.Kubernetes.Resilience;
 
 namespace Cpctl.StaticPods.Nodes.Requests;
 
-/// <summary>
-/// <c>cpctl node restart</c>: asks for a restart, by a field of the ControlPlaneNode, and waits until operator and agent have done it.
-/// </summary>
-/// <param name="api">The cluster.</param>
-/// <param name="time">Clock.</param>
-/// <param name="news">Told what is missing.</param>
+/// <summary><c>cpctl node restart</c>: requests a restart through the ControlPlaneNode's spec, and waits for it.</summary>
+/// <param name="news">Receives progress messages.</param>
 public sealed class NodeRestart(IKubernetesClient api, TimeProvider time, TextWriter news)
 {
-    /// <summary>A whole node's restart drains its API server.</summary>
+    /// <summary>Long enough for a restart of all components, which drains the API server.</summary>
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(5);
 
-    /// <param name="name">The node.</param>
-    /// <param name="component">Null for all of them.</param>
-    /// <param name="dryRun">Only says what would be done.</param>
-    /// <param name="wait">Until it is done.</param>
-    /// <param name="cancellationToken">Ends the watching; what was asked for goes on.</param>
-    /// <returns>What to tell the user.</returns>
+    /// <param name="component">The component to restart; null for all.</param>
+    /// <param name="dryRun">Only describes what would be done.</param>
+    /// <param name="wait">Waits for completion.</param>
+    /// <param name="cancellationToken">Stops waiting; the operator still carries out the request.</param>
+    /// <returns>The message for the user.</returns>
     /// <exception cref="CpctlException">Bad input (2), or it takes too long (1).</exception>
     public async Task<string> RunAsync(string name, string? component, bool dryRun, bool wait, CancellationToken cancellationToken)
     {
