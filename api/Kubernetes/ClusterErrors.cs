@@ -4,10 +4,10 @@ using Cpctl.Api.Contract;
 
 namespace Cpctl.Api.Kubernetes;
 
-/// <summary>What a command that only asks the API tells its user when that fails.</summary>
+/// <summary>Translates API failures into errors for the user of a command.</summary>
 public static class ClusterErrors
 {
-    /// <summary>Runs the work; errors of the API become errors for people.</summary>
+    /// <summary>Runs the work and translates its API errors.</summary>
     /// <exception cref="CpctlException">
     /// Unreachable (4), refused (3: not permitted, or by a webhook, policy or quota) or failed (1).
     /// </exception>
@@ -69,8 +69,8 @@ public static class ClusterErrors
                         or NullReferenceException
             )
         {
-            // Somebody who may write to the API, or a proxy on the way, put something there that no record of ours takes: null where a
-            // field always is, an index beyond its list.
+            // A writer of the API, or a proxy, supplied data that cpctl's records can't represent, such as null in a required field or an
+            // index out of range.
             throw new CpctlException(
                 ExitCode.Failed,
                 "the cluster's answer is invalid",

@@ -4,9 +4,9 @@ using Cpctl.Api.Contract.Resources;
 namespace Cpctl.Api.Kubernetes;
 
 /// <summary>
-/// The Kubernetes API as cpctl uses it. Every call throws <see cref="KubernetesApiException"/> when the server says no,
-/// <see cref="KubernetesTransportException"/> when none answers, and has a time limit of its own (watches: see <see cref="WatchOptions"/>).
-/// The namespace argument is null for cluster-scoped kinds.
+/// The Kubernetes API as cpctl uses it. Every call throws <see cref="KubernetesApiException"/> for an error response and
+/// <see cref="KubernetesTransportException"/> if no server responds, and has its own timeout (watches: see <see cref="WatchOptions"/>). The
+/// namespace argument is null for cluster-scoped kinds.
 /// </summary>
 public interface IKubernetesClient
 {
@@ -27,7 +27,7 @@ public interface IKubernetesClient
     )
         where T : class, IKubeObject;
 
-    /// <summary>Creates in the namespace its metadata names.</summary>
+    /// <summary>Creates the object in the namespace that its metadata names.</summary>
     Task<T> CreateAsync<T>(ResourceType<T> type, T obj, CancellationToken cancellationToken)
         where T : class, IKubeObject;
 

@@ -23,16 +23,16 @@ public sealed class KubernetesApiException : Exception
 
     public string Reason { get; }
 
-    /// <summary>What the server said, without its status.</summary>
+    /// <summary>The server's message, without the status.</summary>
     public string ServerMessage { get; }
 
-    /// <summary>The path that was asked; null when it is not known, as in a watch.</summary>
+    /// <summary>The request path; null if it is unknown, as in a watch.</summary>
     public string? Path { get; init; }
 
-    /// <summary>What in the cluster refuses it: a webhook, a quota and the like; null for every other failure.</summary>
+    /// <summary>The webhook, quota or similar mechanism that refused the request; null for any other failure.</summary>
     public RefusalCause? Cause => RefusalClassifier.Classify(Status, ServerMessage, Path);
 
-    /// <summary>How long the server asks to wait; null when it does not say.</summary>
+    /// <summary>How long the server asks the client to wait; null if it does not say.</summary>
     public TimeSpan? RetryAfter { get; init; }
 
     public bool IsNotFound => Status == HttpStatusCode.NotFound;

@@ -9,13 +9,15 @@ using Microsoft.Extensions.Logging;
 
 namespace Cpctl.Api.Kubernetes;
 
-/// <summary>The Kubernetes API over HTTP/2 or 1.1, with fail-over between endpoints and credentials that follow their files.</summary>
+/// <summary>
+/// The Kubernetes API over HTTP/2 or 1.1, with failover between endpoints and credentials that reload when their files change.
+/// </summary>
 public sealed class KubernetesClient : IKubernetesClient, IObjectClient, IDisposable
 {
     private const string MergePatch = "application/merge-patch+json";
     private const string ServerSideApply = "application/apply-patch+yaml";
 
-    // A server ends its watches on time; this much later the connection is taken for dead.
+    // Servers end watches on time, so a watch that is this much overdue is treated as a dead connection.
     private static readonly TimeSpan WatchGrace = TimeSpan.FromSeconds(10);
 
     private readonly KubernetesClientOptions _options;
@@ -137,7 +139,7 @@ public sealed class KubernetesClient : IKubernetesClient, IObjectClient, IDispos
 
     public Task<bool> DeleteAsync(string path, string uid, CancellationToken cancellationToken)
     {
-        // Without the policy, objects of some kinds (Job in batch/v1) leave what they own behind.
+        // Without the policy, some kinds (Job in batch/v1) orphan their dependents.
         var options = new JsonObject
         {
             ["propagationPolicy"] = "Background",
@@ -165,11 +167,8 @@ public sealed class KubernetesClient : IKubernetesClient, IObjectClient, IDispos
     /// Runs a program in a container of a pod, as <c>kubectl exec</c> does, and copies what it writes. Not part of
     /// <see cref="IKubernetesClient"/>: no controller runs programs in pods.
     /// </summary>
-    /// <param name="ns">The pod's namespace.</param>
-    /// <param name="pod">Its name.</param>
-    /// <param name="container">The container's name.</param>
     /// <param name="command">Program and arguments.</param>
-    /// <param name="output">Takes its stdout.</param>
+    /// <param name="output">Receives the program's stdout.</param>
     /// <param name="cancellationToken">Ends the wait; the program may run on.</param>
     /// <exception cref="KubernetesTransportException">The stream could not be opened, or broke off.</exception>
     public async Task<ExecOutcome> ExecAsync(

@@ -22,7 +22,7 @@ public static class KubernetesClientExtensions
         await client.TryGetAsync(type, ns, name, cancellationToken)
         ?? throw new KubernetesApiException(System.Net.HttpStatusCode.NotFound, "NotFound", $"{type.Plural} \"{name}\" not found");
 
-    /// <summary>The object that a manifest to be applied names; null when there is none.</summary>
+    /// <summary>Gets the live object that a manifest names; null if it does not exist.</summary>
     /// <exception cref="ArgumentException">cpctl applies no objects of that kind.</exception>
     public static async Task<JsonObject?> TryGetAsync(
         this IKubernetesClient client,
@@ -41,8 +41,7 @@ public static class KubernetesClientExtensions
     }
 
     /// <summary>
-    /// When the definition of one of cpctl's kinds was made, by the API server's clock; null while there is none, and while it is being
-    /// deleted.
+    /// When the CRD of one of cpctl's kinds was created, by the API server's clock; null if it is missing or being deleted.
     /// </summary>
     public static async Task<DateTimeOffset?> DefinedAtAsync<T>(
         this IKubernetesClient client,
@@ -55,8 +54,8 @@ public static class KubernetesClientExtensions
             ? metadata.CreationTimestamp
             : null;
 
-    /// <summary>What stands at a path, of a kind that there is no record for.</summary>
-    /// <exception cref="KubernetesTransportException">The answer is no JSON object.</exception>
+    /// <summary>Gets the object at a path as JSON, for kinds that have no record type.</summary>
+    /// <exception cref="KubernetesTransportException">The response is not a JSON object.</exception>
     public static async Task<JsonObject> GetObjectAsync(this IKubernetesClient client, string path, CancellationToken cancellationToken)
     {
         try
@@ -71,7 +70,7 @@ public static class KubernetesClientExtensions
     }
 
     /// <summary>All pages.</summary>
-    /// <exception cref="KubernetesTransportException">The server names the same page again and again.</exception>
+    /// <exception cref="KubernetesTransportException">The server repeats a continue token.</exception>
     public static Task<IReadOnlyList<T>> ListAllAsync<T>(
         this IKubernetesClient client,
         ResourceType<T> type,
@@ -82,8 +81,8 @@ public static class KubernetesClientExtensions
         where T : class, IKubeObject =>
         client.ListSelectedAsync(type, ns, new ListOptions { LabelSelector = labelSelector }, cancellationToken);
 
-    /// <summary>All pages of what the selectors of <paramref name="selection"/> name.</summary>
-    /// <exception cref="KubernetesTransportException">The server names the same page again and again.</exception>
+    /// <summary>Lists all pages of the objects that match the selectors of <paramref name="selection"/>.</summary>
+    /// <exception cref="KubernetesTransportException">The server repeats a continue token.</exception>
     public static async Task<IReadOnlyList<T>> ListSelectedAsync<T>(
         this IKubernetesClient client,
         ResourceType<T> type,
@@ -106,10 +105,10 @@ public static class KubernetesClientExtensions
         return all;
     }
 
-    /// <summary>Where a list goes on.</summary>
-    /// <param name="next">As the server says; null or empty at the end.</param>
-    /// <param name="current">The page that was read.</param>
-    /// <exception cref="KubernetesTransportException">They are the same: it would never end.</exception>
+    /// <summary>Returns the continue token of the next page.</summary>
+    /// <param name="next">The token that the server returned; null or empty at the end.</param>
+    /// <param name="current">The token of the page that was just read.</param>
+    /// <exception cref="KubernetesTransportException">The tokens are equal, so the list would never end.</exception>
     public static string? NextPage(string? next, string? current) =>
         string.IsNullOrEmpty(next) || next != current
             ? next

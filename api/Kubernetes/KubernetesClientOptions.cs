@@ -12,7 +12,7 @@ public sealed record KubernetesClientOptions
     public TimeSpan RequestTimeout { get; init; } = TimeSpan.FromSeconds(30);
 
     /// <summary>
-    /// How long a watch may be silent before it ends. Servers send a bookmark about once a minute, of kinds that change now and then.
+    /// How long a watch may be silent before it is ended. Servers send a bookmark about once a minute, but only for kinds that change.
     /// </summary>
     public TimeSpan WatchIdleTimeout { get; init; } = TimeSpan.FromMinutes(2);
 
@@ -29,17 +29,16 @@ public sealed record KubernetesClientOptions
     public TimeSpan ReturnAfter { get; init; } = TimeSpan.FromMinutes(1);
 
     /// <summary>
-    /// How long a kubeconfig's credential plugin may take; a person may have to do something meanwhile. Requests wait for it beyond their
-    /// own limit.
+    /// How long a kubeconfig's credential plugin may take, including user interaction. It does not count towards a request's timeout.
     /// </summary>
     public TimeSpan PluginTimeout { get; init; } = TimeSpan.FromMinutes(1);
 
-    /// <summary>Takes what a credential plugin writes to standard error, as it writes it; null shows it in errors alone.</summary>
+    /// <summary>Receives a credential plugin's standard error as it is written; if null, that output appears only in errors.</summary>
     public TextWriter? PluginMessages { get; init; }
 
-    /// <summary>Standard input is a terminal that a credential plugin may ask on.</summary>
+    /// <summary>Whether standard input is a terminal on which a credential plugin may prompt.</summary>
     public bool PluginMayAsk { get; init; }
 
-    /// <summary>Answers requests in the place of the network, for a simulation that runs by its own clock; null connects.</summary>
+    /// <summary>Replaces the network, for simulations with their own clock; null uses real connections.</summary>
     public HttpMessageHandler? Handler { get; init; }
 }

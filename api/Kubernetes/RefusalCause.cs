@@ -1,21 +1,18 @@
 namespace Cpctl.Api.Kubernetes;
 
-/// <summary>
-/// Why an API server refused a request, beyond what it was asked: something that a person has set up in the cluster, or lost.
-/// </summary>
-/// <param name="Kind">What refuses.</param>
+/// <summary>A cause of a refused request that lies in the cluster, such as a webhook or a lost key, and not in the request.</summary>
 /// <param name="Name">The webhook, policy, quota, APIService or key in etcd; null when the server does not say.</param>
-/// <param name="What">What happens, with the name; a clause.</param>
+/// <param name="What">A clause that describes the refusal and includes the name.</param>
 /// <param name="Remedy">What to do about it; a clause in the imperative.</param>
 public sealed record RefusalCause(RefusalKind Kind, string? Name, string What, string Remedy);
 
-/// <summary>What in a cluster refuses requests that are themselves in order and permitted.</summary>
+/// <summary>The cluster mechanisms that can refuse a valid, authorized request.</summary>
 public enum RefusalKind
 {
-    /// <summary>An admission webhook was asked and said no.</summary>
+    /// <summary>An admission webhook denied the request.</summary>
     WebhookDenied,
 
-    /// <summary>An admission webhook with failurePolicy Fail could not be asked.</summary>
+    /// <summary>An admission webhook with failurePolicy Fail could not be called.</summary>
     WebhookNotCalled,
 
     /// <summary>A ValidatingAdmissionPolicy or MutatingAdmissionPolicy.</summary>

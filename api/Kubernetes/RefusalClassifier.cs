@@ -5,24 +5,23 @@ using Cpctl.Api.Contract.Text;
 namespace Cpctl.Api.Kubernetes;
 
 /// <summary>
-/// Tells the cause of a refusal from what the API server answered, by the texts that the supported releases of kube-apiserver write;
-/// between them only what stands behind the name has changed. They come from the source:
-/// apiserver/pkg/admission/plugin/{webhook,policy,resourcequota}, plugin/pkg/admission/limitranger, apiserver/pkg/server/filters,
-/// kube-aggregator/pkg/apiserver/handler_proxy.go and apiserver/pkg/storage.
+/// Classifies a refusal by the messages that the supported kube-apiserver versions write; only the text after the name differs between
+/// versions. Sources: apiserver/pkg/admission/plugin/{webhook,policy,resourcequota}, plugin/pkg/admission/limitranger,
+/// apiserver/pkg/server/filters, kube-aggregator/pkg/apiserver/handler_proxy.go and apiserver/pkg/storage.
 /// </summary>
 public static partial class RefusalClassifier
 {
     private const int Timeout = RegexTimeout.Milliseconds;
     private const string PutOff = "Too many requests, please try again later";
 
-    /// <summary>The cause of a failed request, in front of what the server said; only the latter when no cause is known.</summary>
+    /// <summary>Returns the error's message, preceded by the cause and remedy if they are known.</summary>
     public static string Explain(Exception error) =>
         error is KubernetesApiException { Cause: { } cause } ? $"{cause.What} ({cause.Remedy}): {error.Message}" : error.Message;
 
     /// <param name="status">HTTP status.</param>
     /// <param name="message">The server's message, or its body when that is plain text.</param>
     /// <param name="path">The request's path, which names the aggregated API; null when it is not known.</param>
-    /// <returns>Null for every other failure: missing rights, conflicts, invalid objects, a server that starts.</returns>
+    /// <returns>Null for any other failure, such as missing permissions, conflicts, invalid objects or a starting server.</returns>
     public static RefusalCause? Classify(HttpStatusCode status, string message, string? path) =>
         Webhook(message)
         ?? Policy(message)
@@ -35,9 +34,7 @@ public static partial class RefusalClassifier
             _ => null,
         };
 
-    /// <summary>
-    /// The cause that a text quotes: a log line, or what somebody else was told. Only causes that can stop the renewal of a lease.
-    /// </summary>
+    /// <summary>Finds a cause quoted in free text, such as a log line. Only causes that can block a lease renewal are detected.</summary>
     public static RefusalCause? InText(string text)
     {
         var unescaped = text.Replace("\\\"", "\"", StringComparison.Ordinal);
@@ -118,7 +115,7 @@ public static partial class RefusalClassifier
     }
 
     /// <summary>
-    /// Only the filters' own text: an eviction, a watch cache that fills or a server behind it answer 429 for reasons of theirs.
+    /// Matches only the flow-control filters' message: evictions, a filling watch cache and aggregated servers return 429 too.
     /// </summary>
     private static RefusalCause? FlowControl(string message) =>
         message.StartsWith(PutOff, StringComparison.Ordinal)
@@ -136,7 +133,7 @@ public static partial class RefusalClassifier
         if (!Unavailable().IsMatch(message))
             return null;
 
-        // An APIService's name is its version and its group; the core group has an API server's own always.
+        // An APIService is named VERSION.GROUP. The core group is always served by kube-apiserver itself.
         var name =
             path is not null && OfGroup().Match(path) is { Success: true } match
                 ? $"{match.Groups["version"].Value}.{match.Groups["group"].Value}"

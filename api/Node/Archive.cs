@@ -9,31 +9,30 @@ namespace Cpctl.Api.Node;
 /// </summary>
 public sealed class Archive(string directory, TimeProvider time)
 {
-    /// <summary>A copy that is not whole; its source is.</summary>
+    /// <summary>Marks an incomplete copy, whose source is still intact.</summary>
     internal const string PartialSuffix = ".partial";
 
-    /// <summary>Content that is being renamed aside: what is in it is nowhere else.</summary>
+    /// <summary>Marks a directory that entries are being renamed into; it holds their only copy.</summary>
     internal const string MovingSuffix = ".moving";
 
-    /// <summary>Stays free behind a copy.</summary>
+    /// <summary>Bytes that must remain free after a copy.</summary>
     private const long Reserve = 16_000_000;
 
     public Archive(NodePaths paths, TimeProvider time)
         : this(paths.ArchiveDirectory, time) { }
 
-    /// <summary>Bytes that are free where a directory is; replaced by tests.</summary>
+    /// <summary>Returns the free bytes of a directory's file system; replaced by tests.</summary>
     internal Func<string, long> Free { get; init; } = path => new DriveInfo(path).AvailableFreeSpace;
 
     /// <summary>
-    /// Moves <paramref name="source"/> (file or directory) into the archive: by a rename. From another file system, and from a mount point
-    /// (which stays, empty), a directory is renamed to <paramref name="beside"/> when that is given; anything else is copied when there is
-    /// room, compared, and only then removed.
+    /// Moves <paramref name="source"/> (file or directory) into the archive by a rename. A directory that is on another file system, or is
+    /// a mount point (which stays, empty), is renamed into <paramref name="beside"/> if that is given. Otherwise the source is copied if
+    /// there is space, verified, and only then removed.
     /// </summary>
-    /// <param name="source">What to move.</param>
     /// <param name="name">The name in the archive; the source's own name when null.</param>
-    /// <param name="beside">An archive on the source's own file system, which may be in the source itself and stays there then.</param>
-    /// <returns>Where it is now, or null when there was nothing to move.</returns>
-    /// <exception cref="IOException">It could not be moved whole; nothing of it is lost, and the same call goes on.</exception>
+    /// <param name="beside">An archive on the source's own file system. It may be inside the source, and then stays there.</param>
+    /// <returns>The new path, or null if there was nothing to move.</returns>
+    /// <exception cref="IOException">The move did not complete. Nothing is lost, and repeating the call resumes it.</exception>
     public string? Move(string source, string? name = null, string? beside = null)
     {
         source = Path.TrimEndingDirectorySeparator(Path.GetFullPath(source));
@@ -42,7 +41,7 @@ public sealed class Archive(string directory, TimeProvider time)
 
         name ??= Path.GetFileName(source);
 
-        // An archive in the source would go along, and be an archive in an archive.
+        // Moving the whole source would take the archive inside it along, and nest one archive in another.
         if (beside is not null && Directory.Exists(beside) && IsIn(beside, source))
             return MoveContent(source, beside, name);
         NodeDirectory.Ensure(directory, FileModes.SecretDirectory);
@@ -69,7 +68,7 @@ public sealed class Archive(string directory, TimeProvider time)
         return target;
     }
 
-    /// <summary>The way across file systems; internal so that tests need no second file system.</summary>
+    /// <summary>Moves across file systems. Internal so that tests need no second file system.</summary>
     internal static void CopyThenRemove(string source, string target)
     {
         var partial = target + PartialSuffix;
@@ -100,13 +99,11 @@ public sealed class Archive(string directory, TimeProvider time)
         return target;
     }
 
-    /// <summary>
-    /// Into an archive that is in the source itself, a rename for each entry. One that was killed goes on into what it began.
-    /// </summary>
+    /// <summary>Renames each entry into an archive inside the source. A killed move resumes into the directory that it started.</summary>
     private string? MoveContent(string source, string beside, string name)
     {
-        // Files first: a directory of data that has lost what says whose it is, is put aside again; the other way round nobody would look
-        // for it.
+        // Move files first: data that has lost its identity stamp is archived again, whereas a stamp left without its data would go
+        // unnoticed.
         string[] entries =
         [
             .. Directory
@@ -150,7 +147,7 @@ public sealed class Archive(string directory, TimeProvider time)
 
     private static bool IsIn(string beside, string source) => Path.GetDirectoryName(beside) == source;
 
-    /// <summary>Copies that were killed: their sources are whole.</summary>
+    /// <summary>Removes copies left by killed runs; their sources are intact.</summary>
     private void ClearPartial(string name)
     {
         foreach (var left in Directory.EnumerateFileSystemEntries(directory, $"*-{name}{PartialSuffix}"))

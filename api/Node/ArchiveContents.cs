@@ -2,10 +2,10 @@ using System.ComponentModel;
 
 namespace Cpctl.Api.Node;
 
-/// <summary>What was put aside on a node: in cpctl's archive, and in the one beside etcd's data.</summary>
+/// <summary>The archived entries of a node, in cpctl's archive and in the one beside etcd's data.</summary>
 public sealed class ArchiveContents(NodePaths paths)
 {
-    /// <summary>An entry that is being removed: one of which a part is gone must not be taken for one that is whole.</summary>
+    /// <summary>Marks an entry that is being removed, so that a partly deleted entry is never mistaken for a complete one.</summary>
     internal const string RemovingSuffix = ".removing";
 
     /// <summary>Oldest first.</summary>
@@ -19,8 +19,8 @@ public sealed class ArchiveContents(NodePaths paths)
                 .ThenBy(entry => entry.Path, StringComparer.Ordinal),
         ];
 
-    /// <summary>Takes one away for good. Nothing happens when it is not there any more.</summary>
-    /// <exception cref="IOException">It is none of an archive of this node, or something of it is left.</exception>
+    /// <summary>Deletes an entry permanently. A missing entry is not an error.</summary>
+    /// <exception cref="IOException">The entry is not in an archive of this node, or could not be removed completely.</exception>
     public void Remove(ArchivedEntry entry)
     {
         if (
@@ -41,11 +41,11 @@ public sealed class ArchiveContents(NodePaths paths)
         ArchiveRemoval.Remove(removing);
     }
 
-    /// <summary>A removal was killed, and left something.</summary>
+    /// <summary>Whether a killed removal left files behind.</summary>
     public bool HasUnfinishedRemovals => Paths().Any(path => path.EndsWith(RemovingSuffix, StringComparison.Ordinal));
 
     /// <summary>Removes what a removal that was killed left behind.</summary>
-    /// <exception cref="IOException">Something of it is left.</exception>
+    /// <exception cref="IOException">Some files could not be removed.</exception>
     public void FinishRemovals()
     {
         foreach (var left in Paths().Where(path => path.EndsWith(RemovingSuffix, StringComparison.Ordinal)).ToList())

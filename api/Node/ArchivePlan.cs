@@ -1,19 +1,17 @@
 namespace Cpctl.Api.Node;
 
-/// <summary>Decides which archived entries go. Pure.</summary>
+/// <summary>Decides which archived entries to remove. Pure.</summary>
 public static class ArchivePlan
 {
     private static readonly TimeSpan Tolerance = TimeSpan.FromMinutes(1);
 
     /// <summary>
-    /// The newest of each kind never goes, nor does one whose date is still to come: a clock was wrong. While the node itself has no data
-    /// of etcd, no entry that may hold some goes: it may be the only copy.
+    /// Never removes the newest entry of a kind, or one dated in the future by a wrong clock. While the node has no etcd data of its own,
+    /// entries that may hold etcd data are kept too, because they may be the only copy.
     /// </summary>
-    /// <param name="entries">All there are on the node.</param>
-    /// <param name="rule">What the user wants.</param>
+    /// <param name="entries">All entries on the node.</param>
     /// <param name="hasData">Whether etcd's data directory holds a member's data.</param>
-    /// <param name="now">The clock.</param>
-    /// <returns>Those that go, oldest first.</returns>
+    /// <returns>The entries to remove, oldest first.</returns>
     public static IReadOnlyList<ArchivedEntry> Remove(
         IReadOnlyCollection<ArchivedEntry> entries,
         ArchiveRule rule,
@@ -46,16 +44,16 @@ public static class ArchivePlan
         [.. oldestFirst.GroupBy(entry => entry.Kind, StringComparer.Ordinal).SelectMany(kind => kind.TakeLast(count))];
 }
 
-/// <summary>Which archived entries stay: the newest of each kind, and what is young.</summary>
-/// <param name="Last">How many of each kind stay whatever their age; never less than one.</param>
-/// <param name="Age">What is younger stays, unless all together is too large.</param>
-/// <param name="MaxTotalBytes">Above this the oldest go, but for the newest of each kind; 0 for no limit.</param>
+/// <summary>The retention rule for archived entries: the newest of each kind and the recent ones are kept.</summary>
+/// <param name="Last">How many entries of each kind are kept regardless of age; at least one.</param>
+/// <param name="Age">Younger entries are kept, unless the total size is over the limit.</param>
+/// <param name="MaxTotalBytes">Above this size the oldest entries are removed, except the newest of each kind; 0 for no limit.</param>
 public sealed record ArchiveRule(int Last, TimeSpan Age, long MaxTotalBytes);
 
-/// <summary>Which archived entries an agent removes by itself.</summary>
-/// <param name="Keep">How many of each kind always stay, the newest; never less than one.</param>
-/// <param name="MinAge">What is younger always stays, even when the disk is full.</param>
-/// <param name="MaxAge">What is older goes.</param>
-/// <param name="MaxCount">Of each kind; the oldest beyond it go.</param>
-/// <param name="MaxTotalBytes">Above this the oldest go; 0 for no limit.</param>
+/// <summary>The limits by which an agent prunes archived entries automatically.</summary>
+/// <param name="Keep">How many of the newest entries of each kind are always kept; at least one.</param>
+/// <param name="MinAge">Younger entries are always kept, even when the disk is full.</param>
+/// <param name="MaxAge">Older entries are removed.</param>
+/// <param name="MaxCount">The limit per kind; the oldest entries beyond it are removed.</param>
+/// <param name="MaxTotalBytes">Above this size the oldest entries are removed; 0 for no limit.</param>
 public sealed record ArchiveLimits(int Keep, TimeSpan MinAge, TimeSpan MaxAge, int MaxCount, long MaxTotalBytes);

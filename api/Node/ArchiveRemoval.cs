@@ -1,9 +1,9 @@
 namespace Cpctl.Api.Node;
 
-/// <summary>Takes away a file or tree, links as links and not what they point to.</summary>
+/// <summary>Deletes a file or tree without following symbolic links.</summary>
 internal static class ArchiveRemoval
 {
-    /// <exception cref="IOException">Something of it is left.</exception>
+    /// <exception cref="IOException">Some files could not be removed.</exception>
     public static void Remove(string source)
     {
         if (File.Exists(source) || new FileInfo(source).LinkTarget is not null)
@@ -12,7 +12,7 @@ internal static class ArchiveRemoval
             return;
         }
 
-        // All names first: a link whose target went before it would be listed as something else.
+        // List all names first: a link whose target was already deleted would be listed as another type.
         foreach (var entry in Directory.GetFileSystemEntries(source))
         {
             if (IsTree(entry))
@@ -31,11 +31,11 @@ internal static class ArchiveRemoval
         }
         catch (IOException) when (!Directory.EnumerateFileSystemEntries(source).Any())
         {
-            // A mount point cannot be removed; empty is what was wanted.
+            // A mount point can't be removed; emptying it is enough.
         }
     }
 
-    /// <summary>What can't be removed now is removed before the next copy.</summary>
+    /// <summary>Best effort: anything left is removed before the next copy.</summary>
     public static void TryRemove(string path)
     {
         try
@@ -45,11 +45,11 @@ internal static class ArchiveRemoval
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
-            // The reason for the failure before this one is what is told.
+            // Ignore this, so that the caller reports the original failure.
         }
     }
 
-    /// <summary>Bytes of all files below, or of the file.</summary>
+    /// <summary>The size in bytes of a file, or of all files in a tree.</summary>
     public static long SizeOf(string path) =>
         IsTree(path)
             ? new DirectoryInfo(path)

@@ -2,20 +2,19 @@ using Cpctl.Api.Contract.Text;
 
 namespace Cpctl.Api.Node;
 
-/// <summary>Something that was put aside.</summary>
-/// <param name="Path">Where it is.</param>
+/// <summary>An entry in a node's archive.</summary>
 /// <param name="Kind">What it was: etcd, membership.json, reset, ….</param>
-/// <param name="Time">When it was put aside, by this node's clock.</param>
-/// <param name="Bytes">Of all its files.</param>
+/// <param name="Time">When it was archived, by this node's clock.</param>
+/// <param name="Bytes">The total size of its files.</param>
 public sealed record ArchivedEntry(string Path, string Kind, DateTimeOffset Time, long Bytes)
 {
-    /// <summary>It holds, or may hold, data of etcd that is nowhere else.</summary>
+    /// <summary>Whether the entry may hold the only copy of some etcd data.</summary>
     public bool HoldsData => Kind.Contains("etcd", StringComparison.Ordinal) || Kind == "reset";
 
-    /// <summary>Of data of etcd: the cluster and epoch that it belongs to; null when nothing readable says so.</summary>
+    /// <summary>The cluster and epoch that archived etcd data belongs to; null if they can't be read.</summary>
     public string? Origin { get; init; }
 
-    /// <returns>Null for what no archive has put there, or is still putting there.</returns>
+    /// <returns>Null if the path is not an archive entry, or is an incomplete one.</returns>
     internal static ArchivedEntry? TryRead(string path)
     {
         var name = System.IO.Path.GetFileName(path);
@@ -31,7 +30,7 @@ public sealed record ArchivedEntry(string Path, string Kind, DateTimeOffset Time
             : null;
     }
 
-    /// <summary>Without the number that tells two of one second apart.</summary>
+    /// <summary>Strips the counter that distinguishes entries from the same second.</summary>
     private static string KindOf(string name) =>
         name.LastIndexOf('-') is > 0 and var dash && dash < name.Length - 1 && name[(dash + 1)..].All(char.IsAsciiDigit)
             ? name[..dash]

@@ -8,10 +8,10 @@ namespace Cpctl.Api.Node;
 /// </summary>
 public static class AtomicFile
 {
-    /// <summary>Bytes; below the size from which .NET collects an array only rarely.</summary>
+    /// <summary>The comparison buffer size in bytes, small enough to stay off the large object heap.</summary>
     private const int ComparedAtOnce = 64 * 1024;
 
-    /// <summary>After this a temporary file left by a killed writer is litter.</summary>
+    /// <summary>A temporary file older than this was left by a killed writer and is deleted.</summary>
     private static readonly TimeSpan LitterAge = TimeSpan.FromMinutes(10);
 
     private static readonly EnumerationOptions LitterSearch = new()
@@ -24,7 +24,7 @@ public static class AtomicFile
     /// Writes <paramref name="content"/> (UTF-8, no byte-order mark) with exactly <paramref name="mode"/>, owned by root when run as root.
     /// Missing parent directories are made with mode 0755.
     /// </summary>
-    /// <returns>False when content and mode were already so and nothing was touched.</returns>
+    /// <returns>False if content and mode already matched, so nothing was written.</returns>
     /// <exception cref="IOException">The file could not be written; the old one is untouched.</exception>
     public static bool Write(string path, string content, UnixFileMode mode) => Write(path, Encoding.UTF8.GetBytes(content), mode);
 
@@ -35,8 +35,8 @@ public static class AtomicFile
     /// Makes <paramref name="path"/> a copy of <paramref name="source"/>, with exactly <paramref name="mode"/>. For programs and other
     /// large files: neither is ever in memory as a whole.
     /// </summary>
-    /// <returns>False when content and mode were already so and nothing was touched.</returns>
-    /// <exception cref="IOException">The source could not be read, or the file not be written; the old one is untouched.</exception>
+    /// <returns>False if content and mode already matched, so nothing was written.</returns>
+    /// <exception cref="IOException">The source could not be read, or the file could not be written; the old file is untouched.</exception>
     public static bool Copy(string source, string path, UnixFileMode mode)
     {
         path = Path.GetFullPath(path);
@@ -57,11 +57,11 @@ public static class AtomicFile
     }
 
     /// <summary>
-    /// Writes a file of any size from a source that takes its time, and gives it its name only after <paramref name="check"/> has read it
-    /// back. Whatever fails, nothing is left and an older file of that name is untouched.
+    /// Streams a file of any size to a temporary path, and renames it into place only after <paramref name="check"/> has verified it. On
+    /// failure nothing is left behind, and an existing file is untouched.
     /// </summary>
     /// <param name="write">Writes the content.</param>
-    /// <param name="check">Is given the file's temporary path; throws when it is not good.</param>
+    /// <param name="check">Receives the temporary path; throws if the content is wrong.</param>
     /// <exception cref="IOException">The file could not be written.</exception>
     public static async Task WriteAsync(string path, UnixFileMode mode, Func<Stream, Task> write, Func<string, Task> check)
     {

@@ -8,7 +8,7 @@ public static class AtomicLink
     /// <summary>
     /// Makes <paramref name="path"/> a link to <paramref name="target"/> (as written, usually relative), replacing a link or file.
     /// </summary>
-    /// <returns>False when it was so already.</returns>
+    /// <returns>False if the link already pointed there.</returns>
     public static bool Point(string path, string target)
     {
         if (new FileInfo(path).LinkTarget == target)

@@ -1,25 +1,23 @@
 namespace Cpctl.Api.Node;
 
 /// <summary>
-/// Decides which archived entries an agent removes without being asked: stricter than <see cref="ArchivePlan"/>, for nobody looks at it
-/// before. Pure. Who calls it has made sure that the node's member serves.
+/// Decides which archived entries an agent removes automatically. It is more cautious than <see cref="ArchivePlan"/>, because no user
+/// reviews the result. The caller must have checked that the node's member serves. Pure.
 /// </summary>
 public static class AutomaticArchivePlan
 {
     private static readonly TimeSpan Tolerance = TimeSpan.FromMinutes(1);
 
     /// <summary>
-    /// The newest of each kind stay, and so do the young and what has a date to come (a clock was wrong). Data of etcd goes only when its
-    /// cluster and epoch are known, and are those that the node's member serves, or a newer copy of the same cluster and epoch stays.
+    /// Keeps the newest entries of each kind, recent ones, and those dated in the future by a wrong clock. etcd data is removed only if its
+    /// cluster and epoch are known, and either the node's member serves them or a newer copy of them is kept.
     /// </summary>
-    /// <param name="entries">All there are on the node.</param>
-    /// <param name="limits">The rule.</param>
+    /// <param name="entries">All entries on the node.</param>
     /// <param name="serving">
     /// The origin of the data that the node's member serves, as in <see cref="ArchivedEntry.Origin"/>; null when it is not known.
     /// </param>
-    /// <param name="missing">Bytes that an entry's file system has less than its reserve; 0 or less when it has enough.</param>
-    /// <param name="now">The clock.</param>
-    /// <returns>Those that go and why, oldest first.</returns>
+    /// <param name="missing">How far an entry's file system is below its reserve; 0 bytes or less if it has enough space.</param>
+    /// <returns>The entries to remove, each with its reason, oldest first.</returns>
     public static IReadOnlyList<(ArchivedEntry Entry, string Reason)> Remove(
         IReadOnlyCollection<ArchivedEntry> entries,
         ArchiveLimits limits,

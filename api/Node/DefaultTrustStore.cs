@@ -1,14 +1,14 @@
 namespace Cpctl.Api.Node;
 
 /// <summary>
-/// .NET parses all of the machine's authorities before it builds any chain, also one with roots of its own, and again every five minutes
-/// (dotnet/runtime#106394). That is two thirds of the time of `cpctl status`.
+/// Disables .NET's default trust store. .NET parses all system CAs before it builds any chain, even one with custom roots, and again every
+/// five minutes (dotnet/runtime#106394). That would take two thirds of the time of `cpctl status`.
 /// </summary>
 public static class DefaultTrustStore
 {
     /// <summary>
-    /// Lets .NET find none. Clients name the authorities that they trust; one that does not trusts nobody. Call it first in a process: the
-    /// C library's environment is not safe for threads.
+    /// Makes the default store empty, so a client trusts only the CAs that it names. Call this first in a process, because the C library's
+    /// environment is not thread-safe.
     /// </summary>
     public static void Disable()
     {

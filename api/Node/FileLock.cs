@@ -1,8 +1,8 @@
 namespace Cpctl.Api.Node;
 
 /// <summary>
-/// An exclusive lock between processes of one node (flock): the kernel lets go of it when the holder ends, however it ends.
-/// The file stays; its existence means nothing.
+/// An exclusive lock between the processes of one node (flock). The kernel releases it however the holder exits. The file stays, and its
+/// existence means nothing.
 /// </summary>
 public sealed class FileLock : IDisposable
 {

@@ -1,11 +1,11 @@
 namespace Cpctl.Api.Node;
 
-/// <summary>Gives files to the user of a process that may read nobody else's.</summary>
+/// <summary>Changes file ownership, for processes that may read only their own files.</summary>
 public static class FileOwner
 {
     /// <summary>
-    /// Gives a file or directory to <paramref name="user"/> and the group of the same number; a link itself, not what it leads to. Does
-    /// nothing when this process is not root's.
+    /// Changes the owner of a file or directory to <paramref name="user"/> and the group with the same id, without following links. Does
+    /// nothing unless running as root.
     /// </summary>
     /// <exception cref="IOException">The file system refused.</exception>
     public static void Give(string path, int user) => LibC.GiveTo(path, user);

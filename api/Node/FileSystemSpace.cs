@@ -1,20 +1,18 @@
 namespace Cpctl.Api.Node;
 
 /// <summary>The file system that a directory is on.</summary>
-/// <param name="Id">Tells whether two directories share it, also by different mounts of it.</param>
+/// <param name="Id">Equal for two directories on the same file system, even through different mounts.</param>
 /// <param name="Free">Bytes that are free.</param>
 public sealed record FileSystemSpace(string Id, long Free)
 {
-    /// <summary>
-    /// Bytes that nothing of cpctl takes from a disk which etcd's data may be on: etcd stops when it finds the disk full.
-    /// </summary>
+    /// <summary>Bytes that cpctl leaves free on a disk that may hold etcd's data, because etcd stops on a full disk.</summary>
     public const long ReserveForEtcd = 500_000_000;
 
     private const int DeviceField = 2;
     private const int MountPointField = 4;
 
-    /// <param name="path">Need not be there: what it would be made in counts then.</param>
-    /// <exception cref="IOException">The kernel does not tell.</exception>
+    /// <param name="path">If the path does not exist, its nearest existing parent is used.</param>
+    /// <exception cref="IOException">The mount table or the free space can't be read.</exception>
     public static FileSystemSpace Of(string path)
     {
         path = Path.GetFullPath(path);
@@ -24,7 +22,7 @@ public sealed record FileSystemSpace(string Id, long Free)
     }
 
     /// <summary>
-    /// major:minor of what is mounted nearest above; of two mounts at one place the later one counts (proc_pid_mountinfo(5)).
+    /// The major:minor of the closest enclosing mount. Of two mounts at one point, the later one wins (proc_pid_mountinfo(5)).
     /// </summary>
     internal static string DeviceOf(string path, IEnumerable<string> mounts) =>
         (
@@ -40,5 +38,5 @@ public sealed record FileSystemSpace(string Id, long Free)
 
 /// <summary>How much a file system is short of its reserve.</summary>
 /// <param name="FileSystem">As in <see cref="FileSystemSpace.Id"/>.</param>
-/// <param name="Bytes">What is missing; 0 or less when it has enough.</param>
+/// <param name="Bytes">The missing bytes; 0 or less if there is enough space.</param>
 public sealed record FileSystemShortage(string FileSystem, long Bytes);

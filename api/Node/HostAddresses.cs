@@ -7,7 +7,7 @@ namespace Cpctl.Api.Node;
 /// <summary>The addresses this machine has at the moment.</summary>
 public static class HostAddresses
 {
-    /// <summary>Of every interface that is up, loopback included.</summary>
+    /// <summary>The addresses of every interface that is up, including loopback.</summary>
     public static IReadOnlyList<IPAddress> All =>
         [
             .. NetworkInterface
@@ -17,7 +17,7 @@ public static class HostAddresses
                 .Select(unicast => unicast.Address),
         ];
 
-    /// <summary>The IPv4 address by which others know this machine, else the IPv6 address; null when there is none.</summary>
+    /// <summary>The primary IPv4 address, or else the primary IPv6 address; null if there is none.</summary>
     public static IPAddress? Primary => PrimaryOf(AddressFamily.InterNetwork) ?? PrimaryOf(AddressFamily.InterNetworkV6);
 
     /// <summary>The address of the default route, or the first that is not loopback; null when there is none.</summary>
@@ -27,7 +27,7 @@ public static class HostAddresses
         if (family == AddressFamily.InterNetwork)
             return SourceTowards(IPAddress.Parse("192.0.2.1")) ?? present.FirstOrDefault();
 
-        // The kernel prefers a temporary address as the source: it tells only the interface.
+        // The kernel prefers a temporary address as the source, so use its choice only to find the interface.
         return (SourceTowards(IPAddress.Parse("2001:db8::1")) ?? present.FirstOrDefault(IpAddressRules.IsUsable)) is { } source
             ? SecondAddress.Beside(source, family)
             : null;

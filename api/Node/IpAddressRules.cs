@@ -5,11 +5,11 @@ using Cpctl.Api.Contract.Configuration;
 
 namespace Cpctl.Api.Node;
 
-/// <summary>Addresses in their one form, so that two can be compared, and which of them a node may have.</summary>
+/// <summary>Normalizes IP addresses for comparison, and decides which ones a node may have.</summary>
 public static class IpAddressRules
 {
     /// <summary>
-    /// Ranges that hold another address, which some verifiers take for that one: IPv4-mapped, IPv4-compatible and IPv4-translated (RFC
+    /// Ranges that embed an IPv4 address, which some verifiers treat as that address: IPv4-mapped, IPv4-compatible and IPv4-translated (RFC
     /// 4291, 2765), NAT64 (RFC 6052, 8215), 6to4 (RFC 3056) and Teredo (RFC 4380).
     /// </summary>
     private static readonly IPNetwork[] Embedding =
@@ -22,7 +22,9 @@ public static class IpAddressRules
         IPNetwork.Parse("2001::/32"),
     ];
 
-    /// <summary>Nobody else reaches a machine by these: this network, loopback, link-local, multicast, reserved, site-local.</summary>
+    /// <summary>
+    /// Ranges that other machines can't use to reach a node: this network, loopback, link-local, multicast, reserved, site-local.
+    /// </summary>
     private static readonly IPNetwork[] Unusable =
     [
         IPNetwork.Parse("0.0.0.0/8"),
@@ -36,14 +38,14 @@ public static class IpAddressRules
     ];
 
     /// <summary>
-    /// As Go, and so Kubernetes, reads addresses: four decimal numbers or IPv6 without a zone, not the short forms that .NET takes too.
+    /// Parses like Go, and thus Kubernetes: dotted decimal or IPv6 without a zone, but not the short forms that .NET accepts.
     /// </summary>
     public static bool TryParse(string text, [NotNullWhen(true)] out IPAddress? address) => IpRange.TryParseAddress(text, out address);
 
-    /// <summary>The form that all texts of one address share; null when it is none.</summary>
+    /// <summary>The canonical text of an address; null if the text is not an address.</summary>
     public static string? Normal(string text) => TryParse(text, out var address) ? address.ToString() : null;
 
-    /// <summary>Whether a node can be reached by it, and by nobody's verdict it is another address.</summary>
+    /// <summary>Whether a node can be reached at the address, and no verifier could mistake it for another one.</summary>
     public static bool IsUsable(IPAddress address) =>
         (address.AddressFamily == AddressFamily.InterNetwork || address.ScopeId == 0)
         && !address.IsIPv4MappedToIPv6 // IPNetwork takes a mapped address for the one it holds

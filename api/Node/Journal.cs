@@ -4,15 +4,15 @@ using System.Text.Json.Serialization;
 namespace Cpctl.Api.Node;
 
 /// <summary>
-/// An append-only record of what was begun and finished, one JSON object a line, each on disk before <see cref="Append"/> returns.
-/// After a kill the next start reads it and goes on. One process at a time writes (see <see cref="FileLock"/>).
+/// An append-only log of started and finished steps, one JSON object per line, each synced before <see cref="Append"/> returns. After a
+/// kill, the next run reads it and resumes. Only one process writes at a time (see <see cref="FileLock"/>).
 /// </summary>
 public sealed class Journal : IDisposable
 {
-    /// <summary>Added to the name of the file before the present one, where a journal is bounded.</summary>
+    /// <summary>The suffix of the previous file of a rotated journal.</summary>
     public const string EarlierSuffix = ".1";
 
-    /// <summary>What a bounded journal remembers of itself, in entries.</summary>
+    /// <summary>The minimum number of entries that a rotated journal keeps in memory.</summary>
     private const int Remembered = 1000;
 
     private readonly Lock _gate = new();
@@ -23,10 +23,9 @@ public sealed class Journal : IDisposable
     private FileStream _stream;
 
     /// <param name="path">The .jsonl file; made with mode 0600 when missing.</param>
-    /// <param name="time">Stamps the entries.</param>
     /// <param name="limit">
-    /// Bytes that the file may have: above that it becomes NAME.1 in place of the one before, and a new one begins. Null for one that
-    /// grows, because a sequence goes by all of it.
+    /// The size in bytes at which the file is rotated to NAME.1, replacing the previous one. Null never rotates, for sequences that need
+    /// the whole history.
     /// </param>
     public Journal(string path, TimeProvider time, long? limit = null)
     {
@@ -41,11 +40,11 @@ public sealed class Journal : IDisposable
             LibC.SyncDirectory(Path.GetDirectoryName(Path.GetFullPath(path))!);
     }
 
-    /// <summary>How many lines could not be read when it was opened: half-written ones of a loss of power or a full disk.</summary>
+    /// <summary>The number of unreadable lines found on opening, half-written because of a power loss or a full disk.</summary>
     public int Torn { get; }
 
     /// <summary>
-    /// Everything recorded so far, oldest first, including what earlier processes wrote; of a bounded one the newest thousand at least.
+    /// All entries, oldest first, including those of earlier processes. A rotated journal keeps at least the newest thousand.
     /// </summary>
     public IReadOnlyList<JournalEntry> Entries
     {
@@ -57,7 +56,7 @@ public sealed class Journal : IDisposable
     }
 
     /// <summary>
-    /// Reads a journal, with what of it was bounded away last; a missing one is empty, lines torn by a crash are left out.
+    /// Reads a journal, including its last rotated file. A missing journal is empty, and lines torn by a crash are skipped.
     /// </summary>
     public static IReadOnlyList<JournalEntry> Read(string path) => Read(path, out _);
 
@@ -68,7 +67,7 @@ public sealed class Journal : IDisposable
             return _entries.GetRange(Math.Max(0, _entries.Count - count), Math.Min(count, _entries.Count));
     }
 
-    /// <exception cref="IOException">It is not on disk, and nothing of it is in the file.</exception>
+    /// <exception cref="IOException">The entry was not written, and no part of it is in the file.</exception>
     public void Append(string phase, string? step, JournalState state, string? detail = null)
     {
         var entry = new JournalEntry(_time.GetUtcNow(), phase, step, state, detail);
@@ -83,11 +82,11 @@ public sealed class Journal : IDisposable
         }
     }
 
-    /// <summary>The latest word on a phase (step null) or a step, or null when it was never begun.</summary>
+    /// <summary>The latest entry of a phase (step null) or a step; null if it never started.</summary>
     public JournalEntry? Last(string phase, string? step = null) =>
         Entries.LastOrDefault(entry => entry.Phase == phase && entry.Step == step);
 
-    /// <summary>True when the latest word on the phase or step is "done".</summary>
+    /// <summary>True if the latest entry of the phase or step is "done".</summary>
     public bool IsDone(string phase, string? step = null) => Last(phase, step)?.State == JournalState.Done;
 
     public void Dispose() => _stream.Dispose();
@@ -132,7 +131,7 @@ public sealed class Journal : IDisposable
     }
 
     /// <summary>
-    /// Behind whatever is there: a half-written line, also one of this process, is closed first, so that it takes no other with it.
+    /// Appends a line. A half-written last line, even one from this process, is terminated first so that it can't corrupt the new one.
     /// </summary>
     private void Write(byte[] line)
     {
@@ -165,11 +164,11 @@ public sealed class Journal : IDisposable
         }
         catch (IOException)
         {
-            // What is left of it is closed before the next one.
+            // The next write terminates the partial line.
         }
     }
 
-    /// <summary>Where it can't, the file grows on: what happens to the node is worth more than a bound.</summary>
+    /// <summary>Rotates the file. If that fails, the file keeps growing, because the record matters more than the size limit.</summary>
     private void BeginAnew()
     {
         FileStream? next = null;
@@ -189,7 +188,7 @@ public sealed class Journal : IDisposable
         }
         catch (IOException)
         {
-            // As when a rename fails.
+            // Keep writing to the current file, as after a failed rename.
         }
         finally
         {
@@ -199,18 +198,17 @@ public sealed class Journal : IDisposable
 
     private void Forget()
     {
-        // In lots: each removal moves all that stay.
+        // Trim in batches, because each removal shifts all remaining entries.
         if (_limit is not null && _entries.Count >= 2 * Remembered)
             _entries.RemoveRange(0, _entries.Count - Remembered);
     }
 }
 
 /// <summary>One line of a journal.</summary>
-/// <param name="Time">When, UTC.</param>
 /// <param name="Phase">The phase; phase names are public.</param>
 /// <param name="Step">The step inside the phase, or null for the phase as a whole.</param>
 /// <param name="State">started, done or failed.</param>
-/// <param name="Detail">What a person would want to know. Never a secret.</param>
+/// <param name="Detail">Details for the user. Never a secret.</param>
 public sealed record JournalEntry(DateTimeOffset Time, string Phase, string? Step, JournalState State, string? Detail);
 
 /// <summary>How far a phase or step came.</summary>

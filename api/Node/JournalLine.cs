@@ -11,7 +11,8 @@ internal static class JournalLine
     /// <param name="line">Without its line break.</param>
     /// <param name="isWhole">False when something before the entry, or all of it, is torn.</param>
     /// <returns>
-    /// Null when no entry is in it. A whole one behind a torn one counts: releases before wrote on where a write had failed.
+    /// Null if the line has no entry. A complete entry after a torn one counts, because earlier releases appended directly after a failed
+    /// write.
     /// </returns>
     public static JournalEntry? Parse(string line, out bool isWhole)
     {

@@ -8,27 +8,25 @@ using Grpc.Net.Client;
 
 namespace Cpctl.Api.Node;
 
-/// <summary>Asks a KMS v2 plugin on this node what API servers ask it before they use it.</summary>
+/// <summary>Runs the checks on a local KMS v2 plugin that API servers run before they use it.</summary>
 public static class KmsPlugin
 {
-    /// <summary>For an answer, whatever a spec says: an agent does little else meanwhile.</summary>
+    /// <summary>Caps the timeout from the spec, because the agent does little else while it waits.</summary>
     private static readonly TimeSpan LongestWait = TimeSpan.FromSeconds(10);
 
-    /// <summary>Those that API servers take.</summary>
+    /// <summary>The protocol versions that API servers accept.</summary>
     private static readonly string[] Versions = ["v2", "v2beta1"];
 
     /// <inheritdoc cref="AskAsync(string, string?, string?, TimeProvider, CancellationToken)"/>
     public static Task<KmsPluginStatus> AskAsync(string endpoint, TimeProvider time, CancellationToken cancellationToken) =>
         AskAsync(endpoint, timeout: null, triedKey: null, time, cancellationToken);
 
-    /// <summary>Never throws but for cancellation: a plugin that does not answer has a problem.</summary>
+    /// <summary>Throws only on cancellation. A plugin that does not respond is reported as a problem in the result.</summary>
     /// <param name="endpoint">As in <see cref="KmsEndpoint"/>.</param>
     /// <param name="timeout">How long API servers wait for an answer; null when that is not known.</param>
     /// <param name="triedKey">
-    /// The KMS key with which it encrypted and decrypted before. That is tried once for each key, for a KMS may count requests.
+    /// The id of the key that already passed an encrypt/decrypt round trip. Each key is tested only once, because a KMS may meter requests.
     /// </param>
-    /// <param name="time">Clock.</param>
-    /// <param name="cancellationToken">Ends the attempt.</param>
     public static async Task<KmsPluginStatus> AskAsync(
         string endpoint,
         string? timeout,
@@ -78,7 +76,7 @@ public static class KmsPlugin
         : keyId.Length == 0 ? "it names no key"
         : null;
 
-    /// <summary>Some plugins report that they are well, and may not use their key.</summary>
+    /// <summary>Tests a round trip, because some plugins report healthy without having permission to use their key.</summary>
     private static async Task<string?> TryAsync(KeyManagementService.KeyManagementServiceClient client, Func<CallOptions> options)
     {
         var text = ByteString.CopyFrom(RandomNumberGenerator.GetBytes(32));

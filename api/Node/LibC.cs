@@ -5,8 +5,8 @@ using Microsoft.Win32.SafeHandles;
 namespace Cpctl.Api.Node;
 
 /// <summary>
-/// What the base library does not offer: fsync of a directory, writing that begins early, rename with its errno, flock, chown, who owns
-/// a file, returning free memory, and the environment of native libraries.
+/// Calls that .NET does not offer: fsync of a directory, early writeback, rename with errno, flock, chown, statx, malloc_trim, and setenv
+/// for native libraries.
 /// </summary>
 internal static partial class LibC
 {
@@ -46,24 +46,24 @@ internal static partial class LibC
     }
 
     /// <summary>
-    /// Has the disk begin with a part of a file, and does not wait. It makes nothing durable; a file system that can't do it loses nothing.
+    /// Starts writeback of a file range without waiting. It makes nothing durable, so it is harmless where it is unsupported.
     /// </summary>
     internal static void BeginWriting(SafeFileHandle file, long offset, long length) => _ = SyncRange(file, offset, length, BeginToWrite);
 
     /// <summary>rename(2). Returns 0 or the errno, so that callers can tell "another file system" from a failure.</summary>
     internal static int Rename(string from, string to) => RenameNative(from, to) == 0 ? 0 : Marshal.GetLastPInvokeError();
 
-    /// <summary>Gives the path to root:root when running as root; elsewhere (render, tests) there is nothing to give.</summary>
+    /// <summary>Changes the owner to root:root when running as root; otherwise (render, tests) does nothing.</summary>
     internal static void GiveToRoot(string path) => GiveTo(path, 0);
 
-    /// <summary>Gives the path, not what a link leads to, to a user and the group of the same number, when running as root.</summary>
+    /// <summary>Changes the owner to a user and the group with the same id when running as root. Does not follow links.</summary>
     internal static void GiveTo(string path, int user)
     {
         if (EffectiveUser() == 0 && ChangeOwner(path, (uint)user, (uint)user) != 0)
             throw LastError($"chown {path}");
     }
 
-    /// <summary>Who owns what the path leads to, and its permissions; null when it can't be read.</summary>
+    /// <summary>The owner and permissions of a path, following links; null if they can't be read.</summary>
     internal static (uint User, uint Group, UnixFileMode Mode)? Owner(string path)
     {
         // struct statx is the same on every architecture.
@@ -93,8 +93,8 @@ internal static partial class LibC
     }
 
     /// <summary>
-    /// Lets go of the lock and closes. Closing alone would not do: a process that is being started has a copy of the descriptor until its
-    /// program begins, and the lock would live on with that (flock(2)).
+    /// Unlocks, then closes. Closing alone is not enough: a forked child holds a copy of the descriptor until it calls exec, which would
+    /// keep the lock alive (flock(2)).
     /// </summary>
     internal static void Unlock(int descriptor)
     {
@@ -110,7 +110,7 @@ internal static partial class LibC
     /// <summary>Sets an environment variable for this process's native libraries only.</summary>
     internal static void SetVariableForLibraries(string name, string value)
     {
-        // With this, .NET keeps a copy of the environment as it was. That is what cpctl reads, and gives to programs that it starts.
+        // This makes .NET keep its own copy of the unchanged environment, which cpctl reads and passes to child processes.
         Environment.SetEnvironmentVariable(name, Environment.GetEnvironmentVariable(name));
         _ = SetEnvironment(name, value, overwrite: 1);
     }

@@ -1,12 +1,14 @@
 namespace Cpctl.Api.Node;
 
 /// <summary>
-/// Returns memory to the system after a burst of work, until it is disposed. Agent and operator then allocate so little that .NET would
-/// collect its old generations only after hours, and both it and glibc keep the pages that they have freed.
+/// Periodically returns memory to the system after bursts of work. An idle agent or operator allocates so little that .NET would collect
+/// its old generations only after hours, and both .NET and glibc keep the pages that they free.
 /// </summary>
 public sealed class MemoryTrim : IDisposable
 {
-    /// <summary>Bytes. More than the young generations take at rest, which would only be taken again.</summary>
+    /// <summary>
+    /// The growth in bytes that triggers a trim. It exceeds the idle size of the young generations, which would only grow back.
+    /// </summary>
     private const long WorthReturning = 6 << 20;
 
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(15);
@@ -20,7 +22,7 @@ public sealed class MemoryTrim : IDisposable
 
     private void Look()
     {
-        // The resident set, because the collector's own count lacks glibc's heap.
+        // Measure the resident set, because the garbage collector's count omits glibc's heap.
         if (Environment.WorkingSet - _afterLastTrim < WorthReturning)
             return;
 

@@ -15,14 +15,14 @@ namespace Cpctl.Api.Node;
 /// </param>
 public sealed record NodeIdentity(string Name, string Ip, NodeRole Role, Guid ClusterId, string Endpoint, string? RuntimeSocket = null)
 {
-    /// <summary>The address of the other family; null in a cluster that has one.</summary>
+    /// <summary>The node's address in the other IP family; null in a single-stack cluster.</summary>
     public string? SecondIp { get; init; }
 
-    /// <summary>Its addresses as the kubelet takes them: one, or both with a comma between them.</summary>
+    /// <summary>The addresses in the format of the kubelet's --node-ip: one, or two separated by a comma.</summary>
     [JsonIgnore]
     public string Addresses => SecondIp is null ? Ip : $"{Ip},{SecondIp}";
 
-    /// <summary>Where this machine lists the DNS servers that pods can reach; null when that is in /etc/resolv.conf.</summary>
+    /// <summary>The file that lists the DNS servers that pods can reach; null for /etc/resolv.conf.</summary>
     public string? ResolverFile { get; init; }
 
     /// <summary>Reads the identity, or null when the node has none yet.</summary>
@@ -46,7 +46,7 @@ public sealed record NodeIdentity(string Name, string Ip, NodeRole Role, Guid Cl
         }
     }
 
-    /// <summary>Equal but for the endpoint, which changes while the node's processes run.</summary>
+    /// <summary>Compares all fields except the endpoint, which can change while the node's processes run.</summary>
     public bool IsSameNode(NodeIdentity other) => this == other with { Endpoint = Endpoint };
 
     /// <returns>False when the same identity was there already.</returns>

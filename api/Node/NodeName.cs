@@ -2,16 +2,16 @@ using System.Text.RegularExpressions;
 
 namespace Cpctl.Api.Node;
 
-/// <summary>What a node may be called, so that nobody ever takes its name for an address.</summary>
+/// <summary>Rules for node names, which ensure that a name is never mistaken for an address.</summary>
 public static partial class NodeName
 {
     /// <summary>
-    /// A lower-case DNS name of at most 63 characters (RFC 1123) that does not end in a number, decimal or hexadecimal: <c>10</c>,
-    /// <c>0x1f</c> and <c>1.2.3.4</c> are IPv4 addresses to whoever reads hosts as inet_aton and the URL standard do.
+    /// A lower-case DNS name of at most 63 characters (RFC 1123) whose last label is not a decimal or hexadecimal number: inet_aton and the
+    /// URL standard read <c>10</c>, <c>0x1f</c> and <c>1.2.3.4</c> as IPv4 addresses.
     /// </summary>
     public static bool IsValid(string name) => name.Length <= 63 && DnsName().IsMatch(name) && !EndsInNumber().IsMatch(name);
 
-    /// <summary>One label of a DNS name; it may be a number, as a node from before that was refused.</summary>
+    /// <summary>Whether the name is a single DNS label. Numbers are accepted, because existing nodes may have such names.</summary>
     public static bool IsLabel(string name) =>
         name.Length <= 63 && !name.Contains('.', StringComparison.Ordinal) && DnsName().IsMatch(name);
 

@@ -11,7 +11,7 @@ namespace Cpctl.Api.Node;
 /// </summary>
 public sealed class NodePaths
 {
-    /// <summary>How names of the directories begin that <see cref="EncryptionConfigs"/> gives for sockets of KMS plugins.</summary>
+    /// <summary>The name prefix of the directories that <see cref="EncryptionConfigs"/> returns for KMS plugins.</summary>
     public const string KmsEncryptionConfigPrefix = "kms-";
 
     private readonly string _runtime;
@@ -33,7 +33,7 @@ public sealed class NodePaths
     public string SchedulerKubeconfig => At("etc/kubernetes/scheduler.conf");
     public string KubeletKubeconfig => At("etc/kubernetes/kubelet.conf");
 
-    /// <summary>The kubelet's by the node's local endpoint; the other names spec.controlPlaneEndpoint.</summary>
+    /// <summary>The kubelet's kubeconfig for the node's local endpoint; kubelet.conf uses spec.controlPlaneEndpoint.</summary>
     public string LocalKubeletKubeconfig => At("etc/kubernetes/kubelet-local.conf");
     public string AgentKubeconfig => At("etc/kubernetes/agent.conf");
     public string OperatorKubeconfig => At("etc/kubernetes/operator.conf");
@@ -48,20 +48,20 @@ public sealed class NodePaths
     public string RevisionsDirectory => At("var/lib/cpctl/revisions");
     public string NodeIdentityFile => At("var/lib/cpctl/node.json");
 
-    /// <summary>The ControlPlane object as this node's agent saw it last.</summary>
+    /// <summary>The ControlPlane object as this node's agent last observed it.</summary>
     public string ControlPlaneFile => At("var/lib/cpctl/control-plane.json");
 
-    /// <summary>The list of evicted nodes as this node's agent saw it last.</summary>
+    /// <summary>The list of evicted nodes as this node's agent last observed it.</summary>
     public string EvictedNodesFile => At("var/lib/cpctl/evicted-nodes.json");
 
-    /// <summary>Where the cluster's API servers are, as this node's agent saw it last.</summary>
+    /// <summary>The addresses of the cluster's API servers as this node's agent last observed them.</summary>
     public string ApiServersFile => At("var/lib/cpctl/api-servers");
     public string AgentStateFile => At("var/lib/cpctl/agent-state.json");
     public string MembershipFile => At("var/lib/cpctl/etcd/membership.json");
 
     /// <summary>
-    /// The temporary etcd's client URL, one line, written by bootstrap before anything starts and gone after the hand-over: where agent and
-    /// operator of the first node find etcd while nothing else tells them.
+    /// The temporary etcd's client URL, on one line. Bootstrap writes it before anything starts, so that the first node's agent and
+    /// operator can find etcd. It is removed after the hand-over.
     /// </summary>
     public string BootstrapEtcdEndpointFile => At("var/lib/cpctl/etcd/bootstrap-endpoint");
     public string JournalDirectory => At("var/lib/cpctl/journal");
@@ -72,7 +72,7 @@ public sealed class NodePaths
     public string RepairJournal => At("var/lib/cpctl/journal/repair.jsonl");
     public string RecoveryJournal => At("var/lib/cpctl/journal/recovery.jsonl");
 
-    /// <summary>Is there when the group of administrators is bound to its role in this node's cluster.</summary>
+    /// <summary>Exists once the administrators' group is bound to its role in this node's cluster.</summary>
     public string AdministratorsMarker => At("var/lib/cpctl/administrators-bound");
 
     public string ArchiveDirectory => At("var/lib/cpctl/archive");
@@ -86,21 +86,21 @@ public sealed class NodePaths
     public string EncryptionConfigDirectory => At("var/lib/cpctl/encryption");
     public string EncryptionConfigFile => At("var/lib/cpctl/encryption/config.yaml");
 
-    /// <summary>What each component reads of keys and certificates, in a directory of its own; 0700.</summary>
+    /// <summary>Holds one directory per component with the keys and certificates that it reads; 0700.</summary>
     public string CredentialsDirectory => At("var/lib/cpctl/credentials");
 
-    /// <summary>A snapshot on its way into a bundle; 0700, empty otherwise.</summary>
+    /// <summary>Holds the snapshot while a bundle is created; 0700, empty otherwise.</summary>
     public string BackupDirectory => At("var/lib/cpctl/backup");
 
-    /// <summary>What a drill of a backup works with; 0700, gone when it is done.</summary>
+    /// <summary>The working directory of a backup drill; 0700, removed afterwards.</summary>
     public string DrillDirectory => At("var/lib/cpctl/drill");
 
-    /// <summary>What a recovery of a lost quorum works with; 0700, gone when it is done.</summary>
+    /// <summary>The working directory of a quorum recovery or an in-place restore; 0700, removed afterwards.</summary>
     public string RecoveryDirectory => At("var/lib/cpctl/recovery");
     public string LocksDirectory => At("var/lib/cpctl/locks");
 
     /// <summary>
-    /// Held by bootstrap, join and reset, which take the file away when they end: they must leave nothing on a machine that is refused.
+    /// Held by bootstrap, join and reset. They delete the file on exit, so that a refused command leaves nothing on the machine.
     /// </summary>
     public string BootstrapLock => At("run/cpctl/bootstrap.lock");
 
@@ -131,17 +131,17 @@ public sealed class NodePaths
 
     public string KubeletEnvironmentFile => At("var/lib/kubelet/cpctl.env");
 
-    /// <summary>The kubelet's files that were proved last, while others are on trial.</summary>
+    /// <summary>The kubelet's last known good files, kept while new ones are on trial.</summary>
     public string KubeletProvedDirectory => At("var/lib/cpctl/kubelet-proved");
 
-    /// <summary>What the host runs to put them back.</summary>
+    /// <summary>The program that the host runs to restore the known good files.</summary>
     public string KubeletGuardFile => At("var/lib/cpctl/bin/kubelet-guard");
 
     /// <summary>Kubelets that were taken from images, each in a directory of its own.</summary>
     public string KubeletProgramsDirectory => At("var/lib/cpctl/kubelets");
 
     /// <summary>
-    /// Written by the host before each start of the kubelet: the program, and on a second line what it answers to --version.
+    /// Written by the host before each start of the kubelet: the program's path, and its --version output on a second line.
     /// </summary>
     public string KubeletStartedFile => At("run/cpctl/kubelet.started");
 
@@ -152,16 +152,16 @@ public sealed class NodePaths
     public string AgentSocket => At("run/cpctl/agent.sock");
     public string KubeletRestartFile => At("run/cpctl/kubelet.restart");
 
-    /// <summary>The kubelet's files are on trial: when that is over (seconds of uptime), and for which revision.</summary>
+    /// <summary>Exists while the kubelet's files are on trial; holds the deadline (in seconds of uptime) and the revision.</summary>
     public string KubeletTrialFile => At("run/cpctl/kubelet.trial");
 
-    /// <summary>The same file, once the host has put the proved ones back because the time was over.</summary>
+    /// <summary>The trial file, renamed after the deadline passed and the host restored the known good files.</summary>
     public string KubeletPutBackFile => At("run/cpctl/kubelet.put-back");
 
     /// <summary>The machine's configuration, with files from Secrets, and what the machine had before.</summary>
     public string MachineDirectory => At("var/lib/cpctl/machine");
 
-    /// <summary>What the agent asks of the machine service, which runs while this file exists.</summary>
+    /// <summary>The agent's request to the machine service, which runs while this file exists.</summary>
     public string MachineRequestFile => At("var/lib/cpctl/machine/request.json");
 
     public string MachineStateFile => At("var/lib/cpctl/machine/state.json");
@@ -170,7 +170,7 @@ public sealed class NodePaths
 
     public string MachineJournal => At("var/lib/cpctl/journal/machine.jsonl");
 
-    /// <summary>What the machine service answers.</summary>
+    /// <summary>The machine service's response.</summary>
     public string MachineReportFile => At("run/cpctl/machine.report");
 
     /// <summary>Exists when systemd has the units of the machine service.</summary>
@@ -188,14 +188,14 @@ public sealed class NodePaths
     /// <summary>The directory of one staged revision; its files keep their paths relative to "/".</summary>
     public string Revision(long revision) => At($"var/lib/cpctl/revisions/{revision}");
 
-    /// <summary>The part of <see cref="KubernetesDirectory"/> that one component sees in its place.</summary>
+    /// <summary>The directory that one component sees as <see cref="KubernetesDirectory"/>, with only its own files.</summary>
     public string Credentials(string component) => Path.Combine(CredentialsDirectory, component);
 
     /// <summary>
-    /// What an API server sees as <see cref="EncryptionConfigDirectory"/> that sees the sockets of these KMS plugins: a directory for each
-    /// set, for one that lacks a socket must not read of its plugin.
+    /// The directory mounted as <see cref="EncryptionConfigDirectory"/> in an API server that has the sockets of these KMS plugins. Each
+    /// set has its own directory, because a server must never read a configuration that names a socket it lacks.
     /// </summary>
-    /// <param name="kmsEndpoints">Ordered; none for the directory itself.</param>
+    /// <param name="kmsEndpoints">Sorted; empty for the base directory.</param>
     public string EncryptionConfigs(IReadOnlyList<string> kmsEndpoints) =>
         kmsEndpoints.Count == 0
             ? EncryptionConfigDirectory

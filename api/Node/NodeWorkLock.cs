@@ -3,8 +3,8 @@ using Cpctl.Api.Contract;
 namespace Cpctl.Api.Node;
 
 /// <summary>
-/// One bootstrap, join, reset, restore, recovery or pruning of the archive at a time on a node. The kernel lets go of the lock however its
-/// holder ends; a holder that ends in order takes the file away too, so that a refused command leaves nothing behind.
+/// Allows one bootstrap, join, reset, restore, recovery or archive pruning at a time on a node. The kernel releases the lock however its
+/// holder exits. A clean exit also deletes the file, so that a refused command leaves nothing behind.
 /// </summary>
 public sealed class NodeWorkLock : IDisposable
 {
@@ -14,7 +14,7 @@ public sealed class NodeWorkLock : IDisposable
 
     private NodeWorkLock(NodePaths paths, FileLock held, bool madeFolder) => (_paths, _held, _madeFolder) = (paths, held, madeFolder);
 
-    /// <exception cref="CpctlException">Refused (3): another one is at work.</exception>
+    /// <exception cref="CpctlException">Refused (3): another command holds the lock.</exception>
     public static NodeWorkLock Take(NodePaths paths) =>
         TryTake(paths)
         ?? throw new CpctlException(
@@ -24,13 +24,13 @@ public sealed class NodeWorkLock : IDisposable
             "Wait until it finishes. If it hangs, stop it and run this command again: completed steps are recorded."
         );
 
-    /// <returns>Null while another one is at work.</returns>
+    /// <returns>Null while another command holds the lock.</returns>
     public static NodeWorkLock? TryTake(NodePaths paths)
     {
         var madeFolder = !Directory.Exists(paths.RunDirectory);
         while (FileLock.TryAcquire(paths.BootstrapLock) is { } held)
         {
-            // The holder before may have taken the file away between our opening and our locking it: then we hold nothing anybody sees.
+            // The previous holder may have deleted the file between the open and the lock. A lock on a deleted file excludes nobody.
             if (File.Exists(paths.BootstrapLock))
                 return new NodeWorkLock(paths, held, madeFolder);
             held.Dispose();

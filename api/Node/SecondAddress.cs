@@ -11,18 +11,18 @@ public static class SecondAddress
     private const string IPv6Table = "/proc/net/if_inet6";
 
     /// <summary>
-    /// Changes from time to time (RFC 8981), failed the check for duplicates, is on its way out, is not checked yet: IFA_F_* of the kernel.
+    /// The kernel's IFA_F_* flags of unstable addresses: temporary (RFC 8981), failed duplicate detection, deprecated, tentative.
     /// </summary>
     private const int Unreliable = 0x01 | 0x08 | 0x20 | 0x40;
 
-    /// <summary>Set by somebody, not made out of a router's announcement.</summary>
+    /// <summary>IFA_F_PERMANENT: configured statically, not derived from a router advertisement.</summary>
     private const int Permanent = 0x80;
 
-    /// <returns>Null when the interface has none by which others can rely on reaching this machine.</returns>
+    /// <returns>Null if the interface has no stable address of that family.</returns>
     public static IPAddress? Of(IPAddress first) =>
         Beside(first, first.AddressFamily == AddressFamily.InterNetwork ? AddressFamily.InterNetworkV6 : AddressFamily.InterNetwork);
 
-    /// <summary>The lasting address of a family on the interface that has <paramref name="first"/>; null when there is none.</summary>
+    /// <summary>The stable address of a family on the interface that has <paramref name="first"/>; null if there is none.</summary>
     internal static IPAddress? Beside(IPAddress first, AddressFamily family)
     {
         var nic = NetworkInterface.GetAllNetworkInterfaces().FirstOrDefault(nic => Addresses(nic).Contains(first));
@@ -38,7 +38,7 @@ public static class SecondAddress
     /// Lines of /proc/net/if_inet6: address, index, prefix length, scope and flags in hexadecimal, and the interface's name.
     /// </param>
     /// <param name="nic">The interface.</param>
-    /// <returns>Of several, always the same one: a permanent one if there is any, then the lowest.</returns>
+    /// <returns>A deterministic choice: permanent addresses first, then the lowest.</returns>
     internal static IPAddress? ChooseIPv6(IEnumerable<string> table, string nic) =>
         (
             from line in table

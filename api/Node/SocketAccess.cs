@@ -1,11 +1,14 @@
 namespace Cpctl.Api.Node;
 
 /// <summary>
-/// Whether an API server can connect to a socket. It runs as root without capabilities, so permissions hold for it that the agent ignores.
+/// Checks that an API server can connect to a socket. It runs as root without capabilities, so it is subject to file permissions that the
+/// agent bypasses.
 /// </summary>
 internal static class SocketAccess
 {
-    /// <returns>Null also for a process that is not root's, which has connected by the same permissions.</returns>
+    /// <returns>
+    /// Null if access is allowed. Always null for a non-root process, whose own connection already passed the permission checks.
+    /// </returns>
     public static string? Problem(string socket) =>
         !Environment.IsPrivilegedProcess ? null
         : LibC.Owner(socket) is { } file && !Allows(file, UnixFileMode.UserWrite, UnixFileMode.GroupWrite, UnixFileMode.OtherWrite)
@@ -15,7 +18,7 @@ internal static class SocketAccess
             ? "API servers may not enter the directory of its socket: it must belong to root, or have mode 0755"
         : null;
 
-    /// <summary>As Linux decides: the first that fits of owner, group and others counts alone.</summary>
+    /// <summary>Follows Linux: only the first matching class of owner, group and others counts.</summary>
     internal static bool Allows(
         (uint User, uint Group, UnixFileMode Mode) file,
         UnixFileMode ofUser,

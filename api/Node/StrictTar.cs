@@ -3,13 +3,13 @@ using System.Formats.Tar;
 namespace Cpctl.Api.Node;
 
 /// <summary>
-/// Reads the entries of a tar archive that may be damaged. TarReader by itself reports a damaged header with one of many exceptions, most
-/// of which otherwise mean a fault of the program.
+/// Reads the entries of a tar archive that may be damaged. TarReader reports a damaged header with many exception types, most of which
+/// normally indicate a bug; this class maps them to one.
 /// </summary>
 public static class StrictTar
 {
 #pragma warning disable RS0030 // This is what everybody else is to use in their place.
-    /// <returns>Null at the end. Its content can be read until the next entry is.</returns>
+    /// <returns>Null at the end of the archive. An entry's content is readable until the next entry is read.</returns>
     /// <exception cref="InvalidDataException">A header is damaged, or the archive ends within one.</exception>
     /// <exception cref="IOException">The stream can't be read.</exception>
     public static async ValueTask<TarEntry?> NextEntryAsync(TarReader tar, CancellationToken cancellationToken)
@@ -38,7 +38,9 @@ public static class StrictTar
     }
 #pragma warning restore RS0030
 
-    /// <summary>Memory runs out where an extended header claims up to 2 GiB: TarReader asks for them before it reads.</summary>
+    /// <summary>
+    /// Includes OutOfMemoryException: an extended header can claim up to 2 GiB, which TarReader allocates before reading.
+    /// </summary>
     private static bool IsDamage(Exception e) =>
         e
             is EndOfStreamException

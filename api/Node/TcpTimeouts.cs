@@ -2,9 +2,7 @@ using System.Net.Sockets;
 
 namespace Cpctl.Api.Node;
 
-/// <summary>
-/// Has the kernel end a connection to a machine that has lost its power or its network, and so sends no reset. Source: tcp(7).
-/// </summary>
+/// <summary>Makes the kernel close connections to a machine that has lost power or network and so sends no reset. Source: tcp(7).</summary>
 public static class TcpTimeouts
 {
     /// <summary>TCP_USER_TIMEOUT of Linux, in milliseconds.</summary>
@@ -16,7 +14,7 @@ public static class TcpTimeouts
         socket.SetRawSocketOption((int)SocketOptionLevel.Tcp, UserTimeout, BitConverter.GetBytes((int)limit.TotalMilliseconds));
 
     /// <summary>Ends the connection when the other machine is silent for <paramref name="limit"/>, also while nothing is sent.</summary>
-    /// <param name="socket">A connected one.</param>
+    /// <param name="socket">A connected socket.</param>
     /// <param name="limit">Whole seconds, at least three.</param>
     public static void LimitSilence(Socket socket, TimeSpan limit)
     {

@@ -5,7 +5,7 @@ namespace Cpctl.Api.Node;
 /// <summary>HTTP to a program of this machine, over its unix socket.</summary>
 public static class UnixSocketHandler
 {
-    /// <param name="path">The socket; it need not be there yet.</param>
+    /// <param name="path">The socket, which need not exist yet.</param>
     public static SocketsHttpHandler To(string path) =>
         new() { ConnectCallback = (_, cancellationToken) => ConnectAsync(path, cancellationToken), UseProxy = false };
 

@@ -1,10 +1,10 @@
 namespace Cpctl.Api.Node;
 
 /// <summary>
-/// Writes a large file and has the disk begin with each part as soon as it is there. Left to the end, gigabytes are written at once when
-/// the file is made durable, and whoever else writes durably to the same disk, etcd above all, waits for all of them.
+/// Writes a large file and starts writeback for each part as soon as it is complete. Otherwise the final fsync would flush gigabytes at
+/// once and stall every other fsync on the disk, above all etcd's.
 /// </summary>
-/// <param name="file">Written mostly from beginning to end; stays the caller's.</param>
+/// <param name="file">Written mostly sequentially. The caller keeps ownership.</param>
 public sealed class WritebackStream(FileStream file) : Stream
 {
     private const int Part = 8 << 20;

@@ -1,9 +1,9 @@
 namespace Cpctl.Api.Kubernetes.Access;
 
-/// <summary>What a token may look like: it travels in a header of one line.</summary>
+/// <summary>Validates bearer tokens, which must fit in a single-line HTTP header.</summary>
 internal static class BearerTokens
 {
-    /// <returns>What is wrong with it, without a word of it; null when nothing is.</returns>
+    /// <returns>The problem, without quoting the token; null if it is valid.</returns>
     public static string? Problem(string? token) =>
         token is null ? null
         : token.AsSpan().ContainsAny('\n', '\r')

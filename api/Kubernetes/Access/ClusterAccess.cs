@@ -3,8 +3,8 @@ using Cpctl.Api.Contract;
 namespace Cpctl.Api.Kubernetes.Access;
 
 /// <summary>
-/// Where an API server is, whom to believe to be it, and who we are. When it came from files it can be read again: a client
-/// does so when one of them changes, so that renewed certificates are used without a restart.
+/// An API server's addresses, the CAs that verify it, and the client's credentials. If they came from files, a client reloads them when a
+/// file changes, so that renewed certificates are used without a restart.
 /// </summary>
 public sealed record ClusterAccess
 {
@@ -38,7 +38,7 @@ public sealed record ClusterAccess
 
     internal ICredentialSource? CredentialSource { get; init; }
 
-    /// <summary>Null when requests are its own.</summary>
+    /// <summary>The user to impersonate; null for none.</summary>
     internal Impersonation? ActsAs { get; init; }
 
     /// <summary>Files to watch for changes.</summary>
@@ -51,10 +51,8 @@ public sealed record ClusterAccess
     /// <exception cref="CpctlException">BadInput: the file is missing or not a usable kubeconfig.</exception>
     public static ClusterAccess FromKubeconfig(string path, string? context = null) => KubeconfigReader.Read([path], context);
 
-    /// <summary>As the other, of several files, merged as kubectl merges those in KUBECONFIG; some of them may be missing.</summary>
-    /// <exception cref="CpctlException">
-    /// BadInput: none is there, one can't be read, or they are not a usable kubeconfig together.
-    /// </exception>
+    /// <summary>Like the single-file version, but merges several files as kubectl does for KUBECONFIG. Some may be missing.</summary>
+    /// <exception cref="CpctlException">BadInput: no file exists, one can't be read, or the merged kubeconfig is unusable.</exception>
     public static ClusterAccess FromKubeconfigs(IReadOnlyList<string> paths, string? context = null) =>
         KubeconfigReader.Read(paths, context);
 
@@ -66,6 +64,6 @@ public sealed record ClusterAccess
             Reload = Reload is { } reload ? () => reload().WithEndpoints(endpoints) : null,
         };
 
-    /// <summary>Names no secret.</summary>
+    /// <summary>Never includes a secret.</summary>
     public override string ToString() => string.Join(", ", Endpoints);
 }

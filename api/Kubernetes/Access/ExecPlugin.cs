@@ -8,8 +8,7 @@ using Cpctl.Api.Contract.Configuration;
 namespace Cpctl.Api.Kubernetes.Access;
 
 /// <summary>
-/// A program that hands out credentials, as client.authentication.k8s.io defines it. It may talk to a person: on standard error, and on a
-/// terminal's standard input.
+/// An exec credential plugin (client.authentication.k8s.io). It may prompt the user on standard error and read from a terminal.
 /// </summary>
 internal sealed record ExecPlugin : ICredentialSource
 {
@@ -25,7 +24,7 @@ internal sealed record ExecPlugin : ICredentialSource
 
     public required string ApiVersion { get; init; }
 
-    /// <summary>Never, IfAvailable or Always: whether it asks on standard input.</summary>
+    /// <summary>Never, IfAvailable or Always: whether the plugin reads standard input.</summary>
     public string InteractiveMode { get; init; } = "IfAvailable";
 
     public string? InstallHint { get; init; }
@@ -52,8 +51,8 @@ internal sealed record ExecPlugin : ICredentialSource
         };
     }
 
-    /// <param name="options">How it talks to a person, and how long it has.</param>
-    /// <exception cref="KubernetesTransportException">The plugin can't be run, fails, or says nothing usable.</exception>
+    /// <param name="options">The plugin's terminal access and timeout.</param>
+    /// <exception cref="KubernetesTransportException">The plugin can't be run, fails, or prints no usable credential.</exception>
     public async Task<ExecCredential> GetAsync(KubernetesClientOptions options, TimeProvider time, CancellationToken cancellationToken)
     {
         using var limited = new Runtime.TimeoutToken(options.PluginTimeout, time, cancellationToken);
@@ -108,8 +107,8 @@ internal sealed record ExecPlugin : ICredentialSource
         return info;
     }
 
-    /// <summary>Passes on what it says as it says it: a question has no line break at its end.</summary>
-    /// <returns>The beginning of it.</returns>
+    /// <summary>Forwards the plugin's standard error unbuffered, because a prompt does not end with a newline.</summary>
+    /// <returns>The start of the output, for error messages.</returns>
     private static async Task<string> TellAsync(StreamReader errors, TextWriter? person, CancellationToken cancellationToken)
     {
         var (beginning, buffer) = (new StringBuilder(), new char[Quoted]);

@@ -5,8 +5,8 @@ using System.Text.Json.Nodes;
 namespace Cpctl.Api.Kubernetes.Access;
 
 /// <summary>
-/// Whom a kubeconfig's user acts as (<c>as</c>, <c>as-uid</c>, <c>as-groups</c>, <c>as-user-extra</c>): by it people give up rights on
-/// purpose.
+/// The identity that a kubeconfig's user impersonates (<c>as</c>, <c>as-uid</c>, <c>as-groups</c>, <c>as-user-extra</c>). Users rely on it
+/// to drop privileges.
 /// </summary>
 /// <param name="Headers">As the API server reads them. A name is repeated for each of its values.</param>
 internal sealed record Impersonation(IReadOnlyList<(string Name, string Value)> Headers)
@@ -17,7 +17,7 @@ internal sealed record Impersonation(IReadOnlyList<(string Name, string Value)> 
     private const string NameCharacters = "!#$&'*+-.^_`|~";
 
     /// <param name="user">The user entry of a kubeconfig.</param>
-    /// <returns>Null when it acts as itself.</returns>
+    /// <returns>Null if the user impersonates nobody.</returns>
     /// <exception cref="FormatException">Groups and the like are named and no user, which kubectl refuses too.</exception>
     public static Impersonation? FromKubeconfig(JsonObject user)
     {
@@ -65,7 +65,7 @@ internal sealed record Impersonation(IReadOnlyList<(string Name, string Value)> 
             _ => node.ToString() is { Length: > 0 } text ? [text] : [],
         };
 
-    /// <summary>The API server takes the escapes back; it reads names in lower case.</summary>
+    /// <summary>Percent-encodes a key. The API server decodes it, and reads header names in lower case.</summary>
     private static string Escape(string key) =>
         string.Concat(
             Encoding

@@ -6,8 +6,8 @@ using Cpctl.Api.Kubernetes.Proxies;
 namespace Cpctl.Api.Kubernetes.Access;
 
 /// <summary>
-/// Reads kubeconfig files, cpctl's own and those of people. Several are merged as kubectl merges them: the first file that has an entry of
-/// a name, or a current context, counts; paths are relative to the file they stand in.
+/// Reads kubeconfig files, both cpctl's and users'. Several files merge as in kubectl: the first one that defines a name or a current
+/// context wins, and paths are relative to the file that contains them.
 /// </summary>
 internal sealed class KubeconfigReader
 {

@@ -22,7 +22,7 @@ internal static class SystemAuthorities
 
     private static readonly string[] Directories = ["/etc/ssl/certs", "/etc/pki/tls/certs"];
 
-    /// <summary>Each authority once. What can't be read is left out.</summary>
+    /// <summary>Returns each CA once, and skips what can't be read.</summary>
     /// <param name="variable">Gives an environment variable; null when it is not set.</param>
     public static X509Certificate2Collection Read(Func<string, string?> variable)
     {
@@ -40,7 +40,7 @@ internal static class SystemAuthorities
         ];
     }
 
-    /// <returns>Their Base64 text.</returns>
+    /// <returns>The Base64 text of each certificate.</returns>
     private static List<string> CertificatesIn(ReadOnlySpan<char> pem)
     {
         var found = new List<string>();

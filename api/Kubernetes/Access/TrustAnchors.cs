@@ -6,8 +6,8 @@ using System.Security.Cryptography.X509Certificates;
 namespace Cpctl.Api.Kubernetes.Access;
 
 /// <summary>
-/// Authorities that are trusted by themselves, whether they are roots or not: of an intermediate, what it signed is trusted, and nothing
-/// that others of its root signed. Kubernetes and etcd judge so; .NET on its own follows every chain to a root.
+/// CAs that are trust anchors whether or not they are roots. Trusting an intermediate trusts what it signed, but nothing else under its
+/// root. Kubernetes and etcd verify this way; .NET by default follows every chain to a root.
 /// </summary>
 public sealed class TrustAnchors(X509Certificate2Collection authorities)
 {
@@ -15,7 +15,7 @@ public sealed class TrustAnchors(X509Certificate2Collection authorities)
 
     private static readonly Lazy<TrustAnchors> OfMachine = new(() => new(SystemAuthorities.Read(Environment.GetEnvironmentVariable)));
 
-    /// <exception cref="CryptographicException">No PEM.</exception>
+    /// <exception cref="CryptographicException">The PEM is malformed.</exception>
     public static TrustAnchors FromPem(string pem)
     {
         var authorities = new X509Certificate2Collection();
@@ -23,20 +23,20 @@ public sealed class TrustAnchors(X509Certificate2Collection authorities)
         return new TrustAnchors(authorities);
     }
 
-    /// <summary>The machine's, for servers outside the cluster. The first call reads them, which takes a tenth of a second.</summary>
+    /// <summary>The system's CAs, for servers outside the cluster. The first call reads them, which takes a tenth of a second.</summary>
     public static TrustAnchors OfSystem() => OfMachine.Value;
 
     /// <summary>The authorities that a setting names, or the machine's when it names none.</summary>
-    /// <exception cref="CryptographicException">No PEM.</exception>
+    /// <exception cref="CryptographicException">The PEM is malformed.</exception>
     public static TrustAnchors FromPemOrSystem(string? pem) => pem is null ? OfSystem() : FromPem(pem);
 
     public TrustAnchors With(X509Certificate2Collection others) => new([.. authorities, .. others]);
 
-    /// <summary>Whoever is connected to must show a certificate of these, for the name by which it was asked for.</summary>
+    /// <summary>Requires a server certificate from these CAs that matches the requested host name.</summary>
     public SslClientAuthenticationOptions ClientOptions() =>
         new() { CertificateChainPolicy = Policy(), RemoteCertificateValidationCallback = Judge };
 
-    /// <summary>Whoever connects must show a certificate of these.</summary>
+    /// <summary>Requires a client certificate from these CAs.</summary>
     public SslServerAuthenticationOptions ServerOptions() =>
         new()
         {
@@ -46,14 +46,13 @@ public sealed class TrustAnchors(X509Certificate2Collection authorities)
         };
 
     /// <summary>
-    /// Whether one of these signed a certificate, itself or through those presented with it, and all of them are valid now.
+    /// Whether a certificate chains to one of these CAs, directly or through the presented ones, and the chain is valid now.
     /// </summary>
-    /// <param name="certificate">In question.</param>
-    /// <param name="presented">What was shown with it; null for nothing.</param>
+    /// <param name="presented">The intermediates sent with the certificate; null for none.</param>
     public bool Vouch(X509Certificate2 certificate, X509Certificate2Collection? presented = null) =>
         Leads(certificate, presented, Unrooted);
 
-    /// <summary>As <see cref="Vouch"/>, whatever the time.</summary>
+    /// <summary>Like <see cref="Vouch"/>, but ignores validity periods.</summary>
     public bool Signed(X509Certificate2 certificate) => Leads(certificate, presented: null, Unrooted | X509ChainStatusFlags.NotTimeValid);
 
     private bool Leads(X509Certificate2 certificate, X509Certificate2Collection? presented, X509ChainStatusFlags forgiven)
@@ -71,8 +70,8 @@ public sealed class TrustAnchors(X509Certificate2Collection authorities)
         }
     }
 
-    /// <summary>The host name was compared already; only the chain is judged here.</summary>
-    /// <exception cref="AuthenticationException">It is not to be trusted; of a false alone nobody would learn why.</exception>
+    /// <summary>Validates the chain. The host name has already been checked.</summary>
+    /// <exception cref="AuthenticationException">The certificate is not trusted. Returning false instead would hide the reason.</exception>
     private bool Judge(object sender, X509Certificate? certificate, X509Chain? chain, SslPolicyErrors errors)
     {
         if (
@@ -88,7 +87,7 @@ public sealed class TrustAnchors(X509Certificate2Collection authorities)
         );
     }
 
-    /// <summary>Nothing is wrong up to one of these; what stands above it does not matter.</summary>
+    /// <summary>Whether the chain is valid up to one of these CAs; anything above that CA is ignored.</summary>
     private bool Leads(X509Chain chain, X509ChainStatusFlags forgiven)
     {
         for (var index = 0; index < chain.ChainElements.Count; index++)

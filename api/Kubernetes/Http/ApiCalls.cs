@@ -6,7 +6,7 @@ using Cpctl.Api.Kubernetes.Runtime;
 
 namespace Cpctl.Api.Kubernetes.Http;
 
-/// <summary>One request and its answer, within a time limit, with every failure as one of the client's two exceptions.</summary>
+/// <summary>Sends one request within a time limit, and maps every failure to one of the client's two exception types.</summary>
 internal sealed class ApiCalls
 {
     public const string Json = "application/json";
@@ -59,7 +59,7 @@ internal sealed class ApiCalls
     public Task<HttpResponseMessage> OpenAsync(string path, CancellationToken cancellationToken) =>
         WithinLimitAsync(token => OkAsync(endpoint => Request(HttpMethod.Get, endpoint, path, null, Json, Json), token), cancellationToken);
 
-    /// <summary>Who reads the metadata of an object alone gets no more: a definition has hundreds of KiB besides.</summary>
+    /// <summary>Requests only metadata when that is all the caller reads, because a CRD has hundreds of KiB of schema.</summary>
     private static string Accepted<TResult>() =>
         typeof(TResult) == typeof(PartialObject) ? $"{Json};as=PartialObjectMetadata;g=meta.k8s.io;v=v1,{Json}" : Json;
 

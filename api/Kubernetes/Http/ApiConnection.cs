@@ -7,8 +7,8 @@ using Microsoft.Extensions.Logging;
 namespace Cpctl.Api.Kubernetes.Http;
 
 /// <summary>
-/// Sends requests to the endpoint that works. Another endpoint is tried only when no connection could be made: then the
-/// request was certainly not carried out. Credentials are read again when their files change or the server refuses them.
+/// Sends requests to a working endpoint. It fails over only if no connection could be made, when the request certainly had no effect.
+/// Credentials are reloaded when their files change or the server rejects them.
 /// </summary>
 internal sealed partial class ApiConnection : IDisposable
 {
@@ -30,8 +30,10 @@ internal sealed partial class ApiConnection : IDisposable
         _preference = new EndpointPreference(options.ReturnAfter, time);
     }
 
-    /// <summary>Has credentials at hand: a plugin that hands them out may take longer than a request.</summary>
-    /// <exception cref="KubernetesTransportException">It gave none.</exception>
+    /// <summary>
+    /// Loads the credentials before a request's timeout starts, because a credential plugin may take longer than a request.
+    /// </summary>
+    /// <exception cref="KubernetesTransportException">The plugin returned no credentials.</exception>
     public Task PrepareAsync(CancellationToken cancellationToken) => CurrentAsync(null, cancellationToken);
 
     /// <param name="build">Makes the request for an endpoint; called once per attempt.</param>
@@ -45,16 +47,15 @@ internal sealed partial class ApiConnection : IDisposable
         if (response.StatusCode != HttpStatusCode.Unauthorized || !canRenew)
             return response;
 
-        // Refused credentials may have been renewed since: once more with fresh ones.
+        // The rejected credentials may have been renewed since; retry once with fresh ones.
         response.Dispose();
         return await SendAsync(await CurrentAsync(current, cancellationToken), build, cancellationToken);
     }
 
-    /// <summary>A WebSocket to the first endpoint that answers.</summary>
+    /// <summary>Opens a WebSocket to the first endpoint that accepts it.</summary>
     /// <param name="path">Path and query.</param>
     /// <param name="protocol">The subprotocol to agree on.</param>
-    /// <param name="cancellationToken">Ends the attempts.</param>
-    /// <exception cref="KubernetesTransportException">No endpoint could be reached, or the one that was refused.</exception>
+    /// <exception cref="KubernetesTransportException">Every endpoint was unreachable or refused.</exception>
     public async Task<WebSocket> ConnectAsync(string path, string protocol, CancellationToken cancellationToken)
     {
         var current = await CurrentAsync(null, cancellationToken);
@@ -90,7 +91,7 @@ internal sealed partial class ApiConnection : IDisposable
                     or HttpRequestError.SecureConnectionError
                     or HttpRequestError.ProxyTunnelError,
 
-            // The handler reports a connect time-out as a cancellation that nobody asked for.
+            // The handler reports a connect timeout as a cancellation that the caller did not request.
             OperationCanceledException => !cancellationToken.IsCancellationRequested,
             _ => false,
         };
@@ -145,8 +146,7 @@ internal sealed partial class ApiConnection : IDisposable
             _ => exception.Message,
         };
 
-    /// <param name="refused">A transport not to use any more; null when there is none.</param>
-    /// <param name="cancellationToken">Ends waiting for others that renew.</param>
+    /// <param name="refused">The transport whose credentials were rejected; null if there is none.</param>
     private async Task<ApiTransport> CurrentAsync(ApiTransport? refused, CancellationToken cancellationToken)
     {
         if (_transport is { } existing && existing != refused && !IsCheckDue())
@@ -176,12 +176,12 @@ internal sealed partial class ApiConnection : IDisposable
             if (_transport is not null && _access.Reload is { } reload)
                 _access = reload();
 
-            // The old one is not disposed: watches on it may run on, and its connections close when idle.
+            // The old transport is not disposed: watches may still use it, and its connections close when idle.
             _transport = await ApiTransport.CreateAsync(_access, _options, _time, cancellationToken);
         }
         catch (Exception ex) when (_transport is not null && !cancellationToken.IsCancellationRequested)
         {
-            // Files may be half replaced at this moment; what we have may still be good.
+            // The files may be half replaced right now, and the current credentials may still be valid.
             LogReloadFailed(_logger, ex.Message);
         }
 

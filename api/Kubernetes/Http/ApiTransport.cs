@@ -44,7 +44,7 @@ internal sealed class ApiTransport : IDisposable
         CancellationToken cancellationToken
     )
     {
-        // Stamped before they are used: a change in between is noticed next time.
+        // Stamp the files before using them, so that a change in between is noticed next time.
         var stamps = new FileStamps(access.SourceFiles);
         var effective = access;
         DateTimeOffset? end = null;
@@ -92,7 +92,7 @@ internal sealed class ApiTransport : IDisposable
         return _http.SendAsync(request, cancellationToken);
     }
 
-    /// <summary>A WebSocket with the same trust and identity; these speak HTTP/1.1.</summary>
+    /// <summary>Opens a WebSocket with the same trust and identity, over HTTP/1.1.</summary>
     /// <param name="address">As for a request; https becomes wss.</param>
     /// <param name="protocol">The subprotocol that the server has to agree to.</param>
     /// <param name="cancellationToken">Ends the attempt, not the socket.</param>

@@ -28,7 +28,7 @@ internal sealed class EndpointPreference
 
     public void Worked(int index) => MoveTo(index);
 
-    /// <summary>The endpoint connects but does not answer: begin with the next one.</summary>
+    /// <summary>Prefers the next endpoint, because this one accepts connections but does not respond.</summary>
     public void Avoid(int index) => MoveTo(index + 1);
 
     private void MoveTo(int index)

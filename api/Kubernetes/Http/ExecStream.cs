@@ -18,7 +18,7 @@ internal static class ExecStream
     private const int Error = 2;
     private const int Status = 3;
 
-    /// <exception cref="KubernetesTransportException">It broke off: no status came.</exception>
+    /// <exception cref="KubernetesTransportException">The stream ended without a status.</exception>
     internal static async Task<ExecOutcome> ReadAsync(WebSocket socket, Stream output, CancellationToken cancellationToken)
     {
         using var error = new MemoryStream();

@@ -5,10 +5,10 @@ using System.Text.Json;
 namespace Cpctl.Api.Kubernetes.Http;
 
 /// <summary>
-/// An answer on its way to the deserializer, which gives lists with null among their items although no record says so. API servers send
-/// none: who does is no API server, and nobody behind the client is prepared for it. It is found here, once for all lists.
+/// Rejects JSON responses with null in a list, which the deserializer would accept despite the records' types. Real API servers never send
+/// that and callers do not expect it, so it is checked here once for all lists.
 /// </summary>
-/// <param name="answer">JSON in UTF-8; disposed of by whoever opened it.</param>
+/// <param name="answer">JSON in UTF-8. The caller keeps ownership.</param>
 internal sealed class ItemGuardStream(Stream answer) : Stream
 {
     private readonly ArrayBufferWriter<byte> _rest = new();
@@ -29,7 +29,7 @@ internal sealed class ItemGuardStream(Stream answer) : Stream
         set => throw new NotSupportedException();
     }
 
-    /// <exception cref="JsonException">A list has null among its items, or this is no JSON.</exception>
+    /// <exception cref="JsonException">A list contains null, or the data is not JSON.</exception>
     public override async ValueTask<int> ReadAsync(Memory<byte> buffer, CancellationToken cancellationToken = default)
     {
         var count = await answer.ReadAsync(buffer, cancellationToken);
@@ -58,7 +58,7 @@ internal sealed class ItemGuardStream(Stream answer) : Stream
 
     private void Look(ReadOnlySpan<byte> bytes)
     {
-        // Whether it ends well is the deserializer's to say.
+        // The deserializer detects a truncated document.
         if (bytes.IsEmpty)
             return;
         _rest.Write(bytes);
@@ -67,7 +67,7 @@ internal sealed class ItemGuardStream(Stream answer) : Stream
         {
             switch (reader.TokenType)
             {
-                // The reader refuses what is nested deeper than 64.
+                // The reader rejects nesting deeper than 64, so the index stays in range.
                 case JsonTokenType.StartArray or JsonTokenType.StartObject:
                     _isArray[reader.CurrentDepth + 1] = reader.TokenType == JsonTokenType.StartArray;
                     break;

@@ -10,7 +10,7 @@ namespace Cpctl.Api.Kubernetes.Http;
 /// </summary>
 internal static class TcpConnector
 {
-    /// <summary>Tries every address of a name.</summary>
+    /// <summary>Tries every address of the host name.</summary>
     /// <exception cref="SocketException">The name has no address, or none of them takes the connection.</exception>
     public static async ValueTask<Stream> ConnectAsync(DnsEndPoint server, CancellationToken cancellationToken)
     {

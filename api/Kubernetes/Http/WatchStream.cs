@@ -8,9 +8,9 @@ using Cpctl.Api.Kubernetes.Runtime;
 namespace Cpctl.Api.Kubernetes.Http;
 
 /// <summary>
-/// Reads a watch's lines. A stream that stays silent for too long ends, so that the watch is opened anew: pings find half-open connections,
-/// but not a server or a proxy that has forgotten the watch. Silence alone is no fault: of a kind that never changes API servers send no
-/// bookmarks either.
+/// Reads the lines of a watch. A stream that stays silent for too long is ended so that the watch is reopened: pings detect half-open
+/// connections, but not a server or proxy that has lost the watch. Silence is not an error, because API servers send no bookmarks for a
+/// kind that never changes.
 /// </summary>
 internal sealed class WatchStream<T>
     where T : class, IKubeObject
@@ -28,7 +28,6 @@ internal sealed class WatchStream<T>
 
     /// <param name="stream">The response's body.</param>
     /// <param name="overall">Ends the watch a little after the server should have done so.</param>
-    /// <param name="cancellationToken">The caller's.</param>
     public async IAsyncEnumerable<WatchEvent<T>> ReadAsync(
         Stream stream,
         TimeoutToken overall,
@@ -74,7 +73,7 @@ internal sealed class WatchStream<T>
         return true;
     }
 
-    /// <returns>Null after too long a silence.</returns>
+    /// <returns>Null if the stream was silent for too long.</returns>
     private async Task<ReadResult?> TryReadAsync(PipeReader pipe, TimeoutToken overall, CancellationToken cancellationToken)
     {
         using var idle = new TimeoutToken(_idleLimit, _time, overall.Token);
@@ -118,7 +117,7 @@ internal sealed class WatchStream<T>
         }
     }
 
-    /// <summary>Only its metadata counts. The rest is an empty object of the kind, with null in fields that are never null.</summary>
+    /// <summary>Keeps only a bookmark's metadata. The rest is an empty object of the kind, with null in non-nullable fields.</summary>
     private T Bookmark(JsonElement body) =>
         JsonSerializer.Deserialize($"{{\"metadata\":{body.GetProperty("metadata").GetRawText()}}}", _type.Json)!;
 

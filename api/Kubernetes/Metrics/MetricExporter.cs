@@ -3,19 +3,19 @@ using System.Diagnostics.Metrics;
 namespace Cpctl.Api.Kubernetes.Metrics;
 
 /// <summary>
-/// Keeps what the instruments of some meters measured and writes it in Prometheus' text format. The meters are .NET's own, which cost
-/// nothing while nobody listens; a client library would bring a web server's worth of dependencies for the same text.
+/// Collects the measurements of some meters and writes them in Prometheus' text format. It uses .NET's own meters, which cost nothing
+/// without a listener; a client library would add a web server's dependencies for the same output.
 /// </summary>
 public sealed class MetricExporter : IDisposable
 {
-    /// <summary>For the HTTP header.</summary>
+    /// <summary>The value of the Content-Type header.</summary>
     public const string ContentType = "text/plain; version=0.0.4; charset=utf-8";
 
     private readonly Lock _gate = new();
     private readonly MeterListener _listener = new();
     private readonly Dictionary<Instrument, MetricFamily> _families = [];
 
-    /// <param name="meters">Whose instruments are exported, those to come included.</param>
+    /// <param name="meters">The meters to export, including instruments that are created later.</param>
     public MetricExporter(params IReadOnlyList<Meter> meters)
     {
         _listener.InstrumentPublished = (instrument, self) =>
@@ -31,7 +31,7 @@ public sealed class MetricExporter : IDisposable
         _listener.Start();
     }
 
-    /// <summary>Everything as of now. An instrument whose look-up fails is missing, and a comment says so.</summary>
+    /// <summary>Renders the current values. An instrument whose callback fails is omitted, and a comment in the output says so.</summary>
     public string Write()
     {
         lock (_gate)

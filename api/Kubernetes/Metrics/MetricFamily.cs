@@ -27,7 +27,7 @@ internal sealed class MetricFamily
 
     public MetricKind Kind { get; }
 
-    /// <summary>Its values are looked up anew each time.</summary>
+    /// <summary>Whether the values come from a callback on each scrape.</summary>
     public bool IsObserved { get; }
 
     public IReadOnlyList<double> Bounds { get; }

@@ -2,7 +2,7 @@ using System.Diagnostics.Metrics;
 
 namespace Cpctl.Api.Kubernetes.Metrics;
 
-/// <summary>What a process costs, and which one it is. Names that Prometheus' own client libraries use, where they have one.</summary>
+/// <summary>The resource usage and version of this process, under the names of Prometheus' client libraries where those exist.</summary>
 public static class ProcessMetrics
 {
     private static readonly MetricDefinition Build = new(
@@ -30,7 +30,7 @@ public static class ProcessMetrics
         "When this process started to serve metrics."
     );
 
-    /// <summary>For the reference.</summary>
+    /// <summary>All definitions, for the metrics reference.</summary>
     public static IReadOnlyList<MetricDefinition> All { get; } = [Build, Memory, Cpu, Start];
 
     /// <returns>Measures until disposed.</returns>

@@ -6,8 +6,8 @@ namespace Cpctl.Api.Kubernetes.Metrics;
 /// <summary>Prometheus' text format, version 0.0.4 (https://prometheus.io/docs/instrumenting/exposition_formats/).</summary>
 internal static class PrometheusText
 {
-    /// <param name="families">Those of one name belong together, whoever measured them.</param>
-    /// <param name="problem">Why something is missing; null when nothing is.</param>
+    /// <param name="families">Families with the same name are merged, whichever meter they come from.</param>
+    /// <param name="problem">Why some metrics are missing; null if none are.</param>
     public static string Of(IEnumerable<MetricFamily> families, string? problem)
     {
         var text = new StringBuilder();
@@ -24,7 +24,7 @@ internal static class PrometheusText
         return text.ToString();
     }
 
-    /// <summary>{name="value",…}; nothing without labels.</summary>
+    /// <summary>Formats labels as {name="value",…}; empty if there are none.</summary>
     public static string Labels(ReadOnlySpan<KeyValuePair<string, object?>> tags)
     {
         if (tags.IsEmpty)

@@ -4,10 +4,10 @@ using Cpctl.Api.Kubernetes.Runtime;
 
 namespace Cpctl.Api.Kubernetes.Metrics;
 
-/// <summary>What every controller and every client of the API measures, agent and operator alike.</summary>
+/// <summary>The metrics of controllers and API clients, shared by the agent and the operator.</summary>
 public static class RuntimeMetrics
 {
-    /// <summary>For the process's <see cref="MetricExporter"/>. First, for the instruments below are made with it.</summary>
+    /// <summary>The meter for the process's <see cref="MetricExporter"/>. Declared first, because the instruments below need it.</summary>
     public static Meter Meter { get; } = new("Cpctl.Runtime");
 
     private static readonly ConcurrentDictionary<string, Func<int>> Queues = new(StringComparer.Ordinal);
@@ -94,7 +94,7 @@ public static class RuntimeMetrics
         ApiLastAnswer.Observe(Meter, () => Volatile.Read(ref LastAnswer));
     }
 
-    /// <summary>For the reference.</summary>
+    /// <summary>All definitions, for the metrics reference.</summary>
     public static IReadOnlyList<MetricDefinition> All { get; } =
     [QueueDepth, QueueRetries, ReconcileDuration, ApiRequests, ApiLastAnswer, LeaseAcquired, EventsWritten, CallRetries];
 

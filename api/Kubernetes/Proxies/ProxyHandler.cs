@@ -4,8 +4,8 @@ using Cpctl.Api.Kubernetes.Http;
 namespace Cpctl.Api.Kubernetes.Proxies;
 
 /// <summary>
-/// Sends the proxy's login with the first request, as Go does; .NET waits for a challenge, which not every proxy gives. Failures of the
-/// proxy name the proxy, so that nobody looks for them at the server.
+/// Sends the proxy's login with the first request, as Go does; .NET waits for a challenge, which not every proxy sends. Proxy failures name
+/// the proxy, so that they are not mistaken for failures of the server.
 /// </summary>
 internal sealed class ProxyHandler : DelegatingHandler
 {

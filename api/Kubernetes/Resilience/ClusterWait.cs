@@ -1,11 +1,8 @@
 namespace Cpctl.Api.Kubernetes.Resilience;
 
-/// <summary>
-/// Waits for what the cluster does by itself, says what is missing when that changes, and puts up with an API that is away.
-/// </summary>
-/// <param name="time">Clock.</param>
-/// <param name="news">Told what is missing.</param>
-/// <param name="interval">Between two looks; null for <see cref="Polling.Interval"/>.</param>
+/// <summary>Waits for the cluster to reach a state, prints what is missing whenever that changes, and tolerates API failures.</summary>
+/// <param name="news">Receives what is still missing.</param>
+/// <param name="interval">The poll interval; null for <see cref="Polling.Interval"/>.</param>
 public sealed class ClusterWait(TimeProvider time, TextWriter news, TimeSpan? interval = null)
 {
     /// <inheritdoc cref="Polling.UntilAsync"/>

@@ -3,24 +3,20 @@ using Cpctl.Api.Contract;
 
 namespace Cpctl.Api.Kubernetes.Resilience;
 
-/// <summary>Waits for a condition by looking again and again; never without a limit, never without saying what for.</summary>
-/// <param name="time">Clock.</param>
-/// <param name="interval">Between two looks; null for <see cref="Interval"/>.</param>
+/// <summary>Polls for a condition, always with a timeout and a description of what it waits for.</summary>
+/// <param name="interval">The poll interval; null for <see cref="Interval"/>.</param>
 public sealed class Polling(TimeProvider time, TimeSpan? interval = null)
 {
-    /// <summary>
-    /// Looks are cheap (a local socket, a local file), and every phase waits: a tenth of a second each adds up to little.
-    /// </summary>
+    /// <summary>Short, because checks are cheap (a local socket or file) and every phase waits, so the delays add up.</summary>
     public static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(100);
 
-    /// <param name="what">What is waited for, as in "the API server".</param>
+    /// <param name="what">Names the awaited thing in messages, such as "the API server".</param>
     /// <param name="limit">When to give up.</param>
     /// <param name="look">
     /// Returns null when the condition holds, else what is still missing. May throw <see cref="CpctlException"/> to give up early.
     /// </param>
-    /// <param name="say">Told what is missing, each time.</param>
+    /// <param name="say">Receives what is missing after each check.</param>
     /// <param name="remedy">What the user can do when the limit is reached.</param>
-    /// <param name="cancellationToken">Ends the wait.</param>
     /// <exception cref="CpctlException">The limit was reached.</exception>
     public async Task UntilAsync(
         string what,

@@ -3,7 +3,7 @@ using Polly.Telemetry;
 
 namespace Cpctl.Api.Kubernetes.Resilience;
 
-/// <summary>Counts what pipelines try again, by their names.</summary>
+/// <summary>Counts retries by pipeline name.</summary>
 internal sealed class RetryTelemetry : TelemetryListener
 {
     /// <summary>Polly's name of the event.</summary>

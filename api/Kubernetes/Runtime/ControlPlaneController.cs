@@ -4,8 +4,8 @@ using Microsoft.Extensions.Logging;
 namespace Cpctl.Api.Kubernetes.Runtime;
 
 /// <summary>
-/// A controller of the one ControlPlane object: whatever changes in the caches it follows, all of it is looked at again. The caches are run
-/// by whoever composes the operator, also while this one does not lead.
+/// A controller of the single ControlPlane object: any change in a followed cache triggers a full reconcile. The caller runs the informers,
+/// even while this operator is not the leader.
 /// </summary>
 public abstract class ControlPlaneController : IController, IDisposable
 {
@@ -16,10 +16,8 @@ public abstract class ControlPlaneController : IController, IDisposable
     private readonly ILogger _logger;
 
     /// <param name="name">For logs and metrics.</param>
-    /// <param name="controlPlanes">Where the object is; not followed unless asked for.</param>
-    /// <param name="debounce">Changes within this time are looked at together.</param>
-    /// <param name="time">Clock.</param>
-    /// <param name="logger">Where failures are told.</param>
+    /// <param name="controlPlanes">The cache that holds the object; not followed unless the subclass asks for it.</param>
+    /// <param name="debounce">Changes within this time share one reconcile.</param>
     protected ControlPlaneController(
         string name,
         Informer<ControlPlane> controlPlanes,
@@ -49,7 +47,7 @@ public abstract class ControlPlaneController : IController, IDisposable
         );
     }
 
-    /// <summary>One look; nothing is done while there is no ControlPlane.</summary>
+    /// <summary>Reconciles once; does nothing while there is no ControlPlane.</summary>
     public async Task<ReconcileResult> ReconcileAsync(CancellationToken cancellationToken) =>
         _controlPlanes.Get(null, ControlPlane.OnlyName) is { } controlPlane
             ? await ReconcileAsync(controlPlane, cancellationToken)
@@ -63,13 +61,12 @@ public abstract class ControlPlaneController : IController, IDisposable
 
     protected abstract Task<ReconcileResult> ReconcileAsync(ControlPlane controlPlane, CancellationToken cancellationToken);
 
-    /// <summary>Nothing is decided before this cache is complete; its changes are no reason to look again.</summary>
+    /// <summary>Waits for this cache to sync before the first reconcile. Its changes do not trigger a reconcile.</summary>
     protected void Read<T>(Informer<T> cache)
         where T : class, IKubeObject => _syncs.Add(cache.WaitForSyncAsync);
 
-    /// <summary>Nothing is decided before this cache is complete, and its changes are looked at.</summary>
-    /// <param name="cache">The cache.</param>
-    /// <param name="concerns">Which changes; all when null.</param>
+    /// <summary>Waits for this cache to sync before the first reconcile, and reconciles on its changes.</summary>
+    /// <param name="concerns">Filters the changes; null accepts all.</param>
     protected void Follow<T>(Informer<T> cache, Func<InformerChange<T>, bool>? concerns = null)
         where T : class, IKubeObject
     {
@@ -84,6 +81,6 @@ public abstract class ControlPlaneController : IController, IDisposable
         });
     }
 
-    /// <summary>Something changed that no cache tells.</summary>
+    /// <summary>Queues a reconcile, also for changes that no cache reports.</summary>
     protected void LookAgain() => _queue.AddAfter(ControlPlane.OnlyName, _debounce);
 }

@@ -70,7 +70,7 @@ public sealed partial class ControllerHost
         }
         catch (OperationCanceledException)
         {
-            // The loop's condition sees it.
+            // The loop condition handles the cancellation.
         }
     }
 

@@ -1,8 +1,8 @@
 namespace Cpctl.Api.Kubernetes.Runtime;
 
 /// <summary>
-/// Decides when messages of one reason become one event: a reason whose every message differs (a lag that counts down) would otherwise
-/// fill the API server with events of one line each. As in client-go: more than ten within ten minutes.
+/// Decides when to aggregate the messages of one reason into one event, so that ever-changing messages (such as a shrinking lag) do not
+/// flood the API server. The threshold is client-go's: more than ten within ten minutes.
 /// </summary>
 internal sealed class EventFolding(TimeProvider time)
 {

@@ -5,18 +5,18 @@ using Cpctl.Api.Kubernetes.Metrics;
 namespace Cpctl.Api.Kubernetes.Runtime;
 
 /// <summary>
-/// Events that are told without waiting for the API: work never stands still, fails or slows down because it is talked about. What is told
-/// while the API is away is written when it is back, with the time at which it happened; the same thing again only counts up.
+/// Queues events so that callers never block on the API or fail because of it. Events from an API outage are written afterwards with their
+/// original time, and a repeated event only increments its count.
 /// </summary>
 public sealed class EventQueue : IController
 {
-    /// <summary>More than a rollout has to tell while an API server is replaced.</summary>
+    /// <summary>More events than a rollout produces while an API server is replaced.</summary>
     internal const int Capacity = 100;
 
     private static readonly TimeSpan FirstRetry = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan LastRetry = TimeSpan.FromSeconds(15);
 
-    /// <summary>Older news helps nobody: the API server itself forgets events after an hour.</summary>
+    /// <summary>Older events are dropped; the API server itself expires events after an hour.</summary>
     private static readonly TimeSpan Stale = TimeSpan.FromMinutes(30);
 
     private readonly EventRecorder _recorder;
@@ -39,9 +39,8 @@ public sealed class EventQueue : IController
 
     public string Name => "events";
 
-    /// <summary>Returns at once.</summary>
-    /// <param name="about">The object it happened to.</param>
-    /// <param name="severity">Whether somebody should look.</param>
+    /// <summary>Queues an event and returns at once.</summary>
+    /// <param name="about">The involved object.</param>
     /// <param name="reason">One word in CamelCase.</param>
     /// <param name="message">A sentence.</param>
     public void Tell(IKubeObject about, EventSeverity severity, string reason, string message)
@@ -110,7 +109,7 @@ public sealed class EventQueue : IController
             if (index < 0)
                 return;
 
-            // It may have happened again while it was being written.
+            // The event may have recurred while it was being written.
             if (_pending[index].Count > news.Count)
                 _pending[index] = _pending[index] with { Count = _pending[index].Count - news.Count };
             else

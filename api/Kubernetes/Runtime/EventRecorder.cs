@@ -8,8 +8,8 @@ using Microsoft.Extensions.Logging;
 namespace Cpctl.Api.Kubernetes.Runtime;
 
 /// <summary>
-/// Tells people what happened, as events of an object. The same event again counts up the first one. Never throws but for
-/// cancellation: work does not fail because it could not be talked about.
+/// Records Kubernetes Events on an object; a repeated event increments the count of the first. Throws only on cancellation, so that work
+/// never fails because of an event.
 /// </summary>
 public sealed partial class EventRecorder
 {
@@ -21,11 +21,9 @@ public sealed partial class EventRecorder
     private readonly TimeProvider _time;
     private readonly ILogger _logger;
 
-    /// <param name="client">Where events go.</param>
-    /// <param name="component">Who reports, as in cpctl-operator.</param>
-    /// <param name="host">On which node.</param>
-    /// <param name="time">Clock of the events.</param>
-    /// <param name="logger">Hears of events that could not be written.</param>
+    /// <param name="component">The reporting component, such as cpctl-operator.</param>
+    /// <param name="host">The reporting node.</param>
+    /// <param name="logger">Logs events that could not be written.</param>
     public EventRecorder(IKubernetesClient client, string component, string? host, TimeProvider time, ILogger logger)
     {
         _client = client;
@@ -34,11 +32,9 @@ public sealed partial class EventRecorder
         _logger = logger;
     }
 
-    /// <param name="about">The object it happened to.</param>
-    /// <param name="severity">Whether somebody should look.</param>
+    /// <param name="about">The involved object.</param>
     /// <param name="reason">One word in CamelCase.</param>
     /// <param name="message">A sentence.</param>
-    /// <param name="cancellationToken">Ends the attempt.</param>
     public async Task RecordAsync(
         IKubeObject about,
         EventSeverity severity,
@@ -89,7 +85,7 @@ public sealed partial class EventRecorder
         var hash = SHA256.HashData(Encoding.UTF8.GetBytes($"{_source.Component}\n{_source.Host}\n{news.Key}"));
         return new KubeEvent
         {
-            // Events of cluster-scoped objects live in "default"; the API server asks for it.
+            // The API server requires events of cluster-scoped objects to be in "default".
             Metadata = new ObjectMeta
             {
                 Namespace = about.Metadata.Namespace ?? "default",

@@ -12,7 +12,7 @@ namespace Cpctl.Api.Kubernetes.Runtime;
 public sealed partial class Informer<T> : IController
     where T : class, IKubeObject
 {
-    // A watch that lasted this long, or brought anything, shows that the server is well.
+    // A watch that lasted this long, or delivered an event, shows that the server is healthy.
     private static readonly TimeSpan Settled = TimeSpan.FromSeconds(5);
 
     private static readonly Comparer<ObjectKey> ByName = Comparer<ObjectKey>.Create(
@@ -29,7 +29,7 @@ public sealed partial class Informer<T> : IController
     private readonly ILogger _logger;
     private readonly Lock _gate = new();
 
-    // Kept in order: it is listed far more often than objects come and go.
+    // Sorted, because it is listed far more often than objects are added or removed.
     private readonly SortedList<ObjectKey, T> _cache = new(ByName);
     private readonly TaskCompletionSource _synced = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly List<(Action<InformerChange<T>> Handle, bool RoutineToo)> _handlers = [];
@@ -47,12 +47,12 @@ public sealed partial class Informer<T> : IController
 
     public string Name => $"informer/{_type.Plural}";
 
-    /// <summary>Changes each object before it gets into the cache, on the informer's loop; as it is when none is given.</summary>
+    /// <summary>Transforms each object before it is cached, on the informer's loop; null caches objects unchanged.</summary>
     public Func<T, T>? Transform { get; init; }
 
     /// <summary>
-    /// Whether a change, from the first object to the second, is a mere sign of life. The cache takes it, and handlers are not told: there
-    /// are as many of these as there are objects, and most handlers look at all objects for each change.
+    /// Whether a change from the first object to the second is only a heartbeat. It updates the cache but skips handlers by default: every
+    /// object has heartbeats, and most handlers scan all objects on each change.
     /// </summary>
     public Func<T, T, bool>? IsRoutine { get; init; }
 
@@ -63,12 +63,10 @@ public sealed partial class Informer<T> : IController
     public Task WaitForSyncAsync(CancellationToken cancellationToken) => _synced.Task.WaitAsync(cancellationToken);
 
     /// <summary>Calls the handler for changes of the cache, the first list included. Subscribe before running.</summary>
-    /// <param name="handler">Told of changes.</param>
-    /// <param name="routineToo">Also of those of <see cref="IsRoutine"/>.</param>
+    /// <param name="routineToo">Also calls the handler for changes that match <see cref="IsRoutine"/>.</param>
     public void Subscribe(Action<InformerChange<T>> handler, bool routineToo = false) => _handlers.Add((handler, routineToo));
 
     /// <param name="ns">Null for cluster-scoped kinds.</param>
-    /// <param name="name">Object name.</param>
     public T? Get(string? ns, string name)
     {
         lock (_gate)
@@ -99,7 +97,7 @@ public sealed partial class Informer<T> : IController
         }
     }
 
-    /// <summary>One list, if needed, and one watch. Returns why the next should wait; null when it need not.</summary>
+    /// <summary>Lists if needed, then watches once. Returns the reason to back off, or null to continue at once.</summary>
     private async Task<string?> ListAndWatchAsync(CancellationToken cancellationToken)
     {
         var isResumed = _resourceVersion is not null;
@@ -126,7 +124,7 @@ public sealed partial class Informer<T> : IController
             LogExpired(_logger, _type.Plural, ex.Message);
             _resourceVersion = null;
 
-            // An API server that has just started knows no earlier version: that is no failure to back off from.
+            // A restarted API server knows no earlier versions, which is not a reason to back off.
             return isResumed || _failures++ == 0 ? null : ex.Message;
         }
         catch (Exception ex)
@@ -242,7 +240,7 @@ public sealed partial class Informer<T> : IController
             }
             catch (Exception ex)
             {
-                // A handler's fault must not cost the cache its events.
+                // A failing handler must not make the cache miss events.
                 LogHandlerFailed(_logger, ex, _type.Plural, ObjectKey.Of(change.Object).ToString());
             }
         }

@@ -4,9 +4,9 @@ using Microsoft.Extensions.Logging;
 namespace Cpctl.Api.Kubernetes.Runtime;
 
 /// <summary>
-/// Runs work in at most one of several processes, by holding a Lease. Failing to renew, for whatever reason, costs leadership
-/// only when the renew deadline passes; another holder's name in the lease costs it at once. The work's token is cancelled on
-/// loss and the work awaited before the process competes again. The lease is released when the work ends or is cancelled.
+/// Runs work in at most one of several processes, by holding a Lease. Failed renewals end leadership only when the renew deadline passes;
+/// another holder in the lease ends it at once. On loss, the work is cancelled and awaited before the process competes again. The lease is
+/// released when the work ends or is cancelled.
 /// </summary>
 public sealed partial class LeaderElector
 {
@@ -36,7 +36,7 @@ public sealed partial class LeaderElector
     public bool IsLeader { get; private set; }
 
     /// <summary>
-    /// Why the lease could not be read or written at the last attempt, with what refuses it; null when it could, whoever holds it.
+    /// Why the last attempt to read or write the lease failed, including a known cause; null if it succeeded, whoever holds it.
     /// </summary>
     public string? Problem { get; private set; }
 
@@ -45,7 +45,6 @@ public sealed partial class LeaderElector
 
     /// <summary>Competes until cancelled; returns when the work returns by itself, and throws what the work throws.</summary>
     /// <param name="work">Run while leading; must stop when its token is cancelled.</param>
-    /// <param name="cancellationToken">Ends competing and the work.</param>
     public async Task RunAsync(Func<CancellationToken, Task> work, CancellationToken cancellationToken)
     {
         while (true)
@@ -71,7 +70,7 @@ public sealed partial class LeaderElector
     {
         while (true)
         {
-            // Counted from before the request: others count from when they saw it, which is later.
+            // Count from before the request: other candidates count from when they observe the write, which is later.
             var started = _time.GetTimestamp();
             using var attempt = LimitedTo(_options.RenewDeadline, cancellationToken);
             try
@@ -83,7 +82,7 @@ public sealed partial class LeaderElector
             }
             catch (Exception ex)
             {
-                // Whatever fails while this is being stopped: stopped is what it is.
+                // During shutdown, any failure counts as cancellation.
                 cancellationToken.ThrowIfCancellationRequested();
                 Problem = RefusalClassifier.Explain(ex);
                 LogAcquireFailed(_logger, _options.Namespace, _options.Name, ex.Message);
@@ -157,7 +156,7 @@ public sealed partial class LeaderElector
         }
         catch (OperationCanceledException) when (cancellationToken.IsCancellationRequested)
         {
-            // Asked to stop; the caller knows.
+            // The caller asked to stop.
         }
     }
 
@@ -188,7 +187,7 @@ public sealed partial class LeaderElector
         }
         catch (Exception ex)
         {
-            // It expires by itself.
+            // The lease expires by itself.
             LogReleaseFailed(_logger, _options.Namespace, _options.Name, ex.Message);
         }
     }
@@ -228,22 +227,22 @@ public sealed record LeaderElectorOptions
 
     public required string Name { get; init; }
 
-    /// <summary>Unique per process start: two processes with one identity would both believe to lead.</summary>
+    /// <summary>Unique per process start: two processes with one identity would both believe that they lead.</summary>
     public required string Identity { get; init; }
 
     /// <summary>
-    /// The release of this program, noted in the lease by whoever holds it; null where releases do not matter. After a newer one has led,
-    /// an older one leaves the lease to its like for <see cref="NewerGoesFirst"/>: what the newer one wrote, the older may not know.
+    /// This program's release, which the holder records in the lease; null if releases do not matter. After a newer release has led, an
+    /// older one waits an extra <see cref="NewerGoesFirst"/>, because it may not understand what the newer one wrote.
     /// </summary>
     public string? Release { get; init; }
 
     /// <summary>
-    /// How long a lease that nobody holds is left to newer releases. One that lives takes it within a few seconds, or within half a minute
-    /// when it is being restarted; when none lives, as after a return to an older release, the older one leads after this.
+    /// How long a free lease is reserved for newer releases. A running one takes it within seconds, or within half a minute if it is
+    /// restarting. If none runs, as after a downgrade, the older release leads after this time.
     /// </summary>
     public TimeSpan NewerGoesFirst { get; init; } = TimeSpan.FromSeconds(60);
 
-    /// <summary>Others take over when the lease was not renewed for this long, by their own clock since they saw it last.</summary>
+    /// <summary>Other candidates take over when they have observed no renewal for this long, by their own clocks.</summary>
     public TimeSpan LeaseDuration { get; init; } = TimeSpan.FromSeconds(15);
 
     /// <summary>The leader gives up when it could not renew for this long.</summary>

@@ -3,12 +3,12 @@ using Cpctl.Api.Contract.Resources;
 namespace Cpctl.Api.Kubernetes.Runtime;
 
 /// <summary>
-/// One attempt at a time to hold a Lease. Expiry is judged by how long the lease did not change before our eyes, never by the
-/// times written in it: clocks of other machines are not trusted.
+/// Acquires or renews a Lease, one attempt at a time. Expiry is measured by how long this process has observed no change, never by the
+/// timestamps in the lease, because other machines' clocks are not trusted.
 /// </summary>
 internal sealed class LeaseHolder
 {
-    /// <summary>The annotation of the lease that tells which release led last.</summary>
+    /// <summary>The lease annotation that records which release led last.</summary>
     internal const string ReleaseAnnotation = "cpctl.dev/release";
 
     private readonly IKubernetesClient _client;
@@ -47,12 +47,12 @@ internal sealed class LeaseHolder
         }
         catch (KubernetesApiException ex) when (ex.IsConflict || ex.IsAlreadyExists || ex.IsNotFound)
         {
-            // Someone else wrote in between; the next attempt reads who.
+            // Another candidate wrote in between; the next attempt reads the new holder.
             return LeaseState.Unknown;
         }
     }
 
-    /// <summary>Lets go, if the lease is still ours, so that the next holder need not wait for its expiry.</summary>
+    /// <summary>Releases the lease if this process still holds it, so that the next holder need not wait for its expiry.</summary>
     public async Task ReleaseAsync(CancellationToken cancellationToken)
     {
         _written = null;
@@ -64,7 +64,9 @@ internal sealed class LeaseHolder
         await _client.ReplaceAsync(ResourceTypes.Leases, current with { Spec = spec }, cancellationToken);
     }
 
-    /// <summary>One request instead of two: the API server refuses it when anybody has written the lease since we did.</summary>
+    /// <summary>
+    /// Renews without reading first. The API server rejects the update if the lease has changed since this process wrote it.
+    /// </summary>
     private async Task<bool> TryRenewWrittenAsync(CancellationToken cancellationToken)
     {
         if (_written is not { } written)
@@ -78,7 +80,7 @@ internal sealed class LeaseHolder
         }
         catch (KubernetesApiException)
         {
-            // The lease is read now, which tells what has happened to it.
+            // The caller reads the lease next, which shows what happened.
             return false;
         }
     }
@@ -140,7 +142,7 @@ internal sealed class LeaseHolder
         return _time.GetElapsedTime(_observedAt) < held + kept;
     }
 
-    /// <param name="last">The release that led last; null when it did not say.</param>
+    /// <param name="last">The release that led last; null if it is not recorded.</param>
     /// <param name="own">Null where releases do not matter.</param>
     internal static bool IsLeftToNewer(string? last, string? own) =>
         last is not null && own is not null && ReleaseOrder.Compare(last, own) > 0;

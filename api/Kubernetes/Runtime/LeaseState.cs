@@ -8,6 +8,6 @@ internal enum LeaseState
     /// <summary>The lease names another, unexpired holder.</summary>
     HeldByOther,
 
-    /// <summary>Nothing could be learnt; the lease is as it was.</summary>
+    /// <summary>The attempt failed, and the lease's state is unknown.</summary>
     Unknown,
 }

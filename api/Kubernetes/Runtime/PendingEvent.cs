@@ -2,22 +2,21 @@ using Cpctl.Api.Contract.Resources;
 
 namespace Cpctl.Api.Kubernetes.Runtime;
 
-/// <summary>Something that happened, once or several times, on its way to becoming an event.</summary>
-/// <param name="About">The object it happened to.</param>
-/// <param name="Severity">Whether somebody should look.</param>
+/// <summary>An event that has occurred once or several times and is not yet written.</summary>
+/// <param name="About">The involved object.</param>
 /// <param name="Reason">One word in CamelCase.</param>
 /// <param name="Message">A sentence.</param>
-/// <param name="First">When it happened first.</param>
+/// <param name="First">The time of the first occurrence.</param>
 internal sealed record PendingEvent(IKubeObject About, EventSeverity Severity, string Reason, string Message, DateTimeOffset First)
 {
-    /// <summary>It stands for many of its reason, whose messages differ: one event, whose message is the latest.</summary>
+    /// <summary>Whether this event aggregates many with the same reason and different messages; it keeps the latest message.</summary>
     public bool IsFolded { get; init; }
 
     public DateTimeOffset Last { get; init; } = First;
 
     public int Count { get; init; } = 1;
 
-    /// <summary>What has one key is one event.</summary>
+    /// <summary>Occurrences with the same key are one event.</summary>
     public string Key => $"{About.Kind}\n{About.Metadata.Uid}\n{About.Metadata.Name}\n{Severity}\n{Reason}\n{(IsFolded ? "" : Message)}";
 }
 

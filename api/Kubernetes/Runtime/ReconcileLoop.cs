@@ -15,9 +15,8 @@ public sealed partial class ReconcileLoop<TKey> : IController
     private readonly ILogger _logger;
 
     /// <param name="name">Name of the controller, for logs.</param>
-    /// <param name="queue">Where keys come from; stays the caller's.</param>
+    /// <param name="queue">The source of keys. The caller keeps ownership.</param>
     /// <param name="reconcile">Safe to repeat; brings one key from observed to desired state.</param>
-    /// <param name="logger">Where failures are told.</param>
     public ReconcileLoop(string name, WorkQueue<TKey> queue, Func<TKey, CancellationToken, Task<ReconcileResult>> reconcile, ILogger logger)
     {
         Name = name;

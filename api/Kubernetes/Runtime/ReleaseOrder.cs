@@ -2,13 +2,11 @@ using System.Globalization;
 
 namespace Cpctl.Api.Kubernetes.Runtime;
 
-/// <summary>
-/// Which of two releases of cpctl is the newer: the precedence of Semantic Versioning 2.0.0, §11. Builds of one version are equal.
-/// </summary>
+/// <summary>Orders cpctl releases by the precedence of Semantic Versioning 2.0.0, §11. Build metadata is ignored.</summary>
 public static class ReleaseOrder
 {
     /// <returns>
-    /// More than 0 when <paramref name="one"/> is newer, less when it is older. What is no version is older than all that are.
+    /// Positive if <paramref name="one"/> is newer, negative if it is older. An invalid version is older than any valid one.
     /// </returns>
     public static int Compare(string one, string other)
     {
@@ -25,7 +23,9 @@ public static class ReleaseOrder
             : (new Version(0, 0), []);
     }
 
-    /// <summary>A release is newer than its previews; numbers in their names count as numbers, and are older than words.</summary>
+    /// <summary>
+    /// A release is newer than its pre-releases. Numeric identifiers compare as numbers, and sort before alphanumeric ones.
+    /// </summary>
     private static int ComparePreview(string[] one, string[] other)
     {
         if (one.Length == 0 || other.Length == 0)

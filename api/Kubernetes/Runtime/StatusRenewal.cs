@@ -4,16 +4,16 @@ using Cpctl.Api.Contract.Resources;
 namespace Cpctl.Api.Kubernetes.Runtime;
 
 /// <summary>
-/// The operator that leads renews the ControlPlane's status although nothing has changed: a status that nobody renews looks as good as one
-/// that is. A lease would only prove that an operator leads, not that what it finds can be written.
+/// The leading operator renews the ControlPlane's status even when nothing has changed, because a stale status would otherwise look
+/// current. A lease would only prove that an operator leads, not that it can write the status.
 /// </summary>
 public static class StatusRenewal
 {
-    /// <summary>One small write in this time.</summary>
+    /// <summary>The renewal interval; each renewal is one small write.</summary>
     public static readonly TimeSpan Every = TimeSpan.FromSeconds(10);
 
     /// <summary>
-    /// Not renewed for this long, the status counts as nobody's: two writes were missed, and half a minute has not passed.
+    /// A status that was not renewed for this long is stale: two renewals were missed, and it is still under half a minute.
     /// </summary>
     public static readonly TimeSpan Limit = TimeSpan.FromSeconds(25);
 
@@ -21,7 +21,7 @@ public static class StatusRenewal
     public static bool IsDue(ControlPlaneStatus? status, string node, DateTimeOffset now) =>
         status?.RenewedAt is not { } at || status.RenewedBy != node || at > now || now - at >= Every;
 
-    /// <summary>Whether a change tells nothing but that the status was renewed: no reason to look at anything again.</summary>
+    /// <summary>Whether a change is only a status renewal, which needs no reconcile.</summary>
     public static bool IsAll(InformerChange<ControlPlane> change) =>
         change is { Type: WatchEventType.Modified, Previous: { } before, Object: var after }
         && before.Status?.RenewedAt != after.Status?.RenewedAt
@@ -33,7 +33,7 @@ public static class StatusRenewal
             {
                 Metadata = controlPlane.Metadata with { ResourceVersion = null },
 
-                // There is none until the first operator writes one, or after somebody replaced the object.
+                // The status is null until an operator first writes it, and after the object was replaced.
                 Status = controlPlane.Status is { } status ? status with { RenewedAt = null } : null,
             },
             ApiJson.Default.ControlPlane

@@ -1,6 +1,6 @@
 namespace Cpctl.Api.Kubernetes.Runtime;
 
-/// <summary>A token that is cancelled with another one or after a time. A linked source alone takes no TimeProvider.</summary>
+/// <summary>A token that is cancelled with another token or after a timeout. A linked source alone takes no TimeProvider.</summary>
 public sealed class TimeoutToken : IDisposable
 {
     private readonly CancellationTokenSource _timer;

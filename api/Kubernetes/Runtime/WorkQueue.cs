@@ -25,7 +25,7 @@ public sealed class WorkQueue<TKey> : IDisposable
         _options = options ?? new WorkQueueOptions();
     }
 
-    /// <summary>The clock that waits go by.</summary>
+    /// <summary>The clock used for delays.</summary>
     internal TimeProvider Time => _time;
 
     /// <summary>Keys that wait, without those in process or delayed.</summary>
@@ -69,7 +69,7 @@ public sealed class WorkQueue<TKey> : IDisposable
             _delayed[key] = add;
             add.Timer = _time.CreateTimer(_ => OnDue(key, add), null, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
 
-            // Started when it is known: a clock that others move can fire before this call returns.
+            // Start the timer only after it is assigned: with a simulated clock it can fire before the call returns.
             add.Timer.Change(delay, Timeout.InfiniteTimeSpan);
         }
     }

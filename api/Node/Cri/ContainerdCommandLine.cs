@@ -5,7 +5,7 @@ public static class ContainerdCommandLine
 {
     public const string DefaultConfig = "/etc/containerd/config.toml";
 
-    /// <summary>The file that the arguments name; null when that is the default.</summary>
+    /// <summary>The file that the arguments name; null for the default.</summary>
     public static string? OtherConfig(IReadOnlyList<string> arguments)
     {
         string? file = null;
@@ -18,7 +18,7 @@ public static class ContainerdCommandLine
         return file == DefaultConfig ? null : file;
     }
 
-    /// <summary>What to do so that containerd reads the default file in place of another one. A clause without a full stop.</summary>
+    /// <summary>The advice for switching containerd to the default file, as a clause without a full stop.</summary>
     public static string HowToLeave(string other) =>
         $"copy {other} to {DefaultConfig}, and name that file in a drop-in of containerd.service "
         + $"(on Flatcar: Environment=CONTAINERD_CONFIG={DefaultConfig})";

@@ -6,12 +6,12 @@ using Grpc.Net.Client;
 namespace Cpctl.Api.Node.Cri;
 
 /// <summary>
-/// Manifests and layers that containerd keeps. Its own services answer on the socket that CRI uses, alike from 1.6 to 2; they are asked
-/// once for each new kubelet, so each call has a connection of its own.
+/// Reads manifests and layers from containerd's own services, which share the CRI socket and are the same from 1.6 to 2. They are needed
+/// only once per new kubelet, so each call opens its own connection.
 /// </summary>
 public sealed class ContainerdContent(string socket, TimeProvider time) : IImageContent
 {
-    /// <summary>Of a layer with a kubelet, on a busy disk.</summary>
+    /// <summary>Long enough to read a layer with a kubelet from a busy disk.</summary>
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(5);
 
     /// <summary>The namespace in which CRI keeps its images.</summary>

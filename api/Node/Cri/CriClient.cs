@@ -11,7 +11,7 @@ public sealed class CriClient : ICri, IDisposable
     /// <summary>containerd answers queries in milliseconds; a hung runtime must not hang the agent.</summary>
     private static readonly TimeSpan QueryTimeout = TimeSpan.FromSeconds(10);
 
-    /// <summary>Beyond the grace period: the runtime's own work to stop and clean up.</summary>
+    /// <summary>Time beyond the grace period for the runtime to stop the container and clean up.</summary>
     private static readonly TimeSpan StopMargin = TimeSpan.FromSeconds(30);
 
     private static readonly TimeSpan PullTimeout = TimeSpan.FromMinutes(10);
@@ -192,7 +192,7 @@ public sealed class CriClient : ICri, IDisposable
         }
         catch (RpcException e)
         {
-            // A runtime that takes long is there, and so are its pods.
+            // A timeout does not count as unreachable: a slow runtime is still running, and so are its pods.
             var said = e.StatusCode == StatusCode.DeadlineExceeded ? "it took too long" : e.Status.Detail;
             throw new CriException($"container runtime at {_socket}: {what}: {said}", e.StatusCode == StatusCode.Unavailable, e);
         }

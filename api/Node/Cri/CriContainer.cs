@@ -1,6 +1,6 @@
 namespace Cpctl.Api.Node.Cri;
 
-/// <summary>A container in a list; <see cref="ICri.TryGetContainerAsync"/> tells more.</summary>
+/// <summary>A container as listed; <see cref="ICri.TryGetContainerAsync"/> returns the details.</summary>
 /// <param name="Attempt">The kubelet's restart count.</param>
 public sealed record CriContainer(
     string Id,

@@ -2,7 +2,7 @@ using Cpctl.Api.Node.Cri.Protocol;
 
 namespace Cpctl.Api.Node.Cri;
 
-/// <summary>From the protocol's messages to our records. The protocol's times are nanoseconds since 1970, 0 for "not yet".</summary>
+/// <summary>Maps CRI messages to cpctl's records. CRI times are nanoseconds since 1970, with 0 for "not yet".</summary>
 internal static class CriMapping
 {
     internal static CriSandbox ToSandbox(PodSandbox pod) =>

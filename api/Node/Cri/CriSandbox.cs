@@ -1,15 +1,11 @@
 namespace Cpctl.Api.Node.Cri;
 
 /// <summary>A pod as the runtime knows it.</summary>
-/// <param name="Id">The sandbox id.</param>
 /// <param name="Name">Pod name, e.g. etcd-cp1.</param>
-/// <param name="Namespace">Pod namespace.</param>
 /// <param name="Uid">Pod UID; for static pods the kubelet's hash of the manifest.</param>
-/// <param name="Attempt">How often the kubelet made this sandbox anew.</param>
-/// <param name="IsReady">False when it has ended.</param>
+/// <param name="Attempt">How often the kubelet has recreated this sandbox.</param>
+/// <param name="IsReady">False once the sandbox has stopped.</param>
 /// <param name="Ip">The pod's address; empty in the host's network and in lists.</param>
-/// <param name="CreatedAt">When it was made.</param>
-/// <param name="Labels">Pod labels.</param>
 /// <param name="Annotations">Pod annotations, <c>kubernetes.io/config.hash</c> among them.</param>
 public sealed record CriSandbox(
     string Id,

@@ -1,30 +1,27 @@
 namespace Cpctl.Api.Node.Cri;
 
 /// <summary>
-/// How a container runtime is configured, as far as it tells: the protocol has no fields for it, and containerd puts its configuration
-/// beside its status.
+/// The configuration that a container runtime reports. CRI has no fields for it; containerd includes it in its verbose status.
 /// </summary>
 public sealed record CriSettings
 {
-    /// <summary>The image that every pod's sandbox is made of; null when it is not told (containerd tells up to 1.7).</summary>
+    /// <summary>The image of pod sandboxes; null if not reported (containerd reports it up to 1.7).</summary>
     public string? SandboxImage { get; init; }
 
-    /// <summary>
-    /// True when systemd makes the containers' cgroups, false when the runtime does (cgroupfs); null when it is not told.
-    /// </summary>
+    /// <summary>True for the systemd cgroup driver, false for cgroupfs; null if not reported.</summary>
     public bool? UsesSystemdCgroups { get; init; }
 
     /// <summary>
-    /// The runtime that pods get, such as runc, when the configuration does not say what type it is: no pod starts. Null when it does.
+    /// The name of the default runtime, such as runc, if it has no configured type, in which case no pod starts; otherwise null.
     /// </summary>
     public string? RuntimeWithoutType { get; init; }
 
     /// <summary>True when containers are confined by SELinux.</summary>
     public bool UsesSELinux { get; init; }
 
-    /// <summary>Where it looks for the programs of network plugins; empty when it is not told.</summary>
+    /// <summary>The directories of CNI plugin binaries; empty if not reported.</summary>
     public IReadOnlyList<string> NetworkPluginDirectories { get; init; } = [];
 
-    /// <summary>Whether it reads mirrors and certificates of registries in /etc/containerd/certs.d; null when it is not told.</summary>
+    /// <summary>Whether the runtime reads registry mirrors and certificates from /etc/containerd/certs.d; null if not reported.</summary>
     public bool? ReadsRegistryHosts { get; init; }
 }

@@ -1,8 +1,8 @@
 namespace Cpctl.Api.Node.Cri;
 
 /// <summary>
-/// The node's container runtime, as far as cpctl needs it. Every call throws <see cref="CriException"/> when the runtime
-/// can't be reached or refuses; things that do not exist are null or nothing.
+/// The parts of the node's container runtime that cpctl needs. Every call throws <see cref="CriException"/> if the runtime is unreachable
+/// or returns an error. Lookups of missing objects return null or an empty list.
 /// </summary>
 public interface ICri
 {
@@ -41,20 +41,19 @@ public interface ICri
 
     /// <summary>Pulls the image and returns its reference.</summary>
     /// <param name="image">Its name, with tag or digest.</param>
-    /// <param name="credentials">For its registry; without any the runtime takes those of its own configuration.</param>
-    /// <param name="cancellationToken">Ends the call.</param>
+    /// <param name="credentials">The registry credentials; if null, the runtime uses those in its own configuration.</param>
     Task<string> PullImageAsync(string image, RegistryCredentials? credentials, CancellationToken cancellationToken);
 
-    /// <summary>How the runtime is configured, as far as it tells.</summary>
+    /// <summary>The configuration that the runtime reports.</summary>
     Task<CriSettings> SettingsAsync(CancellationToken cancellationToken);
 }
 
 /// <param name="SizeBytes">As stored on the node.</param>
 public sealed record CriImage(string Id, IReadOnlyList<string> Tags, IReadOnlyList<string> Digests, ulong SizeBytes);
 
-/// <summary>The runtime's own account of itself, e.g. containerd 1.6.20 speaking v1.</summary>
+/// <summary>The name and versions that the runtime reports, e.g. containerd 1.6.20 with CRI v1.</summary>
 public sealed record CriVersion(string RuntimeName, string RuntimeVersion, string ApiVersion)
 {
-    /// <summary>containerd before 2.0, which does not tell the kubelet its cgroup driver.</summary>
+    /// <summary>Whether this is containerd before 2.0, which does not report its cgroup driver to the kubelet.</summary>
     public bool IsContainerd1 => RuntimeName == "containerd" && RuntimeVersion.TrimStart('v').StartsWith("1.", StringComparison.Ordinal);
 }

@@ -1,6 +1,6 @@
 namespace Cpctl.Api.Node.Cri;
 
-/// <summary>What a registry wants to see, as CRI's AuthConfig and Docker's config.json have it; one kind is enough.</summary>
+/// <summary>Registry credentials, as in CRI's AuthConfig and Docker's config.json. One kind is enough.</summary>
 public sealed record RegistryCredentials
 {
     /// <summary>With <see cref="Password"/>.</summary>
@@ -18,6 +18,6 @@ public sealed record RegistryCredentials
     /// <summary>A bearer token.</summary>
     public string? RegistryToken { get; init; }
 
-    /// <summary>Nothing secret: it may end in a message.</summary>
+    /// <summary>Omits the secrets, because the text may end up in a message.</summary>
     public override string ToString() => nameof(RegistryCredentials);
 }

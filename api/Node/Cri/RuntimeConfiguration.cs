@@ -6,9 +6,7 @@ using Cpctl.Api.Node.Registries;
 
 namespace Cpctl.Api.Node.Cri;
 
-/// <summary>
-/// Reads containerd's configuration as it puts it, as JSON, beside its status. Of 1.6 and 1.7, and of 2, which names some of it otherwise.
-/// </summary>
+/// <summary>Reads the JSON configuration in containerd's verbose status. Supports 1.6, 1.7 and 2, which renames some fields.</summary>
 internal static class RuntimeConfiguration
 {
     private const string Runc = "io.containerd.runc.v2";
@@ -40,14 +38,14 @@ internal static class RuntimeConfiguration
         };
     }
 
-    /// <summary>The one that pods get; null when it is not told.</summary>
+    /// <summary>The runtime that pods use by default; its settings are null if not reported.</summary>
     private static (string Name, JsonObject? Runtime) DefaultRuntime(JsonObject? containerd)
     {
         var name = Text(containerd?["defaultRuntimeName"]) ?? "runc";
         return (name, (containerd?["runtimes"] as JsonObject)?[name] as JsonObject);
     }
 
-    /// <summary>Only runc's type has the option, and leaves it out when it is off.</summary>
+    /// <summary>Only the runc runtime type has this option, and it is omitted when false.</summary>
     private static bool? UsesSystemdCgroups(JsonObject? runtime) =>
         Text(runtime?["runtimeType"]) != Runc
             ? null

@@ -5,25 +5,23 @@ using Cpctl.Api.Contract.Resources;
 
 namespace Cpctl.Api.Node.Images;
 
-/// <summary>Takes single files out of an image. Every manifest and layer is compared with its digest before it is read.</summary>
-/// <param name="content">Where its parts are.</param>
-/// <param name="architecture">Of this machine, as images name it.</param>
+/// <summary>Extracts single files from an image. Every manifest and layer is verified against its digest before it is parsed.</summary>
+/// <param name="architecture">This machine's architecture, as images name it.</param>
 public sealed class ImageFiles(IImageContent content, string architecture)
 {
-    /// <summary>A manifest has some hundred bytes for each layer.</summary>
+    /// <summary>The size limit of a manifest, which needs only a few hundred bytes per layer.</summary>
     private const long LargestManifest = 4 << 20;
 
-    /// <summary>A kubelet has a tenth of it.</summary>
+    /// <summary>The size limit of a layer; about ten times the size of a kubelet.</summary>
     private const long LargestLayer = 2L << 30;
 
-    /// <summary>An index may lead to another one; more often nobody does that.</summary>
+    /// <summary>An index may point to another index, but real images nest no deeper.</summary>
     private const int MostIndexes = 3;
 
-    /// <summary>Makes <paramref name="target"/> a copy of the first of the files that the image has, as a program for everybody.</summary>
+    /// <summary>Copies the first candidate that the image contains to <paramref name="target"/>, with mode 0755.</summary>
     /// <param name="image">As <see cref="IImageContent.TargetAsync"/> takes it.</param>
     /// <param name="candidates">Absolute paths in the image, the preferred one first.</param>
-    /// <param name="target">Appears when it is complete. Its directory holds layers meanwhile.</param>
-    /// <param name="cancellationToken">Ends the work.</param>
+    /// <param name="target">Created atomically. Its directory holds temporary layer files in the meantime.</param>
     /// <exception cref="ImageContentException">The image has none of them, or is damaged.</exception>
     public async Task TakeAsync(string image, IReadOnlyList<string> candidates, string target, CancellationToken cancellationToken)
     {
@@ -32,7 +30,7 @@ public sealed class ImageFiles(IImageContent content, string architecture)
         var (layer, found) = ($"{target}.layer", $"{target}.found");
         try
         {
-            // What lies above hides what lies below.
+            // Search from the top, because upper layers hide lower ones.
             var search = new LayerSearch(candidates, found);
             foreach (var digest in layers.Reverse())
             {

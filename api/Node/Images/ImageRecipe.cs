@@ -9,10 +9,10 @@ public sealed record ImageRecipe(string Name, IReadOnlyList<IReadOnlyList<ImageF
 
     public MachineArchitecture Architecture { get; init; } = MachineArchitecture.Host;
 
-    /// <summary>Names as in the OCI image specification's annotations.</summary>
+    /// <summary>Labels, named like the annotations of the OCI image specification.</summary>
     public IReadOnlyDictionary<string, string> Labels { get; init; } = new Dictionary<string, string>();
 
-    /// <summary>Layers are compressed: for an image that goes over a network, and not just from one disk to another.</summary>
+    /// <summary>Whether to compress the layers, which pays off for an image that goes over a network.</summary>
     public bool IsCompressed { get; init; }
 }
 
@@ -21,17 +21,17 @@ public sealed record ImageRecipe(string Name, IReadOnlyList<IReadOnlyList<ImageF
 /// <param name="Target">Absolute path in the image.</param>
 public sealed record ImageFile(string Source, string Target);
 
-/// <summary>A kind of processor that cpctl runs on, by the names that others have for it.</summary>
+/// <summary>A processor architecture that cpctl supports, with its names in package and image formats.</summary>
 /// <param name="Name">In Debian's packages and in OCI images, which agree.</param>
 /// <param name="Rpm">In RPM packages.</param>
 public sealed record MachineArchitecture(string Name, string Rpm)
 {
     public static IReadOnlyList<MachineArchitecture> All { get; } = [new("amd64", "x86_64"), new("arm64", "aarch64")];
 
-    /// <summary>This machine's.</summary>
+    /// <summary>The architecture of this machine.</summary>
     public static MachineArchitecture Host { get; } = Of(RuntimeInformation.OSArchitecture == Architecture.Arm64 ? "arm64" : "amd64");
 
-    /// <exception cref="InvalidOperationException">cpctl is not made for it.</exception>
+    /// <exception cref="InvalidOperationException">The architecture is not supported.</exception>
     public static MachineArchitecture Of(string name) =>
         All.FirstOrDefault(architecture => architecture.Name == name)
         ?? throw new InvalidOperationException(

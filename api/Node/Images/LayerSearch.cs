@@ -5,8 +5,8 @@ using ZstdSharp;
 namespace Cpctl.Api.Node.Images;
 
 /// <summary>
-/// Looks for files in the layers of an image, from the highest to the lowest. A layer takes away what lies below it by files that begin
-/// with .wh. (OCI image specification, "Whiteouts").
+/// Searches the layers of an image for files, from top to bottom. An entry whose name starts with .wh. deletes files of lower layers (OCI
+/// image specification, "Whiteouts").
 /// </summary>
 /// <param name="candidates">Absolute paths, the preferred one first.</param>
 /// <param name="copy">Where the best one found is written.</param>
@@ -17,8 +17,8 @@ internal sealed class LayerSearch(IReadOnlyList<string> candidates, string copy)
 
     private readonly List<string> _left = [.. candidates];
 
-    /// <returns>True when the layer has one of the files, and no other layer need be asked.</returns>
-    /// <exception cref="ImageContentException">The file is no layer.</exception>
+    /// <returns>True if the layer contains a candidate, so no lower layer needs to be searched.</returns>
+    /// <exception cref="ImageContentException">The file is not a valid layer.</exception>
     public async Task<bool> LookInAsync(string layer, CancellationToken cancellationToken)
     {
         try
@@ -47,7 +47,7 @@ internal sealed class LayerSearch(IReadOnlyList<string> candidates, string copy)
             }
             else if (entry.EntryType is not (TarEntryType.RegularFile or TarEntryType.V7RegularFile) || entry.DataStream is null)
             {
-                // A link, say: what lies below it is not meant.
+                // A link or another special entry hides the file of the same name in lower layers.
                 hidden.Add(path);
             }
             else if (rank < best)
@@ -63,7 +63,7 @@ internal sealed class LayerSearch(IReadOnlyList<string> candidates, string copy)
         return isFound;
     }
 
-    /// <summary>An entry of this layer takes away a file of those below.</summary>
+    /// <summary>Whether an entry is a whiteout that deletes the file from lower layers.</summary>
     private static bool Hides(string entry, string file)
     {
         var name = entry[(entry.LastIndexOf('/') + 1)..];
@@ -76,7 +76,7 @@ internal sealed class LayerSearch(IReadOnlyList<string> candidates, string copy)
             : file == taken || file.StartsWith(taken + "/", StringComparison.Ordinal);
     }
 
-    /// <summary>Told by its first bytes: media types name it in several ways.</summary>
+    /// <summary>Detects the compression from the first bytes, because media types name it inconsistently.</summary>
     private static Stream Unpacked(FileStream layer)
     {
         var first = new byte[4];

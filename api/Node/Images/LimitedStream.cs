@@ -1,6 +1,6 @@
 namespace Cpctl.Api.Node.Images;
 
-/// <summary>Takes no more than a limit: what a runtime sends must not fill the disk or the memory.</summary>
+/// <summary>Limits the bytes written, so that data from a runtime can't fill the disk or the memory.</summary>
 internal sealed class LimitedStream(Stream target, long limit) : Stream
 {
     private long _written;
@@ -19,7 +19,7 @@ internal sealed class LimitedStream(Stream target, long limit) : Stream
         set => throw new NotSupportedException();
     }
 
-    /// <exception cref="ImageContentException">It would be more than the limit.</exception>
+    /// <exception cref="ImageContentException">The write would exceed the limit.</exception>
     public override void Write(byte[] buffer, int offset, int count)
     {
         Count(count);

@@ -21,18 +21,18 @@ public sealed class OciArchive
     private readonly string _work;
     private readonly CancellationToken _cancellation;
 
-    /// <summary>Architectures may share a layer.</summary>
+    /// <summary>The digests already written, since architectures may share a layer.</summary>
     private readonly HashSet<string> _written = new(StringComparer.Ordinal);
 
     private OciArchive(TarWriter tar, string work, CancellationToken cancellationToken) =>
         (_tar, _work, _cancellation) = (tar, work, cancellationToken);
 
-    /// <summary>Writes <paramref name="path"/>; it appears at once, when complete.</summary>
+    /// <summary>Writes <paramref name="path"/> atomically.</summary>
     public static Task<string> WriteAsync(ImageRecipe recipe, string path, CancellationToken cancellationToken) =>
         WriteAsync([recipe], path, cancellationToken);
 
-    /// <summary>Writes one image for several architectures: the recipes have one name, and each an architecture of its own.</summary>
-    /// <returns>The image's digest, by which registries know it, too.</returns>
+    /// <summary>Writes a multi-architecture image. The recipes share one name, and each has a different architecture.</summary>
+    /// <returns>The image's digest, which is the same in a registry.</returns>
     public static async Task<string> WriteAsync(IReadOnlyList<ImageRecipe> recipes, string path, CancellationToken cancellationToken)
     {
         Directory.CreateDirectory(Path.GetDirectoryName(path)!);

@@ -4,8 +4,7 @@ using System.Net.Sockets;
 namespace Cpctl.Api.Node.Links;
 
 /// <summary>
-/// What the kernel is told to give an address to an interface or to take it away: rtnetlink(7). The image of cpctl has no program `ip`.
-/// Pure.
+/// Builds the rtnetlink(7) messages that add an address to an interface or remove it. cpctl's image has no `ip` program. Pure.
 /// </summary>
 internal static class AddressMessage
 {
@@ -28,7 +27,7 @@ internal static class AddressMessage
     private const byte IPv6 = 10;
 
     /// <summary>
-    /// Adds the address or renews its time. It is deprecated from the beginning: connections that this machine opens don't come from it.
+    /// Adds the address or renews its lifetime. It is marked deprecated, so outgoing connections do not use it as their source.
     /// </summary>
     public static byte[] Add(IPAddress address, int link, uint seconds) =>
         Of(
@@ -38,7 +37,7 @@ internal static class AddressMessage
             link,
             [
                 .. Attribute(Lifetimes, [.. Bytes(0), .. Bytes(seconds), .. Bytes(0), .. Bytes(0)]),
-                // The kernel would take a second to look for duplicates, during which nobody reaches the address.
+                // Skip duplicate address detection, which would leave the address unreachable for a second.
                 .. address.AddressFamily == AddressFamily.InterNetworkV6
                     ? Attribute(Flags, Bytes(NoDuplicateDetection | NoPrefixRoute))
                     : [],
@@ -72,7 +71,7 @@ internal static class AddressMessage
         ];
     }
 
-    /// <summary>All that is sent here needs no padding.</summary>
+    /// <summary>Encodes an attribute. No value used here needs padding.</summary>
     private static byte[] Attribute(ushort type, byte[] value) =>
         [.. BitConverter.GetBytes((ushort)(value.Length + 4)), .. BitConverter.GetBytes(type), .. value];
 

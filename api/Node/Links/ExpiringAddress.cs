@@ -6,11 +6,10 @@ using System.Net.Sockets;
 namespace Cpctl.Api.Node.Links;
 
 /// <summary>
-/// An address that this machine has only while somebody renews it: the kernel takes it away by itself, whatever becomes of the process.
+/// An address that stays on this machine only while it is renewed. The kernel removes it on expiry, even if the process dies.
 /// </summary>
-/// <param name="address">Without a network: nothing else of the machine changes.</param>
-/// <param name="link">Where it is.</param>
-/// <param name="time">Clock.</param>
+/// <param name="address">Added as a /32 or /128, so nothing else on the machine changes.</param>
+/// <param name="link">The interface that carries the address.</param>
 public sealed class ExpiringAddress(IPAddress address, NetworkLink link, TimeProvider time)
 {
     private const int Probes = 3;
@@ -21,11 +20,9 @@ public sealed class ExpiringAddress(IPAddress address, NetworkLink link, TimePro
     public NetworkLink Link => link;
 
     /// <summary>
-    /// Asks the network whether another machine has the address. It waits less than RFC 5227 wants, because clients wait meanwhile: half a
-    /// second.
+    /// Probes whether another machine has the address. It waits only half a second, less than RFC 5227 asks, because clients are waiting.
     /// </summary>
-    /// <param name="own">MAC addresses of this machine: it may answer by another interface.</param>
-    /// <param name="cancellationToken">Ends the question.</param>
+    /// <param name="own">This machine's MAC addresses, since it may reply through another interface.</param>
     /// <returns>The other machine's MAC address; null when nobody answered.</returns>
     /// <exception cref="SocketException">The interface is down, or this process may not send frames.</exception>
     public async Task<PhysicalAddress?> FindOwnerAsync(IReadOnlyCollection<PhysicalAddress> own, CancellationToken cancellationToken)
@@ -44,8 +41,8 @@ public sealed class ExpiringAddress(IPAddress address, NetworkLink link, TimePro
         return await answer;
     }
 
-    /// <summary>Adds the address, or lets it live on.</summary>
-    /// <param name="lifetime">From now on, in whole seconds; the kernel may need one more.</param>
+    /// <summary>Adds the address, or extends its lifetime.</summary>
+    /// <param name="lifetime">Counted from now, in whole seconds; the kernel may remove the address a second late.</param>
     /// <exception cref="IOException">The kernel refused.</exception>
     public void Renew(TimeSpan lifetime)
     {
@@ -53,7 +50,7 @@ public sealed class ExpiringAddress(IPAddress address, NetworkLink link, TimePro
             throw new IOException($"{address} can't be added to {link.Name}: {new Win32Exception(error).Message}");
     }
 
-    /// <summary>Takes the address away; nothing happens when it is gone.</summary>
+    /// <summary>Removes the address; does nothing if it is already gone.</summary>
     /// <exception cref="IOException">The kernel refused.</exception>
     public void Remove()
     {
@@ -61,7 +58,7 @@ public sealed class ExpiringAddress(IPAddress address, NetworkLink link, TimePro
             throw new IOException($"{address} can't be removed from {link.Name}: {new Win32Exception(error).Message}");
     }
 
-    /// <summary>Tells everybody on the network that the address is here now.</summary>
+    /// <summary>Announces to the network that this machine now has the address.</summary>
     /// <exception cref="SocketException">The interface is down, or this process may not send frames.</exception>
     public void Announce()
     {
@@ -69,7 +66,7 @@ public sealed class ExpiringAddress(IPAddress address, NetworkLink link, TimePro
         socket.Send(LinkFrames.Announcement(link.Mac, address));
     }
 
-    /// <summary>A socket for the frames of the interface that concern addresses of this family.</summary>
+    /// <summary>Opens a packet socket on the interface, for ARP or IPv6 frames according to the address family.</summary>
     /// <exception cref="SocketException">The interface is down, or this process may not send frames.</exception>
     public Socket Open()
     {

@@ -3,21 +3,21 @@ using System.Runtime.InteropServices;
 
 namespace Cpctl.Api.Node.Links;
 
-/// <summary>Sends one message to the kernel and reads its answer. The base library knows no sockets of this kind.</summary>
+/// <summary>Sends one netlink message to the kernel and reads the reply. .NET has no netlink sockets.</summary>
 internal static partial class KernelAddresses
 {
     private const int Netlink = 16;
     private const int RawAndCloseOnExec = 3 | 0x80000;
     private const int Route = 0;
 
-    /// <summary>Of the answer: where the errno is, negative, or 0.</summary>
+    /// <summary>The offset in the reply of the negated errno, which is 0 on success.</summary>
     private const int ErrorOffset = 16;
 
     /// <summary>EADDRNOTAVAIL: there is no such address to remove.</summary>
     internal const int NoSuchAddress = 99;
 
     /// <returns>0 or the errno.</returns>
-    /// <exception cref="IOException">The kernel could not be asked.</exception>
+    /// <exception cref="IOException">The netlink socket failed.</exception>
     internal static int Apply(byte[] message)
     {
         var descriptor = Socket(Netlink, RawAndCloseOnExec, Route);
@@ -26,7 +26,7 @@ internal static partial class KernelAddresses
 
         try
         {
-            // The kernel handles the message while it is sent: its answer is there at once.
+            // The kernel handles the message during send, so the reply is available at once.
             var answer = new byte[1024];
             if (Send(descriptor, message, message.Length, 0) < 0)
                 throw LastError("send");

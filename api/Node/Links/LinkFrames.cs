@@ -6,8 +6,8 @@ using System.Net.Sockets;
 namespace Cpctl.Api.Node.Links;
 
 /// <summary>
-/// Ethernet frames by which machines on one network tell each other who has an address: ARP for IPv4 (RFC 826, 5227), neighbour discovery
-/// for IPv6 (RFC 4861, 4862). Pure.
+/// Builds and parses the Ethernet frames that resolve addresses: ARP for IPv4 (RFC 826, 5227), neighbour discovery for IPv6 (RFC 4861,
+/// 4862). Pure.
 /// </summary>
 public static class LinkFrames
 {
@@ -19,28 +19,28 @@ public static class LinkFrames
     private const byte Solicitation = 135;
     private const byte Advertisement = 136;
 
-    /// <summary>Override: whoever remembers another machine for the address forgets it.</summary>
+    /// <summary>The Override flag: receivers replace their cached MAC address.</summary>
     private const byte Override = 0x20;
 
     private static readonly byte[] Broadcast = [0xff, 0xff, 0xff, 0xff, 0xff, 0xff];
     private static readonly IPAddress AllNodes = IPAddress.Parse("ff02::1");
 
-    /// <summary>The protocol that tells of this address: the frame's EtherType.</summary>
+    /// <summary>The EtherType of the frames that resolve this address.</summary>
     public static ushort ProtocolOf(IPAddress address) => (ushort)(address.AddressFamily == AddressFamily.InterNetwork ? 0x0806 : 0x86dd);
 
-    /// <summary>Asks who has an address, without claiming it.</summary>
+    /// <summary>A probe for the owner of an address, which does not claim it.</summary>
     public static byte[] Probe(PhysicalAddress mac, IPAddress address) =>
         address.AddressFamily == AddressFamily.InterNetwork
             ? Arp(mac, IPAddress.Any, address)
             : Neighbour(mac, IPAddress.IPv6Any, SolicitedNode(address), Solicitation, 0, address, []);
 
-    /// <summary>Tells everybody that this machine has an address now.</summary>
+    /// <summary>An announcement that this machine now has the address.</summary>
     public static byte[] Announcement(PhysicalAddress mac, IPAddress address) =>
         address.AddressFamily == AddressFamily.InterNetwork
             ? Arp(mac, address, address)
             : Neighbour(mac, address, AllNodes, Advertisement, Override, address, [2, 1, .. mac.GetAddressBytes()]);
 
-    /// <summary>Who says in this frame that it has the address; null when the frame says nothing of it.</summary>
+    /// <summary>The MAC address that claims the address in this frame; null if the frame makes no such claim.</summary>
     public static PhysicalAddress? OwnerIn(ReadOnlySpan<byte> frame, IPAddress address)
     {
         if (frame.Length < EtherHeader || BinaryPrimitives.ReadUInt16BigEndian(frame[12..]) != ProtocolOf(address))
@@ -64,7 +64,9 @@ public static class LinkFrames
             : null;
     }
 
-    /// <summary>A request: announcements are requests, too, for some switches and systems ignore replies that nobody asked for.</summary>
+    /// <summary>
+    /// Builds an ARP request. Announcements are requests too, because some switches and systems ignore unsolicited replies.
+    /// </summary>
     private static byte[] Arp(PhysicalAddress mac, IPAddress sender, IPAddress target) =>
         [
             .. Broadcast,
@@ -104,11 +106,11 @@ public static class LinkFrames
         ];
     }
 
-    /// <summary>The group that whoever has the address listens to (RFC 4291).</summary>
+    /// <summary>The solicited-node multicast group, which the owner of the address listens to (RFC 4291).</summary>
     private static IPAddress SolicitedNode(IPAddress address) =>
         new([0xff, 0x02, 0, 0, 0, 0, 0, 0, 0, 0, 0, 1, 0xff, .. address.GetAddressBytes()[13..]]);
 
-    /// <summary>Of the internet protocols (RFC 1071); the data's length is even here.</summary>
+    /// <summary>The Internet checksum (RFC 1071). The data always has an even length here.</summary>
     private static ushort Checksum(ReadOnlySpan<byte> data)
     {
         uint sum = 0;

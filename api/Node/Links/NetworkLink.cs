@@ -6,12 +6,11 @@ namespace Cpctl.Api.Node.Links;
 
 /// <summary>A network interface of this machine.</summary>
 /// <param name="Name">As in `ip link`.</param>
-/// <param name="Index">The kernel's number for it.</param>
-/// <param name="Mac">By which others on its network reach it.</param>
+/// <param name="Index">The kernel's interface index.</param>
 /// <param name="Addresses">With the lengths of their prefixes.</param>
 public sealed record NetworkLink(string Name, int Index, PhysicalAddress Mac, IReadOnlyList<(IPAddress Address, int Prefix)> Addresses)
 {
-    /// <summary>Those that are up, without the loopback.</summary>
+    /// <summary>The interfaces that are up, except loopback.</summary>
     public static IReadOnlyList<NetworkLink> All =>
         [
             .. NetworkInterface
@@ -29,10 +28,10 @@ public sealed record NetworkLink(string Name, int Index, PhysicalAddress Mac, IR
                 )),
         ];
 
-    /// <summary>Finds the interface for an address that nodes share: others must expect the address in its network.</summary>
-    /// <param name="address">Of which this machine has none, or one that was added for a while.</param>
-    /// <param name="name">The interface that was asked for; null for any.</param>
-    /// <param name="links">Of this machine.</param>
+    /// <summary>Finds the interface for a virtual address, which must be in one of the interface's subnets.</summary>
+    /// <param name="address">This machine must not have it, except as an address that cpctl added temporarily.</param>
+    /// <param name="name">The configured interface; null for any.</param>
+    /// <param name="links">This machine's interfaces.</param>
     /// <returns>The interface, or why there is none.</returns>
     public static (NetworkLink? Link, string? Problem) Choose(IPAddress address, string? name, IReadOnlyList<NetworkLink> links)
     {
@@ -55,6 +54,6 @@ public sealed record NetworkLink(string Name, int Index, PhysicalAddress Mac, IR
             .Select(own => IpRange.TryParse($"{own.Address}/{own.Prefix}", out var range) ? range : null)
             .OfType<IpRange>();
 
-    /// <summary>Whether it is an address without a network, as cpctl adds it.</summary>
+    /// <summary>Whether the address is a /32 or /128, as cpctl adds it.</summary>
     private static bool IsWhole((IPAddress Address, int Prefix) own) => own.Prefix == own.Address.GetAddressBytes().Length * 8;
 }

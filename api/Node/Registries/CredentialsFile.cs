@@ -33,10 +33,9 @@ public sealed class CredentialsFile
     /// <summary>Credentials by registry, as the file has them.</summary>
     internal JsonObject Auths { get; }
 
-    /// <summary>The credentials in the format that they were read from: a secret.</summary>
+    /// <summary>The credentials as config.json text. This is a secret.</summary>
     public string Text => new JsonObject { ["auths"] = Auths.DeepClone() }.ToJsonString();
 
-    /// <param name="file">Its path.</param>
     /// <param name="withHelpers">The caller runs credential helpers, so a file that only names one is accepted.</param>
     /// <exception cref="CpctlException">Bad input (2): it can't be read, or holds no credentials.</exception>
     public static CredentialsFile Read(string file, bool withHelpers = false)
@@ -58,7 +57,8 @@ public sealed class CredentialsFile
     }
 
     /// <summary>
-    /// Those of the longest name that the image's begins with: a registry may have several, by path. * stands for a part of a host's name.
+    /// Returns the credentials with the longest prefix that matches the image, since a registry may have several by path. A * matches
+    /// within one label of the host name.
     /// </summary>
     /// <returns>Null when there are none.</returns>
     public RegistryCredentials? For(string image)
@@ -82,8 +82,8 @@ public sealed class CredentialsFile
             : null;
     }
 
-    /// <exception cref="JsonException">It is no JSON.</exception>
-    /// <exception cref="InvalidDataException">It has another form, or no credentials.</exception>
+    /// <exception cref="JsonException">The text is not JSON.</exception>
+    /// <exception cref="InvalidDataException">The JSON has another structure, or no credentials.</exception>
     public static CredentialsFile Parse(string text, bool withHelpers = false)
     {
         var json = StrictJson.Parse(text) as JsonObject ?? [];

@@ -2,9 +2,7 @@ using Cpctl.Api.Contract.Resources;
 
 namespace Cpctl.Api.Node.Registries;
 
-/// <summary>
-/// containerd's hosts.toml of one registry: which mirrors it asks first, and what verifies them. containerd reads it at every pull. Pure.
-/// </summary>
+/// <summary>Renders containerd's hosts.toml for one registry: its mirrors and their CAs. containerd reads it on every pull. Pure.</summary>
 internal static class HostsFile
 {
     public const string Name = "hosts.toml";
@@ -12,20 +10,17 @@ internal static class HostsFile
     /// <summary>The registry's certificates, beside the file.</summary>
     public const string AuthoritiesName = "cpctl-ca.pem";
 
-    /// <summary>The file's first line begins with it. One without it belongs to whoever wrote it.</summary>
+    /// <summary>The start of the first line. cpctl leaves a file without this mark alone.</summary>
     public const string Mark = "# Written by cpctl";
 
     private const string Overrides = "override_path = true\n";
 
-    /// <summary>
-    /// Without a server: containerd then asks the registry itself when no mirror has the image, and knows that docker.io has another
-    /// address.
-    /// </summary>
+    /// <summary>Omits "server", so that containerd falls back to the registry itself and resolves the real address of docker.io.</summary>
     public static string Render(RegistrySpec registry)
     {
         var ca = registry.Ca is null ? "" : $"ca = \"{AuthoritiesName}\"\n";
 
-        // containerd 1 passes over a file that has no such table.
+        // containerd 1 ignores a file without a host table.
         var hosts =
             registry.Mirrors.Count == 0 ? "\n[host]\n" : string.Concat(registry.Mirrors.Select(mirror => Host(mirror, ca)).Distinct());
         return $"{Mark} from spec.registries. To keep a change of your own, remove this line.\n{ca}{hosts}";
@@ -36,14 +31,14 @@ internal static class HostsFile
         var url = new Uri(mirror);
         var (path, overrides) = Path(url.AbsolutePath.TrimEnd('/'));
 
-        // With certificates, containerd would try TLS on a port that has none.
+        // With a CA set, containerd would try TLS on a plain HTTP port.
         var trust = url.Scheme == Uri.UriSchemeHttps ? ca : "";
         return $"\n[host.\"{url.Scheme}://{url.Authority}{path}\"]\ncapabilities = [\"pull\", \"resolve\"]\n{overrides}{trust}";
     }
 
     /// <summary>
-    /// A project of a registry is a part of the image's path, which follows /v2: containerd would put /v2 behind it. A path that names /v2
-    /// itself is taken as it is.
+    /// Puts a mirror's project path after /v2, where it belongs; containerd would append /v2 instead. A path that already contains /v2 is
+    /// used unchanged.
     /// </summary>
     private static (string Path, string Overrides) Path(string path) =>
         path.Length == 0 ? ("", "")

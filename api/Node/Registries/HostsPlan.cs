@@ -2,15 +2,15 @@ using Cpctl.Api.Contract.Resources;
 
 namespace Cpctl.Api.Node.Registries;
 
-/// <summary>What becomes of containerd's folders of registries, each named as its host. Pure.</summary>
-/// <param name="Write">Registries whose folder is to be as the cluster has it.</param>
-/// <param name="Keep">Folders that the machine's owner has filled, and that stay although the cluster names their registry.</param>
-/// <param name="Remove">Folders of cpctl whose registry nobody names any more.</param>
+/// <summary>The changes to containerd's registry folders, each of which is named after its host. Pure.</summary>
+/// <param name="Write">The registries whose folders are written from the spec.</param>
+/// <param name="Keep">Folders that the machine's owner manages. They are kept although the spec names their registry.</param>
+/// <param name="Remove">Folders written by cpctl whose registry is no longer configured.</param>
 internal sealed record HostsPlan(IReadOnlyList<RegistrySpec> Write, IReadOnlyList<string> Keep, IReadOnlyList<string> Remove)
 {
     private const string Default = "_default";
 
-    /// <param name="wanted">What the node is to have.</param>
+    /// <param name="wanted">The registries in the spec.</param>
     /// <param name="own">Folders with cpctl's files.</param>
     /// <param name="others">Folders with files, but none of cpctl.</param>
     public static HostsPlan Of(IReadOnlyList<RegistrySpec> wanted, IReadOnlyList<string> own, IReadOnlyList<string> others)
@@ -24,8 +24,8 @@ internal sealed record HostsPlan(IReadOnlyList<RegistrySpec> Write, IReadOnlyLis
     }
 
     /// <summary>
-    /// Where containerd looks for a registry's settings: with a port, first in HOST_PORT_, then in HOST:PORT, and only then in _default. A
-    /// folder for the registry would take the mirrors of that one from it.
+    /// The folders that containerd checks for a registry, in order: HOST_PORT_ (if there is a port), the host, then _default. Creating a
+    /// folder for a registry without mirrors would hide the mirrors in _default.
     /// </summary>
     private static string[] Folders(RegistrySpec registry) =>
         [

@@ -1,6 +1,6 @@
 namespace Cpctl.Api.Node.Registries;
 
-/// <summary>Names of images as containerd keeps them: in full, and by the digest alone where there is a tag, too.</summary>
+/// <summary>Normalizes image names as containerd does: fully qualified, and without the tag if there is a digest.</summary>
 public static class ImageName
 {
     private const string DefaultRegistry = "docker.io";
@@ -27,7 +27,7 @@ public static class ImageName
         return (InFull(path), tag, digest);
     }
 
-    // A first part without a dot, a port or a capital is no registry, but a user of the default one.
+    // A first component without a dot, a port or a capital letter is a Docker Hub user, not a registry.
     private static string InFull(string path)
     {
         var (registry, rest) =

@@ -3,15 +3,14 @@ using Cpctl.Api.Node.Cri;
 
 namespace Cpctl.Api.Node.Registries;
 
-/// <summary>Has the node's container runtime pull images with the credentials that the kubelet uses.</summary>
-/// <param name="cri">The runtime.</param>
+/// <summary>Pulls images through the node's container runtime, with the credentials that the kubelet uses.</summary>
 /// <param name="credentials">
 /// A file in the format of Docker's config.json. When it is absent or can't be read, images are pulled without credentials, as the kubelet
 /// does.
 /// </param>
 public sealed class ImagePuller(ICri cri, string credentials)
 {
-    /// <exception cref="ImagePullException">The registry does not give it, or the node can't keep it.</exception>
+    /// <exception cref="ImagePullException">The registry does not serve the image, or the node can't store it.</exception>
     /// <exception cref="CriException">The runtime does not answer.</exception>
     public async Task PullAsync(string image, CancellationToken cancellationToken)
     {
@@ -28,7 +27,7 @@ public sealed class ImagePuller(ICri cri, string credentials)
         }
     }
 
-    /// <summary>Registries refuse credentials that have expired for public images, too.</summary>
+    /// <summary>Retries without credentials, because registries reject expired ones even for public images.</summary>
     private async Task<bool> TryPublicAsync(string image, CancellationToken cancellationToken)
     {
         try

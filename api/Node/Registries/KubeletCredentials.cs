@@ -9,7 +9,7 @@ public sealed class KubeletCredentials(NodePaths paths, TimeProvider time)
 {
     private const string Auths = "auths";
 
-    /// <summary>Replaces the credentials for the same registries; those for others stay. A file that nobody can read is archived.</summary>
+    /// <summary>Replaces the credentials of the given registries and keeps the others. An unparsable file is archived.</summary>
     /// <returns>False when the file had them already.</returns>
     /// <exception cref="IOException">The file can't be written; the old one is untouched.</exception>
     public bool Add(CredentialsFile given)

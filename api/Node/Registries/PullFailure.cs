@@ -1,17 +1,17 @@
 namespace Cpctl.Api.Node.Registries;
 
-/// <summary>What a container runtime's message about a failed pull means for a person.</summary>
+/// <summary>Explains a container runtime's pull error to the user.</summary>
 /// <param name="Why">A clause that quotes the message.</param>
 /// <param name="Remedy">A sentence.</param>
 public sealed record PullFailure(string Why, string Remedy)
 {
-    /// <summary>The registry asked to be left alone for a while.</summary>
+    /// <summary>Whether the registry rate-limited the pull.</summary>
     public bool IsRateLimited { get; private init; }
 
     /// <summary>The credentials, or their absence, are the cause.</summary>
     public bool IsRefusal { get; private init; }
 
-    /// <param name="said">The message. containerd's are known; others are quoted, and the remedy is general.</param>
+    /// <param name="said">The runtime's message. containerd's are recognized; others are quoted with a generic remedy.</param>
     /// <param name="credentials">A clause about the credentials that were used.</param>
     internal static PullFailure Of(string said, string credentials)
     {
@@ -67,7 +67,7 @@ public sealed record PullFailure(string Why, string Remedy)
         }
     }
 
-    /// <summary>containerd tells what it was doing, image by image and layer by layer, and the cause last.</summary>
+    /// <summary>Extracts the cause, which containerd puts last, after the image and layer that it was working on.</summary>
     private static string Cause(string said)
     {
         const string afterName = "\": ";

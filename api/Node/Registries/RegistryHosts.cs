@@ -9,23 +9,23 @@ namespace Cpctl.Api.Node.Registries;
 /// </summary>
 public sealed class RegistryHosts(NodePaths paths, TimeProvider time)
 {
-    /// <summary>Where they are on a node.</summary>
+    /// <summary>The directory on a node.</summary>
     public const string Folder = "/etc/containerd/certs.d";
 
-    /// <summary>What is wrong when containerd is not configured to read the folder.</summary>
+    /// <summary>The problem reported when containerd is not configured to read the folder.</summary>
     public const string NotRead = $"containerd does not read {Folder}, and ignores the mirrors and CAs of spec.registries";
 
-    /// <summary>What to do about it.</summary>
+    /// <summary>The remedy for that problem.</summary>
     public const string HowToRead =
         $"In /etc/containerd/config.toml, set config_path = \"{Folder}\" in [plugins.\"io.containerd.grpc.v1.cri\".registry], or with "
         + "containerd 2 in [plugins.\"io.containerd.cri.v1.images\".registry]. Then run: systemctl restart containerd.";
 
-    /// <summary>Can be repeated; writes only what differs.</summary>
+    /// <summary>Idempotent; writes only the files that differ.</summary>
     /// <param name="wanted">Every registry of the node.</param>
     /// <exception cref="IOException">A file can't be written; the old one is untouched.</exception>
     public RegistryHostsResult Apply(IReadOnlyList<RegistrySpec> wanted)
     {
-        // The API server knows only the schema.
+        // Validate here too, because the API server only checks the schema.
         if (RegistryRules.Check(wanted).FirstOrDefault() is { } invalid)
             return new(false, $"settings for registries stay as they are: {invalid}");
         var root = paths.RegistryHostsDirectory;
@@ -45,7 +45,7 @@ public sealed class RegistryHosts(NodePaths paths, TimeProvider time)
         );
     }
 
-    /// <summary>Certificates first: containerd refuses to pull when a file names some that are not there.</summary>
+    /// <summary>Writes the CA file first, because containerd refuses to pull if hosts.toml names a missing file.</summary>
     private bool Write(string folder, RegistrySpec registry)
     {
         var authorities = Path.Combine(folder, HostsFile.AuthoritiesName);
@@ -68,12 +68,13 @@ public sealed class RegistryHosts(NodePaths paths, TimeProvider time)
         new Archive(paths, time).Move(file, $"{Path.GetFileName(Path.GetDirectoryName(file))}-{Path.GetFileName(file)}");
 
     /// <summary>
-    /// Without a hosts.toml, containerd reads certificates that are there, as Docker does. What cpctl was interrupted in is its own.
+    /// Without a hosts.toml, containerd still reads the certificates in a folder, as Docker does. A folder with only cpctl's CA file is
+    /// left from an interrupted write, and belongs to cpctl.
     /// </summary>
     private static HostsOwner OwnerOf(string folder)
     {
         var hosts = Path.Combine(folder, HostsFile.Name);
-        // A link may lead out of what the agent sees of the node.
+        // A link may point outside the directories that the agent has mounted.
         if (new FileInfo(hosts).LinkTarget is not null)
             return HostsOwner.Machine;
         if (File.Exists(hosts))
@@ -89,12 +90,12 @@ public sealed class RegistryHosts(NodePaths paths, TimeProvider time)
     }
 }
 
-/// <summary>What became of a node's settings for registries.</summary>
-/// <param name="IsChanged">Pulls that failed before may work now.</param>
-/// <param name="Problem">Why the node does not have all that was wanted; null when it has.</param>
+/// <summary>The result of applying a node's registry settings.</summary>
+/// <param name="IsChanged">Whether files changed, so that pulls that failed before may now work.</param>
+/// <param name="Problem">Why some settings were not applied; null if all were.</param>
 public sealed record RegistryHostsResult(bool IsChanged, string? Problem);
 
-/// <summary>Whose the files in a folder are.</summary>
+/// <summary>Who manages the files in a folder.</summary>
 internal enum HostsOwner
 {
     Nobody,
