@@ -30,13 +30,13 @@ internal sealed class AgentLoop(
 )
 {
     /// <summary>The poll interval while a step is awaited. No action of the kubelet is faster.</summary>
-    private static readonly TimeSpan Busy = TimeSpan.FromMilliseconds(200);
+    private static readonly TimeSpan BusyPollInterval = TimeSpan.FromMilliseconds(200);
 
     /// <summary>The poll interval while a committed node is degraded or images are missing.</summary>
-    private static readonly TimeSpan Uneasy = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan DegradedPollInterval = TimeSpan.FromSeconds(1);
 
     /// <summary>The poll interval while there is nothing to do.</summary>
-    private static readonly TimeSpan Quiet = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan IdlePollInterval = TimeSpan.FromSeconds(5);
 
     private static readonly TimeSpan FirstRetry = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan LastRetry = TimeSpan.FromSeconds(10);
@@ -71,8 +71,8 @@ internal sealed class AgentLoop(
         _step = null;
         try
         {
-            Listen();
-            if (HearsOfSuccessor())
+            StoreDesiredState();
+            if (DetectSuccessor())
                 return (StepOutcome.HandedOver, TimeSpan.Zero);
 
             if (api.Node?.Spec.RegisterNode is { } request && request != parts.Memory.State.RegisteredNode)
@@ -82,7 +82,7 @@ internal sealed class AgentLoop(
                 parts.Memory.ImageProblem = null;
 
             await RenewCertificatesAsync(cancellationToken);
-            return await LookAndActAsync(cancellationToken);
+            return await ObserveAndActAsync(cancellationToken);
         }
         catch (Exception e) when (!cancellationToken.IsCancellationRequested)
         {
@@ -91,7 +91,7 @@ internal sealed class AgentLoop(
         }
     }
 
-    private async Task<(StepOutcome Outcome, TimeSpan Pause)> LookAndActAsync(CancellationToken cancellationToken)
+    private async Task<(StepOutcome Outcome, TimeSpan Pause)> ObserveAndActAsync(CancellationToken cancellationToken)
     {
         if (parts.Memory.State.Effective is not { } number)
         {
@@ -136,15 +136,15 @@ internal sealed class AgentLoop(
             outcome,
             outcome switch
             {
-                StepOutcome.Idle => Quiet,
-                StepOutcome.Waiting => node.IsCommitted || node.MissingImages.Count > 0 ? Uneasy : Busy,
+                StepOutcome.Idle => IdlePollInterval,
+                StepOutcome.Waiting => node.IsCommitted || node.MissingImages.Count > 0 ? DegradedPollInterval : BusyPollInterval,
                 _ => TimeSpan.Zero,
             }
         );
     }
 
     /// <summary>Stores the desired state from the API on disk, so that it is available while the API is not.</summary>
-    private void Listen()
+    private void StoreDesiredState()
     {
         var spec = api.Node?.Spec;
         var cluster = api.ControlPlane?.Status?.Etcd;
@@ -168,7 +168,7 @@ internal sealed class AgentLoop(
     /// <summary>
     /// Whether a new successor cluster was announced. The agent must then restart, because its API clients lack that cluster's address.
     /// </summary>
-    private bool HearsOfSuccessor()
+    private bool DetectSuccessor()
     {
         var before = parts.Memory.State.Successor;
         parts.Memory.Update(state => state.Hearing(Successor.Of(api.ControlPlane)));
@@ -257,7 +257,7 @@ internal sealed class AgentLoop(
         {
             // The plan waits until RetryAt and keeps track of the time waited.
             parts.Memory.ImageProblem = problem with { RetryAt = time.GetUtcNow() + (problem.IsRateLimited ? RateLimited : LastRetry) };
-            return Busy;
+            return BusyPollInterval;
         }
 
         if (_step is ApplyStep.PullImage pull)

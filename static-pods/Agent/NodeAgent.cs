@@ -43,7 +43,7 @@ public static class NodeAgent
         [
             endpoint.RunAsync(stop.Token),
             discovery.RunAsync(() => node.Role == NodeRole.Worker && !hasLeft && !endpoint.Servers.Any(known => known.IsIn), stop.Token),
-            LookAfterAsync(options, endpoint, logger, stop.Token),
+            ManageNodeAsync(options, endpoint, logger, stop.Token),
         ];
         try
         {
@@ -56,7 +56,7 @@ public static class NodeAgent
         }
     }
 
-    private static async Task LookAfterAsync(
+    private static async Task ManageNodeAsync(
         AgentOptions options,
         LocalEndpoint endpoint,
         ILogger logger,

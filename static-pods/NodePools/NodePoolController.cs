@@ -21,7 +21,7 @@ internal sealed partial class NodePoolController : ControlPlaneController
     private static readonly TimeSpan Debounce = TimeSpan.FromMilliseconds(250);
 
     /// <summary>The resync interval, because an agent that goes silent causes no event.</summary>
-    private static readonly TimeSpan LookAfter = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan ResyncInterval = TimeSpan.FromMinutes(1);
 
     private readonly IKubernetesClient _client;
     private readonly Informer<NodePool> _pools;
@@ -96,7 +96,7 @@ internal sealed partial class NodePoolController : ControlPlaneController
             await ReportAsync(view.Pool, view.Status(_kubeNodes.List(), refusal, _time.GetUtcNow()), cancellationToken);
         }
 
-        return ReconcileResult.After(LookAfter);
+        return ReconcileResult.After(ResyncInterval);
     }
 
     private (List<PoolView> Views, IReadOnlyList<NodeChange> Changes) Decide(

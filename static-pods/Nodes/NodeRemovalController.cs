@@ -81,7 +81,7 @@ public sealed partial class NodeRemovalController : IController, IDisposable
     {
         if (_nodes.Get(null, name) is { Spec.Evict: true } evicted && await _eviction.RecordAsync(evicted, cancellationToken))
         {
-            await TellAsync(
+            await ReportAsync(
                 evicted,
                 EventReasons.NodeEvicted,
                 $"{name} is evicted: the keys that it held are rotated once it has left",
@@ -111,12 +111,12 @@ public sealed partial class NodeRemovalController : IController, IDisposable
         switch (NodeRemovalPlan.Next(node, _kubeNodes.Get(null, name) is not null, all, view, _time.GetUtcNow()))
         {
             case NodeRemovalStep.Leave leave:
-                await AskAsync(name, new JsonObject { ["leave"] = true }, cancellationToken);
-                await TellAsync(node, EventReasons.NodeLeaves, $"{name} leaves the control plane: {leave.Reason}", cancellationToken);
+                await PatchSpecAsync(name, new JsonObject { ["leave"] = true }, cancellationToken);
+                await ReportAsync(node, EventReasons.NodeLeaves, $"{name} leaves the control plane: {leave.Reason}", cancellationToken);
                 return ReconcileResult.After(Soon);
             case NodeRemovalStep.Register register:
-                await AskAsync(name, new JsonObject { ["registerNode"] = register.Request }, cancellationToken);
-                await TellAsync(
+                await PatchSpecAsync(name, new JsonObject { ["registerNode"] = register.Request }, cancellationToken);
+                await ReportAsync(
                     node,
                     EventReasons.NodeDeleted,
                     $"the Node of {name} was deleted while its agent reports: its kubelet restarts and recreates it",
@@ -124,11 +124,11 @@ public sealed partial class NodeRemovalController : IController, IDisposable
                 );
                 return ReconcileResult.After(Soon);
             case NodeRemovalStep.Registered:
-                await AskAsync(name, new JsonObject { ["registerNode"] = null }, cancellationToken);
+                await PatchSpecAsync(name, new JsonObject { ["registerNode"] = null }, cancellationToken);
                 return ReconcileResult.Done;
             case NodeRemovalStep.Forget forget:
                 await ForgetAsync(name, cancellationToken);
-                await TellAsync(
+                await ReportAsync(
                     node,
                     EventReasons.NodeRemoved,
                     $"{name} is no longer a control-plane node: {forget.Reason}",
@@ -142,7 +142,7 @@ public sealed partial class NodeRemovalController : IController, IDisposable
         }
     }
 
-    private Task<ControlPlaneNode> AskAsync(string name, JsonObject spec, CancellationToken cancellationToken) =>
+    private Task<ControlPlaneNode> PatchSpecAsync(string name, JsonObject spec, CancellationToken cancellationToken) =>
         _client.MergePatchAsync(ResourceTypes.ControlPlaneNodes, null, name, new JsonObject { ["spec"] = spec }, cancellationToken);
 
     private async Task<ReconcileResult> ForgetWorkerAsync(ControlPlaneNode worker, string name, CancellationToken cancellationToken)
@@ -153,7 +153,7 @@ public sealed partial class NodeRemovalController : IController, IDisposable
             // Delete the ControlPlaneNode last: while it exists, an interrupted removal is resumed.
             await _client.DeleteAsync(ResourceTypes.Nodes, null, name, cancellationToken);
             await _client.DeleteAsync(ResourceTypes.ControlPlaneNodes, null, name, cancellationToken);
-            await TellAsync(worker, EventReasons.NodeRemoved, $"{name} is no longer a worker: it was removed", cancellationToken);
+            await ReportAsync(worker, EventReasons.NodeRemoved, $"{name} is no longer a worker: it was removed", cancellationToken);
             return ReconcileResult.Done;
         }
 
@@ -161,7 +161,7 @@ public sealed partial class NodeRemovalController : IController, IDisposable
             return isRegistered ? ReconcileResult.Done : ReconcileResult.After(Later);
 
         await _client.DeleteAsync(ResourceTypes.ControlPlaneNodes, null, name, cancellationToken);
-        await TellAsync(
+        await ReportAsync(
             worker,
             EventReasons.NodeRemoved,
             $"{name} is no longer a worker: its Node was deleted, and its agent does not report",
@@ -178,7 +178,7 @@ public sealed partial class NodeRemovalController : IController, IDisposable
         await _client.DeleteAsync(ResourceTypes.ControlPlaneNodes, null, name, cancellationToken);
     }
 
-    private async Task TellAsync(ControlPlaneNode node, string reason, string message, CancellationToken cancellationToken)
+    private async Task ReportAsync(ControlPlaneNode node, string reason, string message, CancellationToken cancellationToken)
     {
         LogStep(_logger, message);
         await _events.RecordAsync(node, EventSeverity.Normal, reason, message, cancellationToken);

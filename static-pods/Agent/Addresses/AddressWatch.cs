@@ -25,7 +25,7 @@ internal sealed class AddressWatch(
 
     private readonly AddressLoss _first = new(time);
     private readonly AddressLoss _second = new(time);
-    private bool _said;
+    private bool _loggedMissing;
 
     /// <summary>Returns after the address has changed. The caller must stop everything that was created for the old address.</summary>
     public async Task RunAsync(CancellationToken cancellationToken)
@@ -45,7 +45,7 @@ internal sealed class AddressWatch(
     {
         var present = HostAddresses.All;
         if (present.Contains(own))
-            _said = false;
+            _loggedMissing = false;
         if (!_first.Lasts(own, present))
             return present.Contains(own) ? WithOtherSecond(own, present) : null;
         if (AddressRule.Successor(own, present, await TowardsClusterAsync(own, cancellationToken)) is { } successor)
@@ -58,9 +58,9 @@ internal sealed class AddressWatch(
             };
         }
 
-        if (!_said)
+        if (!_loggedMissing)
             AgentLog.AddressMissing(logger, node.Ip);
-        _said = true;
+        _loggedMissing = true;
         return null;
     }
 

@@ -10,7 +10,7 @@ namespace Cpctl.StaticPods.Agent.Etcd;
 internal sealed class EtcdExitReader(NodePaths paths, ICri cri, TimeProvider time)
 {
     /// <summary>Once etcd has run for this long, the exit of the previous container is ignored.</summary>
-    private static readonly TimeSpan DamageShows = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan StableAfter = TimeSpan.FromMinutes(1);
 
     /// <param name="pods">The node's pods.</param>
     /// <param name="lastHealthy">When the member was last healthy. Containers created before then are ignored.</param>
@@ -32,7 +32,7 @@ internal sealed class EtcdExitReader(NodePaths paths, ICri cri, TimeProvider tim
             (int)LaunchExit.ForeignData => new(EtcdRefusal.ForeignData),
             (int)LaunchExit.LostData => new(EtcdRefusal.LostData),
             0 => EtcdExit.Good,
-            _ when lastHealthy > exit.CreatedAt || (run.RunningSince is { } since && time.GetUtcNow() - since > DamageShows) =>
+            _ when lastHealthy > exit.CreatedAt || (run.RunningSince is { } since && time.GetUtcNow() - since > StableAfter) =>
                 EtcdExit.Good,
             _ => OfLog(ContainerLog.ReadLastLines(paths.At(exit.LogPath), CorruptionMessages.LinesToRead), run.LastExit.ContainerId),
         };

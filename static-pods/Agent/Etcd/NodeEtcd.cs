@@ -13,14 +13,14 @@ namespace Cpctl.StaticPods.Agent.Etcd;
 internal sealed class NodeEtcd : INodeEtcd, IDisposable
 {
     /// <summary>Short timeouts for the epoch probe, which may try an unreachable address every few seconds.</summary>
-    private static readonly EtcdTimeouts Scouting = new() { Connect = TimeSpan.FromSeconds(1), Read = TimeSpan.FromSeconds(1) };
+    private static readonly EtcdTimeouts EpochProbeTimeouts = new() { Connect = TimeSpan.FromSeconds(1), Read = TimeSpan.FromSeconds(1) };
 
     private readonly NodePaths _paths;
     private readonly NodeIdentity _node;
     private readonly MemberFiles _files;
     private readonly EtcdMemberPool _pool;
     private readonly ClusterObserver _observer;
-    private readonly EtcdMemberPool _scouting;
+    private readonly EtcdMemberPool _epochProbePool;
     private readonly ClusterEpochProbe _epochProbe;
     private readonly EtcdExitReader _exits;
     private readonly InconsistencyJudge _judge;
@@ -39,8 +39,8 @@ internal sealed class NodeEtcd : INodeEtcd, IDisposable
         _files = new MemberFiles(paths, node, time);
         _pool = new EtcdMemberPool(EtcdCredentialFiles.Agent(paths));
         _observer = new ClusterObserver(_pool);
-        _scouting = new EtcdMemberPool(EtcdCredentialFiles.Agent(paths), Scouting);
-        _epochProbe = new ClusterEpochProbe(_scouting, time);
+        _epochProbePool = new EtcdMemberPool(EtcdCredentialFiles.Agent(paths), EpochProbeTimeouts);
+        _epochProbe = new ClusterEpochProbe(_epochProbePool, time);
         _exits = new EtcdExitReader(paths, cri, time);
         _judge = new InconsistencyJudge(_pool, time);
         _drain = EtcdDrain.OfNode(cri, time);
@@ -57,7 +57,7 @@ internal sealed class NodeEtcd : INodeEtcd, IDisposable
     {
         var identity = _files.Identity();
         var id = MemberStates.IdOf(identity);
-        _view = (await LookAsync(identity, hints, cancellationToken)).Knowing(hints.Published);
+        _view = (await ObserveClusterAsync(identity, hints, cancellationToken)).Knowing(hints.Published);
         hints = _hints;
         _metrics.Seen(_view);
         var own = id is { } known ? _view.Find(known) : null;
@@ -119,7 +119,7 @@ internal sealed class NodeEtcd : INodeEtcd, IDisposable
     public void Dispose()
     {
         _pool.Dispose();
-        _scouting.Dispose();
+        _epochProbePool.Dispose();
     }
 
     private IEnumerable<string> Backends(ulong? own) =>
@@ -129,7 +129,7 @@ internal sealed class NodeEtcd : INodeEtcd, IDisposable
             .Select(voter => voter.Info.ClientUrl)
             .OfType<string>();
 
-    private async Task<ClusterView> LookAsync(MemberIdentity? identity, EtcdHints hints, CancellationToken cancellationToken)
+    private async Task<ClusterView> ObserveClusterAsync(MemberIdentity? identity, EtcdHints hints, CancellationToken cancellationToken)
     {
         _hints = hints;
         try

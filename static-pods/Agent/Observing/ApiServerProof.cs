@@ -114,11 +114,11 @@ internal sealed class ApiServerProof(
             return $"the API server on {slot} does not serve this node's agent yet: {e.Message}";
         }
 
-        return present is { } other && other != slot ? await LostAsync(slot, other, cancellationToken) : null;
+        return present is { } other && other != slot ? await RegressionAsync(slot, other, cancellationToken) : null;
     }
 
     /// <summary>Describes a request that the new API server fails and the current one does not refuse; null if there is none.</summary>
-    private async Task<string?> LostAsync(int slot, int present, CancellationToken cancellationToken)
+    private async Task<string?> RegressionAsync(int slot, int present, CancellationToken cancellationToken)
     {
         // In parallel, because a new server takes up to a second for the first request of each custom resource.
         var refusals = await Task.WhenAll(Duties.Select(duty => RefusalAsync(duty.Do, slot, cancellationToken)));

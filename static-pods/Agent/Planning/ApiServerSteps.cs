@@ -20,7 +20,7 @@ internal static class ApiServerSteps
             return Starting(node, pod);
 
         if (InPlaceSteps.Settling(node, pod) is { } waiting)
-            return SilentKms(node) is { } silent ? WithoutKms(node, silent) : waiting;
+            return FailingKms(node) is { } silent ? WithoutKms(node, silent) : waiting;
 
         if (node.Redirect != SlotOf(node, pod))
             return new ApplyStep.Redirect(SlotOf(node, pod));
@@ -54,7 +54,7 @@ internal static class ApiServerSteps
 
         return node.StoppingRunOf(ComponentNames.ApiServer) is { } stopping
                 ? Waits.ForOthers($"{stopping.PodName} has to drain and stop", ComponentNames.ApiServer)
-            : SilentKms(node) is { } silent ? WithoutKms(node, silent)
+            : FailingKms(node) is { } silent ? WithoutKms(node, silent)
             : new ApplyStep.WriteManifest(pod);
     }
 
@@ -88,7 +88,7 @@ internal static class ApiServerSteps
     }
 
     /// <summary>A required KMS plugin that is failing. It keeps the API server unready, through no fault of the revision.</summary>
-    private static KmsPluginStatus? SilentKms(NodeObservation node) =>
+    private static KmsPluginStatus? FailingKms(NodeObservation node) =>
         node.KmsPlugins.FirstOrDefault(plugin =>
             plugin.Problem is not null && node.Target.KmsEndpoints.Contains(plugin.Endpoint, StringComparer.Ordinal)
         );

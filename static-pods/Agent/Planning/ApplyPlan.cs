@@ -24,7 +24,7 @@ internal static class ApplyPlan
 
         var step = FailoverSteps.CloseWhenDone(node) ?? Preparing(node) ?? StartingSteps.Next(node) ?? Applying(node) ?? Finishing(node);
         return step is not ApplyStep.Wait wait ? step
-            : WhyLost(wait, node) is { } reason ? new ApplyStep.FallBack(node.Target.Number, wait.Component, reason)
+            : FallBackReason(wait, node) is { } reason ? new ApplyStep.FallBack(node.Target.Number, wait.Component, reason)
             : StartBackOff.End(wait, node) ?? step;
     }
 
@@ -101,7 +101,7 @@ internal static class ApplyPlan
     /// Why the revision must fall back: a component timed out or is crash-looping. Null otherwise, and when there is no good revision to
     /// return to.
     /// </summary>
-    private static string? WhyLost(ApplyStep.Wait wait, NodeObservation node) =>
+    private static string? FallBackReason(ApplyStep.Wait wait, NodeObservation node) =>
         node is not { LastGood: not null, IsCommitted: false } || !Waits.CanFail(wait.Key) ? null
         : Waits.IsOver(node, wait.Key)
             ? $"{wait.Component} was not ready after {node.Settings.VerifyTimeout.TotalSeconds:0} s: {wait.Reason}"

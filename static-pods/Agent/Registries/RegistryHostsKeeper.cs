@@ -9,7 +9,7 @@ namespace Cpctl.StaticPods.Agent.Registries;
 internal sealed class RegistryHostsKeeper(RegistryHosts hosts, ICri cri, TimeProvider time, ILogger logger)
 {
     /// <summary>The resync interval for an unchanged spec, which catches edits to the files or to containerd's configuration.</summary>
-    private static readonly TimeSpan LookEvery = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan ResyncInterval = TimeSpan.FromMinutes(1);
 
     private NodeRegistries? _kept;
     private long _lookedAt;
@@ -20,7 +20,7 @@ internal sealed class RegistryHostsKeeper(RegistryHosts hosts, ICri cri, TimePro
     /// <returns>Whether the settings changed, so that failed pulls are worth a retry.</returns>
     public async Task<bool> KeepAsync(NodeRegistries wanted, CancellationToken cancellationToken)
     {
-        if (wanted == _kept && time.GetElapsedTime(_lookedAt) < LookEvery)
+        if (wanted == _kept && time.GetElapsedTime(_lookedAt) < ResyncInterval)
             return false;
         (_kept, _lookedAt) = (wanted, time.GetTimestamp());
         var registries = wanted.Merge();

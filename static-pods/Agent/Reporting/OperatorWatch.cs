@@ -33,11 +33,11 @@ internal sealed partial class OperatorWatch(
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(5);
 
     /// <summary>After this long without a renewal, read from the API directly: this agent's watch may be broken.</summary>
-    private static readonly TimeSpan Doubt = TimeSpan.FromSeconds(15);
+    private static readonly TimeSpan DirectReadAfter = TimeSpan.FromSeconds(15);
 
     private (DateTimeOffset? At, string? By) _renewed;
     private long _since = time.GetTimestamp();
-    private bool _isAway;
+    private bool _isApiDown;
 
     public string Name => "operator-watch";
 
@@ -61,20 +61,20 @@ internal sealed partial class OperatorWatch(
     {
         Status = await ask(cancellationToken);
         Note(look());
-        if (Silence < Doubt && !_isAway)
+        if (Silence < DirectReadAfter && !_isApiDown)
             return;
 
         try
         {
             var current = await client.TryGetAsync(ResourceTypes.ControlPlanes, null, ControlPlane.OnlyName, cancellationToken);
-            _isAway = false;
+            _isApiDown = false;
             if (current is not null && !Note(current) && Silence >= StatusRenewal.Limit)
-                await TellAsync(current, cancellationToken);
+                await ReportAsync(current, cancellationToken);
         }
         catch (KubernetesTransportException)
         {
             // Operators can't be judged while the API is down. Restart the timer, so that they get the full limit when it returns.
-            _isAway = true;
+            _isApiDown = true;
             Begin();
         }
         catch (KubernetesApiException e)
@@ -83,7 +83,7 @@ internal sealed partial class OperatorWatch(
         }
     }
 
-    private async Task TellAsync(ControlPlane current, CancellationToken cancellationToken)
+    private async Task ReportAsync(ControlPlane current, CancellationToken cancellationToken)
     {
         var why = SilentOperator.Why(await client.ListAllAsync(ResourceTypes.ControlPlaneNodes, null, null, cancellationToken));
         if (SilentOperator.Patch(current, why, time.GetUtcNow()) is { } patch)

@@ -38,17 +38,17 @@ public sealed class ApiServerSlots : IApiServerSlots
     public static int Other(int slot) => slot == First ? Second : First;
 
     public async Task<int?> CurrentAsync(CancellationToken cancellationToken) =>
-        _last is { } last && _time.GetElapsedTime(last.At) < Remembered ? last.Slot : await LookAsync(cancellationToken);
+        _last is { } last && _time.GetElapsedTime(last.At) < Remembered ? last.Slot : await ReadSlotAsync(cancellationToken);
 
     public async Task<bool> RedirectAsync(int slot, CancellationToken cancellationToken)
     {
         if (slot is not (First or Second))
             throw new ArgumentOutOfRangeException(nameof(slot), slot, $"a slot is {First} or {Second}");
 
-        return await AloneAsync(
+        return await LockedAsync(
             async () =>
             {
-                if (await LookAsync(cancellationToken) == slot)
+                if (await ReadSlotAsync(cancellationToken) == slot)
                     return false;
 
                 await ApplyAsync(slot, leadsService: true, cancellationToken);
@@ -68,10 +68,10 @@ public sealed class ApiServerSlots : IApiServerSlots
     /// <returns>False without a redirect.</returns>
     /// <exception cref="SlotException">nft could not be run or refused; the old redirect still holds.</exception>
     public Task<bool> RenewAsync(bool leadsService, CancellationToken cancellationToken) =>
-        AloneAsync(
+        LockedAsync(
             async () =>
             {
-                if (await LookAsync(cancellationToken) is not { } slot)
+                if (await ReadSlotAsync(cancellationToken) is not { } slot)
                     return false;
 
                 await ApplyAsync(slot, leadsService, cancellationToken);
@@ -87,7 +87,7 @@ public sealed class ApiServerSlots : IApiServerSlots
         await _nft.DeleteAsync(EtcdFailoverScript.Table, cancellationToken);
     }
 
-    private static async Task<bool> AloneAsync(Func<Task<bool>> changeAsync, CancellationToken cancellationToken)
+    private static async Task<bool> LockedAsync(Func<Task<bool>> changeAsync, CancellationToken cancellationToken)
     {
         await Table.WaitAsync(cancellationToken);
         try
@@ -100,7 +100,7 @@ public sealed class ApiServerSlots : IApiServerSlots
         }
     }
 
-    private async Task<int?> LookAsync(CancellationToken cancellationToken)
+    private async Task<int?> ReadSlotAsync(CancellationToken cancellationToken)
     {
         var listing = await _nft.ListAsync(NftScript.Table, cancellationToken);
         var slot = listing is null ? null : NftScript.ReadSlot(listing, ComponentPorts.ApiServer);

@@ -9,7 +9,7 @@ namespace Cpctl.StaticPods.Agent.Slots;
 internal sealed class ServiceRouteWatch(Func<bool?> isReady, Func<bool, CancellationToken, Task> renew, TimeProvider time)
 {
     /// <summary>Enough polls to outlast the switch of API servers in a rollout.</summary>
-    private const int LooksBeforeItYields = 3;
+    private const int UnreadyThreshold = 3;
 
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(3);
 
@@ -20,7 +20,7 @@ internal sealed class ServiceRouteWatch(Func<bool?> isReady, Func<bool, Cancella
         while (true)
         {
             unready = isReady() == false ? unready + 1 : 0;
-            var wanted = unready < LooksBeforeItYields;
+            var wanted = unready < UnreadyThreshold;
             if (leads != wanted && await TryRenewAsync(wanted, cancellationToken))
                 leads = wanted;
             await Task.Delay(Interval, time, cancellationToken);

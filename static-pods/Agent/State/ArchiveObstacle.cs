@@ -38,12 +38,12 @@ internal static class ArchiveObstacle
             return "another cluster is taking this one over";
         if (status.Phase != AgentPhases.Ready || report.Waiting is not null || status.CurrentRevision != report.Node.Spec.TargetRevision)
             return "the node is still applying its target revision";
-        if (Unrest(controlPlane) is { } unrest)
+        if (ConditionProblem(controlPlane) is { } unrest)
             return unrest;
         return hasData ? OfEtcd(status.Etcd, report.Etcd) : "etcd's data directory contains no member data";
     }
 
-    private static string? Unrest(ControlPlane controlPlane)
+    private static string? ConditionProblem(ControlPlane controlPlane)
     {
         foreach (
             var (type, calm) in new[]

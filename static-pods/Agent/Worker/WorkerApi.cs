@@ -114,15 +114,15 @@ internal sealed class WorkerApi : IAgentApi
         {
             var node = await _client.MergePatchStatusAsync(ResourceTypes.ControlPlaneNodes, null, _node.Name, patch, cancellationToken);
             Assigned = node.Spec;
-            Hear(node.Spec.PoolKubelet);
-            HearRegistries(node.Spec.PoolRegistries);
+            UpdatePoolKubelet(node.Spec.PoolKubelet);
+            UpdatePoolRegistries(node.Spec.PoolRegistries);
         }
         catch (KubernetesApiException e) when (e.IsNotFound || e.Status == HttpStatusCode.Forbidden)
         {
             await _client.TryGetAsync(ResourceTypes.ControlPlanes, null, ControlPlane.OnlyName, cancellationToken);
             // Only NotFound shows that the node has no pool. A node that may not write can still have one.
             if (e.IsNotFound)
-                HearRegistries(_poolRegistries);
+                UpdatePoolRegistries(_poolRegistries);
         }
     }
 
@@ -137,7 +137,7 @@ internal sealed class WorkerApi : IAgentApi
     }
 
     /// <summary>Persists the pool's kubelet settings, so that an agent that starts while the API is down does not revert them.</summary>
-    private void Hear(string? poolKubelet)
+    private void UpdatePoolKubelet(string? poolKubelet)
     {
         if (poolKubelet == _memory.State.PoolKubelet && _renderedFor.SequenceEqual(_capabilities()))
             return;
@@ -148,7 +148,7 @@ internal sealed class WorkerApi : IAgentApi
         _wakeup.Set();
     }
 
-    private void HearRegistries(string? ofPool)
+    private void UpdatePoolRegistries(string? ofPool)
     {
         if (_hasAnswer && ofPool == _poolRegistries)
             return;

@@ -12,7 +12,7 @@ namespace Cpctl.StaticPods.Nodes.Requests;
 /// <param name="news">Receives progress messages.</param>
 internal sealed class EvictionWatch(IKubernetesClient api, TimeProvider time, TextWriter output, TextWriter news)
 {
-    private static readonly TimeSpan LookAgain = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(1);
 
     /// <summary>What an eviction would do beyond the removal.</summary>
     public static string Forecast(ControlPlaneNode node, IReadOnlyCollection<ControlPlaneNode> nodes)
@@ -29,7 +29,7 @@ internal sealed class EvictionWatch(IKubernetesClient api, TimeProvider time, Te
 
     /// <summary>Whether a node of that name was evicted and a key that it held is still in use.</summary>
     public async Task<bool> IsUnfinishedAsync(string name, CancellationToken cancellationToken) =>
-        await LeftAsync(name, cancellationToken) is { Count: > 0 };
+        await UnrotatedAsync(name, cancellationToken) is { Count: > 0 };
 
     /// <returns>Failed when the remaining keys can't be rotated now.</returns>
     public async Task<ExitCode> FollowAsync(string name, CancellationToken cancellationToken)
@@ -37,21 +37,21 @@ internal sealed class EvictionWatch(IKubernetesClient api, TimeProvider time, Te
         string? said = null;
         while (true)
         {
-            var (text, code) = await LookAsync(name, cancellationToken);
+            var (text, code) = await CheckAsync(name, cancellationToken);
             if (text != said)
                 await (code is null ? news : output).WriteLineAsync(said = text);
             if (code is { } done)
                 return done;
-            await Task.Delay(LookAgain, time, cancellationToken);
+            await Task.Delay(PollInterval, time, cancellationToken);
         }
     }
 
     /// <summary>Checks the progress once. Tolerates an API server that is being replaced.</summary>
-    private async Task<(string Text, ExitCode? Code)> LookAsync(string name, CancellationToken cancellationToken)
+    private async Task<(string Text, ExitCode? Code)> CheckAsync(string name, CancellationToken cancellationToken)
     {
         try
         {
-            var left = await LeftAsync(name, cancellationToken);
+            var left = await UnrotatedAsync(name, cancellationToken);
             if (left.Count == 0)
             {
                 return (
@@ -80,7 +80,7 @@ internal sealed class EvictionWatch(IKubernetesClient api, TimeProvider time, Te
         }
     }
 
-    private async Task<IReadOnlyList<string>> LeftAsync(string name, CancellationToken cancellationToken)
+    private async Task<IReadOnlyList<string>> UnrotatedAsync(string name, CancellationToken cancellationToken)
     {
         var evicted = await new EvictedNodes(api).ListAsync(cancellationToken);
         return
