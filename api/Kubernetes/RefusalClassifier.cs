@@ -12,7 +12,7 @@ namespace Cpctl.Api.Kubernetes;
 public static partial class RefusalClassifier
 {
     private const int Timeout = RegexTimeout.Milliseconds;
-    private const string PutOff = "Too many requests, please try again later";
+    private const string Throttled = "Too many requests, please try again later";
 
     /// <summary>Returns the error's message, preceded by the cause and remedy if they are known.</summary>
     public static string Explain(Exception error) =>
@@ -40,7 +40,7 @@ public static partial class RefusalClassifier
         var unescaped = text.Replace("\\\"", "\"", StringComparison.Ordinal);
         return Webhook(unescaped)
             ?? Policy(unescaped)
-            ?? (unescaped.IndexOf(PutOff, StringComparison.Ordinal) is >= 0 and var at ? FlowControl(unescaped[at..]) : null);
+            ?? (unescaped.IndexOf(Throttled, StringComparison.Ordinal) is >= 0 and var at ? FlowControl(unescaped[at..]) : null);
     }
 
     private static RefusalCause? Webhook(string message)
@@ -118,7 +118,7 @@ public static partial class RefusalClassifier
     /// Matches only the flow-control filters' message: evictions, a filling watch cache and aggregated servers return 429 too.
     /// </summary>
     private static RefusalCause? FlowControl(string message) =>
-        message.StartsWith(PutOff, StringComparison.Ordinal)
+        message.StartsWith(Throttled, StringComparison.Ordinal)
             ? new(
                 RefusalKind.FlowControl,
                 null,

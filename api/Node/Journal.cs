@@ -33,7 +33,7 @@ public sealed class Journal : IDisposable
         NodeDirectory.Ensure(Path.GetDirectoryName(Path.GetFullPath(path))!);
         _entries = [.. Read(path, out var torn)];
         Torn = torn;
-        Forget();
+        TrimEntries();
         var isNew = !File.Exists(path);
         _stream = Open(path, FileMode.OpenOrCreate);
         if (isNew)
@@ -75,10 +75,10 @@ public sealed class Journal : IDisposable
         lock (_gate)
         {
             if (_limit is { } limit && _stream.Length > 0 && _stream.Length + line.Length > limit)
-                BeginAnew();
+                Rotate();
             Write(line);
             _entries.Add(entry);
-            Forget();
+            TrimEntries();
         }
     }
 
@@ -169,7 +169,7 @@ public sealed class Journal : IDisposable
     }
 
     /// <summary>Rotates the file. If that fails, the file keeps growing, because the record matters more than the size limit.</summary>
-    private void BeginAnew()
+    private void Rotate()
     {
         FileStream? next = null;
         try
@@ -196,7 +196,7 @@ public sealed class Journal : IDisposable
         }
     }
 
-    private void Forget()
+    private void TrimEntries()
     {
         // Trim in batches, because each removal shifts all remaining entries.
         if (_limit is not null && _entries.Count >= 2 * Remembered)

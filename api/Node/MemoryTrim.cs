@@ -16,11 +16,11 @@ public sealed class MemoryTrim : IDisposable
     private readonly ITimer _timer;
     private long _afterLastTrim;
 
-    public MemoryTrim(TimeProvider time) => _timer = time.CreateTimer(_ => Look(), state: null, Interval, Interval);
+    public MemoryTrim(TimeProvider time) => _timer = time.CreateTimer(_ => TrimIfGrown(), state: null, Interval, Interval);
 
     public void Dispose() => _timer.Dispose();
 
-    private void Look()
+    private void TrimIfGrown()
     {
         // Measure the resident set, because the garbage collector's count omits glibc's heap.
         if (Environment.WorkingSet - _afterLastTrim < WorthReturning)

@@ -25,7 +25,7 @@ public sealed partial class BackupAgent : IController, IDisposable
     /// <summary>
     /// Retry interval while the destination is not mounted. The revision that names it brings an agent pod that mounts it.
     /// </summary>
-    private static readonly TimeSpan LookAfter = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan MountPollInterval = TimeSpan.FromSeconds(5);
 
     private readonly AgentDutyContext _context;
     private readonly Func<string, bool> _reaches;
@@ -101,7 +101,7 @@ public sealed partial class BackupAgent : IController, IDisposable
         if (given is not null && _context.ControlPlane?.Spec.Backup?.Destination.Directory is { } directory && !_reaches(directory))
         {
             LogNotReached(_logger, given.Metadata.Name!, directory);
-            return ReconcileResult.After(LookAfter);
+            return ReconcileResult.After(MountPollInterval);
         }
 
         if (given is not null && await CurrentAsync(given, cancellationToken, BackupPhases.Assigned, BackupPhases.Running) is { } current)

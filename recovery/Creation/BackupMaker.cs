@@ -19,7 +19,7 @@ namespace Cpctl.Recovery.Creation;
 /// </summary>
 internal sealed class BackupMaker(NodePaths paths, TimeProvider time, string cpctlVersion)
 {
-    private const string Again = "Check the members with `cpctl etcd status`, then run the same command again.";
+    private const string RetryRemedy = "Check the members with `cpctl etcd status`, then run the same command again.";
 
     /// <summary>The file system of a directory; replaced by tests.</summary>
     internal Func<string, FileSystemSpace> SpaceOf { get; init; } = FileSystemSpace.Of;
@@ -236,7 +236,7 @@ internal sealed class BackupMaker(NodePaths paths, TimeProvider time, string cpc
             File.Delete(file);
     }
 
-    private static CpctlException NotGood(string what, string why) => new(ExitCode.Failed, what, why, Again);
+    private static CpctlException NotGood(string what, string why) => new(ExitCode.Failed, what, why, RetryRemedy);
 }
 
 /// <summary>The parameters of one backup.</summary>

@@ -25,15 +25,15 @@ internal static class RetentionPlan
         var all = bundles.ToList();
         var verified = all.Where(bundle => bundle.IsVerified)
             .OrderByDescending(bundle => bundle.Record!.Revision)
-            .ThenBy(bundle => IsStillToCome(bundle, now))
+            .ThenBy(bundle => IsFutureDated(bundle, now))
             .ThenByDescending(bundle => bundle.Record!.CreatedAt)
             .ThenByDescending(bundle => bundle.Name, StringComparer.Ordinal)
             .ToList();
-        var dated = verified.Where(bundle => !IsStillToCome(bundle, now)).ToList();
+        var dated = verified.Where(bundle => !IsFutureDated(bundle, now)).ToList();
         if (dated is not [var newest, ..])
             return [];
         var asked = IsKeepAll(rules) ? [.. verified] : AskedFor(dated, rules);
-        asked.UnionWith(verified.Where(bundle => IsStillToCome(bundle, now)));
+        asked.UnionWith(verified.Where(bundle => IsFutureDated(bundle, now)));
         HashSet<StoredBundle> always = [verified[0], newest];
         var stay = Fitting([.. verified.Where(bundle => asked.Contains(bundle) || always.Contains(bundle))], always, rules.MaxTotalBytes);
         return
@@ -69,7 +69,7 @@ internal static class RetentionPlan
         return [.. Remove([.. signed, .. before], rules, now).Where(before.Contains), .. Remove(signed, rules, now)];
     }
 
-    private static bool IsStillToCome(StoredBundle bundle, DateTimeOffset now) => bundle.Record!.CreatedAt - now > Tolerance;
+    private static bool IsFutureDated(StoredBundle bundle, DateTimeOffset now) => bundle.Record!.CreatedAt - now > Tolerance;
 
     private static bool IsKeepAll(BackupRetention rules) => rules is { Last: 0, Hourly: 0, Daily: 0, Weekly: 0 };
 

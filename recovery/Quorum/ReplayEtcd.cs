@@ -57,7 +57,9 @@ internal static class ReplayEtcd
             $"--initial-cluster={PodName}={peer}",
             .. command
                 .Skip(start + 1)
-                .Where(argument => !Own.Any(prefix => argument.StartsWith(prefix, StringComparison.Ordinal)) && IsThere(argument, folder)),
+                .Where(argument =>
+                    !Own.Any(prefix => argument.StartsWith(prefix, StringComparison.Ordinal)) && IsMounted(argument, folder)
+                ),
         ];
         return new TemporaryEtcdPod
         {
@@ -72,7 +74,7 @@ internal static class ReplayEtcd
     }
 
     /// <summary>Flags of spec.etcd.extraArgs can name files that only the node's etcd has mounted.</summary>
-    private static bool IsThere(string argument, string folder) =>
+    private static bool IsMounted(string argument, string folder) =>
         argument.Split('=', 2) is not [_, ['/', ..] path] || path.StartsWith(folder + "/", StringComparison.Ordinal);
 
     /// <summary>Finds the mount through which the node's etcd reads a file: its container path and its host path.</summary>

@@ -21,7 +21,7 @@ internal sealed class SituationReader(NodePaths paths, NodeIdentity node, EtcdMe
         {
             var own = LogMetadata.TryRead(directory) ?? throw new InvalidDataException("it contains no log");
             var log = LogTail.Read(directory);
-            var (stored, observations, serving) = await LookAsync([], own.ClusterId, cancellationToken);
+            var (stored, observations, serving) = await ProbeAsync([], own.ClusterId, cancellationToken);
             return new QuorumFacts(own, log, stored?.Members, observations)
             {
                 OwnHosts = [node.Ip, .. Loopback],
@@ -45,7 +45,7 @@ internal sealed class SituationReader(NodePaths paths, NodeIdentity node, EtcdMe
     /// <exception cref="CpctlException">Refused (3): the others came back.</exception>
     public async Task CheckAsync(RecoveryRecord record, CancellationToken cancellationToken)
     {
-        var (_, observations, serving) = await LookAsync(
+        var (_, observations, serving) = await ProbeAsync(
             record.Others,
             LogMetadata.TryRead(paths.EtcdDataDirectory)?.ClusterId,
             cancellationToken
@@ -54,7 +54,7 @@ internal sealed class SituationReader(NodePaths paths, NodeIdentity node, EtcdMe
             throw objection;
     }
 
-    private async Task<(StoredMembers? Stored, IReadOnlyList<EndpointObservation> Observations, string? Serving)> LookAsync(
+    private async Task<(StoredMembers? Stored, IReadOnlyList<EndpointObservation> Observations, string? Serving)> ProbeAsync(
         IReadOnlyList<OtherVoter> others,
         ulong? cluster,
         CancellationToken cancellationToken

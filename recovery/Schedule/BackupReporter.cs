@@ -22,7 +22,7 @@ internal sealed class BackupReporter(IKubernetesClient client, EventRecorder rec
             new JsonObject { ["status"] = new JsonObject { ["backup"] = patch } },
             cancellationToken
         );
-        await TellOfDrillAsync(controlPlane, before?.Drill, status?.Drill, cancellationToken);
+        await RecordDrillAsync(controlPlane, before?.Drill, status?.Drill, cancellationToken);
         if (status is { Failures: > 0, Message: { } message } && status.Failures != before?.Failures)
         {
             await recorder.RecordAsync(controlPlane, EventSeverity.Warning, BackupEventReasons.Failed, message, cancellationToken);
@@ -39,7 +39,7 @@ internal sealed class BackupReporter(IKubernetesClient client, EventRecorder rec
         }
     }
 
-    private async Task TellOfDrillAsync(
+    private async Task RecordDrillAsync(
         ControlPlane controlPlane,
         DrillStatus? before,
         DrillStatus? drill,

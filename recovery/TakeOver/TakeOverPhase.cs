@@ -23,7 +23,7 @@ namespace Cpctl.Recovery.TakeOver;
 internal sealed class TakeOverPhase(Installation installation, TakenOver old, EtcdMemberPool pool) : IPhase
 {
     private const string Nodes = "nodes";
-    private const string Told = "told";
+    private const string SignalStep = "told";
     private static readonly TimeSpan Limit = TimeSpan.FromSeconds(30);
 
     public string Name => RestorePhaseNames.TakeOver;
@@ -34,15 +34,15 @@ internal sealed class TakeOverPhase(Installation installation, TakenOver old, Et
     {
         if (old.Off.Count > 0)
             progress.Warn($"{string.Join(", ", old.Off)} did not answer: they yield and join when they boot.");
-        if (installation.Journal.IsDone(Name, Told))
+        if (installation.Journal.IsDone(Name, SignalStep))
             return;
-        var wasTelling = installation.Journal.Last(Name, Told) is not null;
+        var wasTelling = installation.Journal.Last(Name, SignalStep) is not null;
         pool.Refresh();
 
         // Copy the nodes first: an agent whose node is missing from the API leaves the cluster.
         if (
             await StepAsync(Nodes, TakeNodesAsync, progress, cancellationToken)
-            && await StepAsync(Told, TellAsync, progress, cancellationToken)
+            && await StepAsync(SignalStep, SignalAsync, progress, cancellationToken)
         )
         {
             return;
@@ -145,7 +145,7 @@ internal sealed class TakeOverPhase(Installation installation, TakenOver old, Et
     }
 
     /// <returns>False on a conflicting write.</returns>
-    private async Task<bool> TellAsync(EtcdMember member, CancellationToken cancellationToken)
+    private async Task<bool> SignalAsync(EtcdMember member, CancellationToken cancellationToken)
     {
         var successor = new Successor(installation.Record.Restored!.Epoch, Own, installation.Node.Endpoint(ComponentPorts.ApiServer));
         if (

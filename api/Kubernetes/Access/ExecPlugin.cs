@@ -66,7 +66,7 @@ internal sealed record ExecPlugin : ICredentialSource
             {
                 if (!isInteractive)
                     process.StandardInput.Close();
-                var errors = TellAsync(process.StandardError, options.PluginMessages, limited.Token);
+                var errors = ForwardAsync(process.StandardError, options.PluginMessages, limited.Token);
                 var output = await process.StandardOutput.ReadToEndAsync(limited.Token);
                 await process.WaitForExitAsync(limited.Token);
                 return process.ExitCode == 0
@@ -109,7 +109,7 @@ internal sealed record ExecPlugin : ICredentialSource
 
     /// <summary>Forwards the plugin's standard error unbuffered, because a prompt does not end with a newline.</summary>
     /// <returns>The start of the output, for error messages.</returns>
-    private static async Task<string> TellAsync(StreamReader errors, TextWriter? person, CancellationToken cancellationToken)
+    private static async Task<string> ForwardAsync(StreamReader errors, TextWriter? person, CancellationToken cancellationToken)
     {
         var (beginning, buffer) = (new StringBuilder(), new char[Quoted]);
         for (int read; (read = await errors.ReadAsync(buffer, cancellationToken)) > 0; )

@@ -34,7 +34,7 @@ public sealed class TrustAnchors(X509Certificate2Collection authorities)
 
     /// <summary>Requires a server certificate from these CAs that matches the requested host name.</summary>
     public SslClientAuthenticationOptions ClientOptions() =>
-        new() { CertificateChainPolicy = Policy(), RemoteCertificateValidationCallback = Judge };
+        new() { CertificateChainPolicy = Policy(), RemoteCertificateValidationCallback = Validate };
 
     /// <summary>Requires a client certificate from these CAs.</summary>
     public SslServerAuthenticationOptions ServerOptions() =>
@@ -42,7 +42,7 @@ public sealed class TrustAnchors(X509Certificate2Collection authorities)
         {
             ClientCertificateRequired = true,
             CertificateChainPolicy = Policy(),
-            RemoteCertificateValidationCallback = Judge,
+            RemoteCertificateValidationCallback = Validate,
         };
 
     /// <summary>
@@ -50,19 +50,20 @@ public sealed class TrustAnchors(X509Certificate2Collection authorities)
     /// </summary>
     /// <param name="presented">The intermediates sent with the certificate; null for none.</param>
     public bool Vouch(X509Certificate2 certificate, X509Certificate2Collection? presented = null) =>
-        Leads(certificate, presented, Unrooted);
+        ReachesAnchor(certificate, presented, Unrooted);
 
     /// <summary>Like <see cref="Vouch"/>, but ignores validity periods.</summary>
-    public bool Signed(X509Certificate2 certificate) => Leads(certificate, presented: null, Unrooted | X509ChainStatusFlags.NotTimeValid);
+    public bool Signed(X509Certificate2 certificate) =>
+        ReachesAnchor(certificate, presented: null, Unrooted | X509ChainStatusFlags.NotTimeValid);
 
-    private bool Leads(X509Certificate2 certificate, X509Certificate2Collection? presented, X509ChainStatusFlags forgiven)
+    private bool ReachesAnchor(X509Certificate2 certificate, X509Certificate2Collection? presented, X509ChainStatusFlags forgiven)
     {
         using var chain = new X509Chain { ChainPolicy = Policy() };
         chain.ChainPolicy.ExtraStore.AddRange(presented ?? []);
         try
         {
             chain.Build(certificate);
-            return Leads(chain, forgiven);
+            return ReachesAnchor(chain, forgiven);
         }
         catch (CryptographicException)
         {
@@ -72,11 +73,11 @@ public sealed class TrustAnchors(X509Certificate2Collection authorities)
 
     /// <summary>Validates the chain. The host name has already been checked.</summary>
     /// <exception cref="AuthenticationException">The certificate is not trusted. Returning false instead would hide the reason.</exception>
-    private bool Judge(object sender, X509Certificate? certificate, X509Chain? chain, SslPolicyErrors errors)
+    private bool Validate(object sender, X509Certificate? certificate, X509Chain? chain, SslPolicyErrors errors)
     {
         if (
             errors == SslPolicyErrors.None
-            || (errors == SslPolicyErrors.RemoteCertificateChainErrors && chain is not null && Leads(chain, Unrooted))
+            || (errors == SslPolicyErrors.RemoteCertificateChainErrors && chain is not null && ReachesAnchor(chain, Unrooted))
         )
         {
             return true;
@@ -88,7 +89,7 @@ public sealed class TrustAnchors(X509Certificate2Collection authorities)
     }
 
     /// <summary>Whether the chain is valid up to one of these CAs; anything above that CA is ignored.</summary>
-    private bool Leads(X509Chain chain, X509ChainStatusFlags forgiven)
+    private bool ReachesAnchor(X509Chain chain, X509ChainStatusFlags forgiven)
     {
         for (var index = 0; index < chain.ChainElements.Count; index++)
         {

@@ -33,7 +33,7 @@ internal sealed class ItemGuardStream(Stream answer) : Stream
     public override async ValueTask<int> ReadAsync(Memory<byte> buffer, CancellationToken cancellationToken = default)
     {
         var count = await answer.ReadAsync(buffer, cancellationToken);
-        Look(buffer.Span[..count]);
+        Scan(buffer.Span[..count]);
         return count;
     }
 
@@ -44,7 +44,7 @@ internal sealed class ItemGuardStream(Stream answer) : Stream
     public override int Read(byte[] buffer, int offset, int count)
     {
         var read = answer.Read(buffer, offset, count);
-        Look(buffer.AsSpan(offset, read));
+        Scan(buffer.AsSpan(offset, read));
         return read;
     }
 
@@ -56,7 +56,7 @@ internal sealed class ItemGuardStream(Stream answer) : Stream
 
     public override void Write(byte[] buffer, int offset, int count) => throw new NotSupportedException();
 
-    private void Look(ReadOnlySpan<byte> bytes)
+    private void Scan(ReadOnlySpan<byte> bytes)
     {
         // The deserializer detects a truncated document.
         if (bytes.IsEmpty)

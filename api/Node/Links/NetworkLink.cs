@@ -35,7 +35,7 @@ public sealed record NetworkLink(string Name, int Index, PhysicalAddress Mac, IR
     /// <returns>The interface, or why there is none.</returns>
     public static (NetworkLink? Link, string? Problem) Choose(IPAddress address, string? name, IReadOnlyList<NetworkLink> links)
     {
-        if (links.FirstOrDefault(link => link.Addresses.Any(own => own.Address.Equals(address) && !IsWhole(own))) is { } taken)
+        if (links.FirstOrDefault(link => link.Addresses.Any(own => own.Address.Equals(address) && !IsHostAddress(own))) is { } taken)
             return (null, $"this machine already has the address {address} on {taken.Name}, from another program or its configuration");
 
         var allowed = links.Where(link => name is null || link.Name == name).ToList();
@@ -50,10 +50,10 @@ public sealed record NetworkLink(string Name, int Index, PhysicalAddress Mac, IR
 
     private IEnumerable<IpRange> Networks =>
         Addresses
-            .Where(own => !IsWhole(own))
+            .Where(own => !IsHostAddress(own))
             .Select(own => IpRange.TryParse($"{own.Address}/{own.Prefix}", out var range) ? range : null)
             .OfType<IpRange>();
 
     /// <summary>Whether the address is a /32 or /128, as cpctl adds it.</summary>
-    private static bool IsWhole((IPAddress Address, int Prefix) own) => own.Prefix == own.Address.GetAddressBytes().Length * 8;
+    private static bool IsHostAddress((IPAddress Address, int Prefix) own) => own.Prefix == own.Address.GetAddressBytes().Length * 8;
 }

@@ -73,7 +73,7 @@ internal sealed class FencePhase(RecoveryWork recovery, EtcdMemberPool pool) : I
             {
                 try
                 {
-                    return await CloserAsync(token);
+                    return await AdvanceAsync(token);
                 }
                 catch (EtcdException e)
                 {
@@ -86,7 +86,7 @@ internal sealed class FencePhase(RecoveryWork recovery, EtcdMemberPool pool) : I
         );
 
     /// <returns>Null once this node's member is the only one, otherwise the current step.</returns>
-    private async Task<string?> CloserAsync(CancellationToken cancellationToken)
+    private async Task<string?> AdvanceAsync(CancellationToken cancellationToken)
     {
         switch (await _fence.TakeAsync(cancellationToken))
         {
