@@ -5,7 +5,7 @@ namespace Cpctl.Api.Contract;
 /// <summary>An error for a person: what happened, why, and what to do about it. Passwords in URLs are hidden.</summary>
 public sealed class CpctlException : Exception
 {
-    /// <param name="code">Exit code of the command that lets it out.</param>
+    /// <param name="code">The exit code of the command if this exception ends it.</param>
     /// <param name="what">What could not be done, in one sentence.</param>
     /// <param name="why">The reason; may quote another program's message.</param>
     /// <param name="remedy">What the person can do now.</param>

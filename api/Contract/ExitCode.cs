@@ -3,7 +3,7 @@ namespace Cpctl.Api.Contract;
 /// <summary>Exit codes of cpctl; stable, scripts depend on them.</summary>
 public enum ExitCode
 {
-    /// <summary>Done, or already so.</summary>
+    /// <summary>Succeeded, or there was nothing to do.</summary>
     Done = 0,
 
     /// <summary>Tried and failed.</summary>

@@ -1,11 +1,11 @@
 namespace Cpctl.Api.Contract;
 
-/// <summary>What files looked like at one moment: tells that one was written, replaced or removed since, without reading it.</summary>
+/// <summary>A snapshot of file metadata. It detects that a file was written, replaced or removed without reading the file.</summary>
 public sealed class FileStamps(IEnumerable<string> paths)
 {
     private readonly Stamp[] _stamps = [.. paths.Select(Stamp.Of)];
 
-    /// <summary>Of any of them: its length, time of the last write or mode, or whether it exists.</summary>
+    /// <summary>Whether any file's length, modification time, mode or existence has changed.</summary>
     public bool Changed => _stamps.Any(stamp => Stamp.Of(stamp.Path) != stamp);
 
     private sealed record Stamp(string Path, long Length, DateTime Written, UnixFileMode Mode)

@@ -48,7 +48,7 @@ public static class Programs
             .Select(folder => Path.Combine(folder, name))
             .FirstOrDefault(IsExecutable);
 
-    /// <summary>The mode is that of a link's target, and -1 for a link without one.</summary>
+    /// <summary>Whether the path is an executable file. UnixFileMode follows symlinks, and is -1 for a dangling one.</summary>
     private static bool IsExecutable(string path) =>
         new FileInfo(path) is { Exists: true, UnixFileMode: > UnixFileMode.None and var mode } && (mode & Executable) != UnixFileMode.None;
 }

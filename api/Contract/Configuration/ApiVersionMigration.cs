@@ -3,18 +3,19 @@ using Cpctl.Api.Contract.Resources;
 
 namespace Cpctl.Api.Contract.Configuration;
 
-/// <summary>Writes the current version of cpctl's API into a file. All else stays as it is written: comments, order, quotes.</summary>
+/// <summary>Rewrites a file to the current version of cpctl's API. Comments, order and quotes are preserved.</summary>
 public static class ApiVersionMigration
 {
     /// <param name="text">YAML or JSON, with any number of documents of any kind.</param>
-    /// <returns>The new text, and how many objects were of the earlier version.</returns>
-    /// <exception cref="YamlFormatException">The text is no YAML, or the version is written in a way that is not found in it.</exception>
+    /// <returns>The new text, and the number of objects that had the earlier version.</returns>
+    /// <exception cref="YamlFormatException">The text is not YAML, or an apiVersion is not written literally.</exception>
     public static (string Text, int Objects) Migrate(string text)
     {
         var lines = text.Split('\n');
         var places = YamlReader.ReadAll(text).SelectMany(document => Earlier(document, document.Root, FieldPath.Root)).ToList();
 
-        // An alias stands where its anchor does. From the end of a line: what is replaced is shorter, and would move those after it.
+        // An alias has its anchor's position, hence Distinct. Replace from right to left: the new version is shorter and would shift later
+        // columns.
         foreach (var place in places.Distinct().OrderByDescending(place => place.Column))
         {
             var line = place.Line <= lines.Length ? lines[place.Line - 1] : "";
@@ -28,7 +29,7 @@ public static class ApiVersionMigration
         return (string.Join('\n', lines), places.Count);
     }
 
-    /// <summary>Where the version of each object stands, those in a List too.</summary>
+    /// <summary>Finds the position of each apiVersion that names the earlier version, also in the items of a List.</summary>
     private static IEnumerable<Position> Earlier(YamlDocumentNode document, JsonNode? node, FieldPath path)
     {
         if (node is not JsonObject obj)

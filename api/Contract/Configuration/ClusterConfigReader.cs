@@ -13,7 +13,7 @@ namespace Cpctl.Api.Contract.Configuration;
 public static class ClusterConfigReader
 {
     /// <param name="text">YAML or JSON.</param>
-    /// <param name="fileName">Named in problems.</param>
+    /// <param name="fileName">The file name to show in problems.</param>
     public static ConfigResult Read(string text, string fileName)
     {
         YamlDocumentNode document;
@@ -48,7 +48,7 @@ public static class ClusterConfigReader
 
     private sealed class DocumentCheck(YamlDocumentNode document, string fileName)
     {
-        /// <summary>So much of a text shows where in it something is.</summary>
+        /// <summary>The number of preceding characters that a message quotes to locate an unexpected character.</summary>
         private const int Before = 30;
 
         private readonly List<ConfigProblem> _problems = [];
@@ -57,7 +57,7 @@ public static class ClusterConfigReader
 
         public ConfigResult Run()
         {
-            // What only the server writes is no input; a file may come from "kubectl get -o yaml".
+            // Ignore status, which only the server writes; the file may come from "kubectl get -o yaml".
             _root.Remove("status");
             CheckIdentity();
             CheckSchema();
@@ -128,7 +128,7 @@ public static class ClusterConfigReader
                 CheckEquals("apiVersion", OwnApi.Current);
             }
 
-            // The object is created as cpctl asks for it.
+            // The object is created in the API version that cpctl uses for its requests.
             _root["apiVersion"] = OwnApi.Requested;
         }
 
@@ -161,7 +161,7 @@ public static class ClusterConfigReader
             {
                 Add(problem.Path.ToString(), problem.AboutName, problem.What, problem.Why, problem.Remedy);
 
-                // The rest is checked as if the field had been left out.
+                // Remove the invalid field, so that the remaining checks treat it as absent.
                 problem.Path.RemoveFrom(_root);
             }
 
@@ -196,7 +196,8 @@ public static class ClusterConfigReader
 
         private Position PositionOf(string path, bool aboutName) => aboutName ? document.KeyOf(path) : document.ValueOf(path);
 
-        // Copied from a web page or a chat: a blank that is none, a mark without a width, a letter of another alphabet.
+        // Describes the first character that is not printable ASCII. Text pasted from a web page or a chat may contain non-breaking spaces,
+        // zero-width marks or look-alike letters.
         private static string Strange(string? text)
         {
             if (text is null || text.AsSpan().IndexOfAnyExceptInRange(' ', '~') is not (>= 0 and var index))
@@ -214,16 +215,16 @@ public static class ClusterConfigReader
 
 /// <summary>A configuration that was read: the object with defaults filled in, or everything that is wrong with it.</summary>
 /// <param name="Value">Null when there are problems.</param>
-/// <param name="Problems">All of them, in the order of the file.</param>
+/// <param name="Problems">All problems, in file order.</param>
 public sealed record ConfigResult(ControlPlane? Value, IReadOnlyList<ConfigProblem> Problems)
 {
-    /// <summary>What is no problem but worth knowing.</summary>
+    /// <summary>Warnings that do not make the configuration invalid.</summary>
     public IReadOnlyList<ConfigProblem> Notes { get; init; } = [];
 
-    /// <summary>Adds to a problem that was found later where in the file it is.</summary>
+    /// <summary>Adds the file name and position to a problem that was found after reading.</summary>
     public Func<ConfigProblem, ConfigProblem> Locate { get; init; } = problem => problem;
 
-    /// <exception cref="CpctlException">BadInput with every problem, one a line.</exception>
+    /// <exception cref="CpctlException">BadInput, listing every problem on its own line.</exception>
     public ControlPlane OrThrow() =>
         Value
         ?? throw new CpctlException(

@@ -1,7 +1,7 @@
 namespace Cpctl.Api.Contract.Configuration;
 
 /// <summary>
-/// Every port that cpctl and what it runs listen on. docs/ports.md shows the same table; a test writes it from <see cref="All"/>.
+/// Every port that cpctl and its components listen on. A test generates the table in docs/ports.md from <see cref="All"/>.
 /// </summary>
 public static class ComponentPorts
 {
@@ -13,45 +13,45 @@ public static class ComponentPorts
     public const int EtcdClients = 2379;
     public const int EtcdPeers = 2380;
 
-    /// <summary>Metrics and health, over plain HTTP.</summary>
+    /// <summary>The port of etcd's metrics and health endpoints, over plain HTTP.</summary>
     public const int EtcdMetrics = 2381;
 
-    /// <summary>The etcd that a cluster begins with, until the node's own has taken over.</summary>
+    /// <summary>The client port of the temporary etcd, which serves a new cluster until the node's permanent member takes over.</summary>
     public const int TemporaryEtcdClients = 12379;
     public const int TemporaryEtcdPeers = 12380;
 
     public const int ControllerManager = 10257;
     public const int Scheduler = 10259;
 
-    /// <summary>Of a scheduler before 1.23, which insists on listening without TLS as well.</summary>
+    /// <summary>The insecure port of kube-scheduler before 1.23, which always listens without TLS as well.</summary>
     public const int SchedulerWithoutTls = 10251;
 
-    /// <summary>Leads to a ready API server, on every node: cpctl's agent listens.</summary>
+    /// <summary>The port on which every node's agent proxies connections to a ready API server.</summary>
     public const int LocalEndpoint = 7443;
 
-    /// <summary>UDP, on a worker that reaches no API server: the operator announces one.</summary>
+    /// <summary>The UDP port on which a worker that reaches no API server receives the operator's announcement of one.</summary>
     public const int ServerAnnouncements = 7443;
 
     /// <summary>cpctl's agent: health and metrics.</summary>
     public const int Agent = 10290;
 
-    /// <summary>cpctl's operator: health, metrics and whether it leads.</summary>
+    /// <summary>cpctl's operator: health, metrics and leadership status.</summary>
     public const int Operator = 10291;
 
-    /// <summary>cpctl's agent on a control-plane node: metrics of the whole node, for a Prometheus elsewhere.</summary>
+    /// <summary>The port on which a control-plane node's agent serves the whole node's metrics to a remote Prometheus.</summary>
     public const int NodeMetrics = 10292;
 
     public const int Kubelet = 10250;
     public const int KubeletHealth = 10248;
 
     /// <summary>
-    /// A drill takes three that are free: above those of Kubernetes and etcd, below those of NodePorts (30000) and outgoing connections
-    /// (32768).
+    /// The first port of the range from which a restore drill takes three free ports. The range lies above the ports of Kubernetes and
+    /// etcd, and below NodePorts (30000) and ephemeral ports (32768).
     /// </summary>
     public const int FirstOfDrills = 22379;
     public const int LastOfDrills = 22478;
 
-    /// <summary>What has to be free before a machine becomes a node.</summary>
+    /// <summary>The ports that must be free before a machine becomes a node.</summary>
     public static IReadOnlyList<ComponentPort> All { get; } =
     [
         new(ApiServer, "the API server", "every address", "kubelets, agents, pods, `kubectl`, the load balancer", PortReach.Everybody),
@@ -106,18 +106,18 @@ public static class ComponentPorts
 }
 
 /// <summary>One row of <see cref="ComponentPorts.All"/>.</summary>
-/// <param name="Number">TCP.</param>
-/// <param name="Use">What it is for, as in "port 6443 (for the API server)".</param>
-/// <param name="Address">Where on the node it is open.</param>
-/// <param name="Clients">Who connects.</param>
-/// <param name="Reach">From where they connect.</param>
+/// <param name="Number">The TCP port number.</param>
+/// <param name="Use">The port's purpose, as in "port 6443 (for the API server)".</param>
+/// <param name="Address">The node's addresses on which the port is open.</param>
+/// <param name="Clients">The clients that connect to the port.</param>
+/// <param name="Reach">Where the clients connect from.</param>
 public sealed record ComponentPort(int Number, string Use, string Address, string Clients, PortReach Reach)
 {
-    /// <summary>Workers have it too.</summary>
+    /// <summary>Whether workers also listen on this port.</summary>
     public bool IsOnWorkers { get; init; }
 }
 
-/// <summary>From where a port must be reached.</summary>
+/// <summary>Where a port must be reachable from.</summary>
 public enum PortReach
 {
     /// <summary>From the node itself only.</summary>
@@ -126,7 +126,7 @@ public enum PortReach
     /// <summary>From control-plane nodes.</summary>
     ControlPlane,
 
-    /// <summary>From every node: pods that are there connect.</summary>
+    /// <summary>From every node, because pods connect to it.</summary>
     Nodes,
 
     /// <summary>From every node and every client of the cluster.</summary>

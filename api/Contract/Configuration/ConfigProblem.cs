@@ -5,23 +5,23 @@ namespace Cpctl.Api.Contract.Configuration;
 /// <summary>One thing that is wrong with a ControlPlane.</summary>
 /// <param name="Path">The field, as in <c>spec.networking.podSubnet</c>; empty for the document as a whole.</param>
 /// <param name="What">What is wrong.</param>
-/// <param name="Why">Why it is.</param>
+/// <param name="Why">Why it is wrong.</param>
 /// <param name="Remedy">What to write instead.</param>
 public sealed record ConfigProblem(string Path, string What, string Why, string Remedy)
 {
     /// <summary>What is wrong. It may quote a value, without the password if that is a URL.</summary>
     public string What { get; init; } = UrlPasswords.Hide(What);
 
-    /// <summary>Where it is written; null when the object came from no file.</summary>
+    /// <summary>The position in the file; null when the object did not come from a file.</summary>
     public Position? Position { get; init; }
 
-    /// <summary>True where the field's name is the trouble and not its value.</summary>
+    /// <summary>Whether the problem is the field's name rather than its value.</summary>
     public bool IsAboutName { get; init; }
 
-    /// <summary>The file; null when the object came from none.</summary>
+    /// <summary>The file name; null when the object did not come from a file.</summary>
     public string? File { get; init; }
 
-    /// <summary>One line, beginning as compilers do: <c>cluster.yaml:12:5: spec.version: …</c></summary>
+    /// <summary>Formats the problem as one line in the style of a compiler: <c>cluster.yaml:12:5: spec.version: …</c></summary>
     public override string ToString()
     {
         var place = (File, Position) switch

@@ -13,7 +13,9 @@ public static class CrdCatalog
     private static readonly Lazy<JsonObject> EtcdBackupsCrd = new(() => Load("etcdbackups.cpctl.dev.yaml"));
     private static readonly Lazy<JsonObject> NodePoolsCrd = new(() => Load("nodepools.cpctl.dev.yaml"));
 
-    /// <summary>Fresh copies of the CustomResourceDefinition objects as they are written; <see cref="For"/> gives those to apply.</summary>
+    /// <summary>
+    /// Fresh copies of the CustomResourceDefinitions as written in the source. Use <see cref="For"/> to get the ones to apply.
+    /// </summary>
     public static IReadOnlyList<JsonObject> All =>
         [Copy(ControlPlanesCrd.Value), Copy(ControlPlaneNodesCrd.Value), Copy(EtcdBackupsCrd.Value), Copy(NodePoolsCrd.Value)];
 
@@ -37,8 +39,8 @@ public static class CrdCatalog
 
     internal static JsonObject NodePoolSchema => Schema(NodePoolsCrd.Value);
 
-    /// <summary>Fresh copies that an API server of this release takes.</summary>
-    /// <param name="server">Null when it is not known: every release takes the result.</param>
+    /// <summary>Returns fresh copies of the CRDs, adapted to an API server of the given release.</summary>
+    /// <param name="server">The API server's version; null if unknown, in which case every release accepts the result.</param>
     public static IReadOnlyList<JsonObject> For(ReleaseVersion? server)
     {
         var definitions = All;

@@ -2,12 +2,12 @@ using Cpctl.Api.Contract.Resources;
 
 namespace Cpctl.Api.Contract.Configuration;
 
-/// <summary>kube-apiserver's --etcd-prefix: everything that API servers store in etcd stands below it.</summary>
+/// <summary>kube-apiserver's --etcd-prefix, under which API servers store all their keys in etcd.</summary>
 public static class EtcdPrefix
 {
     public const string Default = "/registry";
 
-    /// <summary>As a spec sets it, with a leading slash and without one at its end: kube-apiserver takes it with and without.</summary>
+    /// <summary>Returns the spec's prefix with a leading slash and no trailing one; kube-apiserver treats all spellings alike.</summary>
     public static string Of(ControlPlaneSpec spec) =>
         FlagName.TryGet(spec.ApiServer.ExtraArgs, "etcd-prefix", out var prefix) ? "/" + prefix.Trim('/') : Default;
 }

@@ -10,11 +10,16 @@ public static class KubectlText
 {
     private const string ListSuffix = "List";
 
-    /// <summary>kubectl reads only this of a kubeconfig or of a plugin's output. Null when there is none.</summary>
+    /// <summary>
+    /// Returns the first document, or null if there is none. kubectl reads only the first of a kubeconfig or a plugin's output.
+    /// </summary>
     /// <exception cref="YamlFormatException">The text is neither YAML nor JSON.</exception>
     public static JsonNode? FirstDocument(string text) => KubectlReader.ReadAll(text) is [var first, ..] ? first : null;
 
-    /// <summary>The documents of a manifest, without empty ones. kubectl ends its last line, which a block scalar there shows.</summary>
+    /// <summary>
+    /// Returns the non-empty documents of a manifest. Like kubectl, it adds a missing final newline, which affects a block scalar at the
+    /// end.
+    /// </summary>
     /// <exception cref="YamlFormatException">The text is neither YAML nor JSON.</exception>
     public static IReadOnlyList<JsonNode> Documents(string text) => KubectlReader.ReadAll(text.EndsWith('\n') ? text : $"{text}\n");
 
@@ -35,7 +40,10 @@ public static class KubectlText
         return items.SelectMany(Objects);
     }
 
-    /// <summary>kubectl goes by the field alone. A named custom resource with other items than API objects stays whole here.</summary>
+    /// <summary>
+    /// Whether the document is a list. kubectl checks only for an items field; here, a named custom resource whose items are not API
+    /// objects is not split.
+    /// </summary>
     private static bool IsList(JsonObject document) =>
         document.TryGetPropertyValue("items", out var items)
         && (

@@ -12,12 +12,12 @@ public sealed class SpecPatch
 
     private SpecPatch(YamlDocumentNode document, string file) => (_document, _file) = (document, file);
 
-    /// <summary>What the file has under spec.</summary>
+    /// <summary>The fields under spec in the patch file.</summary>
     public JsonObject Fields => _document.Root!["spec"]!.AsObject();
 
     /// <param name="text">YAML or JSON.</param>
-    /// <param name="file">Named in problems.</param>
-    /// <exception cref="CpctlException">Bad input (2): the text is no patch of a spec.</exception>
+    /// <param name="file">The file name to show in problems.</param>
+    /// <exception cref="CpctlException">Bad input (2): the text is not a patch of a spec.</exception>
     public static SpecPatch Read(string text, string file)
     {
         try

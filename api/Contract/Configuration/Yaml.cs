@@ -5,8 +5,8 @@ namespace Cpctl.Api.Contract.Configuration;
 /// <summary>YAML to JSON nodes and back, without reflection.</summary>
 public static class Yaml
 {
-    /// <summary>The only document of a text; null when it is empty.</summary>
-    /// <exception cref="YamlFormatException">No YAML, or more than one document.</exception>
+    /// <summary>Reads the only document of a text; null when the text is empty.</summary>
+    /// <exception cref="YamlFormatException">The text is not YAML, or has more than one document.</exception>
     public static JsonNode? Read(string text)
     {
         var documents = YamlReader.ReadAll(text);
@@ -19,7 +19,7 @@ public static class Yaml
     }
 
     /// <summary>Every document of a text, without empty ones.</summary>
-    /// <exception cref="YamlFormatException">No YAML.</exception>
+    /// <exception cref="YamlFormatException">The text is not YAML.</exception>
     public static IReadOnlyList<JsonNode> ReadAll(string text) =>
         [.. YamlReader.ReadAll(text).Select(document => document.Root).OfType<JsonNode>()];
 

@@ -17,25 +17,27 @@ public sealed record ApiServerSpec : ComponentSpec
     /// <summary>Go duration.</summary>
     public string ShutdownDelayDuration { get; set; } = "5s";
 
-    /// <summary>Reads at a time.</summary>
+    /// <summary>The maximum number of concurrent read requests.</summary>
     public int MaxRequestsInflight { get; set; } = 400;
 
-    /// <summary>Writes at a time.</summary>
+    /// <summary>The maximum number of concurrent write requests.</summary>
     public int MaxMutatingRequestsInflight { get; set; } = 200;
 
-    /// <summary>Share of requests after which an HTTP/2 client is told to connect again, 0 to 0.02.</summary>
+    /// <summary>The fraction of requests after which an HTTP/2 client gets a GOAWAY and reconnects, 0 to 0.02.</summary>
     public decimal GoawayChance { get; set; }
 
-    /// <summary>The first is named in new tokens, the others' tokens are accepted; empty for the cluster's own name.</summary>
+    /// <summary>
+    /// Token issuers. New tokens name the first; tokens of the others are still accepted. Empty means the default issuer.
+    /// </summary>
     public IReadOnlyList<string> ServiceAccountIssuers { get; set; } = [];
 
-    /// <summary>The socket of a program on every control-plane node that signs the tokens; null: a key of cpctl's does.</summary>
+    /// <summary>The socket of an external token signer on every control-plane node; null signs with cpctl's key.</summary>
     public string? ServiceAccountSigningEndpoint { get; set; }
 
-    /// <summary>PEM: keys of others whose tokens are accepted while a key of cpctl's signs; null for none.</summary>
+    /// <summary>Additional PEM public keys whose tokens are accepted while cpctl's key signs; null for none.</summary>
     public string? ServiceAccountPublicKeys { get; set; }
 
-    /// <summary>Null: no users of a provider.</summary>
+    /// <summary>Null disables OpenID Connect authentication.</summary>
     public OidcSpec? Oidc { get; set; }
 
     /// <summary>
@@ -53,27 +55,27 @@ public sealed record ApiServerSpec : ComponentSpec
     public JsonObject? AuditPolicy { get; set; }
 }
 
-/// <summary>Users whom an OpenID Connect provider names.</summary>
+/// <summary>Settings for authenticating users with an OpenID Connect provider.</summary>
 public sealed record OidcSpec
 {
-    /// <summary>https only.</summary>
+    /// <summary>The provider's URL, which must use https.</summary>
     public string IssuerURL { get; set; } = "";
 
     public string ClientID { get; set; } = "";
 
     public string UsernameClaim { get; set; } = "sub";
 
-    /// <summary>"-" means none; null means the issuer and "#", or none when the claim is "email".</summary>
+    /// <summary>The prefix of user names. "-" means none; null means the issuer and "#", or none when the claim is "email".</summary>
     public string? UsernamePrefix { get; set; }
 
-    /// <summary>Null: no groups.</summary>
+    /// <summary>The claim that lists a user's groups; null for no groups.</summary>
     public string? GroupsClaim { get; set; }
 
     public string? GroupsPrefix { get; set; }
 
-    /// <summary>Claim to the value it must have.</summary>
+    /// <summary>Maps each required claim to the value that it must have.</summary>
     public IReadOnlyDictionary<string, string> RequiredClaims { get; set; } = new Dictionary<string, string>(StringComparer.Ordinal);
 
-    /// <summary>PEM; null means what the API server's image trusts.</summary>
+    /// <summary>The provider's CA certificates as PEM; null uses the trust store of the API server's image.</summary>
     public string? CertificateAuthority { get; set; }
 }

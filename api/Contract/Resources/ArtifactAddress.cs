@@ -3,22 +3,24 @@ using Cpctl.Api.Contract.Text;
 
 namespace Cpctl.Api.Contract.Resources;
 
-/// <summary>Where a registry has an index of releases: oci://REGISTRY/REPOSITORY:TAG.</summary>
+/// <summary>The address of a release index in an OCI registry: oci://REGISTRY/REPOSITORY:TAG.</summary>
 public sealed partial record ArtifactAddress(string Registry, string Repository, string Tag)
 {
-    /// <summary>Why a text is none.</summary>
+    /// <summary>Explains the required format in error messages.</summary>
     public const string Form = "an artifact needs a registry with a dot or a port in its name, a repository in lower case, and a tag";
 
-    /// <summary>Whether a text has the scheme, whatever follows it.</summary>
+    /// <summary>Whether a text starts with oci://, even if the rest is invalid.</summary>
     public static bool IsMeant(string text) => text.StartsWith("oci://", StringComparison.Ordinal);
 
-    /// <returns>Null when it is none.</returns>
+    /// <returns>Null when the text is not a valid address.</returns>
     public static ArtifactAddress? TryParse(string text) =>
         Pattern().Match(text) is { Success: true, Groups: var parts } && IsRegistry(parts["registry"].Value)
             ? new(parts["registry"].Value, parts["repository"].Value, parts["tag"].Value)
             : null;
 
-    /// <summary>In the name of an image, any other word is a user of Docker Hub, and would be given the credentials for that.</summary>
+    /// <summary>
+    /// Whether the host names a registry. In an image name, any other word is a Docker Hub user and would get Docker Hub's credentials.
+    /// </summary>
     private static bool IsRegistry(string host) =>
         (host.AsSpan().ContainsAny('.', ':') || host == "localhost") && Uri.TryCreate($"https://{host}", UriKind.Absolute, out _);
 

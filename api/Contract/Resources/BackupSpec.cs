@@ -3,36 +3,36 @@ namespace Cpctl.Api.Contract.Resources;
 /// <summary>Scheduled backups.</summary>
 public sealed record BackupSpec
 {
-    /// <summary>Cron, five fields; null makes backups on request only.</summary>
+    /// <summary>A five-field cron schedule; null makes backups on request only.</summary>
     public string? Schedule { get; set; }
 
     /// <summary>
-    /// True makes none by the schedule, and no drill. A restore onto other machines sets it: the cluster of before may write to the same
-    /// place.
+    /// Suspends scheduled backups and drills. A restore onto other machines sets it, because the original cluster may still write to the
+    /// same destination.
     /// </summary>
     public bool Paused { get; set; }
 
-    /// <summary>IANA name of the zone that the schedule's hours are of.</summary>
+    /// <summary>The IANA name of the schedule's time zone.</summary>
     public string TimeZone { get; set; } = "UTC";
 
-    /// <summary>Whose keys open the bundles, age1….</summary>
+    /// <summary>The age public keys (age1…) that bundles are encrypted to.</summary>
     public IReadOnlyList<string> Recipients { get; set; } = [];
 
-    /// <summary>True makes bundles in the clear; then there are no recipients.</summary>
+    /// <summary>Whether bundles are unencrypted, in which case there must be no recipients.</summary>
     public bool Plaintext { get; set; }
 
     public BackupDestination Destination { get; set; } = new();
 
     public BackupRetention Retention { get; set; } = new();
 
-    /// <summary>Null makes drills on request only.</summary>
+    /// <summary>Scheduled restore drills; null runs drills on request only.</summary>
     public DrillSpec? Drill { get; set; }
 }
 
-/// <summary>Where bundles are kept: one of these.</summary>
+/// <summary>Where bundles are stored. Exactly one property is set.</summary>
 public sealed record BackupDestination
 {
-    /// <summary>On the control-plane nodes; may be shared between them.</summary>
+    /// <summary>A directory on the control-plane nodes, which may be shared between them.</summary>
     public string? Directory { get; set; }
 
     public S3Settings? S3 { get; set; }
@@ -46,16 +46,16 @@ public sealed record S3Settings
 
     public string Bucket { get; set; } = "";
 
-    /// <summary>Before the names of bundles, without slashes at its ends; null puts them at the top.</summary>
+    /// <summary>The key prefix of bundles, without leading or trailing slashes; null stores them at the bucket's root.</summary>
     public string? Prefix { get; set; }
 
-    /// <summary>Part of every signature; most stores that are no cloud take any.</summary>
+    /// <summary>The region in request signatures. Most self-hosted stores accept any value.</summary>
     public string Region { get; set; } = "us-east-1";
 
     /// <summary>True: https://host/bucket; false: https://bucket.host.</summary>
     public bool PathStyle { get; set; } = true;
 
-    /// <summary>PEM; null means what cpctl's image trusts.</summary>
+    /// <summary>The store's CA certificates as PEM; null uses the trust store of cpctl's image.</summary>
     public string? CaBundle { get; set; }
 
     /// <summary>Null takes the credentials of each node: a profile in /root/.aws, or the role of its instance.</summary>
@@ -68,28 +68,30 @@ public sealed record S3CredentialsReference
     public string Name { get; set; } = "";
 }
 
-/// <summary>Which bundles stay: those that any of these asks for. Zero asks for none; all zero keeps every bundle.</summary>
+/// <summary>
+/// The retention policy. A bundle is kept if any rule selects it. A rule of zero selects none; if all are zero, every bundle is kept.
+/// </summary>
 public sealed record BackupRetention
 {
-    /// <summary>The newest.</summary>
+    /// <summary>Keeps this many of the newest bundles.</summary>
     public int Last { get; set; } = 10;
 
-    /// <summary>The newest of each of the last hours that have one.</summary>
+    /// <summary>Keeps the newest bundle of each of the last N hours that have one.</summary>
     public int Hourly { get; set; }
 
-    /// <summary>The newest of each of the last days (UTC) that have one.</summary>
+    /// <summary>Keeps the newest bundle of each of the last N days (UTC) that have one.</summary>
     public int Daily { get; set; } = 7;
 
-    /// <summary>The newest of each of the last weeks (ISO, UTC) that have one.</summary>
+    /// <summary>Keeps the newest bundle of each of the last N weeks (ISO, UTC) that have one.</summary>
     public int Weekly { get; set; } = 4;
 
-    /// <summary>Above this the oldest go, whatever asks for them; 0 for no limit.</summary>
+    /// <summary>Above this total size, the oldest bundles are deleted even if a rule selects them; 0 for no limit.</summary>
     public long MaxTotalBytes { get; set; }
 }
 
-/// <summary>Scheduled drills.</summary>
+/// <summary>Scheduled drills, which test that a backup can be restored.</summary>
 public sealed record DrillSpec
 {
-    /// <summary>Cron, five fields, by the backups' time zone.</summary>
+    /// <summary>A five-field cron schedule, in the time zone of the backups.</summary>
     public string Schedule { get; set; } = "";
 }

@@ -1,22 +1,22 @@
 namespace Cpctl.Api.Contract.Resources;
 
-/// <summary>What an agent can carry out.</summary>
+/// <summary>The optional features that an agent supports.</summary>
 public sealed record CapabilitiesStatus
 {
     /// <summary>
-    /// Writes every resource that a key encrypts into the API server's configuration. Without it an API server reads only encrypted
-    /// Secrets.
+    /// The agent writes every encrypted resource into the API server's configuration. Without this capability, the API server can decrypt
+    /// only Secrets.
     /// </summary>
     public const string EncryptedResources = "encrypted-resources";
 
-    /// <summary>
-    /// Asks KMS plugins how they are, and starts no API server that needs one that does not answer.
-    /// </summary>
+    /// <summary>The agent probes KMS plugins, and does not start an API server while a plugin that it needs is not responding.</summary>
     public const string KmsPlugins = "kms-plugins";
 
-    /// <summary>Stable names, ordered.</summary>
+    /// <summary>The names of the capabilities, sorted. Their meaning never changes.</summary>
     public IReadOnlyList<string> Names { get; set; } = [];
 
-    /// <summary>Version of the agent that told them. Another agent, which does not tell, leaves them in the status as they were.</summary>
+    /// <summary>
+    /// The version of the agent that reported the capabilities. An agent that reports none leaves the previous ones in the status.
+    /// </summary>
     public string? AgentVersion { get; set; }
 }

@@ -14,7 +14,7 @@ public sealed record CertificateSigningRequest : IKubeObject
     public CertificateSigningRequestStatus? Status { get; set; }
 }
 
-/// <summary>What is asked for, and by whom (username, groups, uid and extra are set by the API server).</summary>
+/// <summary>The request and its requester. The API server sets username, groups, uid and extra.</summary>
 public sealed record CertificateSigningRequestSpec
 {
     /// <summary>PEM of the PKCS#10 request.</summary>

@@ -1,6 +1,6 @@
 namespace Cpctl.Api.Contract.Resources;
 
-/// <summary>One certificate on a node, as its agent found it last. What it is worth depends on the time: readers judge that.</summary>
+/// <summary>One certificate on a node, as its agent last observed it. Readers compare the dates with the current time themselves.</summary>
 public sealed record CertificateStatus
 {
     /// <summary>Its path under /etc/kubernetes/pki without suffix (apiserver, etcd/peer), or kubelet, kubelet-client, admin.</summary>
@@ -15,35 +15,37 @@ public sealed record CertificateStatus
     /// <summary>Subject alternative names: host names and addresses, mixed.</summary>
     public IReadOnlyList<string> Names { get; set; } = [];
 
-    /// <summary>Distinguished name of who signed it.</summary>
+    /// <summary>The issuer's distinguished name.</summary>
     public string? Issuer { get; set; }
 
     public DateTimeOffset? NotBefore { get; set; }
 
     public DateTimeOffset NotAfter { get; set; }
 
-    /// <summary>When its replacement is due.</summary>
+    /// <summary>When the certificate is due for renewal.</summary>
     public DateTimeOffset? RenewAt { get; set; }
 
-    /// <summary>Who replaces it then, one of <see cref="CertificateRenewers"/>; null when a person must.</summary>
+    /// <summary>The component that renews it, one of <see cref="CertificateRenewers"/>; null if it must be renewed manually.</summary>
     public string? RenewedBy { get; set; }
 
-    /// <summary>For a server's: whether it is the one that a client is shown; null when that is not known.</summary>
+    /// <summary>For a serving certificate, whether the server already presents it to clients; null if unknown.</summary>
     public bool? Served { get; set; }
 
     /// <summary>SHA-256 of the certificate, 64 hexadecimal digits.</summary>
     public string? Fingerprint { get; set; }
 
-    /// <summary>SHA-256 of the authority's certificate that signed it: authorities of several generations have one name.</summary>
+    /// <summary>
+    /// SHA-256 of the signing CA's certificate. The issuer name is not enough, because it stays the same across rotations.
+    /// </summary>
     public string? SignedBy { get; set; }
 }
 
-/// <summary>Who renews a certificate, as status and <c>cpctl certs list</c> call them.</summary>
+/// <summary>The components that renew certificates, as the status and <c>cpctl certs list</c> name them.</summary>
 public static class CertificateRenewers
 {
     /// <summary>The node's agent, with the signers on its disk.</summary>
     public const string Agent = "agent";
 
-    /// <summary>The operator that leads, on request of a worker's agent.</summary>
+    /// <summary>The leading operator, at the request of a worker's agent.</summary>
     public const string Operator = "operator";
 }

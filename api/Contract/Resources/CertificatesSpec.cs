@@ -23,17 +23,17 @@ public sealed record CertificatesSpec
     public RotationIntervals? RotateEvery { get; set; }
 }
 
-/// <summary>A request to renew certificates of a node before their day.</summary>
+/// <summary>A request to renew a node's certificates before they are due.</summary>
 public sealed record CertificateRenewal
 {
-    /// <summary>Tells one request from another; the agent acts on each once.</summary>
+    /// <summary>Identifies the request; the agent acts on each once.</summary>
     public string Id { get; set; } = "";
 
-    /// <summary>Names of certificates as status has them; all that the agent renews when empty.</summary>
+    /// <summary>The certificates' names as in the status; empty means all that the agent renews.</summary>
     public IReadOnlyList<string> Names { get; set; } = [];
 }
 
-/// <summary>How often keys are rotated without anybody's asking; Go durations, null for those that only a person rotates.</summary>
+/// <summary>The intervals of automatic key rotation, as Go durations. A key with a null interval is rotated only on request.</summary>
 public sealed record RotationIntervals
 {
     public string? Cluster { get; set; }

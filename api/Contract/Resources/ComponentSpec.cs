@@ -1,18 +1,18 @@
 namespace Cpctl.Api.Contract.Resources;
 
-/// <summary>What each component of the control plane can be given beside what cpctl gives it.</summary>
+/// <summary>The extra flags, variables, files and volumes that users can add to each control-plane component.</summary>
 public abstract record ComponentSpec
 {
     /// <summary>Where a component finds its <see cref="ExtraFiles"/>.</summary>
     public const string FilesDirectory = "/etc/cpctl/files";
 
-    /// <summary>Flag name without dashes to value.</summary>
+    /// <summary>Maps flag names, without leading dashes, to values.</summary>
     public IReadOnlyDictionary<string, string> ExtraArgs { get; set; } = new Dictionary<string, string>(StringComparer.Ordinal);
 
-    /// <summary>Name of an environment variable to value.</summary>
+    /// <summary>Maps names of environment variables to values.</summary>
     public IReadOnlyDictionary<string, string> ExtraEnv { get; set; } = new Dictionary<string, string>(StringComparer.Ordinal);
 
-    /// <summary>File name to text; the component finds the files in <see cref="FilesDirectory"/>.</summary>
+    /// <summary>Maps file names to contents. The component finds the files in <see cref="FilesDirectory"/>.</summary>
     public IReadOnlyDictionary<string, string> ExtraFiles { get; set; } = new Dictionary<string, string>(StringComparer.Ordinal);
 
     /// <summary>Objects whose keys are further files in <see cref="FilesDirectory"/>.</summary>
@@ -33,14 +33,14 @@ public sealed record FileSource
     public string? ConfigMap { get; set; }
 }
 
-/// <summary>A file or directory of each node that a component sees.</summary>
+/// <summary>A file or directory of each node that is mounted into a component's container.</summary>
 public sealed record ExtraVolume
 {
     public string Name { get; set; } = "";
 
     public string HostPath { get; set; } = "";
 
-    /// <summary>Where the component sees it.</summary>
+    /// <summary>The path inside the container.</summary>
     public string MountPath { get; set; } = "";
 
     public bool ReadOnly { get; set; } = true;

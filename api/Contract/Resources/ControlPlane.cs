@@ -27,7 +27,7 @@ public sealed record ControlPlane : IKubeObject
     public ControlPlaneStatus? Status { get; set; }
 }
 
-/// <summary>Every setting of a control plane. Initial values equal the defaults of the CRD schema; a test holds the two together.</summary>
+/// <summary>Every setting of a control plane. Initial values equal the defaults of the CRD schema; a test checks that they match.</summary>
 public sealed record ControlPlaneSpec
 {
     private string? _kubeletTag;
@@ -63,7 +63,7 @@ public sealed record ControlPlaneSpec
 
     public KubeProxySpec KubeProxy { get; set; } = new();
 
-    /// <summary>Null runs no DNS.</summary>
+    /// <summary>The cluster DNS; null means that cpctl deploys none.</summary>
     public DnsSpec? Dns { get; set; }
 
     /// <summary>How nodes reach registries. An entry of a node's pool replaces the one with the same host.</summary>
@@ -75,22 +75,22 @@ public sealed record ControlPlaneSpec
 
     public RolloutSpec Rollout { get; set; } = new();
 
-    /// <summary>In the order in which they are applied.</summary>
+    /// <summary>The user's manifest sets, in the order in which they are applied.</summary>
     public IReadOnlyList<ManifestsReference> Manifests { get; set; } = [];
 
     public ArchivesSpec Archives { get; set; } = new();
 
     public MetricsSpec Metrics { get; set; } = new();
 
-    /// <summary>Null makes no backups.</summary>
+    /// <summary>Null disables backups.</summary>
     public BackupSpec? Backup { get; set; }
 
-    /// <summary>Null looks for no releases: versions are those of this spec.</summary>
+    /// <summary>Null disables checking for releases; nodes then run the versions of this spec.</summary>
     public UpdatesSpec? Updates { get; set; }
 
     /// <summary>
-    /// Version, and perhaps @digest, of the kubelets that follow the API servers; null means <see cref="Version"/>. A method, because every
-    /// property is a field of the API: only <see cref="EffectiveSpec"/> chooses a tag.
+    /// The version, with an optional @digest, of the kubelets that follow the API servers; null means <see cref="Version"/>. Only
+    /// <see cref="EffectiveSpec"/> sets it. It is a method because every property is a field of the API.
     /// </summary>
     public string? KubeletTag() => _kubeletTag;
 
@@ -132,17 +132,17 @@ public sealed record ImagesSpec
     public string? Pause { get; set; }
 }
 
-/// <summary>What the kubelet of every node can be given beside what cpctl gives it.</summary>
+/// <summary>The user's settings for the kubelet of every node.</summary>
 [JsonConverter(typeof(KubeletSpecConverter))]
 public sealed record KubeletSpec
 {
     /// <summary>
-    /// Flag name without dashes to value; null for none. It has no default, because agents of earlier releases take every field here for
-    /// one of KubeletConfiguration.
+    /// Maps flag names, without leading dashes, to values; null for none. It has no default, because agents of earlier releases treat every
+    /// field here as a KubeletConfiguration field.
     /// </summary>
     public IReadOnlyDictionary<string, string>? ExtraArgs { get; set; }
 
-    /// <summary>Where the program comes from; null for the machine's own. It has no default for the same reason.</summary>
+    /// <summary>Where the kubelet binary comes from; null for the machine's own. Like ExtraArgs, it has no default.</summary>
     public KubeletSourceSpec? Source { get; set; }
 
     /// <summary>Every other field: those of KubeletConfiguration, merged over cpctl's own.</summary>
@@ -152,13 +152,13 @@ public sealed record KubeletSpec
 /// <summary>Where a node's kubelet comes from.</summary>
 public sealed record KubeletSourceSpec
 {
-    /// <summary>An image that holds the program.</summary>
+    /// <summary>cpctl takes the kubelet binary from a container image.</summary>
     public const string ImageType = "Image";
 
-    /// <summary>The machine's package manager, from which cpctl installs the version of the API servers.</summary>
+    /// <summary>cpctl installs the kubelet with the machine's package manager, in the version of the API servers.</summary>
     public const string PackageType = "Package";
 
-    /// <summary>The machine has it, from a package, say, and keeps it up to date.</summary>
+    /// <summary>cpctl does not manage the kubelet binary; the machine's owner installs and updates it.</summary>
     public const string NoneType = "None";
 
     public string Type { get; set; } = "";
@@ -166,7 +166,7 @@ public sealed record KubeletSourceSpec
     /// <summary>Null means {imageRepository}/kubelet:{version}.</summary>
     public string? Image { get; set; }
 
-    /// <summary>cpctl brings it.</summary>
+    /// <summary>Whether cpctl takes the kubelet binary from an image.</summary>
     [JsonIgnore]
     public bool IsImage => Type == ImageType;
 }
@@ -185,47 +185,49 @@ public sealed record RolloutSpec
     public bool AllowOutage { get; set; }
 }
 
-/// <summary>Where manifests of the user's own are.</summary>
+/// <summary>Refers to a ConfigMap that holds a set of the user's manifests.</summary>
 public sealed record ManifestsReference
 {
-    /// <summary>The set that cpctl makes of spec.kubeProxy. No other may have its name.</summary>
+    /// <summary>The reserved name of the set that cpctl generates from spec.kubeProxy.</summary>
     public const string KubeProxy = "kube-proxy";
 
-    /// <summary>The set that cpctl makes of spec.dns. Names of other sets have no dot, so "dns" and "coredns" stay free.</summary>
+    /// <summary>
+    /// The name of the set that cpctl generates from spec.dns. Users' names have no dot, so "dns" and "coredns" stay free.
+    /// </summary>
     public const string Dns = "spec.dns";
 
-    /// <summary>Of the set, unique.</summary>
+    /// <summary>The set's unique name.</summary>
     public string Name { get; set; } = "";
 
-    /// <summary>In namespace cpctl-system.</summary>
+    /// <summary>The name of a ConfigMap in namespace cpctl-system.</summary>
     public string ConfigMap { get; set; } = "";
 }
 
 /// <summary>Metrics for a Prometheus that does not run on the node.</summary>
 public sealed record MetricsSpec
 {
-    /// <summary>False leaves them on loopback.</summary>
+    /// <summary>False serves metrics only on loopback.</summary>
     public bool Enabled { get; set; } = true;
 }
 
-/// <summary>Which archived files and data nodes remove by themselves.</summary>
+/// <summary>The policy by which nodes prune archived files and data.</summary>
 public sealed record ArchivesSpec
 {
     /// <summary>False removes nothing without <c>cpctl archive prune</c>.</summary>
     public bool Prune { get; set; } = true;
 
-    /// <summary>How many of each kind always stay, the newest.</summary>
+    /// <summary>The number of newest archives of each kind that are always kept.</summary>
     public int Keep { get; set; } = 2;
 
-    /// <summary>Of each kind; the oldest beyond it go.</summary>
+    /// <summary>The maximum number of archives of each kind; the oldest beyond it are removed.</summary>
     public int MaxCount { get; set; } = 10;
 
-    /// <summary>Go duration; what is younger always stays.</summary>
+    /// <summary>Go duration; younger archives are always kept.</summary>
     public string MinAge { get; set; } = "168h";
 
-    /// <summary>Go duration; what is older goes. At least <see cref="MinAge"/>.</summary>
+    /// <summary>Go duration; older archives are removed. At least <see cref="MinAge"/>.</summary>
     public string MaxAge { get; set; } = "720h";
 
-    /// <summary>Above this the oldest go, in bytes; 0 for no limit.</summary>
+    /// <summary>Above this total size, the oldest archives are removed; 0 for no limit.</summary>
     public long MaxTotalBytes { get; set; }
 }

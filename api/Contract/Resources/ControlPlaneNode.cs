@@ -35,10 +35,10 @@ public sealed record ControlPlaneNodeSpec
     /// <summary>Raised by a person to make the agent attempt its failed target revision once more.</summary>
     public int? Retry { get; set; }
 
-    /// <summary>The node is to leave the cluster; it can't be taken back.</summary>
+    /// <summary>Requests the node's removal from the cluster. It can't be undone.</summary>
     public bool? Leave { get; set; }
 
-    /// <summary>The node may be in somebody else's hands: with its leave everything that it knew is replaced.</summary>
+    /// <summary>Marks a leaving node as possibly compromised, so that every key that it held is rotated.</summary>
     public bool? Evict { get; set; }
 
     /// <summary>The node that takes this one's place.</summary>
@@ -48,7 +48,7 @@ public sealed record ControlPlaneNodeSpec
 
     public RebootRequest? Reboot { get; set; }
 
-    /// <summary>The operator's; null unless it keeps the node cordoned.</summary>
+    /// <summary>Set by the operator while it keeps the node cordoned; null otherwise.</summary>
     public NodeDrain? Drain { get; set; }
 
     /// <summary>
@@ -56,27 +56,29 @@ public sealed record ControlPlaneNodeSpec
     /// </summary>
     public string? AllowedRestart { get; set; }
 
-    /// <summary>Tells the agent once to have its kubelet make its Node again, which was deleted.</summary>
+    /// <summary>The id of a one-time request to restart the kubelet, so that it recreates its deleted Node.</summary>
     public string? RegisterNode { get; set; }
 
     public CertificateRenewal? RenewCertificates { get; set; }
 
-    /// <summary>Name of the node's <see cref="NodePool"/>, which a person writes; null for none.</summary>
+    /// <summary>The name of the node's <see cref="NodePool"/>, set by the user; null for none.</summary>
     public string? Pool { get; set; }
 
     /// <summary>
-    /// What the node's kubelet gets from its pool, as JSON of a <see cref="KubeletSpec"/>: text, so that every change replaces it as a
-    /// whole. The operator writes it when it is the node's turn.
+    /// The pool's kubelet settings, as JSON of a <see cref="KubeletSpec"/>. It is a string so that every patch replaces it as a whole. The
+    /// operator writes it when it is the node's turn.
     /// </summary>
     public string? PoolKubelet { get; set; }
 
     /// <summary>
-    /// What the node has from its pool for registries, as JSON of a list of <see cref="RegistrySpec"/>. The operator writes it at once: it
-    /// restarts nothing.
+    /// The pool's registry settings, as a JSON list of <see cref="RegistrySpec"/>. The operator writes them to all nodes at once, because a
+    /// change restarts nothing.
     /// </summary>
     public string? PoolRegistries { get; set; }
 
-    /// <summary>The operator writes it when it is the node's turn. Without one, the machine keeps what it has.</summary>
+    /// <summary>
+    /// The pool's machine configuration, which the operator writes when it is the node's turn. Null leaves the machine as it is.
+    /// </summary>
     public MachineAssignment? PoolMachine { get; set; }
 
     /// <summary>Keys of the labels that the operator has put on the Node for its pool.</summary>
@@ -89,7 +91,7 @@ public sealed record ControlPlaneNodeSpec
 /// <summary>A request to restart components of a node, one after the other.</summary>
 public sealed record RestartRequest
 {
-    /// <summary>Tells one request from another; the agent acts on each once.</summary>
+    /// <summary>Identifies the request; the agent acts on each once.</summary>
     public string Id { get; set; } = "";
 
     /// <summary>Names of components; all when empty.</summary>
@@ -99,17 +101,17 @@ public sealed record RestartRequest
 /// <summary>A request to reboot a node's machine. The operator removes it when the node is back.</summary>
 public sealed record RebootRequest
 {
-    /// <summary>Tells one request from another; the machine reboots once for each.</summary>
+    /// <summary>Identifies the request; the machine reboots once for each.</summary>
     public string Id { get; set; } = "";
 
-    /// <summary>No pod is evicted.</summary>
+    /// <summary>Reboots without evicting pods.</summary>
     public bool? SkipDrain { get; set; }
 
-    /// <summary>Id of the machine configuration that needs it; null when a person asked.</summary>
+    /// <summary>The id of the machine configuration that needs the reboot; null if a user requested it.</summary>
     public string? Configuration { get; set; }
 }
 
-/// <summary>How far the eviction of a node's pods is.</summary>
+/// <summary>The progress of a node's drain.</summary>
 public sealed record NodeDrain
 {
     public const string Evicting = "Evicting";
@@ -123,10 +125,10 @@ public sealed record NodeDrain
 
     public string State { get; set; } = Evicting;
 
-    /// <summary>Uids of the pods that have yet to go; null until the node is cordoned.</summary>
+    /// <summary>The UIDs of the pods that are still to be evicted; null until the node is cordoned.</summary>
     public IReadOnlyList<string>? Pods { get; set; }
 
-    /// <summary>Which pods stay, and why.</summary>
+    /// <summary>Explains which pods remain, and why.</summary>
     public string? Message { get; set; }
 }
 

@@ -9,7 +9,7 @@ public sealed record ControlPlaneNodeStatus
 
     public long? FailedRevision { get; set; }
 
-    /// <summary>The highest revision the node was ever told to run, from its disk: that number is never given again.</summary>
+    /// <summary>The highest revision ever assigned to the node, as recorded on its disk. That number is never reused.</summary>
     public long? HighestRevision { get; set; }
 
     /// <summary>Why FailedRevision was given up: exit code and last log lines.</summary>
@@ -26,49 +26,51 @@ public sealed record ControlPlaneNodeStatus
 
     public IReadOnlyList<CertificateStatus> Certificates { get; set; } = [];
 
-    /// <summary>Files in the kubelet's directory that it runs and that should not be there.</summary>
+    /// <summary>Unexpected files in the static pod directory, which the kubelet runs.</summary>
     public IReadOnlyList<string> StrayManifests { get; set; } = [];
 
-    /// <summary>The keys that the node has taken up and issues with; null while none was ever rotated.</summary>
+    /// <summary>The keys that the node has adopted and signs with; null if no key was ever rotated.</summary>
     public KeysStatus? Keys { get; set; }
 
-    /// <summary>Null of workers, and of agents that do not tell.</summary>
+    /// <summary>The state of the signing keys on the node's disk; null for workers, and when the agent does not report it.</summary>
     public NodeSignersStatus? Signers { get; set; }
 
-    /// <summary>The KMS plugins that the node's API server needs, or is to need.</summary>
+    /// <summary>The KMS plugins that the node's API server needs or will need.</summary>
     public IReadOnlyList<KmsPluginStatus> KmsPlugins { get; set; } = [];
 
-    /// <summary>The cluster's endpoint and, during a move, the requested one.</summary>
+    /// <summary>Whether the node reaches the cluster's endpoint and, during a move, the requested one.</summary>
     public IReadOnlyList<EndpointStatus> Endpoints { get; set; } = [];
 
     /// <summary>Id of the <see cref="RestartRequest"/> that was carried out last.</summary>
     public string? Restarted { get; set; }
 
-    /// <summary>The spec's registerNode that was carried out last: the machine has lived after its Node was deleted.</summary>
+    /// <summary>The last spec.registerNode that was carried out. It proves that the machine was alive after its Node was deleted.</summary>
     public string? RegisteredNode { get; set; }
 
     /// <summary>Id of the <see cref="CertificateRenewal"/> that was carried out last.</summary>
     public string? RenewedCertificates { get; set; }
 
-    /// <summary>Tells which spec.poolKubelet the node's kubelet runs with; null for none, and while the node changes.</summary>
+    /// <summary>
+    /// Identifies the spec.poolKubelet that the kubelet runs with; null for none, and while the node is applying a change.
+    /// </summary>
     public string? PoolKubeletId { get; set; }
 
     /// <summary>Null while the kubelet has not been started by cpctl's unit.</summary>
     public KubeletStatus? Kubelet { get; set; }
 
-    /// <summary>Null of agents that do not tell.</summary>
+    /// <summary>The progress of the machine configuration; null when the agent does not report it.</summary>
     public MachineStatus? Machine { get; set; }
 
-    /// <summary>Why its container runtime does not use all of the registries' settings; null when it does, or does not tell.</summary>
+    /// <summary>Why the container runtime does not use all registry settings; null if it does, or if that is unknown.</summary>
     public string? RegistryProblem { get; set; }
 
-    /// <summary>Null without spec.virtualIP, and of workers.</summary>
+    /// <summary>The state of the virtual address on this node; null for workers, and without spec.virtualIP.</summary>
     public VirtualIPStatus? VirtualIP { get; set; }
 
     /// <summary>The address the node is reached by now, as its agent found it.</summary>
     public string? Address { get; set; }
 
-    /// <summary>Null of workers, and while the agent has not asked.</summary>
+    /// <summary>The state of the node's operator; null for workers, and until the agent has probed it.</summary>
     public OperatorStatus? Operator { get; set; }
 
     public string? AgentVersion { get; set; }
@@ -76,7 +78,7 @@ public sealed record ControlPlaneNodeStatus
     /// <summary>The machine's version of control groups, 1 or 2; null when the agent does not report it.</summary>
     public int? CgroupVersion { get; set; }
 
-    /// <summary>Null of workers, and of agents that do not tell.</summary>
+    /// <summary>The features that the agent supports; null for workers, and when the agent does not report them.</summary>
     public CapabilitiesStatus? Capabilities { get; set; }
 
     public DateTimeOffset? LastHeartbeat { get; set; }
@@ -99,10 +101,10 @@ public sealed record ComponentStatus
 /// <summary>The program that a node's kubelet was started from.</summary>
 public sealed record KubeletStatus
 {
-    /// <summary>As in v1.20.2; null when the program does not tell.</summary>
+    /// <summary>The kubelet's version, such as v1.20.2; null if the binary does not report it.</summary>
     public string? Version { get; set; }
 
-    /// <summary>The image that it was taken from; null for the machine's own.</summary>
+    /// <summary>The image that the binary was taken from; null for the machine's own kubelet.</summary>
     public string? Image { get; set; }
 }
 
@@ -129,8 +131,8 @@ public sealed record EtcdNodeStatus
     public long? RaftIndex { get; set; }
 
     /// <summary>
-    /// Bytes of the database and of snapshots on their way, while the member has no vote or does not answer: they grow before it can say
-    /// anything.
+    /// The size of the database and of incoming snapshots while the member is a learner or is not responding. It shows progress before the
+    /// member can report any.
     /// </summary>
     public long? ReceivedBytes { get; set; }
 }
@@ -138,15 +140,13 @@ public sealed record EtcdNodeStatus
 /// <summary>The cluster's signers on a control-plane node's disk, as its agent finds them each time it reports.</summary>
 public sealed record NodeSignersStatus
 {
-    /// <summary>How often a key was rotated; null when they are not usable.</summary>
+    /// <summary>The number of key rotations; null when the signers are not usable.</summary>
     public long? Generation { get; set; }
 
-    /// <summary>
-    /// SHA-256 of the certificate that the cluster's authority signs with, in lower-case hexadecimal; null when they are not usable.
-    /// </summary>
+    /// <summary>SHA-256 of the cluster CA's signing certificate, in lower-case hexadecimal; null when the signers are not usable.</summary>
     public string? Authority { get; set; }
 
-    /// <summary>Why they are not usable; null when they are.</summary>
+    /// <summary>Why the signers are not usable; null when they are.</summary>
     public string? Problem { get; set; }
 }
 
@@ -159,38 +159,38 @@ public sealed record EndpointStatus
     /// <summary>Why no ready API server answers; null when one does.</summary>
     public string? Problem { get; set; }
 
-    /// <summary>SHA-256 of the server's certificate, in lower-case hexadecimal; only of a requested endpoint.</summary>
+    /// <summary>SHA-256 of the server's certificate, in lower-case hexadecimal. Set only for a requested endpoint.</summary>
     public string? Fingerprint { get; set; }
 }
 
-/// <summary>A KMS plugin as the node's agent hears from it.</summary>
+/// <summary>The state of a KMS plugin, as probed by the node's agent.</summary>
 public sealed record KmsPluginStatus
 {
     public string Endpoint { get; set; } = "";
 
-    /// <summary>The key of the KMS that it encrypts with now; null when it does not answer.</summary>
+    /// <summary>The id of the KMS key that the plugin encrypts with; null when the plugin does not respond.</summary>
     public string? KeyId { get; set; }
 
     /// <summary>Why API servers can't use it; null when they can.</summary>
     public string? Problem { get; set; }
 }
 
-/// <summary>How a node stands to the virtual address.</summary>
+/// <summary>The state of the virtual address on one node.</summary>
 public sealed record VirtualIPStatus
 {
-    /// <summary>The node has it.</summary>
+    /// <summary>Whether the node holds the address.</summary>
     public bool Held { get; set; }
 
-    /// <summary>Why the node can't take it or may lose it; null when nothing is in the way.</summary>
+    /// <summary>Why the node can't take the address or may lose it; null if there is no problem.</summary>
     public string? Problem { get; set; }
 }
 
-/// <summary>How the operator on a node stands, as the node's agent hears from it.</summary>
+/// <summary>The state of the operator on a node, as probed by the node's agent.</summary>
 public sealed record OperatorStatus
 {
-    /// <summary>It runs the controllers.</summary>
+    /// <summary>Whether this operator is the leader and runs the controllers.</summary>
     public bool Leads { get; set; }
 
-    /// <summary>What keeps it from leading, or from doing its work while it leads; null when nothing does.</summary>
+    /// <summary>What prevents the operator from leading, or from working as the leader; null if nothing does.</summary>
     public string? Problem { get; set; }
 }

@@ -8,14 +8,14 @@ public sealed record ControlPlaneStatus
     public long? ObservedGeneration { get; set; }
 
     /// <summary>
-    /// The newest generation whose revision a control-plane node has verified and none has given up: workers follow no other.
+    /// The newest generation whose revision a control-plane node has verified and none has rolled back. Workers apply no newer one.
     /// </summary>
     public long? ProvenGeneration { get; set; }
 
-    /// <summary>When the operator that leads wrote this last, changed or not; by its clock.</summary>
+    /// <summary>When the leading operator last wrote this status, by its own clock, even if nothing had changed.</summary>
     public DateTimeOffset? RenewedAt { get; set; }
 
-    /// <summary>The node of the operator that did.</summary>
+    /// <summary>The node of the operator that last wrote this status.</summary>
     public string? RenewedBy { get; set; }
 
     public long? LatestRevision { get; set; }
@@ -24,12 +24,15 @@ public sealed record ControlPlaneStatus
     public string? Version { get; set; }
 
     /// <summary>
-    /// Image of agent and operator by the newest proven revision, or by the newest while none is proven: what workers, which may read no
-    /// revision, run when the spec names none. Null from an operator of an earlier release.
+    /// The agent and operator image of the newest proven revision, or of the newest revision while none is proven. Workers can't read
+    /// revisions, and run this image when the spec names none. Null if an operator of an earlier release wrote the status.
     /// </summary>
     public string? CpctlImage { get; set; }
 
-    /// <summary>host:port in the newest revision; null from an operator of an earlier release. See <see cref="EndpointInUse"/>.</summary>
+    /// <summary>
+    /// The endpoint (host:port) in the newest revision; null if an operator of an earlier release wrote the status. See
+    /// <see cref="EndpointInUse"/>.
+    /// </summary>
     public string? Endpoint { get; set; }
 
     public IReadOnlyList<NodeRevision> Nodes { get; set; } = [];
@@ -38,19 +41,19 @@ public sealed record ControlPlaneStatus
 
     public DateTimeOffset? SoonestCertificateExpiry { get; set; }
 
-    /// <summary>The keys as published; null until one is rotated.</summary>
+    /// <summary>The keys that are published to the nodes; null until one is rotated.</summary>
     public KeysStatus? Keys { get; set; }
 
     /// <summary>The rotation that is under way, or the last one.</summary>
     public KeyRotationStatus? Rotation { get; set; }
 
-    /// <summary>When keys were rotated last, by the names of <c>cpctl certs rotate</c>; null until one is.</summary>
+    /// <summary>When each key was last rotated, by its name in <c>cpctl certs rotate</c>; null until one is rotated.</summary>
     public IReadOnlyDictionary<string, DateTimeOffset>? Rotated { get; set; }
 
-    /// <summary>Null while none are configured.</summary>
+    /// <summary>The state of backups; null if none are configured.</summary>
     public BackupStatus? Backup { get; set; }
 
-    /// <summary>Null while the spec has no updates.</summary>
+    /// <summary>The state of automatic updates; null without spec.updates.</summary>
     public UpdatesStatus? Updates { get; set; }
 }
 

@@ -1,6 +1,6 @@
 namespace Cpctl.Api.Contract.Resources;
 
-/// <summary>Which CoreDNS belongs to which Kubernetes, and where registries keep it.</summary>
+/// <summary>Maps Kubernetes releases to CoreDNS versions and image paths.</summary>
 public static class CoreDnsReleases
 {
     public const string Component = "coredns";
@@ -23,7 +23,7 @@ public static class CoreDnsReleases
         (37, "v1.14.6"),
     ];
 
-    /// <param name="kubernetes">vX.Y.Z. Rules refuse anything else; until they do, the oldest row answers.</param>
+    /// <param name="kubernetes">A version as vX.Y.Z. Any other text, which validation rejects, gets the oldest tag.</param>
     public static string TagFor(string kubernetes)
     {
         var minor = ReleaseVersion.TryParse(kubernetes)?.Minor ?? 0;
@@ -31,12 +31,12 @@ public static class CoreDnsReleases
     }
 
     /// <summary>
-    /// Where a repository keeps an image, as kubeadm has it. Kubernetes' own registry has CoreDNS in a folder, except the oldest release.
-    /// Every other image, and CoreDNS in a mirror, is directly below the repository.
+    /// Returns an image's path in a repository, following kubeadm. Kubernetes' own registry keeps CoreDNS in a subfolder, except the oldest
+    /// release. Every other image, and CoreDNS in a mirror, is directly below the repository.
     /// </summary>
-    /// <param name="repository">As spec.imageRepository.</param>
-    /// <param name="component">As in kube-apiserver or coredns.</param>
-    /// <param name="tag">Null if it is not known.</param>
+    /// <param name="repository">The value of spec.imageRepository.</param>
+    /// <param name="component">A name such as kube-apiserver or coredns.</param>
+    /// <param name="tag">The image's tag; null if unknown.</param>
     public static string PathOf(string repository, string component, string? tag = null) =>
         component == Component && repository is "registry.k8s.io" or "k8s.gcr.io" && tag != Tags[0].Tag
             ? $"{repository}/{Component}/{Component}"

@@ -3,8 +3,8 @@ using Cronos;
 namespace Cpctl.Api.Contract.Resources;
 
 /// <summary>
-/// Moments that repeat, as cron writes them, by the clock of a time zone. When clocks go forward, a moment that does not exist is taken
-/// right after; when they go back, an hour that comes twice counts once (Cronos follows Vixie cron).
+/// A cron schedule in a time zone. When clocks go forward, a skipped occurrence fires right after the change; when they go back, the
+/// repeated hour counts once (Cronos follows Vixie cron).
 /// </summary>
 public sealed class CronSchedule
 {
@@ -18,7 +18,7 @@ public sealed class CronSchedule
 
     /// <param name="fields">Minute, hour, day of the month, month, day of the week.</param>
     /// <param name="timeZone">IANA name.</param>
-    /// <exception cref="FormatException">One of them can't be read; the message says which and why.</exception>
+    /// <exception cref="FormatException">The schedule or the time zone is invalid; the message says which and why.</exception>
     public static CronSchedule Parse(string fields, string timeZone)
     {
         try
@@ -39,11 +39,11 @@ public sealed class CronSchedule
         }
     }
 
-    /// <summary>The first moment after <paramref name="after"/>; null when there is none any more.</summary>
+    /// <summary>Returns the first occurrence after <paramref name="after"/>; null if there is none.</summary>
     public DateTimeOffset? Next(DateTimeOffset after) =>
         _alternatives.Min(expression => expression.GetNextOccurrence(after, _zone))?.ToUniversalTime();
 
-    /// <summary>All moments after <paramref name="after"/>, with the offset that the schedule's time zone has then.</summary>
+    /// <summary>Enumerates the occurrences after <paramref name="after"/>, each with the UTC offset of the schedule's time zone.</summary>
     public IEnumerable<DateTimeOffset> Upcoming(DateTimeOffset after)
     {
         for (var next = Next(after); next is { } moment; next = Next(moment))

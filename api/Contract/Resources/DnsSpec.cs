@@ -3,7 +3,7 @@ namespace Cpctl.Api.Contract.Resources;
 /// <summary>Settings of the cluster's DNS, which CoreDNS serves.</summary>
 public sealed record DnsSpec
 {
-    /// <summary>Fewer pods run while the cluster has fewer nodes for them.</summary>
+    /// <summary>The number of CoreDNS pods. Fewer run if the cluster has fewer eligible nodes.</summary>
     public int Replicas { get; set; } = 2;
 
     /// <summary>Servers for all other names, each an address with an optional port. Empty means the resolvers of the pod's node.</summary>

@@ -6,7 +6,7 @@ namespace Cpctl.Api.Contract.Resources;
 /// </summary>
 public static class EarlierOperator
 {
-    /// <summary>Whether such an operator wrote the status: every later one includes the time of the renewal.</summary>
+    /// <summary>Whether an operator of the first release wrote the status. Every later release sets renewedAt.</summary>
     public static bool Manages(ControlPlane? controlPlane) => controlPlane?.Status is { ObservedGeneration: not null, RenewedAt: null };
 
     /// <param name="what">What can't be done, as in "cp3 can't be evicted".</param>

@@ -3,12 +3,12 @@ using Cpctl.Api.Contract.Configuration;
 namespace Cpctl.Api.Contract.Resources;
 
 /// <summary>
-/// The spec by which nodes run: the user's, whose versions are raised to the release that the operator has chosen. The operator never
-/// writes the spec, which may be kept in Git. Every part of cpctl that acts on versions reads them through this.
+/// Computes the spec that nodes run: the user's spec, with its versions raised to the release that the operator has chosen. The operator
+/// never writes the spec, which may be kept in Git. All code that acts on versions must read them through this class.
 /// </summary>
 public static class EffectiveSpec
 {
-    /// <summary>The same object when nothing is raised.</summary>
+    /// <summary>Returns the object with its effective spec; the same instance if no update applies.</summary>
     public static ControlPlane Of(ControlPlane controlPlane) =>
         Of(controlPlane.Spec, controlPlane.Status?.Updates?.Target) is var spec && ReferenceEquals(spec, controlPlane.Spec)
             ? controlPlane
@@ -17,7 +17,10 @@ public static class EffectiveSpec
                 Spec = spec,
             };
 
-    /// <summary>Without an update that has yet to reach every control-plane node: for workers, new nodes and restores.</summary>
+    /// <summary>
+    /// Returns the effective spec without an update that has not yet reached every control-plane node. Workers, new nodes and restores use
+    /// it.
+    /// </summary>
     public static ControlPlane Proven(ControlPlane controlPlane) =>
         Of(
             controlPlane.Status is { Updates: { Target.CompletedAt: null } updates } status
@@ -28,16 +31,16 @@ public static class EffectiveSpec
                 : controlPlane
         );
 
-    /// <summary>Later versions count, and the digests that belong to them.</summary>
-    /// <param name="spec">The user's.</param>
-    /// <param name="target">What was chosen; null for nothing.</param>
+    /// <summary>Raises the spec's versions to the target's where those are later, and pins their images to the target's digests.</summary>
+    /// <param name="spec">The user's spec.</param>
+    /// <param name="target">The release that the operator has chosen; null for none.</param>
     public static ControlPlaneSpec Of(ControlPlaneSpec spec, UpdateTarget? target)
     {
         if (spec.Updates is null || target is null)
             return spec;
         var raised = WithVersions(spec, target);
         var (isKubernetes, isEtcd) = (IsSame(raised.Version, target.Kubernetes), IsSame(raised.EtcdVersion, target.Etcd));
-        // Whoever writes the version into the spec asks for its kubelet, too.
+        // If the user sets the target's version in the spec, kubelets follow it instead of keeping their previous version.
         var kept = isKubernetes && raised.Version != spec.Version ? target.KubeletTag : null;
         return raised.WithKubeletTag(spec.KubeletTag() ?? kept ?? Tag("kubelet", isKubernetes, raised.Version)) with
         {
@@ -64,13 +67,13 @@ public static class EffectiveSpec
             Tag(component, isTarget, version) is { } tag ? $"{spec.ImageRepository}/{component}:{tag}" : null;
     }
 
-    /// <summary>The versions alone: what can be written into a spec that people go on with.</summary>
+    /// <summary>Raises only the versions and pins no digests, so that the result can be written back as a user's spec.</summary>
     public static ControlPlaneSpec WithVersions(ControlPlaneSpec spec, UpdateTarget? target)
     {
         if (spec.Updates is null || target is null)
             return spec;
         var kubernetes = IsLater(target.Kubernetes, spec.Version) ? spec with { Version = target.Kubernetes } : spec;
-        // An etcd that follows Kubernetes does not follow an update: the release says which one it was tested with.
+        // The default etcd of the new Kubernetes version does not apply to an update: the release names the etcd that it was tested with.
         var etcd = IsLater(target.Etcd, spec.EtcdVersion) ? target.Etcd : spec.EtcdVersion;
         var cpctl =
             target.CpctlImage is { } image && (spec.Images.Cpctl is not { } own || IsLaterImage(image, own)) ? image : spec.Images.Cpctl;
@@ -81,11 +84,11 @@ public static class EffectiveSpec
         };
     }
 
-    /// <summary>False also when either text is no version.</summary>
+    /// <summary>Whether the first version is later than the second; false if either text is not a version.</summary>
     public static bool IsLater(string? version, string? than) =>
         (ReleaseVersion.TryParse(version), ReleaseVersion.TryParse(than)) is ({ } one, { } other) && one > other;
 
-    /// <summary>Whether both name the same release, whatever follows their numbers.</summary>
+    /// <summary>Whether two versions name the same release, ignoring suffixes.</summary>
     public static bool IsSame(string? one, string? other) =>
         ReleaseVersion.TryParse(one) is { } version && version == ReleaseVersion.TryParse(other);
 

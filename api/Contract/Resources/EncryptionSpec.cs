@@ -7,10 +7,10 @@ public sealed record EncryptionSpec
 {
     public EncryptionProvider Provider { get; set; } = EncryptionProvider.Secretbox;
 
-    /// <summary>What is encrypted besides Secrets, as in <c>configmaps</c> and <c>deployments.apps</c>.</summary>
+    /// <summary>The resources to encrypt besides Secrets, such as <c>configmaps</c> and <c>deployments.apps</c>.</summary>
     public IReadOnlyList<string> Resources { get; set; } = [];
 
-    /// <summary>Who encrypts in the place of a key of cpctl's; null for such a key.</summary>
+    /// <summary>The KMS plugin that encrypts; null uses a key that cpctl manages.</summary>
     public KmsSpec? Kms { get; set; }
 }
 
@@ -22,7 +22,7 @@ public sealed record KmsSpec
     /// <summary>unix:///PATH: see <see cref="KmsEndpoint"/>.</summary>
     public string Endpoint { get; set; } = "";
 
-    /// <summary>How long an API server waits for an answer.</summary>
+    /// <summary>How long an API server waits for the plugin to respond.</summary>
     public string Timeout { get; set; } = "3s";
 }
 
@@ -36,11 +36,11 @@ public enum EncryptionProvider
     [JsonStringEnumMemberName("aesgcm")]
     Aesgcm,
 
-    /// <summary>Only to read what another cluster wrote that is restored under cpctl: not offered by the schema.</summary>
+    /// <summary>Used only to read data restored from a cluster that cpctl did not create. The schema does not offer it.</summary>
     [JsonStringEnumMemberName("aescbc")]
     Aescbc,
 
-    /// <summary>Keys that a KMS plugin holds: <see cref="EncryptionSpec.Kms"/> says so, not the schema's list.</summary>
+    /// <summary>A KMS plugin holds the keys. Setting <see cref="EncryptionSpec.Kms"/> selects it; the schema does not offer it.</summary>
     [JsonStringEnumMemberName("kms")]
     Kms,
 }

@@ -1,6 +1,6 @@
 namespace Cpctl.Api.Contract.Resources;
 
-/// <summary>One backup: a user or the schedule makes its spec, the operator and the chosen node's agent its status.</summary>
+/// <summary>One backup. A user or the schedule creates its spec; the operator and the chosen node's agent write its status.</summary>
 public sealed record EtcdBackup : IKubeObject
 {
     public string? ApiVersion { get; set; } = OwnApi.Requested;
@@ -14,52 +14,52 @@ public sealed record EtcdBackup : IKubeObject
     public EtcdBackupStatus? Status { get; set; }
 }
 
-/// <summary>What is asked for. Where it goes and who can open it is the ControlPlane's to say.</summary>
+/// <summary>The backup request. The destination and the recipients come from the ControlPlane.</summary>
 public sealed record EtcdBackupSpec
 {
-    /// <summary>The node that is to make it; null lets the operator choose.</summary>
+    /// <summary>The node that should create the backup; null lets the operator choose.</summary>
     public string? Node { get; set; }
 
-    /// <summary>The moment of the schedule it is made for; null when somebody asked for it.</summary>
+    /// <summary>The scheduled time that the backup is for; null for a manual backup.</summary>
     public DateTimeOffset? ScheduledFor { get; set; }
 
-    /// <summary>Restore it for a trial as soon as it is made.</summary>
+    /// <summary>Whether to test a restore of the backup right after creating it.</summary>
     public bool Drill { get; set; }
 }
 
-/// <summary>What became of a backup.</summary>
+/// <summary>The progress and result of a backup.</summary>
 public sealed record EtcdBackupStatus
 {
-    /// <summary>One of <see cref="BackupPhases"/>; empty before anybody took it up.</summary>
+    /// <summary>One of <see cref="BackupPhases"/>; empty until the operator has processed the request.</summary>
     public string Phase { get; set; } = "";
 
-    /// <summary>The node that makes it.</summary>
+    /// <summary>The node that creates the backup.</summary>
     public string? Node { get; set; }
 
-    /// <summary>Its name at the destination.</summary>
+    /// <summary>The bundle's file name at the destination.</summary>
     public string? File { get; set; }
 
-    /// <summary>The destination, as a person would write it.</summary>
+    /// <summary>The destination in human-readable form.</summary>
     public string? Location { get; set; }
 
-    /// <summary>etcd's revision in it.</summary>
+    /// <summary>The etcd revision of the snapshot.</summary>
     public long? Revision { get; set; }
 
-    /// <summary>As `etcdutl snapshot status` prints it.</summary>
+    /// <summary>The snapshot's hash, as `etcdutl snapshot status` prints it.</summary>
     public string? Hash { get; set; }
 
-    /// <summary>As `etcdutl snapshot status` prints it.</summary>
+    /// <summary>The number of keys, as `etcdutl snapshot status` prints it.</summary>
     public long? TotalKeys { get; set; }
 
     public long? SizeBytes { get; set; }
 
-    /// <summary>Of the whole file.</summary>
+    /// <summary>SHA-256 of the whole bundle file.</summary>
     public string? Sha256 { get; set; }
 
-    /// <summary>It was read back from the destination and is what was made.</summary>
+    /// <summary>Whether the bundle was read back from the destination and found intact.</summary>
     public bool? Verified { get; set; }
 
-    /// <summary>Why it failed or waits.</summary>
+    /// <summary>Why the backup failed or is waiting.</summary>
     public string? Message { get; set; }
 
     public DateTimeOffset? StartedAt { get; set; }
@@ -70,10 +70,10 @@ public sealed record EtcdBackupStatus
     public DrillResult? Drill { get; set; }
 }
 
-/// <summary>What came of restoring a bundle for a trial.</summary>
+/// <summary>The result of a drill, which is a test restore of a bundle.</summary>
 public sealed record DrillResult
 {
-    /// <summary>It gave what the bundle holds.</summary>
+    /// <summary>Whether the restored data matched the bundle.</summary>
     public bool Passed { get; set; }
 
     /// <summary>What was compared, or why it failed.</summary>
@@ -85,56 +85,56 @@ public sealed record DrillResult
     public DateTimeOffset? CompletedAt { get; set; }
 }
 
-/// <summary>How far an EtcdBackup is.</summary>
+/// <summary>The phases of an EtcdBackup.</summary>
 public static class BackupPhases
 {
     /// <summary>The operator has chosen the node.</summary>
     public const string Assigned = "Assigned";
 
-    /// <summary>The node's agent makes it.</summary>
+    /// <summary>The node's agent is creating the backup.</summary>
     public const string Running = "Running";
 
-    /// <summary>It is at the destination, read back and verified; the agent restores it for a trial.</summary>
+    /// <summary>The bundle is stored and verified, and the agent is testing a restore.</summary>
     public const string Drilling = "Drilling";
 
-    /// <summary>It is at the destination, read back and verified.</summary>
+    /// <summary>The bundle is at the destination, and was read back and verified.</summary>
     public const string Succeeded = "Succeeded";
 
     public const string Failed = "Failed";
 
-    /// <summary>It was good, and retention has removed it.</summary>
+    /// <summary>The backup succeeded, and the retention policy has since removed its bundle.</summary>
     public const string Pruned = "Pruned";
 }
 
-/// <summary>How backups stand.</summary>
+/// <summary>The state of a cluster's backups.</summary>
 public sealed record BackupStatus
 {
-    /// <summary>When the newest verified one was begun: what was written later is in none.</summary>
+    /// <summary>When the newest verified backup started. Later writes are in no backup.</summary>
     public DateTimeOffset? LastVerifiedAt { get; set; }
 
-    /// <summary>The newest verified one.</summary>
+    /// <summary>The newest verified backup.</summary>
     public BundleReference? LastVerified { get; set; }
 
-    /// <summary>When the next is due by the schedule.</summary>
+    /// <summary>When the next scheduled backup is due.</summary>
     public DateTimeOffset? NextAt { get; set; }
 
-    /// <summary>When the newest verified one begins to be too old: one whole turn of the schedule was missed.</summary>
+    /// <summary>When the newest verified backup becomes stale, because a whole interval of the schedule was missed.</summary>
     public DateTimeOffset? StaleAt { get; set; }
 
-    /// <summary>Attempts that failed since the newest verified one.</summary>
+    /// <summary>The number of failed attempts since the newest verified backup.</summary>
     public int Failures { get; set; }
 
     /// <summary>Why the last attempt failed; null when it did not.</summary>
     public string? Message { get; set; }
 
-    /// <summary>Null when none is scheduled and none was made.</summary>
+    /// <summary>The state of drills; null if none is scheduled and none has run.</summary>
     public DrillStatus? Drill { get; set; }
 }
 
-/// <summary>Which bundle, and where it is.</summary>
+/// <summary>Identifies a backup bundle and its location.</summary>
 public sealed record BundleReference
 {
-    /// <summary>The EtcdBackup that tells of it.</summary>
+    /// <summary>The name of the bundle's EtcdBackup.</summary>
     public string Name { get; set; } = "";
 
     public string? Node { get; set; }
@@ -148,24 +148,24 @@ public sealed record BundleReference
     public long? SizeBytes { get; set; }
 }
 
-/// <summary>How drills of backups stand.</summary>
+/// <summary>The state of a cluster's restore drills.</summary>
 public sealed record DrillStatus
 {
-    /// <summary>When the last one ended that went well.</summary>
+    /// <summary>When the last successful drill ended.</summary>
     public DateTimeOffset? LastPassedAt { get; set; }
 
-    /// <summary>The EtcdBackup whose bundle it restored.</summary>
+    /// <summary>The EtcdBackup whose bundle the last successful drill restored.</summary>
     public string? LastPassed { get; set; }
 
-    /// <summary>When the next is due by the schedule.</summary>
+    /// <summary>When the next scheduled drill is due.</summary>
     public DateTimeOffset? NextAt { get; set; }
 
-    /// <summary>When the last one that went well begins to be too long ago: one whole turn of the schedule was missed.</summary>
+    /// <summary>When a successful drill becomes overdue, because a whole interval of the schedule was missed.</summary>
     public DateTimeOffset? OverdueAt { get; set; }
 
-    /// <summary>Drills that failed since the last one that went well.</summary>
+    /// <summary>The number of failed drills since the last successful one.</summary>
     public int Failures { get; set; }
 
-    /// <summary>What the last one compared, or why it failed.</summary>
+    /// <summary>What the last drill compared, or why it failed.</summary>
     public string? Message { get; set; }
 }

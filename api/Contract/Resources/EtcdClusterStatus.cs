@@ -12,10 +12,12 @@ public sealed record EtcdClusterStatus
 
     public IReadOnlyList<EtcdAlarmStatus> Alarms { get; set; } = [];
 
-    /// <summary>Which change of the members waits, and for what; null when none does.</summary>
+    /// <summary>The pending membership change and what it waits for; null if there is none.</summary>
     public string? Pending { get; set; }
 
-    /// <summary>What somebody has set in etcd by hand and cpctl does not use; nothing is removed for it, and no etcd restarted.</summary>
+    /// <summary>
+    /// Settings that were made in etcd by hand and that cpctl does not use. They block restarts of healthy voters until they are undone.
+    /// </summary>
     public IReadOnlyList<string> SetByHand { get; set; } = [];
 
     /// <summary>The newest comparison of the members' content; null before the first.</summary>

@@ -6,8 +6,8 @@ public sealed record EtcdSpec : ComponentSpec
     private bool _isVersionOfUpdate;
 
     /// <summary>
-    /// Version and, as image tags have it, an optional build suffix: 3.5.24-0. Null: the one that belongs to the release of Kubernetes.
-    /// What runs is <see cref="SupportedReleases"/>.EtcdVersion.
+    /// The etcd version, with an optional build suffix as in image tags: 3.5.24-0. Null means the default for the Kubernetes release.
+    /// <see cref="SupportedReleases"/>.EtcdVersion returns the version that runs.
     /// </summary>
     public string? Version { get; set; }
 
@@ -26,21 +26,24 @@ public sealed record EtcdSpec : ComponentSpec
 
     public DefragmentationSpec Defragmentation { get; set; } = new();
 
-    /// <summary>The user has written a version; an update may have raised it. A method: every property is a field of the API.</summary>
+    /// <summary>
+    /// Whether the user has set a version, which an update may have raised since. It is a method because every property is a field of the
+    /// API.
+    /// </summary>
     internal bool IsVersionWritten() => !string.IsNullOrEmpty(Version) && !_isVersionOfUpdate;
 
     internal EtcdSpec WithVersionOfUpdate(string version) => this with { Version = version, _isVersionOfUpdate = !IsVersionWritten() };
 }
 
-/// <summary>When members' databases are rewritten without holes.</summary>
+/// <summary>The policy for defragmenting the members' databases.</summary>
 public sealed record DefragmentationSpec
 {
-    /// <summary>False leaves it to people and to NOSPACE alarms.</summary>
+    /// <summary>False defragments only on request and after NOSPACE alarms.</summary>
     public bool Enabled { get; set; } = true;
 
-    /// <summary>Unused part of the database in percent from which on a member is defragmented.</summary>
+    /// <summary>A member is defragmented when at least this percentage of its database is unused.</summary>
     public int FragmentationPercent { get; set; } = 45;
 
-    /// <summary>Smaller databases are left alone, in bytes.</summary>
+    /// <summary>Databases smaller than this are not defragmented.</summary>
     public long MinimumSizeBytes { get; set; } = 104857600;
 }

@@ -9,7 +9,7 @@ namespace Cpctl.Api.Contract.Resources;
 /// </summary>
 public static class GoDuration
 {
-    /// <exception cref="FormatException">The text is no Go duration, or beyond what <see cref="TimeSpan"/> holds.</exception>
+    /// <exception cref="FormatException">The text is not a Go duration, or exceeds the range of <see cref="TimeSpan"/>.</exception>
     public static TimeSpan Parse(string text) =>
         TryParse(text, out var value) ? value : throw new FormatException($"\"{text}\" is not a duration such as 500ms, 30s, 1h30m.");
 

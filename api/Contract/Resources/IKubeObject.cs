@@ -1,6 +1,6 @@
 namespace Cpctl.Api.Contract.Resources;
 
-/// <summary>What every Kubernetes object has.</summary>
+/// <summary>The fields that every Kubernetes object has.</summary>
 public interface IKubeObject
 {
     string? ApiVersion { get; set; }

@@ -1,15 +1,15 @@
 namespace Cpctl.Api.Contract.Resources;
 
-/// <summary>The keys of the cluster as of one change of them.</summary>
+/// <summary>The cluster's keys at one generation.</summary>
 public sealed record KeysStatus
 {
-    /// <summary>Counts the changes of any key; 0 as bootstrap made them.</summary>
+    /// <summary>Increases with every change of any key; 0 after bootstrap.</summary>
     public long Generation { get; set; }
 
-    /// <summary>Those that were ever rotated.</summary>
+    /// <summary>The kinds of keys that were ever rotated.</summary>
     public IReadOnlyList<KeyRingStatus> Lines { get; set; } = [];
 
-    /// <summary>Where the KMS plugins listen that encryption keys need; null when none does.</summary>
+    /// <summary>The endpoints of the KMS plugins that the encryption keys need; null if they need none.</summary>
     public IReadOnlyList<string>? KmsEndpoints { get; set; }
 
     public KeyRingStatus? KeyRing(string name) => Lines.FirstOrDefault(line => line.Name == name);
@@ -18,7 +18,7 @@ public sealed record KeysStatus
 /// <summary>The generations of one kind of key, by fingerprint: never the keys themselves.</summary>
 public sealed record KeyRingStatus
 {
-    /// <summary>As in <c>cpctl certs rotate</c>.</summary>
+    /// <summary>The key's name in <c>cpctl certs rotate</c>.</summary>
     public string Name { get; set; } = "";
 
     /// <summary>
@@ -26,13 +26,13 @@ public sealed record KeyRingStatus
     /// </summary>
     public string Active { get; set; } = "";
 
-    /// <summary>Trusted, not signing yet.</summary>
+    /// <summary>The next key, which is trusted but does not sign yet.</summary>
     public string? Next { get; set; }
 
-    /// <summary>No longer signing, still trusted.</summary>
+    /// <summary>The previous key, which no longer signs but is still trusted.</summary>
     public string? Retired { get; set; }
 
-    /// <summary>Every key that is trusted, in no order that means anything.</summary>
+    /// <summary>Returns every trusted key, in no particular order.</summary>
     public IEnumerable<string> Accepted() => new[] { Active, Next, Retired }.OfType<string>();
 }
 
@@ -42,27 +42,27 @@ public sealed record KeyRotationStatus
     /// <summary>Id of the request that it carries out.</summary>
     public string Id { get; set; } = "";
 
-    /// <summary>What is rotated, as in <c>cpctl certs rotate</c>.</summary>
+    /// <summary>The name of the rotated key in <c>cpctl certs rotate</c>.</summary>
     public string Name { get; set; } = "";
 
     /// <summary>
-    /// Generation of the signers when it began; null for one that an earlier cpctl began, or that goes on after the object was made again.
+    /// The signers' generation when the rotation began; null if an earlier release began it, or if the object was recreated since.
     /// </summary>
     public long? Generation { get; set; }
 
-    /// <summary>Trusting, Reissuing, Dropping or Complete; Refused when the authority that was brought can't be used.</summary>
+    /// <summary>Trusting, Reissuing, Dropping or Complete; Refused when the provided CA can't be used.</summary>
     public string Step { get; set; } = "";
 
-    /// <summary>Who or what the step waits for, by name; why it was refused.</summary>
+    /// <summary>What the step waits for, or why the rotation was refused.</summary>
     public string? Waiting { get; set; }
 
     /// <summary>When the step began.</summary>
     public DateTimeOffset? Since { get; set; }
 
-    /// <summary>Since when every node accepts the next key.</summary>
+    /// <summary>When all nodes had accepted the next key.</summary>
     public DateTimeOffset? TrustedAt { get; set; }
 
-    /// <summary>Since when nothing more is produced with the old key.</summary>
+    /// <summary>When every node had stopped signing and encrypting with the old key.</summary>
     public DateTimeOffset? MovedAt { get; set; }
 
     public DateTimeOffset? StartedAt { get; set; }

@@ -8,6 +8,6 @@ public static class KmsEndpoint
     /// <summary>The path of the socket.</summary>
     public static string Socket(string endpoint) => endpoint[Scheme.Length..];
 
-    /// <summary>What containers see of it: a plugin that starts again makes another socket there.</summary>
+    /// <summary>The directory that containers mount. Mounting only the socket would break when a restarted plugin recreates it.</summary>
     public static string Directory(string endpoint) => Path.GetDirectoryName(Socket(endpoint)) ?? "/";
 }

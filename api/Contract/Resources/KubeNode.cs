@@ -1,6 +1,6 @@
 namespace Cpctl.Api.Contract.Resources;
 
-/// <summary>core/v1 Node; named so because a node is also ours.</summary>
+/// <summary>core/v1 Node; the prefix distinguishes it from cpctl's own node types.</summary>
 public sealed record KubeNode : IKubeObject
 {
     public string? ApiVersion { get; set; } = "v1";
@@ -65,6 +65,6 @@ public sealed record Taint
 
     public string Effect { get; set; } = "";
 
-    /// <summary>Since when pods have to tolerate it; the one who sets a taint may leave it out.</summary>
+    /// <summary>When the taint was added; optional.</summary>
     public DateTimeOffset? TimeAdded { get; set; }
 }

@@ -6,7 +6,7 @@ namespace Cpctl.Api.Contract.Resources;
 /// <summary>Settings of kube-proxy, which runs on every node as a DaemonSet.</summary>
 public sealed record KubeProxySpec
 {
-    /// <summary>Null until bootstrap writes true. An object without it leaves the cluster's kube-proxy, or its absence, as it is.</summary>
+    /// <summary>Whether cpctl deploys kube-proxy. Bootstrap defaults it to true; null leaves an existing cluster as it is.</summary>
     public bool? Enabled { get; set; }
 
     public KubeProxyMode Mode { get; set; } = KubeProxyMode.Iptables;
@@ -15,7 +15,7 @@ public sealed record KubeProxySpec
     public JsonObject? Config { get; set; }
 }
 
-/// <summary>What kube-proxy leads connections with.</summary>
+/// <summary>kube-proxy's proxy mode.</summary>
 [JsonConverter(typeof(JsonStringEnumConverter<KubeProxyMode>))]
 public enum KubeProxyMode
 {
@@ -25,7 +25,7 @@ public enum KubeProxyMode
     [JsonStringEnumMemberName("ipvs")]
     Ipvs,
 
-    /// <summary>Since 1.31 without a feature gate.</summary>
+    /// <summary>Available without a feature gate since Kubernetes 1.31.</summary>
     [JsonStringEnumMemberName("nftables")]
     Nftables,
 }

@@ -5,8 +5,8 @@ using System.Text.Json.Serialization;
 namespace Cpctl.Api.Contract.Resources;
 
 /// <summary>
-/// Fields of KubeletConfiguration stand beside extraArgs and source. The serializer's own extension data writes a JsonObject with its
-/// braces, which is no JSON there.
+/// Serializes the KubeletConfiguration fields inline, beside extraArgs and source. JsonExtensionData can't be used: it writes a JsonObject
+/// with its braces, which produces invalid JSON.
 /// </summary>
 internal sealed class KubeletSpecConverter : JsonConverter<KubeletSpec>
 {

@@ -1,6 +1,6 @@
 namespace Cpctl.Api.Contract.Resources;
 
-/// <summary>The configuration of a node's operating system. What it does not name stays the machine's own.</summary>
+/// <summary>The configuration of a node's operating system. Anything that it does not mention is left unchanged.</summary>
 public sealed record MachineSpec
 {
     public IReadOnlyDictionary<string, string> Sysctls { get; set; } = new Dictionary<string, string>(StringComparer.Ordinal);
@@ -34,7 +34,7 @@ public sealed record MachineFileSpec
     /// <summary>Units that restart when the file changes, if they run.</summary>
     public IReadOnlyList<string> Restart { get; set; } = [];
 
-    /// <summary>A change of the file takes effect only at a boot.</summary>
+    /// <summary>Whether a change of the file requires a reboot.</summary>
     public bool Reboot { get; set; }
 }
 
@@ -66,7 +66,7 @@ public sealed record SystemdUnitSpec
     public string WantedState() => State ?? (Content is null ? Unmanaged : Running);
 }
 
-/// <summary>What is merged over the machine's own /etc/containerd/config.toml.</summary>
+/// <summary>Settings that are merged over the machine's own /etc/containerd/config.toml.</summary>
 public sealed record ContainerdSpec
 {
     public string? SandboxImage { get; set; }
@@ -74,30 +74,32 @@ public sealed record ContainerdSpec
     /// <summary>systemd or cgroupfs.</summary>
     public string? CgroupDriver { get; set; }
 
-    /// <summary>TOML.</summary>
+    /// <summary>Additional containerd settings, as TOML.</summary>
     public string? Config { get; set; }
 }
 
 /// <summary>The configuration of a machine, as the operator hands it out to one node.</summary>
 public sealed record MachineAssignment
 {
-    /// <summary>Tells one configuration from another.</summary>
+    /// <summary>Identifies the configuration.</summary>
     public string Id { get; set; } = "";
 
-    /// <summary>JSON, without the content of Secrets: text, so that every change replaces it as a whole.</summary>
+    /// <summary>
+    /// The configuration as JSON, without the content of Secrets. It is a string so that every patch replaces it as a whole.
+    /// </summary>
     public string Configuration { get; set; } = "";
 
     /// <summary>The files from Secrets, encrypted to the node; null for none.</summary>
     public string? Secrets { get; set; }
 
-    /// <summary>The <see cref="MachineStatus.SealingKey"/> that they are encrypted to.</summary>
+    /// <summary>The <see cref="MachineStatus.SealingKey"/> that the files are encrypted to.</summary>
     public string? SealedTo { get; set; }
 }
 
-/// <summary>How far a machine is with its configuration.</summary>
+/// <summary>A machine's progress in applying its configuration.</summary>
 public sealed record MachineStatus
 {
-    /// <summary>Of the configuration that <see cref="Phase"/> speaks of.</summary>
+    /// <summary>The id of the configuration that <see cref="Phase"/> refers to.</summary>
     public string Id { get; set; } = "";
 
     public string Phase { get; set; } = "";

@@ -1,6 +1,6 @@
 namespace Cpctl.Api.Contract.Resources;
 
-/// <summary>Null where a map has a value: Go, and so Kubernetes, takes it for the empty one.</summary>
+/// <summary>Replaces null map values with empty ones, as Go, and therefore Kubernetes, does.</summary>
 internal static class MapValues
 {
     public static IReadOnlyDictionary<string, T>? WithoutNulls<T>(IReadOnlyDictionary<string, T>? map, T empty)

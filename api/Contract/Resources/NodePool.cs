@@ -1,7 +1,7 @@
 namespace Cpctl.Api.Contract.Resources;
 
 /// <summary>
-/// What some nodes have in common beyond the cluster's settings. A node names its pool in <see cref="ControlPlaneNodeSpec.Pool"/>.
+/// Settings that a group of nodes shares on top of the cluster's. A node names its pool in <see cref="ControlPlaneNodeSpec.Pool"/>.
 /// </summary>
 public sealed record NodePool : IKubeObject
 {
@@ -24,22 +24,22 @@ public sealed record NodePool : IKubeObject
     public NodePoolStatus? Status { get; set; }
 }
 
-/// <summary>What the nodes of a pool get.</summary>
+/// <summary>The settings of a pool's nodes.</summary>
 public sealed record NodePoolSpec
 {
     public const string CorrectDrift = "Correct";
 
-    /// <summary>Laid over ControlPlane.spec.kubelet; null for nothing.</summary>
+    /// <summary>Settings that are merged over ControlPlane.spec.kubelet; null for none.</summary>
     public KubeletSpec? Kubelet { get; set; }
 
-    /// <summary>Each replaces that of ControlPlane.spec.registries with the same host.</summary>
+    /// <summary>Each entry replaces the entry of ControlPlane.spec.registries that has the same host.</summary>
     public IReadOnlyList<RegistrySpec> Registries { get; set; } = [];
 
     public IReadOnlyDictionary<string, string> Labels { get; set; } = new Dictionary<string, string>(StringComparer.Ordinal);
 
     public IReadOnlyList<PoolTaint> Taints { get; set; } = [];
 
-    /// <summary>Null leaves the operating system to its owner.</summary>
+    /// <summary>The configuration of the operating system; null leaves it unmanaged.</summary>
     public MachineSpec? Machine { get; set; }
 
     /// <summary>What happens when a machine differs from <see cref="Machine"/>: Correct or Report.</summary>
@@ -77,17 +77,17 @@ public sealed record PoolTaint
     public string Effect { get; set; } = "";
 }
 
-/// <summary>How far the nodes of a pool are; the operator's.</summary>
+/// <summary>The rollout progress of a pool, written by the operator.</summary>
 public sealed record NodePoolStatus
 {
     public long? ObservedGeneration { get; set; }
 
     public int Nodes { get; set; }
 
-    /// <summary>Those whose kubelet and machine have the pool's present settings.</summary>
+    /// <summary>The number of nodes whose kubelet and machine have the pool's current settings.</summary>
     public int Updated { get; set; }
 
-    /// <summary>Those whose Node is Ready.</summary>
+    /// <summary>The number of nodes that are Ready.</summary>
     public int Ready { get; set; }
 
     public IReadOnlyList<Condition> Conditions { get; set; } = [];

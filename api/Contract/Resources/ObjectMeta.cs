@@ -60,7 +60,7 @@ public sealed record ResourceList<T>
 {
     public ListMeta Metadata { get; set; } = new();
 
-    /// <summary>Null in JSON, as servers written in Go may send an empty list, is none.</summary>
+    /// <summary>The objects. Go servers may send null for an empty list, which is read as empty.</summary>
     [AllowNull]
     public IReadOnlyList<T> Items
     {

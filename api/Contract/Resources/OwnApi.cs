@@ -7,18 +7,18 @@ public static class OwnApi
 {
     public const string Group = "cpctl.dev";
 
-    /// <summary>What people write and are shown.</summary>
+    /// <summary>The version that users write and see.</summary>
     public const string Current = Group + "/v1beta1";
 
-    /// <summary>What they may still write.</summary>
+    /// <summary>The previous version, which is still accepted.</summary>
     public const string Earlier = Group + "/v1alpha1";
 
     /// <summary>
-    /// What agents, operators and commands ask for: the newest version that the API server also has while the definitions are those of the
-    /// release before.
+    /// The version that agents, operators and commands request: the newest one that the API server also serves while it still has the
+    /// previous release's CRDs.
     /// </summary>
     public const string Requested = Earlier;
 
-    /// <summary>Without its group.</summary>
+    /// <summary>The requested version without its group.</summary>
     public static string RequestedVersion => Requested[(Group.Length + 1)..];
 }

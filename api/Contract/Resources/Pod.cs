@@ -2,7 +2,7 @@ using System.Text.Json.Nodes;
 
 namespace Cpctl.Api.Contract.Resources;
 
-/// <summary>core/v1 Pod, what is needed to watch components.</summary>
+/// <summary>core/v1 Pod, with only the fields that cpctl needs.</summary>
 public sealed record Pod : IKubeObject
 {
     public string? ApiVersion { get; set; } = "v1";
@@ -68,7 +68,7 @@ public sealed record ContainerStatus
     public ContainerState? State { get; set; }
 }
 
-/// <summary>What a container does now: at most one is set, and none while the kubelet has not said.</summary>
+/// <summary>A container's current state. At most one property is set, and none until the kubelet has reported.</summary>
 public sealed record ContainerState
 {
     public WaitingContainer? Waiting { get; set; }

@@ -3,10 +3,10 @@ namespace Cpctl.Api.Contract.Resources;
 /// <summary>How nodes reach one registry.</summary>
 public sealed record RegistrySpec
 {
-    /// <summary>As names of images begin, with the port if they have one; docker.io for those without a registry.</summary>
+    /// <summary>The registry as it appears in image names, with its port if any; docker.io for images without a registry.</summary>
     public string Host { get; set; } = "";
 
-    /// <summary>URLs that are asked before the registry itself, in this order.</summary>
+    /// <summary>Mirror URLs, which are tried in order before the registry itself.</summary>
     public IReadOnlyList<string> Mirrors { get; set; } = [];
 
     /// <summary>PEM certificates that verify the registry and its mirrors, beside those that the machine trusts; null for none.</summary>

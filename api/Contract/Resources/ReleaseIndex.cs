@@ -10,25 +10,25 @@ public sealed record ReleaseIndex
 
     public string Kind { get; set; } = "";
 
-    /// <summary>Grows with every change: a cluster takes no index that is older than the one it has seen.</summary>
+    /// <summary>Increases with every change. A cluster rejects an index that is older than one it has seen.</summary>
     public long Sequence { get; set; }
 
-    /// <summary>From then on nobody acts on this index: who withholds newer ones can do so until then.</summary>
+    /// <summary>When clusters stop acting on this index. It limits how long an attacker can withhold newer ones.</summary>
     public DateTimeOffset? Expires { get; set; }
 
     public IReadOnlyList<Release> Releases { get; set; } = [];
 }
 
-/// <summary>Versions that belong together.</summary>
+/// <summary>A set of Kubernetes, etcd and cpctl versions that are installed together.</summary>
 public sealed record Release
 {
-    /// <summary>Unique in the index.</summary>
+    /// <summary>The release's name, unique in the index.</summary>
     public string Name { get; set; } = "";
 
-    /// <summary>As spec.version.</summary>
+    /// <summary>The Kubernetes version, in the format of spec.version.</summary>
     public string Kubernetes { get; set; } = "";
 
-    /// <summary>As spec.etcd.version.</summary>
+    /// <summary>The etcd version, in the format of spec.etcd.version.</summary>
     public string Etcd { get; set; } = "";
 
     /// <summary>Version of cpctl, as in 0.2.0; null leaves cpctl as it is.</summary>
@@ -37,22 +37,22 @@ public sealed record Release
     /// <summary>COMPONENT@sha256:… for each image that is pinned; the others are found by their tags.</summary>
     public IReadOnlyList<string> Images { get; set; } = [];
 
-    /// <summary>As <see cref="Images"/>, for CoreDNS: earlier operators refuse an index that names it there.</summary>
+    /// <summary>Like <see cref="Images"/>, for CoreDNS. Earlier operators reject an index that lists CoreDNS there.</summary>
     public IReadOnlyList<string>? AddonImages { get; set; }
 
     public IReadOnlyList<string> Channels { get; set; } = [];
 
     public DateTimeOffset? Published { get; set; }
 
-    /// <summary>The versions of Kubernetes that may be upgraded to it directly; empty for every one.</summary>
+    /// <summary>The Kubernetes versions that may upgrade directly to this release; empty allows all.</summary>
     public IReadOnlyList<string> From { get; set; } = [];
 
-    /// <summary>Vulnerabilities that earlier releases have and this one has not.</summary>
+    /// <summary>The vulnerabilities of earlier releases that this one fixes.</summary>
     public IReadOnlyList<string> SecurityFixes { get; set; } = [];
 
-    /// <summary>For people.</summary>
+    /// <summary>Human-readable descriptions of known issues.</summary>
     public IReadOnlyList<string> KnownFaults { get; set; } = [];
 
-    /// <summary>Why nobody should install it any more; null while it is good.</summary>
+    /// <summary>Why the release was withdrawn; null if it was not.</summary>
     public string? Withdrawn { get; set; }
 }

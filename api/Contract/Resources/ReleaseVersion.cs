@@ -15,7 +15,7 @@ public sealed partial record ReleaseVersion(int Major, int Minor, int Patch) : I
         TryParse(text)
         ?? throw new FormatException($"\"{text}\" is not a version: write it as v1.36.2 for Kubernetes, as 3.6.11 or 3.6.11-0 for etcd");
 
-    /// <summary>Null when the text is no version, or has a number of more than four digits.</summary>
+    /// <summary>Returns null when the text is not a version, or has a number of more than four digits.</summary>
     public static ReleaseVersion? TryParse(string? text)
     {
         var match = Pattern().Match(text ?? "");
@@ -42,7 +42,7 @@ public sealed partial record ReleaseVersion(int Major, int Minor, int Patch) : I
 
     public static bool operator >=(ReleaseVersion left, ReleaseVersion right) => left.CompareTo(right) >= 0;
 
-    /// <summary>1.20.2: who speaks of Kubernetes writes a v before it.</summary>
+    /// <summary>Formats the version as 1.20.2. Callers add the "v" of Kubernetes versions.</summary>
     public override string ToString() => $"{Major}.{Minor}.{Patch}";
 
     [GeneratedRegex(

@@ -13,8 +13,8 @@ public sealed record ResourceType<T>(string Group, string Version, string Kind, 
     where T : class, IKubeObject
 {
     /// <summary>
-    /// Knows <typeparamref name="T"/> and its list. Asked only when they are needed: preparing those of all kinds takes a short command a
-    /// fifth of its time.
+    /// The serializer context of <typeparamref name="T"/> and its list. Type information is resolved on demand: preparing it for all kinds
+    /// would take a fifth of a short command's run time.
     /// </summary>
     public JsonSerializerContext Serializers { get; init; } = ApiJson.Default;
 
@@ -101,7 +101,7 @@ public static class ResourceTypes
     public static ResourceType<PartialObject> Definitions { get; } =
         Any("apiextensions.k8s.io", "v1", "customresourcedefinitions", isNamespaced: false);
 
-    /// <summary>A kind that cpctl has no record of, or of which it needs none.</summary>
+    /// <summary>Describes any resource, for callers that need only its metadata.</summary>
     public static ResourceType<PartialObject> Any(string group, string version, string plural, bool isNamespaced) =>
         new(group, version, "", plural, isNamespaced);
 }

@@ -23,7 +23,7 @@ public sealed record RoleReference
     public string Name { get; set; } = "";
 }
 
-/// <summary>Whom a binding gives it to.</summary>
+/// <summary>A user, group or ServiceAccount that a binding grants its role to.</summary>
 public sealed record RoleSubject
 {
     /// <summary>User, Group or ServiceAccount.</summary>

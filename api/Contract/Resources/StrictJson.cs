@@ -6,15 +6,15 @@ using System.Text.Unicode;
 namespace Cpctl.Api.Contract.Resources;
 
 /// <summary>
-/// JSON that can be read to its end. JsonNode by itself looks at fields and texts only when somebody reads them: one that stands there
-/// twice, or is no Unicode, throws something else than a JsonException then, far from whoever expects JSON to be damaged.
+/// Parses JSON and validates it up front. JsonNode alone validates lazily: a duplicate property or invalid Unicode throws on first access,
+/// with an exception other than JsonException, far from the code that handles corrupt JSON.
 /// </summary>
 public static class StrictJson
 {
     private static readonly JsonDocumentOptions Options = new() { AllowDuplicateProperties = false };
 
-    /// <returns>Null for null.</returns>
-    /// <exception cref="JsonException">It is no JSON, a field stands in it twice, or a text is no Unicode.</exception>
+    /// <returns>Null for the JSON literal null.</returns>
+    /// <exception cref="JsonException">The text is not JSON, or has a duplicate property or invalid Unicode.</exception>
     public static JsonNode? Parse(string json) => Parse(Encoding.UTF8.GetBytes(json));
 
     /// <inheritdoc cref="Parse(string)"/>
@@ -29,7 +29,7 @@ public static class StrictJson
 #pragma warning restore RS0030
     }
 
-    /// <summary>Half a pair of surrogates is no character.</summary>
+    /// <summary>Rejects escapes that form an unpaired surrogate.</summary>
     private static void CheckEscapes(ReadOnlySpan<byte> json)
     {
         var reader = new Utf8JsonReader(json);

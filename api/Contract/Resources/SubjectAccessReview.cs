@@ -1,6 +1,8 @@
 namespace Cpctl.Api.Contract.Resources;
 
-/// <summary>authorization.k8s.io/v1 SubjectAccessReview: the API server says whether somebody may. It is answered, not stored.</summary>
+/// <summary>
+/// authorization.k8s.io/v1 SubjectAccessReview: asks the API server whether a user may perform an action. It is not stored.
+/// </summary>
 public sealed record SubjectAccessReview : IKubeObject
 {
     public string? ApiVersion { get; set; } = "authorization.k8s.io/v1";
@@ -14,7 +16,7 @@ public sealed record SubjectAccessReview : IKubeObject
     public SubjectAccessReviewStatus? Status { get; set; }
 }
 
-/// <summary>Who asks, and for what.</summary>
+/// <summary>The user and the action to check.</summary>
 public sealed record SubjectAccessReviewSpec
 {
     public string? User { get; set; }
@@ -28,7 +30,7 @@ public sealed record SubjectAccessReviewSpec
     public NonResourceAttributes? NonResourceAttributes { get; set; }
 }
 
-/// <summary>A request for a path that is no object.</summary>
+/// <summary>A request for a non-resource URL.</summary>
 public sealed record NonResourceAttributes
 {
     public string? Path { get; set; }

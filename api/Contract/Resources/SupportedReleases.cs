@@ -6,15 +6,15 @@ namespace Cpctl.Api.Contract.Resources;
 /// </summary>
 public static class SupportedReleases
 {
-    /// <summary>Of Kubernetes 1.x.</summary>
+    /// <summary>The oldest supported minor version of Kubernetes 1.x.</summary>
     public const int OldestKubernetesMinor = 20;
     public const int NewestKubernetesMinor = 37;
 
-    /// <summary>Of etcd 3.x: before 3.4 there are no learners.</summary>
+    /// <summary>The oldest supported minor version of etcd 3.x. Releases before 3.4 have no learners.</summary>
     public const int OldestEtcdMinor = 4;
     public const int NewestEtcdMinor = 7;
 
-    /// <summary>From this minor on, etcd can prepare its data for the minor before. Source: etcd's downgrade guides.</summary>
+    /// <summary>The first etcd minor version that can be downgraded to the previous one. Source: etcd's downgrade guides.</summary>
     public const int DowngradesSinceEtcdMinor = 6;
 
     /// <summary>
@@ -31,31 +31,31 @@ public static class SupportedReleases
     ];
 
     /// <summary>
-    /// From this minor on, kubelets need containerd 2.0. Earlier ones go on with containerd 1, which does not tell them its cgroup driver,
-    /// and announce the end of that (metric kubelet_cri_losing_support). Source: CHANGELOG-1.37, pull request 139121.
+    /// From this Kubernetes minor on, kubelets need containerd 2.0. Earlier ones still work with containerd 1, which does not report its
+    /// cgroup driver, and warn with the metric kubelet_cri_losing_support. Source: CHANGELOG-1.37, pull request 139121.
     /// </summary>
     public const int NeedsContainerd2SinceKubernetesMinor = 38;
 
     /// <summary>From this minor on, a kubelet does not start on cgroup v1 unless its failCgroupV1 is false.</summary>
     public const int NeedsCgroup2SinceKubernetesMinor = 35;
 
-    /// <summary>In words.</summary>
+    /// <summary>The supported Kubernetes versions, for messages.</summary>
     public static string KubernetesRange => $"v1.{OldestKubernetesMinor} to v1.{NewestKubernetesMinor}";
 
-    /// <summary>In words.</summary>
+    /// <summary>The supported etcd versions, for messages.</summary>
     public static string EtcdRange => $"3.{OldestEtcdMinor} to 3.{NewestEtcdMinor}";
 
-    /// <summary>In words: which etcd runs with which Kubernetes when the spec names none.</summary>
+    /// <summary>The default etcd version for each Kubernetes version, for messages.</summary>
     public static string EtcdByKubernetes =>
         string.Join(", ", EtcdReleases.Select(row => $"{row.Etcd} from v1.{row.SinceKubernetesMinor}"));
 
     extension(ControlPlaneSpec spec)
     {
-        /// <summary>The etcd that runs: the spec's, or the one that belongs to its Kubernetes.</summary>
+        /// <summary>The etcd version that runs: the spec's, or the default for its Kubernetes version.</summary>
         public string EtcdVersion => string.IsNullOrEmpty(spec.Etcd.Version) ? EtcdFor(spec.Version) : spec.Etcd.Version;
     }
 
-    /// <param name="kubernetes">vX.Y.Z. Rules refuse anything else; until they do, the oldest row answers.</param>
+    /// <param name="kubernetes">A version as vX.Y.Z. Any other text, which validation rejects, gets the oldest etcd.</param>
     private static string EtcdFor(string kubernetes)
     {
         var minor = ReleaseVersion.TryParse(kubernetes)?.Minor ?? OldestKubernetesMinor;

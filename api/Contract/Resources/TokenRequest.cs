@@ -1,6 +1,6 @@
 namespace Cpctl.Api.Contract.Resources;
 
-/// <summary>authentication.k8s.io/v1 TokenRequest: the API server signs a token of a ServiceAccount. It is answered, not stored.</summary>
+/// <summary>authentication.k8s.io/v1 TokenRequest: asks the API server for a ServiceAccount token. It is not stored.</summary>
 public sealed record TokenRequest : IKubeObject
 {
     public string? ApiVersion { get; set; } = "authentication.k8s.io/v1";
@@ -17,7 +17,7 @@ public sealed record TokenRequest : IKubeObject
 /// <summary>Spec of a TokenRequest; for the API server's own audiences.</summary>
 public sealed record TokenRequestSpec
 {
-    /// <summary>Ten minutes at least.</summary>
+    /// <summary>The token's lifetime; the API server requires at least ten minutes.</summary>
     public long ExpirationSeconds { get; set; } = 600;
 }
 
@@ -26,6 +26,6 @@ public sealed record TokenRequestStatus
 {
     public string Token { get; set; } = "";
 
-    /// <summary>Shows no secret.</summary>
+    /// <summary>Omits the token, so that it can't leak into logs.</summary>
     public override string ToString() => nameof(TokenRequestStatus);
 }

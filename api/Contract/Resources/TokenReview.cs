@@ -1,6 +1,6 @@
 namespace Cpctl.Api.Contract.Resources;
 
-/// <summary>authentication.k8s.io/v1 TokenReview: the API server says whose token it is. It is answered, not stored.</summary>
+/// <summary>authentication.k8s.io/v1 TokenReview: asks the API server to authenticate a token. It is not stored.</summary>
 public sealed record TokenReview : IKubeObject
 {
     public string? ApiVersion { get; set; } = "authentication.k8s.io/v1";
@@ -19,7 +19,7 @@ public sealed record TokenReviewSpec
 {
     public string Token { get; set; } = "";
 
-    /// <summary>Shows no secret.</summary>
+    /// <summary>Omits the token, so that it can't leak into logs.</summary>
     public override string ToString() => nameof(TokenReviewSpec);
 }
 
@@ -31,7 +31,7 @@ public sealed record TokenReviewStatus
     public UserInfo? User { get; set; }
 }
 
-/// <summary>Who somebody is to the API server.</summary>
+/// <summary>A user's identity, as authenticated by the API server.</summary>
 public sealed record UserInfo
 {
     public string? Username { get; set; }

@@ -6,13 +6,13 @@ public sealed record UpdatesSpec
     /// <summary>URL of the index, with its signature at the same URL with .minisig after it; or an <see cref="ArtifactAddress"/>.</summary>
     public string Source { get; set; } = "";
 
-    /// <summary>PEM; null means what cpctl's image trusts.</summary>
+    /// <summary>The source's CA certificates as PEM; null uses the trust store of cpctl's image.</summary>
     public string? CaBundle { get; set; }
 
-    /// <summary>minisign's keys: the index counts when one of them signed it.</summary>
+    /// <summary>The trusted minisign public keys. One of them must have signed the index.</summary>
     public IReadOnlyList<string> PublicKeys { get; set; } = [];
 
-    /// <summary>Releases of other channels are left alone.</summary>
+    /// <summary>The release channel to follow; releases of other channels are ignored.</summary>
     public string Channel { get; set; } = "stable";
 
     /// <summary>One of <see cref="AutomaticUpdates"/>.</summary>
@@ -21,10 +21,10 @@ public sealed record UpdatesSpec
     /// <summary>When updates may change nodes; empty for any time.</summary>
     public IReadOnlyList<UpdateWindow> Windows { get; set; } = [];
 
-    /// <summary>True changes no further node.</summary>
+    /// <summary>True stops updates before the next node.</summary>
     public bool Hold { get; set; }
 
-    /// <summary>Go duration; a younger release waits.</summary>
+    /// <summary>Go duration: the minimum age of a release before it is installed.</summary>
     public string SoakDuration { get; set; } = "24h";
 }
 
@@ -41,12 +41,12 @@ public static class AutomaticUpdates
 /// <summary>Times at which updates may change nodes.</summary>
 public sealed record UpdateWindow
 {
-    /// <summary>Cron, five fields: when it opens.</summary>
+    /// <summary>A five-field cron schedule of when the window opens.</summary>
     public string Schedule { get; set; } = "";
 
-    /// <summary>Go duration; it closes after this.</summary>
+    /// <summary>Go duration: how long the window stays open.</summary>
     public string Duration { get; set; } = "";
 
-    /// <summary>IANA name of the zone that the schedule's hours are of.</summary>
+    /// <summary>The IANA name of the schedule's time zone.</summary>
     public string TimeZone { get; set; } = "UTC";
 }

@@ -1,30 +1,30 @@
 namespace Cpctl.Api.Contract.Resources;
 
-/// <summary>What the operator knows of releases, and which one it has chosen. Whoever leads next goes on from here.</summary>
+/// <summary>The releases that the operator knows and the one that it has chosen. A new leader resumes from this state.</summary>
 public sealed record UpdatesStatus
 {
-    /// <summary>The URL that the rest is about: another index has numbers of its own.</summary>
+    /// <summary>The URL of the index that the other fields describe. Each index has its own sequence numbers.</summary>
     public string Source { get; set; } = "";
 
-    /// <summary>Of the newest index that was accepted; an older one is refused. Null before the first.</summary>
+    /// <summary>The sequence number of the newest accepted index; older ones are rejected. Null before the first.</summary>
     public long? Sequence { get; set; }
 
-    /// <summary>When an index was accepted last; before the first, since when the operator looks for one.</summary>
+    /// <summary>When an index was last accepted; before the first, when the operator began checking for one.</summary>
     public DateTimeOffset? LastLookAt { get; set; }
 
     /// <summary>The release that could be installed; null when there is none.</summary>
     public AvailableRelease? Available { get; set; }
 
-    /// <summary>What keeps the operator from installing it; null for nothing.</summary>
+    /// <summary>What prevents the operator from installing the available release; null if nothing does.</summary>
     public UpdateObstacle? Blocked { get; set; }
 
-    /// <summary>What later releases of the same minor versions have corrected, as the index names it.</summary>
+    /// <summary>The vulnerabilities that later patch releases of the running versions fix, according to the index.</summary>
     public IReadOnlyList<string> MissingSecurityFixes { get; set; } = [];
 
-    /// <summary>The release to whose versions those of the spec are raised; null for none. See <see cref="EffectiveSpec"/>.</summary>
+    /// <summary>The release that the spec's versions are raised to; null for none. See <see cref="EffectiveSpec"/>.</summary>
     public UpdateTarget? Target { get; set; }
 
-    /// <summary>What ran before the target: the cluster returns to it when the target fails.</summary>
+    /// <summary>The release that ran before the target. The cluster returns to it if the target fails.</summary>
     public UpdateTarget? Previous { get; set; }
 
     /// <summary>Releases that failed in this cluster, oldest first.</summary>
@@ -36,13 +36,13 @@ public sealed record AvailableRelease
 {
     public string Name { get; set; } = "";
 
-    /// <summary>As spec.version.</summary>
+    /// <summary>The Kubernetes version, in the format of spec.version.</summary>
     public string Kubernetes { get; set; } = "";
 
-    /// <summary>As spec.etcd.version.</summary>
+    /// <summary>The etcd version, in the format of spec.etcd.version.</summary>
     public string Etcd { get; set; } = "";
 
-    /// <summary>As <see cref="Release.Cpctl"/>.</summary>
+    /// <summary>The cpctl version, from <see cref="Release.Cpctl"/>.</summary>
     public string? Cpctl { get; set; }
 
     public IReadOnlyList<string> SecurityFixes { get; set; } = [];
@@ -51,10 +51,10 @@ public sealed record AvailableRelease
 /// <summary>Why an update waits.</summary>
 public sealed record UpdateObstacle
 {
-    /// <summary>One word for programs.</summary>
+    /// <summary>A one-word, machine-readable reason.</summary>
     public string Reason { get; set; } = "";
 
-    /// <summary>Everything that stands in the way, for people.</summary>
+    /// <summary>A human-readable list of everything that blocks the update.</summary>
     public string Message { get; set; } = "";
 }
 
@@ -63,40 +63,42 @@ public sealed record UpdateTarget
 {
     public string Name { get; set; } = "";
 
-    /// <summary>As spec.version.</summary>
+    /// <summary>The Kubernetes version, in the format of spec.version.</summary>
     public string Kubernetes { get; set; } = "";
 
-    /// <summary>As spec.etcd.version.</summary>
+    /// <summary>The etcd version, in the format of spec.etcd.version.</summary>
     public string Etcd { get; set; } = "";
 
-    /// <summary>As <see cref="Release.Images"/>.</summary>
+    /// <summary>The pinned images, in the format of <see cref="Release.Images"/>.</summary>
     public IReadOnlyList<string> Images { get; set; } = [];
 
-    /// <summary>As spec.images.cpctl; null leaves cpctl as it is.</summary>
+    /// <summary>The cpctl image, in the format of spec.images.cpctl; null leaves cpctl as it is.</summary>
     public string? CpctlImage { get; set; }
 
-    /// <summary>Version, and perhaps @digest, that kubelets keep because those of the release failed; null when they follow it.</summary>
+    /// <summary>
+    /// The version, with an optional @digest, that kubelets keep because the release's kubelet failed; null if they follow the release.
+    /// </summary>
     public string? KubeletTag { get; set; }
 
     public DateTimeOffset? SetAt { get; set; }
 
     /// <summary>
-    /// How many nodes had changed when the cluster last passed its verification: control-plane nodes, and from <see cref="CompletedAt"/> on
-    /// kubelets. Null until the cluster has been verified as it was before.
+    /// How many nodes had been updated when the cluster last passed its verification: control-plane nodes, and from
+    /// <see cref="CompletedAt"/> on kubelets. Null until the verification that precedes the update.
     /// </summary>
     public int? Verified { get; set; }
 
     /// <summary>Checks that failed before any node had changed, as CHECK or CHECK/NODE. They do not count against the release.</summary>
     public IReadOnlyList<string> KnownProblems { get; set; } = [];
 
-    /// <summary>When every control-plane node ran it; null until then.</summary>
+    /// <summary>When every control-plane node ran the release; null until then.</summary>
     public DateTimeOffset? CompletedAt { get; set; }
 
-    /// <summary>When the kubelets had followed, too; null until then.</summary>
+    /// <summary>When the kubelets had been updated too; null until then.</summary>
     public DateTimeOffset? FinishedAt { get; set; }
 }
 
-/// <summary>A release that a node gave up, or with which the cluster failed its verification.</summary>
+/// <summary>A release that a node rolled back, or with which the cluster failed its verification.</summary>
 public sealed record FailedRelease
 {
     public string Name { get; set; } = "";
@@ -105,6 +107,6 @@ public sealed record FailedRelease
 
     public string Message { get; set; } = "";
 
-    /// <summary>From when on it is tried again, because its image or package may only have been missing; null for never.</summary>
+    /// <summary>When the release is retried, if it may have failed only for a missing image or package; null for never.</summary>
     public DateTimeOffset? RetryAt { get; set; }
 }

@@ -1,12 +1,12 @@
 namespace Cpctl.Api.Contract.Resources;
 
-/// <summary>An address that one control-plane node whose API server is ready holds.</summary>
+/// <summary>A virtual IP address, held by one control-plane node whose API server is ready.</summary>
 public sealed record VirtualIPSpec
 {
     /// <summary>One address, or one of each family with a comma between them.</summary>
     public string Address { get; set; } = "";
 
-    /// <summary>Null for the interface whose network contains the address.</summary>
+    /// <summary>The network interface for the address; null selects the one whose network contains it.</summary>
     public string? Interface { get; set; }
 }
 

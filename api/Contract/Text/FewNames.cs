@@ -1,8 +1,7 @@
 namespace Cpctl.Api.Contract.Text;
 
 /// <summary>
-/// Names nodes in a message. There may be thousands, and every agent of the cluster receives the ControlPlane's status whenever it is
-/// written.
+/// Shortens a list of node names for a message. There may be thousands, and every agent receives each update of the ControlPlane's status.
 /// </summary>
 public static class FewNames
 {

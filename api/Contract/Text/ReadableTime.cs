@@ -9,7 +9,7 @@ public static class ReadableTime
 
     public static string Seconds(DateTimeOffset time) => Text(time, "yyyy-MM-dd HH:mm:ss'Z'");
 
-    /// <summary>For a moment of today.</summary>
+    /// <summary>Formats only the time, for a moment of the current day.</summary>
     public static string TimeOfDay(DateTimeOffset time) => Text(time, "HH:mm:ss'Z'");
 
     private static string Text(DateTimeOffset time, string format) => time.UtcDateTime.ToString(format, CultureInfo.InvariantCulture);

@@ -4,8 +4,8 @@ namespace Cpctl.Api.Contract.Text;
 public static class RegexTimeout
 {
     /// <summary>
-    /// Every pattern is done in microseconds; the limit is for one that somebody gets wrong. .NET measures by the clock, not by the
-    /// processor's time: on a node that is busy, a process may get no processor for seconds, and must not fail by that.
+    /// Every pattern matches in microseconds; the limit guards only against a faulty pattern. It is generous because .NET measures wall
+    /// time, and a process on a busy node may not be scheduled for seconds.
     /// </summary>
     public const int Milliseconds = 60_000;
 }

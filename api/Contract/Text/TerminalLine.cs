@@ -5,9 +5,8 @@ using System.Text;
 namespace Cpctl.Api.Contract.Text;
 
 /// <summary>
-/// An interpolated text for people, in which every value is one visible line (<see cref="VisibleText.OfLine"/>): what others wrote can't
-/// begin a line of its own. What may have several lines goes in as <see cref="IndentedText"/>. Numbers are written without regard to
-/// culture.
+/// An interpolated string for terminal output that escapes each value to one visible line (<see cref="VisibleText.OfLine"/>), so that
+/// untrusted text can't forge a line. Pass multi-line values as <see cref="IndentedText"/>. Numbers use the invariant culture.
 /// </summary>
 [InterpolatedStringHandler]
 public readonly struct TerminalLine
@@ -16,7 +15,7 @@ public readonly struct TerminalLine
 
     public TerminalLine(int literalLength, int formattedCount) => _text = new StringBuilder(literalLength + (16 * formattedCount));
 
-    /// <summary>The text itself, for one that is put together before it is written.</summary>
+    /// <summary>Returns the escaped string, for callers that assemble output before writing it.</summary>
     public static string Of(TerminalLine text) => text.ToString();
 
     public void AppendLiteral(string text) => _text.Append(text);

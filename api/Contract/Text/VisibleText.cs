@@ -5,8 +5,8 @@ using System.Text;
 namespace Cpctl.Api.Contract.Text;
 
 /// <summary>
-/// Makes every character of a text visible, for texts that others wrote: escape sequences drive a terminal, marks of direction turn what
-/// is read around, line breaks forge lines, and characters without a width hide.
+/// Makes every character of untrusted text visible. Escape sequences can control a terminal, bidirectional marks reorder text, line breaks
+/// forge lines, and zero-width characters hide.
 /// </summary>
 public static class VisibleText
 {
@@ -37,9 +37,9 @@ public static class VisibleText
     /// </summary>
     public static string OfLine(string text) => Escape(text, keepsLines: false);
 
-    /// <summary>The first character of a text that nobody sees; line breaks and tabs are no such.</summary>
-    /// <param name="name">As Unicode writes a code point: U+200B.</param>
-    /// <param name="index">Where it stands, in UTF-16 code units.</param>
+    /// <summary>Finds the first invisible character, other than line breaks and tabs.</summary>
+    /// <param name="name">The character's code point, such as U+200B.</param>
+    /// <param name="index">The character's index, in UTF-16 code units.</param>
     public static bool TryFindHidden(string text, [NotNullWhen(true)] out string? name, out int index)
     {
         for (index = 0; index < text.Length; )

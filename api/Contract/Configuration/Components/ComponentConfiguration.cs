@@ -6,9 +6,9 @@ namespace Cpctl.Api.Contract.Configuration;
 /// <summary>The configuration file of a component, as one release reads it.</summary>
 public static class ComponentConfiguration
 {
-    /// <summary>Without the fields that only later releases have: one spec serves through upgrades.</summary>
+    /// <summary>Returns a copy without the fields that only later releases have, so that one spec stays valid across upgrades.</summary>
     /// <param name="configuration">A complete document, with its kind.</param>
-    /// <param name="version">Of the component that reads it.</param>
+    /// <param name="version">The version of the component that reads the file.</param>
     public static JsonObject ForRelease(JsonObject configuration, ReleaseVersion version)
     {
         var known = configuration.DeepClone().AsObject();

@@ -7,7 +7,7 @@ namespace Cpctl.Api.Contract.Configuration;
 /// <summary>Compares the configuration of a component with the fields that its release has, and collects everything that differs.</summary>
 internal sealed class ComponentFieldCheck
 {
-    /// <summary>So many names fit into a message.</summary>
+    /// <summary>A message lists the valid field names only if there are at most this many.</summary>
     private const int FewNames = 12;
 
     private readonly List<ComponentFieldFinding> _findings = [];
@@ -22,10 +22,10 @@ internal sealed class ComponentFieldCheck
         _isNewer = minor > SupportedReleases.NewestKubernetesMinor;
     }
 
-    /// <param name="configuration">The fields that are written; those that are absent or null are not looked at.</param>
-    /// <param name="type">Its name in <see cref="ComponentFieldTable"/>, which is the document's kind.</param>
-    /// <param name="path">Where in a larger document it is.</param>
-    /// <param name="minor">Of the release that reads it.</param>
+    /// <param name="configuration">The configuration to check. Absent fields and null values are skipped.</param>
+    /// <param name="type">The document's kind, which is the name of its type in <see cref="ComponentFieldTable"/>.</param>
+    /// <param name="path">The path of the configuration within the enclosing document.</param>
+    /// <param name="minor">The Kubernetes minor version of the component that reads it.</param>
     public static IReadOnlyList<ComponentFieldFinding> Of(JsonObject configuration, string type, FieldPath path, int minor)
     {
         var check = new ComponentFieldCheck(type, minor);
@@ -73,11 +73,16 @@ internal sealed class ComponentFieldCheck
         }
     }
 
-    /// <summary>An empty text means the default. A release that came out later may have more choices.</summary>
+    /// <summary>
+    /// Whether to skip the check of an enum value: an empty string means the default, and a release newer than this cpctl may have more
+    /// values.
+    /// </summary>
     private bool IsLeftToTheComponent(JsonNode value, FieldKind kind) =>
         kind.Schema.Enum.Count > 0 && value.GetValueKind() == JsonValueKind.String && (_isNewer || value.GetValue<string>().Length == 0);
 
-    /// <summary>Plugins that are no part of Kubernetes have types that nobody here knows.</summary>
+    /// <summary>
+    /// Returns the name of an object's type. For a third-party plugin the name is not in the table, so its fields are not checked.
+    /// </summary>
     private static string? TypeOf(FieldKind kind, JsonObject siblings) =>
         kind.NamedBy is { } field ? siblings[field] + kind.Type : kind.Type;
 
@@ -128,24 +133,22 @@ internal sealed class ComponentFieldCheck
     }
 }
 
-/// <summary>A field that its release does not take, or not yet.</summary>
-/// <param name="Path">Where.</param>
-/// <param name="State">What this means.</param>
-/// <param name="AboutName">Whether the field's name is the trouble and not its value.</param>
+/// <summary>A configuration field that the component's release does not accept, or does not have yet.</summary>
+/// <param name="AboutName">Whether the problem is the field's name rather than its value.</param>
 /// <param name="What">What is wrong.</param>
-/// <param name="Why">Why it is.</param>
+/// <param name="Why">Why it is wrong.</param>
 /// <param name="Remedy">What to write instead.</param>
 internal sealed record ComponentFieldFinding(FieldPath Path, FieldState State, bool AboutName, string What, string Why, string Remedy);
 
-/// <summary>How a field fits its release.</summary>
+/// <summary>How a configuration field relates to the component's release.</summary>
 internal enum FieldState
 {
-    /// <summary>The component ignores it, or does not start.</summary>
+    /// <summary>The component would ignore the field or fail to start.</summary>
     Wrong,
 
-    /// <summary>A later release has it.</summary>
+    /// <summary>Only a later release has the field.</summary>
     Later,
 
-    /// <summary>The release came out after this cpctl, and may have it.</summary>
+    /// <summary>The release is newer than this cpctl and may have the field.</summary>
     Unknown,
 }

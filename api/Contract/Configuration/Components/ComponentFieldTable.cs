@@ -3,7 +3,8 @@ using System.Globalization;
 namespace Cpctl.Api.Contract.Configuration;
 
 /// <summary>
-/// Which fields the configuration files of Kubernetes' components have in which release: component-fields.txt, which says how to read it.
+/// The fields of the Kubernetes components' configuration files, by release. They are read from component-fields.txt, which documents its
+/// format.
 /// </summary>
 internal static class ComponentFieldTable
 {
@@ -41,11 +42,10 @@ internal static class ComponentFieldTable
     private static int? Minor(string text) => text.Length == 0 ? null : int.Parse(text, NumberStyles.None, CultureInfo.InvariantCulture);
 }
 
-/// <summary>A field, with minor releases of 1.x.</summary>
-/// <param name="Name">As it is written.</param>
-/// <param name="Kind">What it takes.</param>
-/// <param name="First">The first release that has it.</param>
-/// <param name="Last">The last one.</param>
+/// <summary>A configuration field and the range of Kubernetes minor versions that have it.</summary>
+/// <param name="Kind">The type of the field's value.</param>
+/// <param name="First">The first minor version that has the field.</param>
+/// <param name="Last">The last minor version that has the field.</param>
 internal sealed record ComponentField(string Name, FieldKind Kind, int First, int Last)
 {
     public bool IsIn(int minor) => minor >= First && minor <= Last;

@@ -2,10 +2,10 @@ using System.Text.Json.Nodes;
 
 namespace Cpctl.Api.Contract.Configuration;
 
-/// <summary>What a field of <see cref="ComponentFieldTable"/> takes.</summary>
+/// <summary>The value type of a field in <see cref="ComponentFieldTable"/>.</summary>
 internal sealed class FieldKind
 {
-    /// <summary>As Go reads it.</summary>
+    /// <summary>Matches the durations that Go's time.ParseDuration accepts.</summary>
     internal const string DurationPattern = @"^[-+]?(0|(([0-9]+(\.[0-9]*)?|\.[0-9]+)(ns|us|µs|ms|s|m|h))+)$";
     internal const string QuantityPattern = $@"^[-+]?{Number}{Unit}$";
     internal const string ThresholdPattern = $"^{Number}({Unit}|%)$";
@@ -18,7 +18,7 @@ internal sealed class FieldKind
 
     private FieldKind(JsonObject schema) => Schema = new(schema);
 
-    /// <summary>For the value itself. What a list, a map or an object holds has a kind of its own.</summary>
+    /// <summary>The schema of the value itself. The contents of a list, map or object have their own kind.</summary>
     public SchemaNode Schema { get; }
 
     /// <summary>The kind of a list's or map's items; null for others.</summary>
@@ -27,13 +27,13 @@ internal sealed class FieldKind
     /// <summary>The name of an object's type; null for others.</summary>
     public string? Type { get; private init; }
 
-    /// <summary>The field beside it whose value begins the type's name; null for others.</summary>
+    /// <summary>The sibling field whose value is the prefix of the type's name; null if the name is fixed.</summary>
     public string? NamedBy { get; private init; }
 
-    /// <summary>Anything goes.</summary>
+    /// <summary>Whether the field accepts any value.</summary>
     public bool IsAny { get; private init; }
 
-    /// <summary>A number is as good as the text.</summary>
+    /// <summary>Whether the field accepts a number as well as a string.</summary>
     public bool TakesNumbers { get; private init; }
 
     public static FieldKind Parse(string text) =>

@@ -5,10 +5,10 @@ namespace Cpctl.Api.Contract.Configuration;
 /// <summary>The configuration of a component as a tree, of which cpctl knows only some fields.</summary>
 internal static class ConfigurationTree
 {
-    /// <summary>True where the field is written, be it as null, which would take cpctl's own value away.</summary>
-    /// <param name="tree">Null when nothing is written.</param>
-    /// <param name="field">As in clientConnection.kubeconfig.</param>
-    /// <param name="value">What is written.</param>
+    /// <summary>Whether the tree sets a field. An explicit null counts as set, because it would remove cpctl's own value.</summary>
+    /// <param name="tree">The configuration; null if there is none.</param>
+    /// <param name="field">A dotted path, such as clientConnection.kubeconfig.</param>
+    /// <param name="value">The field's value.</param>
     public static bool TryFind(JsonObject? tree, string field, out JsonNode? value)
     {
         value = tree;

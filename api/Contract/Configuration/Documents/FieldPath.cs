@@ -33,7 +33,7 @@ internal sealed class FieldPath
     public FieldPath Item(int index) => new(this, null, index, $"{_text}[{index}]");
 
     /// <summary>
-    /// Takes the field out of a document. Items of lists take their whole list with them, so that other indexes stay true.
+    /// Removes the field from a document. For a list item the whole list is removed, so that no other path points to a shifted index.
     /// </summary>
     public void RemoveFrom(JsonNode root)
     {

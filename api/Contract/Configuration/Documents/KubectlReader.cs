@@ -10,7 +10,7 @@ internal sealed class KubectlReader
 {
     private const int MaxDepth = 100;
 
-    /// <summary>How many nodes aliases may add to a text: they can make a small one expand without end.</summary>
+    /// <summary>Limits the nodes that aliases may add to a document, because aliases can make a small text expand without bound.</summary>
     private const int MaxExpansion = 200_000;
 
     /// <summary>A long scalar counts as one more node for this many characters.</summary>
@@ -161,8 +161,8 @@ internal sealed class KubectlReader
     }
 
     /// <summary>
-    /// A later field replaces an earlier one. That holds for merged fields too, against the YAML specification; only within one list of
-    /// merged mappings does the first win.
+    /// Reads one key and its value. A later field replaces an earlier one, also when merged with &lt;&lt;, contrary to the YAML
+    /// specification. Only within one list of merged mappings does the first win.
     /// </summary>
     private void ReadField(JsonObject fields, ref int index, int depth)
     {

@@ -41,7 +41,7 @@ internal static partial class KubectlScalar
     public static bool IsMergeKey(Scalar scalar) =>
         scalar.Value == "<<" && (string.IsNullOrEmpty(scalar.Tag) ? scalar.Style == ScalarStyle.Plain : scalar.Tag == $"{Standard}merge");
 
-    /// <summary>A number of a JSON text. kubectl sends 1.0 and 1e3 as integers, which fields of that type require.</summary>
+    /// <summary>Converts a JSON number. kubectl sends 1.0 and 1e3 as integers, which integer fields require.</summary>
     public static JsonValue Value(JsonElement number) =>
         Number(ParseNumber(number.GetRawText()) ?? throw new JsonException("a number in it is too large"));
 
@@ -74,7 +74,7 @@ internal static partial class KubectlScalar
             _ => text,
         };
 
-    /// <returns>A long, a double, or null when the text is no number.</returns>
+    /// <returns>A long, a double, or null when the text is not a number.</returns>
     private static object? ParseNumber(string text)
     {
         var plain = text.Replace("_", "", StringComparison.Ordinal);
@@ -98,7 +98,7 @@ internal static partial class KubectlScalar
             : null;
     }
 
-    // As parsed JSON a number can be read as int, long or double; created from a long it could only be read as that.
+    // A JsonValue parsed from JSON can be read as int, long or double; one created from a long can only be read as a long.
     private static JsonValue Number(object number) =>
         StrictJson
             .Parse(

@@ -2,7 +2,7 @@ using System.Runtime.InteropServices;
 
 namespace Cpctl.Api.Contract.Configuration;
 
-/// <summary>A place in a text; both count from 1.</summary>
+/// <summary>A position in a text. Line and column count from 1.</summary>
 [StructLayout(LayoutKind.Auto)]
 public readonly record struct Position(int Line, int Column)
 {

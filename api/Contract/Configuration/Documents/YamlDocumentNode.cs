@@ -2,7 +2,7 @@ using System.Text.Json.Nodes;
 
 namespace Cpctl.Api.Contract.Configuration;
 
-/// <summary>One YAML document as JSON, with where each field was written.</summary>
+/// <summary>One YAML document as JSON, with the source position of each field.</summary>
 internal sealed class YamlDocumentNode
 {
     private readonly Dictionary<string, (Position Key, Position Value)> _positions;
@@ -24,13 +24,13 @@ internal sealed class YamlDocumentNode
 
     public JsonNode? Root { get; }
 
-    /// <summary>Where the field's name stands, or the nearest parent that is in the text.</summary>
+    /// <summary>Returns the position of the field's name, or of its nearest ancestor that is in the text.</summary>
     public Position KeyOf(string path) => Nearest(path).Key;
 
-    /// <summary>Where the field's value stands, or the nearest parent that is in the text.</summary>
+    /// <summary>Returns the position of the field's value, or of its nearest ancestor that is in the text.</summary>
     public Position ValueOf(string path) => Nearest(path) is var (key, value) && _positions.ContainsKey(path) ? value : key;
 
-    /// <summary>A single value as it was written, without its quotes; null for mappings and lists.</summary>
+    /// <summary>Returns a scalar as it was written, without its quotes; null for mappings and lists.</summary>
     public string? TextOf(string path) => _texts.GetValueOrDefault(path);
 
     private (Position Key, Position Value) Nearest(string path)

@@ -10,7 +10,7 @@ namespace Cpctl.Api.Contract.Configuration;
 /// </summary>
 internal static class YamlEvents
 {
-    /// <exception cref="YamlFormatException">The text is no YAML.</exception>
+    /// <exception cref="YamlFormatException">The text is not YAML.</exception>
     public static List<ParsingEvent> Of(string text)
     {
         var events = new List<ParsingEvent>();
@@ -36,8 +36,10 @@ internal static class YamlEvents
 
     public static Position PositionOf(Mark mark) => new(mark.Line + 1, mark.Column + 1);
 
-    /// <summary>Clusters may have stored manifests that only YAML 1.2 allows, such as with an unquoted ? between brackets.</summary>
-    /// <returns>Null when the text is not that either.</returns>
+    /// <summary>
+    /// Parses the text as YAML 1.2. Clusters may store manifests that only 1.2 allows, such as an unquoted ? between brackets.
+    /// </summary>
+    /// <returns>Null when the text is not valid YAML 1.2 either.</returns>
     private static List<ParsingEvent>? TryVersion12(string text)
     {
         var events = new List<ParsingEvent>();
@@ -82,7 +84,7 @@ internal static class YamlEvents
         static string? Legal(string? name) => name is null ? null : Convert.ToHexString(System.Text.Encoding.UTF8.GetBytes(name));
     }
 
-    /// <summary>The libraries' own mistakes, which only texts that are no YAML lead to.</summary>
+    /// <summary>Whether the exception comes from a bug in a YAML library. Only invalid YAML triggers these bugs.</summary>
     private static bool IsParserFault(Exception e) =>
         e
             is InvalidOperationException

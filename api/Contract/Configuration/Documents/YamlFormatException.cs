@@ -1,6 +1,6 @@
 namespace Cpctl.Api.Contract.Configuration;
 
-/// <summary>A text that is no YAML, or more than a plain document.</summary>
+/// <summary>Thrown when a text is not valid YAML, or uses YAML that cpctl does not support.</summary>
 public sealed class YamlFormatException : Exception
 {
     public YamlFormatException(string message, Position position, Exception? inner = null)

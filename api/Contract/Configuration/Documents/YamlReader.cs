@@ -5,8 +5,8 @@ using YamlDotNet.RepresentationModel;
 namespace Cpctl.Api.Contract.Configuration;
 
 /// <summary>
-/// Turns YAML's node tree into JSON nodes. YamlDotNet's object serializers are out: they work by reflection and fail silently
-/// in a native binary.
+/// Converts a YAML node tree to JSON nodes. YamlDotNet's object serializers are not used: they rely on reflection and fail silently under
+/// Native AOT.
 /// </summary>
 internal sealed class YamlReader
 {
@@ -18,9 +18,9 @@ internal sealed class YamlReader
     private readonly Dictionary<string, string> _texts = new(StringComparer.Ordinal);
     private int _nodes;
 
-    /// <summary>Every document that holds something: comments before the first "---", or a "---" at the end, make none.</summary>
+    /// <summary>Reads every non-empty document. Comments before the first "---" and a trailing "---" do not count as documents.</summary>
     /// <param name="text">YAML or JSON.</param>
-    /// <exception cref="YamlFormatException">The text is no YAML.</exception>
+    /// <exception cref="YamlFormatException">The text is not YAML.</exception>
     public static IReadOnlyList<YamlDocumentNode> ReadAll(string text)
     {
         var stream = new YamlStream();
@@ -41,7 +41,7 @@ internal sealed class YamlReader
                         or IndexOutOfRangeException
             )
         {
-            // The library's own mistakes, which only texts that are no YAML lead to.
+            // These exceptions come from bugs in YamlDotNet, which only invalid YAML triggers.
             throw new YamlFormatException("it can't be read: a quote, a bracket or a mark in it is out of place", new Position(1, 1), ex);
         }
 

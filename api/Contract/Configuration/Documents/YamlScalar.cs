@@ -11,8 +11,7 @@ namespace Cpctl.Api.Contract.Configuration;
 /// <summary>What an unquoted YAML scalar means: YAML 1.2's core schema, as kubectl reads it for the values that matter here.</summary>
 internal static partial class YamlScalar
 {
-    /// <param name="scalar">What is written.</param>
-    /// <param name="position">Where, for errors.</param>
+    /// <param name="position">The scalar's position, for error messages.</param>
     public static JsonNode? ToJson(YamlScalarNode scalar, Position position)
     {
         var text = scalar.Value ?? "";
@@ -30,7 +29,7 @@ internal static partial class YamlScalar
     public static bool NeedsQuotes(string text) =>
         text.Length == 0 || Resolve(text) is not { } value || !value.TryGetValue(out string? _) || Old().IsMatch(text);
 
-    /// <summary>Whether no character of a text means anything to YAML where it stands.</summary>
+    /// <summary>Whether a string can be written unquoted without any of its characters acting as YAML syntax.</summary>
     public static bool IsSafeWithoutQuotes(string text) => Safe().IsMatch(text);
 
     private static JsonValue? Resolve(string text)
@@ -62,7 +61,7 @@ internal static partial class YamlScalar
         return JsonValue.Create(text);
     }
 
-    // As parsed JSON a number can be read as int, long or double; created from a long it could only be read as that.
+    // A JsonValue parsed from JSON can be read as int, long or double; one created from a long can only be read as a long.
     private static JsonValue Number(string json) => StrictJson.Parse(json)!.AsValue();
 
     [GeneratedRegex(@"^[-+]?(0|[1-9][0-9]*)\z", RegexOptions.CultureInvariant | RegexOptions.ExplicitCapture, RegexTimeout.Milliseconds)]

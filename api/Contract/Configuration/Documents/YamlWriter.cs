@@ -58,7 +58,8 @@ internal static class YamlWriter
         }
     }
 
-    // The emitter's own choice between plain and quoted is wrong for some texts with stars; here plain is only what can't be misread.
+    // The emitter chooses wrongly between plain and quoted style for some strings with asterisks, so the style is chosen here. Only
+    // unambiguous strings stay plain.
     private static Scalar Text(string text, bool isKey)
     {
         var style =
@@ -77,7 +78,7 @@ internal static class YamlWriter
         );
     }
 
-    // A literal block needs lines that start with text, or its indentation can't be told, and no characters it can't hold.
+    // A literal block must start with a non-blank character, or its indentation is ambiguous, and it can't contain escapes.
     private static bool FitsLiteral(string text) =>
         text.Contains('\n', StringComparison.Ordinal)
         && !char.IsWhiteSpace(text[0])
@@ -88,7 +89,7 @@ internal static class YamlWriter
 
     private static bool MustEscape(char c) => char.IsControl(c) || char.IsSurrogate(c);
 
-    // Unicode's own line breaks count as such in YAML 1.1, and byte-order marks vanish. What is escaped on its way to a terminal has to be
-    // read back as what it was.
+    // Invisible characters need double quotes: YAML 1.1 treats Unicode line separators as line breaks, byte order marks get dropped, and a
+    // character that is escaped for the terminal must still parse back to itself.
     private static bool IsHiding(string text) => VisibleText.TryFindHidden(text, out _, out _);
 }

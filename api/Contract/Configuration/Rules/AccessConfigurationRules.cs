@@ -4,11 +4,12 @@ using Cpctl.Api.Contract.Resources;
 namespace Cpctl.Api.Contract.Configuration;
 
 /// <summary>
-/// Files of identity providers and authorizers: where the release reads them, and never so that the control plane is locked out.
+/// Validates the API server's authentication and authorization configuration: the release must support the files, and they must not lock
+/// out the control plane.
 /// </summary>
 internal static class AccessConfigurationRules
 {
-    /// <summary>First minor release of 1.x that reads both files with all that cpctl writes there.</summary>
+    /// <summary>The first Kubernetes minor version that supports every field that cpctl writes to the two files.</summary>
     private const int Since = 32;
 
     private const string Authentication = "spec.apiServer.authenticationConfiguration";

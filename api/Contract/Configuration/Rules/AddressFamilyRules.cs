@@ -61,7 +61,7 @@ internal static class AddressFamilyRules
             yield return problem;
     }
 
-    /// <summary>Flags with which a component does not start.</summary>
+    /// <summary>Rejects flags that stop a component from starting in a dual-stack cluster.</summary>
     private static IEnumerable<ConfigProblem> CheckFlags(ControlPlaneSpec spec, ReleaseVersion version)
     {
         if (FlagName.TryGet(spec.ControllerManager.ExtraArgs, "node-cidr-mask-size", out _))
@@ -86,7 +86,7 @@ internal static class AddressFamilyRules
     }
 
     /// <summary>
-    /// Other nodes know a node by its address of the first family: that is the one that certificates and etcd's URLs name.
+    /// Checks that a node's first address is of the primary family. Other nodes, certificates and etcd's URLs use that address.
     /// </summary>
     public static IEnumerable<ConfigProblem> CheckNodeAddress(ControlPlaneSpec spec, IPAddress address)
     {
@@ -110,7 +110,7 @@ internal static class AddressFamilyRules
             );
     }
 
-    /// <summary>Null when a range can't be read: other rules tell of that.</summary>
+    /// <summary>Returns the address family of each range; null if a range can't be parsed, which another rule reports.</summary>
     private static List<AddressFamily>? Families(string subnet)
     {
         var families = new List<AddressFamily>();

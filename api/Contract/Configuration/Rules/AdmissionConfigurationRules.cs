@@ -3,7 +3,7 @@ using Cpctl.Api.Contract.Resources;
 
 namespace Cpctl.Api.Contract.Configuration;
 
-/// <summary>Settings of admission plugins that would have no effect.</summary>
+/// <summary>Rejects admission plugin settings that would have no effect.</summary>
 internal static class AdmissionConfigurationRules
 {
     public static IEnumerable<ConfigProblem> Check(ControlPlaneSpec spec)

@@ -3,7 +3,7 @@ using Cpctl.Api.Contract.Resources;
 
 namespace Cpctl.Api.Contract.Configuration;
 
-/// <summary>Settings of the API server that contradict each other or what cpctl relies on.</summary>
+/// <summary>Rejects API server settings that contradict each other or break what cpctl relies on.</summary>
 internal static class ApiServerRules
 {
     public static IEnumerable<ConfigProblem> Check(ControlPlaneSpec spec)

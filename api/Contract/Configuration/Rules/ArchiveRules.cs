@@ -2,7 +2,7 @@ using Cpctl.Api.Contract.Resources;
 
 namespace Cpctl.Api.Contract.Configuration;
 
-/// <summary>Archives that are kept long enough for somebody to miss them.</summary>
+/// <summary>Validates spec.archives: archives must be kept long enough for an administrator to notice that one is needed.</summary>
 internal static class ArchiveRules
 {
     private static readonly TimeSpan Longest = TimeSpan.FromDays(365 * 100);

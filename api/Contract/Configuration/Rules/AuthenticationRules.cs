@@ -2,7 +2,7 @@ using Cpctl.Api.Contract.Resources;
 
 namespace Cpctl.Api.Contract.Configuration;
 
-/// <summary>What the API server asks of an OpenID Connect provider's settings.</summary>
+/// <summary>Validates spec.apiServer.oidc against the API server's requirements.</summary>
 internal static class AuthenticationRules
 {
     private const string Field = "spec.apiServer.oidc";

@@ -2,7 +2,7 @@ using Cpctl.Api.Contract.Resources;
 
 namespace Cpctl.Api.Contract.Configuration;
 
-/// <summary>Which changes of a running cluster's spec are possible.</summary>
+/// <summary>Validates a change to the spec of a running cluster: immutable fields and version steps.</summary>
 internal static class ChangeRules
 {
     public static IEnumerable<ConfigProblem> Check(ControlPlaneSpec from, ControlPlaneSpec to) =>
@@ -59,7 +59,7 @@ internal static class ChangeRules
         }
         else if (!to.Etcd.IsVersionWritten())
         {
-            // Whoever removes a field does not expect a downgrade.
+            // Removing spec.etcd.version must not cause an unexpected downgrade.
             yield return new ConfigProblem(
                 VersionRules.EtcdField,
                 $"is absent, which would downgrade etcd from {from} to {to.EtcdVersion}",

@@ -2,15 +2,13 @@ using Cpctl.Api.Contract.Resources;
 
 namespace Cpctl.Api.Contract.Configuration;
 
-/// <summary>
-/// Environment variables, files and volumes that a person adds to a component do not get in the way of what cpctl gives it.
-/// </summary>
+/// <summary>Checks that a component's extra environment variables, files and volumes do not conflict with those that cpctl sets.</summary>
 internal static class ComponentExtraRules
 {
-    /// <summary>etcd takes each of its flags as a variable, too.</summary>
+    /// <summary>etcd also reads each of its flags from an environment variable with this prefix.</summary>
     private const string EtcdVariables = "ETCD_";
 
-    /// <summary>What cpctl mounts itself, or puts there.</summary>
+    /// <summary>Paths at which cpctl mounts its own volumes or writes its own files.</summary>
     private static readonly string[] OwnPaths = ["/etc/cpctl", "/etc/kubernetes", "/var/lib/cpctl", "/var/lib/etcd", "/var/log/kubernetes"];
 
     public static IEnumerable<ConfigProblem> Check(ControlPlaneSpec spec) =>

@@ -3,7 +3,7 @@ using Cpctl.Api.Contract.Resources;
 
 namespace Cpctl.Api.Contract.Configuration;
 
-/// <summary>Fields of the components' own configuration files: each must exist in the release that runs, and hold what it takes.</summary>
+/// <summary>Validates the components' configuration files: each field must exist in the spec's release and have the right type.</summary>
 internal static class ComponentFieldRules
 {
     private static readonly FieldPath Spec = FieldPath.Root.Field("spec");
@@ -23,15 +23,15 @@ internal static class ComponentFieldRules
         ),
     ];
 
-    /// <summary>What the component would refuse or ignore.</summary>
+    /// <summary>Returns the fields that the component would reject or ignore.</summary>
     public static IEnumerable<ConfigProblem> Check(ControlPlaneSpec spec) => Find(spec, finding => finding.State == FieldState.Wrong);
 
-    /// <summary>What takes effect with a later release, or can't be checked for this one.</summary>
+    /// <summary>Returns the fields that take effect only in a later release, or can't be checked for this one.</summary>
     public static IEnumerable<ConfigProblem> Notes(ControlPlaneSpec spec) => Find(spec, finding => finding.State != FieldState.Wrong);
 
     private static IEnumerable<ConfigProblem> Find(ControlPlaneSpec spec, Func<ComponentFieldFinding, bool> predicate)
     {
-        // A version that is none is a problem of its own, and hides no misspelt field.
+        // Another rule reports an invalid version. Assume the newest release, so that misspelt fields are still found.
         var minor = ReleaseVersion.TryParse(spec.Version)?.Minor ?? SupportedReleases.NewestKubernetesMinor;
         return from document in Documents
             let configuration = document.Configuration(spec)

@@ -3,7 +3,7 @@ using Cpctl.Api.Contract.Resources;
 
 namespace Cpctl.Api.Contract.Configuration;
 
-/// <summary>What must hold for a spec beyond its schema: a Kubernetes 1.20 schema can't compare two fields. All problems at once.</summary>
+/// <summary>Validates a spec beyond its schema, which can't compare two fields in Kubernetes 1.20. Reports all problems at once.</summary>
 public static class ControlPlaneRules
 {
     private static readonly Func<ControlPlaneSpec, IEnumerable<ConfigProblem>>[] Rules =
@@ -38,17 +38,17 @@ public static class ControlPlaneRules
         ManifestRules.Check,
     ];
 
-    /// <summary>Problems of a spec by itself. Fields are expected to fit the schema; a rule says nothing about one that does not.</summary>
+    /// <summary>Returns the problems of a single spec. The spec should match the schema; rules skip fields that do not.</summary>
     public static IReadOnlyList<ConfigProblem> Check(ControlPlaneSpec spec)
     {
         var problems = Rules.SelectMany(rule => rule(spec)).ToList();
 
-        // Another rule knows better why a value is refused.
+        // If a specific rule has already rejected a field, keep its explanation and drop the generic one.
         return [.. problems, .. ComponentFieldRules.Check(spec).Where(field => !problems.Exists(problem => problem.Path == field.Path))];
     }
 
     /// <summary>
-    /// What a valid spec holds that has no effect yet, or that can't be checked for a release that came out after this cpctl.
+    /// Returns notes on a valid spec: fields that have no effect yet, or can't be checked because the release is newer than this cpctl.
     /// </summary>
     public static IReadOnlyList<ConfigProblem> Notes(ControlPlaneSpec spec) => [.. ComponentFieldRules.Notes(spec)];
 
@@ -58,13 +58,13 @@ public static class ControlPlaneRules
     /// <summary>Problems of replacing one spec by another: immutable fields and version steps.</summary>
     public static IReadOnlyList<ConfigProblem> CheckChange(ControlPlaneSpec from, ControlPlaneSpec to) => [.. ChangeRules.Check(from, to)];
 
-    /// <summary>Whether API servers with the next settings accept the tokens that those with other settings have issued.</summary>
-    /// <param name="from">What an API server runs with.</param>
-    /// <param name="to">The next settings.</param>
+    /// <summary>Checks that API servers with the new spec accept the tokens that API servers with the old spec have issued.</summary>
+    /// <param name="from">The spec that an API server runs with.</param>
+    /// <param name="to">The new spec.</param>
     public static IReadOnlyList<ConfigProblem> CheckTokens(ControlPlaneSpec from, ControlPlaneSpec to) =>
         [.. ServiceAccountIssuer.CheckChange(from, to), .. ServiceAccountSigner.CheckChange(from, to)];
 
-    /// <summary>Whether the next settings keep a virtual address that is the endpoint.</summary>
+    /// <summary>Checks that the new spec does not remove a virtual address that is the cluster's endpoint.</summary>
     public static IReadOnlyList<ConfigProblem> CheckEndpoint(ControlPlaneSpec from, ControlPlaneSpec to) =>
         [.. VirtualIPRules.CheckChange(from, to)];
 
@@ -73,8 +73,8 @@ public static class ControlPlaneRules
         [.. NetworkRules.CheckNodeAddress(spec, address), .. VirtualIPRules.CheckNodeAddress(spec, address)];
 
     /// <summary>Problems of the virtual address in a cluster that has these nodes.</summary>
-    /// <param name="spec">The next settings.</param>
-    /// <param name="nodes">The nodes' addresses; what is none is left out.</param>
+    /// <param name="spec">The new spec.</param>
+    /// <param name="nodes">The nodes' addresses. Entries that are not IP addresses are skipped.</param>
     public static IReadOnlyList<ConfigProblem> CheckVirtualAddress(ControlPlaneSpec spec, IEnumerable<string> nodes) =>
         [.. nodes.SelectMany(text => IpRange.TryParseAddress(text, out var node) ? VirtualIPRules.CheckNodeAddress(spec, node) : [])];
 

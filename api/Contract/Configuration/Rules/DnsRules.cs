@@ -3,7 +3,7 @@ using Cpctl.Api.Contract.Resources;
 
 namespace Cpctl.Api.Contract.Configuration;
 
-/// <summary>Only names and addresses reach the Corefile, and no query is forwarded to CoreDNS itself.</summary>
+/// <summary>Validates spec.dns, so that only valid names and addresses reach the Corefile and CoreDNS never forwards to itself.</summary>
 internal static class DnsRules
 {
     public static IEnumerable<ConfigProblem> Check(ControlPlaneSpec spec) =>

@@ -2,10 +2,12 @@ using Cpctl.Api.Contract.Resources;
 
 namespace Cpctl.Api.Contract.Configuration;
 
-/// <summary>A duration of the spec, and how to complain about it.</summary>
+/// <summary>A duration field of the spec, with a check of its range.</summary>
 internal sealed record DurationField(string Path, string Text)
 {
-    /// <summary>Null when the text is no duration; the schema's pattern says so already unless it is beyond all bounds.</summary>
+    /// <summary>
+    /// The parsed value; null if the text is not a duration. The schema's pattern already reports that, except for an overflow.
+    /// </summary>
     public TimeSpan? Value => GoDuration.TryParse(Text, out var value) ? value : null;
 
     public IEnumerable<ConfigProblem> MustBe(TimeSpan atLeast, TimeSpan atMost, string why)

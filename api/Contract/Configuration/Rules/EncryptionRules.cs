@@ -2,13 +2,15 @@ using Cpctl.Api.Contract.Resources;
 
 namespace Cpctl.Api.Contract.Configuration;
 
-/// <summary>Which resources can be encrypted besides Secrets. API servers take a name that means nothing, and encrypt nothing.</summary>
+/// <summary>
+/// Validates the resources to encrypt besides Secrets. An API server accepts an unknown name and silently encrypts nothing.
+/// </summary>
 internal static class EncryptionRules
 {
     private const string Field = "spec.encryption.resources";
     private const int FirstMinorWithCustomResources = 26;
 
-    /// <summary>Those of the core group that are stored.</summary>
+    /// <summary>The resources of the core group that are stored in etcd.</summary>
     private static readonly string[] Core =
     [
         "configmaps",
@@ -27,10 +29,10 @@ internal static class EncryptionRules
         "serviceaccounts",
     ];
 
-    /// <summary>Backups, restores and recoveries read or change these without an API server.</summary>
+    /// <summary>API groups that backup, restore and recovery access directly in etcd, so they must stay unencrypted.</summary>
     private static readonly string[] ReadInEtcd = ["apiextensions.k8s.io", "apiregistration.k8s.io", "cpctl.dev"];
 
-    /// <summary>Every group of the releases that encrypt no custom resources.</summary>
+    /// <summary>The built-in API groups of the releases that can't encrypt custom resources.</summary>
     private static readonly string[] BuiltIn =
     [
         "admissionregistration.k8s.io",

@@ -3,7 +3,7 @@ using Cpctl.Api.Contract.Resources;
 
 namespace Cpctl.Api.Contract.Configuration;
 
-/// <summary>Where the API server is reached, and the names in its certificate.</summary>
+/// <summary>Validates spec.controlPlaneEndpoint and spec.certSANs.</summary>
 internal static class EndpointRules
 {
     private const string EndpointField = "spec.controlPlaneEndpoint";

@@ -2,7 +2,7 @@ using Cpctl.Api.Contract.Resources;
 
 namespace Cpctl.Api.Contract.Configuration;
 
-/// <summary>etcd's own limits on its timing.</summary>
+/// <summary>Checks etcd's timing settings against etcd's own limits.</summary>
 internal static class EtcdRules
 {
     private const int HeartbeatsPerElection = 5;

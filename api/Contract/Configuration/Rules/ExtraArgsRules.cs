@@ -2,7 +2,7 @@ using Cpctl.Api.Contract.Resources;
 
 namespace Cpctl.Api.Contract.Configuration;
 
-/// <summary>Extra flags are written without dashes, once each, and are not those that cpctl sets.</summary>
+/// <summary>Validates extraArgs: flags have no leading dashes, appear once, and are not among those that cpctl sets.</summary>
 internal static class ExtraArgsRules
 {
     public static IEnumerable<ConfigProblem> Check(ControlPlaneSpec spec) =>

@@ -3,13 +3,13 @@ using Cpctl.Api.Contract.Text;
 
 namespace Cpctl.Api.Contract.Configuration;
 
-/// <summary>Host names as certificates and DNS take them.</summary>
+/// <summary>Validates host names for use in certificates and DNS.</summary>
 public static partial class HostNames
 {
     /// <summary>Whether a name is the domain itself or lies below it.</summary>
     public static bool IsWithin(string name, string domain) => $".{name}".EndsWith($".{domain}", StringComparison.Ordinal);
 
-    /// <summary>Why a text is neither a DNS name nor an address; null when it is one.</summary>
+    /// <summary>Explains why a text is neither a DNS name nor an IP address; returns null if it is valid.</summary>
     public static string? Complaint(string text)
     {
         if (IpRange.TryParseAddress(text, out _))
@@ -21,7 +21,7 @@ public static partial class HostNames
         var labels = text.Split('.');
         if (labels[^1].Length > 0 && labels[^1].All(char.IsAsciiDigit))
         {
-            // A name ending in a number is read as an address everywhere, and this is none.
+            // Resolvers treat a name that ends in a number as an IPv4 address, and this is not a valid one.
             return "it is not an IPv4 address";
         }
 

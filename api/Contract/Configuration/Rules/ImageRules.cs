@@ -3,14 +3,14 @@ using Cpctl.Api.Contract.Resources;
 namespace Cpctl.Api.Contract.Configuration;
 
 /// <summary>
-/// An image that is named in full belongs to the version whose flags it is started with. After an upgrade of the version alone, one that is
-/// pinned by its digest would go on running the old release, and nothing would tell.
+/// Checks that each explicitly named image matches the version whose flags cpctl renders. Otherwise, after an upgrade of only the version,
+/// an image pinned by digest would silently keep running the old release.
 /// </summary>
 internal static class ImageRules
 {
     public static IEnumerable<ConfigProblem> Check(ControlPlaneSpec spec)
     {
-        // What is no version is refused as such.
+        // Another rule reports an invalid version.
         if (ReleaseVersion.TryParse(spec.Version) is not { } version)
             return [];
         (string Field, string? Image)[] images =
@@ -34,7 +34,7 @@ internal static class ImageRules
             $"Write the tag as well: NAME:v{version}@sha256:…"
         );
 
-    /// <summary>Tags of etcd's images are often of other forms: only one that names another version is refused.</summary>
+    /// <summary>Checks the etcd image. Its tags have many formats, so only a tag that names a different version is rejected.</summary>
     private static IEnumerable<ConfigProblem> OfEtcd(ControlPlaneSpec spec) =>
         spec.Images.Etcd is { } image
         && ReleaseVersion.TryParse(ImageTag.Of(image)) is { } tagged

@@ -2,10 +2,10 @@ using Cpctl.Api.Contract.Resources;
 
 namespace Cpctl.Api.Contract.Configuration;
 
-/// <summary>The tag in an image's name, which tells the version also where a digest decides what is pulled.</summary>
+/// <summary>Parses the tag of an image name. The tag gives the version even when a digest determines what is pulled.</summary>
 public static class ImageTag
 {
-    /// <summary>Null for a name without one.</summary>
+    /// <summary>Returns the tag; null if the name has none.</summary>
     public static string? Of(string image)
     {
         var name = image.Split('@')[0];
@@ -16,6 +16,6 @@ public static class ImageTag
     /// <summary>The name without tag and digest.</summary>
     public static string Repository(string image) => Of(image) is { } tag ? image.Split('@')[0][..^(tag.Length + 1)] : image.Split('@')[0];
 
-    /// <summary>Null when the tag names no release.</summary>
+    /// <summary>Returns the version in the tag; null if the tag is not a version.</summary>
     public static ReleaseVersion? Version(string image) => ReleaseVersion.TryParse(Of(image));
 }

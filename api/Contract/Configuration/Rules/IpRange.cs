@@ -50,7 +50,7 @@ public sealed class IpRange
         return true;
     }
 
-    /// <summary>Addresses as Go reads them: four decimal numbers, not the short forms .NET also takes.</summary>
+    /// <summary>Parses an IP address as Go does: IPv4 needs four decimal numbers, while .NET also accepts short forms.</summary>
     public static bool TryParseAddress(string text, [NotNullWhen(true)] out IPAddress? address)
     {
         address = null;

@@ -2,7 +2,7 @@ using Cpctl.Api.Contract.Resources;
 
 namespace Cpctl.Api.Contract.Configuration;
 
-/// <summary>A KMS plugin that API servers of the release can use, at a socket that their pods can see.</summary>
+/// <summary>Validates spec.encryption.kms: the release must support KMS v2, and API server pods must be able to mount the socket.</summary>
 internal static class KmsRules
 {
     private const string Field = "spec.encryption.kms";
@@ -26,7 +26,7 @@ internal static class KmsRules
         }
     }
 
-    /// <summary>The schema says what else is wrong with it.</summary>
+    /// <summary>Checks the socket's path. The schema reports a malformed endpoint.</summary>
     private static IEnumerable<ConfigProblem> Endpoint(string endpoint, ApiServerSpec apiServer) =>
         endpoint.StartsWith("unix:///", StringComparison.Ordinal)
             ? SocketRules.Check($"{Field}.endpoint", endpoint, KmsEndpoint.Directory(endpoint), apiServer)

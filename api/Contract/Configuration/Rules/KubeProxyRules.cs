@@ -2,10 +2,10 @@ using Cpctl.Api.Contract.Resources;
 
 namespace Cpctl.Api.Contract.Configuration;
 
-/// <summary>Modes that a release does not have, and fields of spec.kubeProxy.config that cpctl sets.</summary>
+/// <summary>Rejects kube-proxy modes that the release lacks, and fields of spec.kubeProxy.config that cpctl sets.</summary>
 public static class KubeProxyRules
 {
-    /// <summary>First minor release of 1.x whose kube-proxy has the mode without a feature gate.</summary>
+    /// <summary>The first Kubernetes minor version whose kube-proxy has the nftables mode without a feature gate.</summary>
     private const int NftablesSince = 31;
 
     private const string Connection = "clientConnection";

@@ -4,7 +4,7 @@ using Cpctl.Api.Contract.Resources;
 namespace Cpctl.Api.Contract.Configuration;
 
 /// <summary>
-/// Fields of spec.kubelet that cpctl sets, that it watches the kubelet by, or that would let anybody run code on the node.
+/// Rejects fields of spec.kubelet that cpctl sets, and values that would break its health checks or let anyone run code on the node.
 /// </summary>
 internal static class KubeletFieldRules
 {
@@ -12,7 +12,9 @@ internal static class KubeletFieldRules
     private const string Strangers = "anyone who reaches the node's port could read everything and run commands there";
     private const string Watched = "the node's agent uses it to check the kubelet after a configuration change";
 
-    /// <summary>Some wrote it before it was the node's own setting.</summary>
+    /// <summary>
+    /// The only accepted containerRuntimeEndpoint. The socket is a per-node setting, but existing specs may contain this value.
+    /// </summary>
     private const string UsualRuntime = "unix://" + RuntimeSockets.Containerd;
 
     private static readonly (string Field, string Why)[] Owned =

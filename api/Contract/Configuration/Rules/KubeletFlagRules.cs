@@ -5,14 +5,14 @@ using Cpctl.Api.Contract.Text;
 namespace Cpctl.Api.Contract.Configuration;
 
 /// <summary>
-/// Values of the kubelet's flags that its environment file can't carry, and labels with which a kubelet does not start or can't register.
+/// Rejects kubelet flag values that its environment file can't hold, and node labels that stop a kubelet from starting or registering.
 /// </summary>
 internal static partial class KubeletFlagRules
 {
     private const string Labels = "node-labels";
 
     /// <summary>
-    /// Those of Kubernetes' labels that a kubelet may give its node (IsKubeletLabel in k8s.io/kubelet/pkg/apis/well_known_labels.go).
+    /// The Kubernetes labels that a kubelet may set on its own node (IsKubeletLabel in k8s.io/kubelet/pkg/apis/well_known_labels.go).
     /// </summary>
     private static readonly string[] OwnLabels =
     [
@@ -85,7 +85,7 @@ internal static partial class KubeletFlagRules
     /// <summary>True for the keys of <paramref name="domain"/> and of the domains below it.</summary>
     private static bool IsIn(string key, string domain) => $".{key}".Contains($".{domain}/", StringComparison.Ordinal);
 
-    /// <summary>A key with or without a prefix, and a value, be it empty or one of the node's own.</summary>
+    /// <summary>Matches a label: a key with an optional prefix, and a value that may be empty or a per-node {{placeholder}}.</summary>
     [GeneratedRegex(
         @"^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?(=([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?|\{\{\w+\}\})?)?\z",
         RegexOptions.CultureInvariant | RegexOptions.ExplicitCapture,

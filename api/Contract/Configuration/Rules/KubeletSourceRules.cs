@@ -3,8 +3,8 @@ using Cpctl.Api.Contract.Resources;
 namespace Cpctl.Api.Contract.Configuration;
 
 /// <summary>
-/// A kubelet's settings are rendered for its version, which only the tag of its image tells. It is never of a later minor release than the
-/// API servers (Kubernetes' "Version Skew Policy").
+/// Validates the kubelet's image. Its tag must name a version, because cpctl renders the kubelet's settings for that version. The minor
+/// version must not be newer than the API servers' (Kubernetes' "Version Skew Policy").
 /// </summary>
 internal static class KubeletSourceRules
 {

@@ -2,7 +2,7 @@ using Cpctl.Api.Contract.Resources;
 
 namespace Cpctl.Api.Contract.Configuration;
 
-/// <summary>Certificates that can be renewed in time, and rollouts that can end.</summary>
+/// <summary>Validates lifetimes and timeouts, so that certificates can be renewed in time and rollouts can finish.</summary>
 internal static class LifetimeRules
 {
     private static readonly TimeSpan LongestLife = TimeSpan.FromDays(365 * 100);
@@ -55,7 +55,10 @@ internal static class LifetimeRules
         return problems;
     }
 
-    /// <summary>Tokens of the last key but one are no longer accepted, whatever time is left to them.</summary>
+    /// <summary>
+    /// Checks the rotation intervals. A rotation invalidates the tokens of the previously retired key, even unexpired ones, so the service
+    /// account interval must be at least tokenRetirement.
+    /// </summary>
     private static IEnumerable<ConfigProblem> CheckRotations(CertificatesSpec certificates)
     {
         const string Path = "spec.certificates.rotateEvery";

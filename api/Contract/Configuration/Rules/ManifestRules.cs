@@ -2,7 +2,7 @@ using Cpctl.Api.Contract.Resources;
 
 namespace Cpctl.Api.Contract.Configuration;
 
-/// <summary>Names of sets are unique: API servers refuse others, but only when a cluster is half installed.</summary>
+/// <summary>Checks that manifest sets have unique names. The API server would reject duplicates only halfway through an install.</summary>
 internal static class ManifestRules
 {
     public static IEnumerable<ConfigProblem> Check(ControlPlaneSpec spec)

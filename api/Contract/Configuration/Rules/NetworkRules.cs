@@ -3,7 +3,7 @@ using Cpctl.Api.Contract.Resources;
 
 namespace Cpctl.Api.Contract.Configuration;
 
-/// <summary>Subnets that fit each other, their purpose and the components' own limits.</summary>
+/// <summary>Validates the pod and service subnets: format, overlap, and the size limits of the Kubernetes components.</summary>
 internal static class NetworkRules
 {
     private const string PodField = "spec.networking.podSubnet";
@@ -65,10 +65,10 @@ internal static class NetworkRules
         }
     }
 
-    /// <summary>Whether an address is loopback, link-local, multicast or of no use at all.</summary>
+    /// <summary>Whether an address is loopback, link-local, multicast or otherwise reserved.</summary>
     public static bool IsReserved(IPAddress address) => Reserved.Any(range => range.Contains(address));
 
-    /// <returns>The ranges that can be read; what is wrong with their form goes to <paramref name="problems"/>.</returns>
+    /// <returns>The ranges that can be parsed. Format errors are added to <paramref name="problems"/>.</returns>
     private static List<IpRange> Read(string field, string subnet, List<ConfigProblem> problems)
     {
         var ranges = new List<IpRange>();

@@ -1,13 +1,14 @@
 namespace Cpctl.Api.Contract.Configuration;
 
 /// <summary>
-/// Flags that cpctl sets by itself: another value breaks replacement, rotation or security. Where a field of the spec decides, it is named.
+/// Flags that cpctl sets itself, because another value would break replacement, rotation or security. Each maps to the spec field that
+/// controls it, or to an empty string.
 /// </summary>
 internal static class OwnedFlags
 {
     private const string Cpctl = "";
 
-    /// <summary>Whose data a member has, whom it talks to and how it guards its data.</summary>
+    /// <summary>The etcd flags that determine a member's identity, peers, storage and data integrity.</summary>
     public static IReadOnlyDictionary<string, string> Etcd { get; } =
         Table(
             ("quota-backend-bytes", "spec.etcd.quotaBackendBytes"),
@@ -146,7 +147,9 @@ internal static class OwnedFlags
             ("secure-port", Cpctl)
         );
 
-    /// <summary>Who the kubelet is, whom it lets in, which pods it runs by itself, and what the node's agent watches it by.</summary>
+    /// <summary>
+    /// The kubelet flags that determine its identity, authentication, static pods and the health endpoint that the agent probes.
+    /// </summary>
     public static IReadOnlyDictionary<string, string> Kubelet { get; } =
         Table(
             ("container-runtime-endpoint", "--cri-socket of `cpctl bootstrap` and `cpctl join`"),

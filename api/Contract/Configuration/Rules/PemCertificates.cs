@@ -4,12 +4,12 @@ using System.Text.RegularExpressions;
 
 namespace Cpctl.Api.Contract.Configuration;
 
-/// <summary>Authorities that a setting names.</summary>
+/// <summary>Validates PEM CA certificates in a setting.</summary>
 public static partial class PemCertificates
 {
     /// <summary>
-    /// Whether there is one at least, and all can be read. Programs in Go, such as containerd, skip those whose lines were folded into one
-    /// or indented.
+    /// Whether the text has at least one certificate and all of them can be parsed. Go programs such as containerd skip PEM blocks whose
+    /// lines are joined or indented.
     /// </summary>
     public static bool AreIn(string pem)
     {

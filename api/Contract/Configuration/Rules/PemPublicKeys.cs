@@ -3,12 +3,12 @@ using System.Text.RegularExpressions;
 
 namespace Cpctl.Api.Contract.Configuration;
 
-/// <summary>Public keys that a setting holds.</summary>
+/// <summary>Validates PEM public keys in a setting.</summary>
 internal static partial class PemPublicKeys
 {
     /// <summary>
-    /// Whether there is one at least, all are RSA or ECDSA, and there is nothing else. Programs in Go find none whose lines were folded
-    /// into one or indented.
+    /// Whether the text consists of one or more RSA or ECDSA public keys and nothing else. Go programs skip PEM blocks whose lines are
+    /// joined or indented.
     /// </summary>
     public static bool AreIn(string pem) =>
         Whole().Matches(pem) is { Count: > 0 } keys

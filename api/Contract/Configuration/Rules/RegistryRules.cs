@@ -3,7 +3,7 @@ using Cpctl.Api.Contract.Resources;
 
 namespace Cpctl.Api.Contract.Configuration;
 
-/// <summary>Registries and mirrors whose settings containerd could not read, or would never use.</summary>
+/// <summary>Rejects registry and mirror settings that containerd could not read or would never use.</summary>
 public static class RegistryRules
 {
     internal static IEnumerable<ConfigProblem> Check(ControlPlaneSpec spec) => Check(spec.Registries);
@@ -57,7 +57,10 @@ public static class RegistryRules
         }
     }
 
-    /// <summary>A first part without a dot or a port is no registry, but a user of the default one.</summary>
+    /// <summary>
+    /// Explains why a host is not a valid registry, or returns null. In an image name, a first part without a dot or a port is a Docker Hub
+    /// user.
+    /// </summary>
     private static string? Complaint(string host)
     {
         if (host != "localhost" && !host.AsSpan().ContainsAny('.', ':'))

@@ -1,14 +1,14 @@
 namespace Cpctl.Api.Contract.Configuration;
 
 /// <summary>
-/// <c>--runtime-config</c> may not turn off an API that cpctl works through, or that authentication and authorization of the whole cluster
-/// go by: without leases no operator could ever lead again, and none would carry out the edit that takes it back.
+/// Stops <c>--runtime-config</c> from disabling an API that cpctl, authentication or authorization depends on. Without Leases, for example,
+/// no operator could become leader again to roll out the fix.
 /// </summary>
 internal static class RuntimeConfigRules
 {
     public const string Flag = "runtime-config";
 
-    /// <summary>Each in the versions that cpctl and the components of the supported releases use.</summary>
+    /// <summary>The required API groups, with the versions that cpctl and the components of the supported releases use.</summary>
     private static readonly Dictionary<string, string[]> Needed = new(StringComparer.Ordinal)
     {
         ["api"] = ["v1"],
@@ -22,10 +22,10 @@ internal static class RuntimeConfigRules
         ["discovery.k8s.io"] = ["v1", "v1beta1"],
     };
 
-    /// <summary>Keys that stand for many APIs, stable ones among them.</summary>
+    /// <summary>Keys that disable many APIs at once, including stable ones.</summary>
     private static readonly string[] Sweeping = ["api/all", "api/ga", "api/legacy", "v1"];
 
-    /// <summary>What Go's strconv.ParseBool takes for false.</summary>
+    /// <summary>The strings that Go's strconv.ParseBool reads as false.</summary>
     private static readonly string[] False = ["0", "f", "F", "false", "FALSE", "False"];
 
     public static IEnumerable<ConfigProblem> Check(string field, string value) =>

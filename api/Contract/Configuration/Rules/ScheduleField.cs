@@ -2,12 +2,12 @@ using Cpctl.Api.Contract.Resources;
 
 namespace Cpctl.Api.Contract.Configuration;
 
-/// <summary>A cron schedule of the spec that can be read, and whose moment comes.</summary>
+/// <summary>Checks that a cron schedule in the spec can be parsed and fires at least once.</summary>
 internal static class ScheduleField
 {
-    /// <param name="path">The field.</param>
-    /// <param name="written">As it is in the spec; null for none.</param>
-    /// <param name="timeZone">IANA name of the zone that its hours are of.</param>
+    /// <param name="path">The field's path, for messages.</param>
+    /// <param name="written">The schedule as written in the spec; null if absent.</param>
+    /// <param name="timeZone">The IANA name of the schedule's time zone.</param>
     public static IEnumerable<ConfigProblem> Check(string path, string? written, string timeZone)
     {
         if (written is not { } fields)

@@ -2,18 +2,18 @@ using Cpctl.Api.Contract.Resources;
 
 namespace Cpctl.Api.Contract.Configuration;
 
-/// <summary>Who issues the tokens of service accounts, and how that may change while pods hold some.</summary>
+/// <summary>The issuers of service account tokens, and the rules for changing them while pods hold tokens.</summary>
 public static class ServiceAccountIssuer
 {
     private const string Field = "spec.apiServer.serviceAccountIssuers";
 
-    /// <summary>The one that new tokens name, then others whose tokens are accepted.</summary>
+    /// <summary>Returns the issuer of new tokens, followed by the other issuers whose tokens are accepted.</summary>
     public static IReadOnlyList<string> All(ControlPlaneSpec spec) => All(spec, Default(spec));
 
-    /// <summary>kubeadm's, too.</summary>
+    /// <summary>Returns the default issuer, which is the same as kubeadm's.</summary>
     private static string Default(ControlPlaneSpec spec) => $"https://kubernetes.default.svc.{spec.Networking.DnsDomain}";
 
-    /// <summary>The flag can be given several times from Kubernetes 1.22 on.</summary>
+    /// <summary>Rejects several issuers before Kubernetes 1.22, where --service-account-issuer can be given only once.</summary>
     internal static IEnumerable<ConfigProblem> Check(ControlPlaneSpec spec)
     {
         if (spec.ApiServer.ServiceAccountIssuers.Count > 1 && ReleaseVersion.TryParse(spec.Version) is { Major: 1, Minor: < 22 })
@@ -29,7 +29,7 @@ public static class ServiceAccountIssuer
 
     internal static IEnumerable<ConfigProblem> CheckChange(ControlPlaneSpec from, ControlPlaneSpec to)
     {
-        // The domain is a rule of its own.
+        // Use the old DNS domain for both defaults; another rule rejects a change of the domain.
         var byDefault = Default(from);
         var signs = All(from, byDefault)[0];
         if (!All(to, byDefault).Contains(signs, StringComparer.Ordinal))

@@ -3,8 +3,8 @@ using Cpctl.Api.Contract.Resources;
 namespace Cpctl.Api.Contract.Configuration;
 
 /// <summary>
-/// Who signs the tokens of service accounts: a key of cpctl's, or an external signer. An API server accepts the tokens of both only if it
-/// knows the keys of both, from the signer or from the spec.
+/// Validates the signer of service account tokens: cpctl's key or an external signer. An API server accepts the tokens of both only if it
+/// has both public keys, from the signer or from the spec.
 /// </summary>
 internal static class ServiceAccountSigner
 {
@@ -12,7 +12,9 @@ internal static class ServiceAccountSigner
     private const string KeysField = "spec.apiServer.serviceAccountPublicKeys";
     private const string Gate = "ExternalServiceAccountTokenSigner";
 
-    /// <summary>First minor release of 1.x that has it without a feature gate; earlier ones have another protocol.</summary>
+    /// <summary>
+    /// The first Kubernetes minor version that supports external signers without a feature gate. Earlier ones use another protocol.
+    /// </summary>
     private const int Since = 34;
 
     public static IEnumerable<ConfigProblem> Check(ControlPlaneSpec spec)
@@ -27,7 +29,7 @@ internal static class ServiceAccountSigner
             );
         }
 
-        // The schema says what else is wrong with it.
+        // The schema reports a malformed endpoint.
         if (spec.ApiServer.ServiceAccountSigningEndpoint is not ['/', ..] endpoint)
             yield break;
         if (ReleaseVersion.TryParse(spec.Version) is { Major: 1, Minor: < Since } release)
@@ -53,9 +55,11 @@ internal static class ServiceAccountSigner
             yield return problem;
     }
 
-    /// <summary>API servers are replaced one after the other, and pods take the tokens of each to all of them.</summary>
-    /// <param name="from">What an API server runs with.</param>
-    /// <param name="to">The next settings.</param>
+    /// <summary>
+    /// Checks a switch of the signer. API servers are replaced one at a time, and each must accept the tokens that the others sign.
+    /// </summary>
+    /// <param name="from">The spec that an API server runs with.</param>
+    /// <param name="to">The new spec.</param>
     public static IEnumerable<ConfigProblem> CheckChange(ControlPlaneSpec from, ControlPlaneSpec to)
     {
         var (before, after) = (from.ApiServer, to.ApiServer);

@@ -2,10 +2,12 @@ using Cpctl.Api.Contract.Resources;
 
 namespace Cpctl.Api.Contract.Configuration;
 
-/// <summary>The socket of a program on the node that API servers connect to: their pods must be able to see its directory.</summary>
+/// <summary>
+/// Validates the socket of a node-local program that API servers connect to. Their pods must be able to mount its directory.
+/// </summary>
 internal static class SocketRules
 {
-    /// <summary>What pods of cpctl see of the node, or have themselves: another volume there would hide it.</summary>
+    /// <summary>Directories that cpctl's pods mount from the node or have in their image. Another volume there would hide them.</summary>
     private static readonly string[] Taken =
     [
         "/bin",
@@ -25,10 +27,10 @@ internal static class SocketRules
         "/var/log",
     ];
 
-    /// <param name="field">Of the spec.</param>
-    /// <param name="written">What stands there.</param>
-    /// <param name="directory">Of the socket.</param>
-    /// <param name="apiServer">Has volumes of its own.</param>
+    /// <param name="field">The path of the spec field, for messages.</param>
+    /// <param name="written">The field's value.</param>
+    /// <param name="directory">The directory of the socket.</param>
+    /// <param name="apiServer">The API server's settings, whose extra volumes must not overlap the directory.</param>
     public static IEnumerable<ConfigProblem> Check(string field, string written, string directory, ApiServerSpec apiServer)
     {
         if (written.Split('/').Any(part => part is "." or ".."))
@@ -60,7 +62,7 @@ internal static class SocketRules
         }
     }
 
-    /// <summary>/run, /tmp, /var/run and their like.</summary>
+    /// <summary>Whether many programs share the directory, as with /run, /tmp and /var/run.</summary>
     private static bool IsShared(string directory) =>
         directory.Split('/', StringSplitOptions.RemoveEmptyEntries) is { Length: < 2 } or ["var", _];
 }

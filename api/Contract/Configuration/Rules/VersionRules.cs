@@ -5,8 +5,8 @@ using Cpctl.Api.Contract.Text;
 namespace Cpctl.Api.Contract.Configuration;
 
 /// <summary>
-/// Which versions a spec may name. A minor after the newest known is not refused: `cpctl upgrade plan` and the condition Upgradeable say
-/// what is not checked.
+/// Validates the versions in a spec. A minor version newer than the newest known is allowed; `cpctl upgrade plan` and the Upgradeable
+/// condition report what can't be checked.
 /// </summary>
 public static partial class VersionRules
 {

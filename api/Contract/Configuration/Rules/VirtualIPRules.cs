@@ -3,7 +3,9 @@ using Cpctl.Api.Contract.Resources;
 
 namespace Cpctl.Api.Contract.Configuration;
 
-/// <summary>A virtual address is free, belongs to the nodes' network, and there is at most one of each family.</summary>
+/// <summary>
+/// Validates spec.virtualIP: at most one address per family, and none that is reserved, in a cluster subnet or a node's own.
+/// </summary>
 internal static class VirtualIPRules
 {
     private const string Field = "spec.virtualIP.address";
@@ -60,10 +62,10 @@ internal static class VirtualIPRules
         }
     }
 
-    /// <summary>Kubeconfigs and nodes know the API by the endpoint.</summary>
+    /// <summary>Rejects the removal of a virtual address that is the endpoint, because kubeconfigs and nodes reach the API there.</summary>
     public static IEnumerable<ConfigProblem> CheckChange(ControlPlaneSpec from, ControlPlaneSpec to)
     {
-        // Not the next one: the cluster may never move to it.
+        // Check the current endpoint, not the requested one: the cluster may never move to that.
         var endpoint = from.ControlPlaneEndpoint ?? "";
         var host = endpoint[..Math.Max(endpoint.LastIndexOf(':'), 0)].Trim('[', ']');
         if (from.VirtualAddresses.Contains(host, StringComparer.Ordinal) && !to.VirtualAddresses.Contains(host, StringComparer.Ordinal))

@@ -4,21 +4,22 @@ using Cpctl.Api.Contract.Resources;
 namespace Cpctl.Api.Contract.Configuration;
 
 /// <summary>
-/// The x-kubernetes-validations of a definition, as an API server gets them: they refuse only the edit that breaks a rule. An object that
-/// broke it before can still be created again, get a status and be corrected field by field.
+/// Adapts a CRD's x-kubernetes-validations so that they reject only the edit that breaks a rule. An object that already breaks it can still
+/// be recreated, get a status and be fixed field by field.
 /// </summary>
 internal static class CelRules
 {
     private const string Key = "x-kubernetes-validations";
 
     /// <summary>
-    /// First minor release of 1.x that gets rules. They are stable in the one before, which still runs during an upgrade.
+    /// The first Kubernetes minor version that gets the rules. They are stable in 1.29, whose API servers still run during an upgrade to
+    /// 1.30.
     /// </summary>
     private const int Since = 30;
 
-    /// <summary>Changes the rules of a definition in place, or removes them if the release has none.</summary>
-    /// <param name="definition">As it is written.</param>
-    /// <param name="server">Null when it is not known.</param>
+    /// <summary>Rewrites the rules of a CRD in place, or removes them if the release does not support them.</summary>
+    /// <param name="definition">The CRD as written in the source.</param>
+    /// <param name="server">The API server's version; null if unknown.</param>
     public static void Adapt(JsonObject definition, ReleaseVersion? server)
     {
         foreach (var schema in Objects(definition).Where(schema => schema.ContainsKey(Key)).ToList())
@@ -31,8 +32,8 @@ internal static class CelRules
     }
 
     /// <summary>
-    /// API servers skip a rule with oldSelf when an object is created. The comparison is for stored values with which the rule ends in an
-    /// error, such as a duration of 1,000 years.
+    /// Rewrites a rule to apply only to edits; API servers skip a rule that uses oldSelf on create. The equality test covers stored values
+    /// that make the rule fail with an error, such as a duration of 1,000 years.
     /// </summary>
     private static string ForEdits(string rule) =>
         rule.Contains("oldSelf", StringComparison.Ordinal)

@@ -4,7 +4,7 @@ using Cpctl.Api.Contract.Resources;
 
 namespace Cpctl.Api.Contract.Configuration;
 
-/// <summary>A complete ControlPlane with every default written out; what has none is a comment.</summary>
+/// <summary>Generates an example ControlPlane with every default. Fields without a default are commented out.</summary>
 internal static class ExampleConfiguration
 {
     private static readonly string Version = $"v1.{SupportedReleases.NewestKubernetesMinor}.0";
@@ -43,7 +43,7 @@ internal static class ExampleConfiguration
         }
     }
 
-    /// <summary>A group that is absent as a whole by default.</summary>
+    /// <summary>Appends a group of fields that is absent by default, as a comment.</summary>
     private static void AppendComment(StringBuilder text, string name, SchemaNode schema, string indent)
     {
         var fields = new StringBuilder();

@@ -3,7 +3,7 @@ using Cpctl.Api.Contract.Text;
 
 namespace Cpctl.Api.Contract.Configuration;
 
-/// <summary>What the CRDs' patterns mean in words: a regular expression helps nobody who mistyped a duration.</summary>
+/// <summary>Describes the CRDs' regular expressions in words, for error messages and the reference.</summary>
 internal static partial class PatternDescription
 {
     private static readonly Dictionary<string, string> Meanings = new(StringComparer.Ordinal)
@@ -66,7 +66,7 @@ internal static partial class PatternDescription
 
     public static bool IsKnown(string pattern) => Meanings.ContainsKey(pattern);
 
-    /// <summary>What somebody meant who wrote 1.30 or 1.30.2 for v1.30.2; null when that can't be told.</summary>
+    /// <summary>Suggests the version that a user meant, such as v1.30.2 for 1.30.2; null if there is no suggestion.</summary>
     public static string? Nearest(string? pattern, string text)
     {
         if (

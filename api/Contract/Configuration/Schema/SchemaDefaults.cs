@@ -2,9 +2,7 @@ using System.Text.Json.Nodes;
 
 namespace Cpctl.Api.Contract.Configuration;
 
-/// <summary>
-/// Fills in a schema's defaults as the API server does: an absent field gets its default, and then that one's absent fields theirs.
-/// </summary>
+/// <summary>Fills in a schema's defaults recursively, as the API server does.</summary>
 internal static class SchemaDefaults
 {
     public static void Apply(JsonNode? value, SchemaNode schema)

@@ -40,7 +40,7 @@ internal sealed class SchemaNode(JsonObject schema)
 
     public SchemaNode? Property(string name) => schema["properties"]?[name] is JsonObject property ? new(property) : null;
 
-    // As the reader of YAML has it: whole numbers as long, others as double.
+    // The YAML reader yields whole numbers as long and others as double.
     private decimal? Number(string keyword) =>
         schema[keyword]?.AsValue() switch
         {

@@ -19,11 +19,9 @@ internal sealed class SchemaValidator
 
     private SchemaValidator(Func<string, string?> written) => _written = written;
 
-    /// <param name="value">The document.</param>
-    /// <param name="schema">Its schema.</param>
-    /// <param name="path">Where in a larger document it is.</param>
+    /// <param name="path">The path of the value within the enclosing document.</param>
     /// <param name="written">
-    /// How a single value was written, by its path: 1.30 is the number 1.3. Null for a document that was not written by a person.
+    /// Returns the source text of a scalar by its path, because 1.30 parses as the number 1.3. Null for a generated document.
     /// </param>
     public static IReadOnlyList<SchemaProblem> Validate(
         JsonNode value,
@@ -230,9 +228,8 @@ internal sealed class SchemaValidator
 }
 
 /// <summary>A value that its schema does not allow.</summary>
-/// <param name="Path">Where.</param>
-/// <param name="AboutName">Whether the field's name is the trouble and not its value.</param>
+/// <param name="AboutName">Whether the problem is the field's name rather than its value.</param>
 /// <param name="What">What is wrong.</param>
-/// <param name="Why">What the schema asks for.</param>
+/// <param name="Why">What the schema requires.</param>
 /// <param name="Remedy">What to write instead.</param>
 internal sealed record SchemaProblem(FieldPath Path, bool AboutName, string What, string Why, string Remedy);

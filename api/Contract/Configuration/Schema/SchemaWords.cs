@@ -3,12 +3,12 @@ using System.Text.Json.Nodes;
 
 namespace Cpctl.Api.Contract.Configuration;
 
-/// <summary>Schemas and values in words.</summary>
+/// <summary>Describes schemas and values in words, for error messages.</summary>
 internal static class SchemaWords
 {
     private const int LongestQuote = 60;
 
-    /// <summary>What a field takes: "an integer from 0 to 600".</summary>
+    /// <summary>Describes the values that a field accepts: "an integer from 0 to 600".</summary>
     public static string Expected(SchemaNode schema) =>
         schema.Type switch
         {
@@ -26,7 +26,7 @@ internal static class SchemaWords
             var other => other,
         };
 
-    /// <summary>What was found: the text "abc", the number 5, a list.</summary>
+    /// <summary>Describes an actual value: the text "abc", the number 5, a list.</summary>
     public static string Found(JsonNode? value) =>
         value switch
         {

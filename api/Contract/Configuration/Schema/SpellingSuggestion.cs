@@ -1,6 +1,6 @@
 namespace Cpctl.Api.Contract.Configuration;
 
-/// <summary>Finds what somebody probably meant to write.</summary>
+/// <summary>Suggests the closest valid name for a misspelt one.</summary>
 public static class SpellingSuggestion
 {
     /// <summary>The closest candidate, if it is close; null otherwise.</summary>
