@@ -2,13 +2,13 @@ using Cpctl.DevCluster.Releases;
 
 namespace Cpctl.Dev;
 
-/// <summary>Programs of the release on this machine's PATH.</summary>
+/// <summary>Puts programs of the Kubernetes release on the host's PATH.</summary>
 internal static class HostTools
 {
     private const string Link = "/usr/local/bin/kubectl";
 
-    /// <summary>Links kubectl into PATH unless a real program of somebody else is there.</summary>
-    /// <returns>What to type: `kubectl`, or the path of the release's own.</returns>
+    /// <summary>Symlinks kubectl into PATH, unless a regular file is already there.</summary>
+    /// <returns>The command to type: `kubectl`, or the full path of the release's binary.</returns>
     public static string LinkKubectl(KubernetesRelease release)
     {
         var target = release.Binary("kubectl");

@@ -6,7 +6,7 @@ using Cpctl.DevCluster.Nodes;
 
 namespace Cpctl.Dev;
 
-/// <summary>`tools/dev up`: what is there is reused, what is missing is added.</summary>
+/// <summary>`tools/dev up`: starts the development cluster, reusing existing nodes and adding missing ones.</summary>
 internal sealed class Up(Toolchain toolchain, int nodes, int workers, bool withRegistry, bool withVirtualAddress, Progress progress)
 {
     private static readonly TimeSpan NodesReady = TimeSpan.FromMinutes(3);
@@ -69,7 +69,7 @@ internal sealed class Up(Toolchain toolchain, int nodes, int workers, bool withR
             return [.. names.Select(name => existing[name])];
         var added = await progress.StepAsync($"starting {string.Join(", ", missing)}", async () =>
         {
-            // The first one alone: it may have to prepare the disk that all start from.
+            // Start the first node alone, because it may have to prepare the seed disk that all nodes start from.
             var first = await AddAsync(missing[0]);
             var rest = await Task.WhenAll(missing.Skip(1).Select(AddAsync));
             return rest.Prepend(first);

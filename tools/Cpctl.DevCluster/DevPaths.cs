@@ -6,7 +6,7 @@ public static class DevPaths
     /// <summary>The checkout: the folder with ControlPlane.sln above this program.</summary>
     public static string Repository { get; } = FindRepository();
 
-    /// <summary>Slow things that are worth keeping, shared by all checkouts of this user.</summary>
+    /// <summary>The cache of downloads and build results, shared by all checkouts of this user.</summary>
     public static string Cache { get; } =
         Path.Combine(Variable("XDG_CACHE_HOME") ?? Path.Combine(Variable("HOME") ?? "/root", ".cache"), "cpctl");
 
@@ -17,7 +17,7 @@ public static class DevPaths
 
     public static string Tool(string path) => Path.Combine(Repository, "tools", path);
 
-    /// <summary>Of the environment; null when it is empty.</summary>
+    /// <summary>Reads an environment variable; null if it is unset or empty.</summary>
     public static string? Variable(string name) => Environment.GetEnvironmentVariable(name) is { Length: > 0 } value ? value : null;
 
     private static string FindRepository()

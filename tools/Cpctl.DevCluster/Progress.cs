@@ -2,13 +2,13 @@ using System.Diagnostics;
 
 namespace Cpctl.DevCluster;
 
-/// <summary>Progress lines with the seconds since the start, so that a person sees what takes long while it does.</summary>
+/// <summary>Prints progress lines with the seconds since the start, so that slow steps are visible as they run.</summary>
 public sealed class Progress(TextWriter writer)
 {
     private readonly Stopwatch _watch = Stopwatch.StartNew();
     private readonly Lock _gate = new();
 
-    /// <summary>Says nothing.</summary>
+    /// <summary>Discards all progress lines.</summary>
     public static Progress Silent { get; } = new(TextWriter.Null);
 
     public TimeSpan Elapsed => _watch.Elapsed;

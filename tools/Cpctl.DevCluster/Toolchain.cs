@@ -22,7 +22,7 @@ public sealed record Toolchain(
     string LoadBalancerImage
 )
 {
-    /// <summary>Clusters that start at the same time need the same things.</summary>
+    /// <summary>Serializes preparation, because clusters that start at the same time need the same files.</summary>
     private static readonly SemaphoreSlim Preparing = new(1, 1);
 
     /// <summary>The same machines with the etcd that a cluster is upgraded from.</summary>
@@ -57,7 +57,7 @@ public sealed record Toolchain(
             await EtcdRelease.OfSuiteAsync(suite, progress, cancellationToken)
         );
 
-    /// <summary>The images of another Kubernetes release, for nodes that run one.</summary>
+    /// <summary>Builds the images of another Kubernetes release, for nodes that are upgraded to it.</summary>
     public static Task<IReadOnlyList<ImageArchive>> KubernetesImagesAsync(
         KubernetesRelease kubernetes,
         Progress progress,
@@ -71,7 +71,7 @@ public sealed record Toolchain(
         CancellationToken cancellationToken
     ) => new ImageFactory(progress, cancellationToken).KubeletImageAsync(kubernetes);
 
-    /// <summary>Makes what is missing; seconds when everything is in the caches.</summary>
+    /// <summary>Fetches or builds whatever is missing. It takes seconds when everything is cached.</summary>
     /// <param name="version">Kubernetes version; null for the default or what KUBE_BIN_DIR holds.</param>
     /// <param name="withCpctl">False leaves the product out (the baseline of benchmarks).</param>
     public static async Task<Toolchain> PrepareAsync(

@@ -4,15 +4,15 @@ using System.Text;
 namespace Cpctl.KmsPlugin;
 
 /// <summary>
-/// AES-256-GCM with a key for each id, all of them made of one secret: who starts with another id, as a KMS does that rotates its key,
-/// still decrypts what the one before encrypted.
+/// Encrypts with AES-256-GCM, deriving one key for each id from a single secret. A plugin that restarts with a new id, like a KMS that
+/// rotates its key, can still decrypt older data.
 /// </summary>
 internal sealed class KeyEncryption(string keyId, string secret)
 {
     private const int Nonce = 12;
     private const int Tag = 16;
 
-    /// <summary>Of the key that encrypts.</summary>
+    /// <summary>The id of the key that encrypts.</summary>
     public string KeyId { get; } = keyId;
 
     public byte[] Encrypt(ReadOnlySpan<byte> plaintext)
@@ -24,7 +24,7 @@ internal sealed class KeyEncryption(string keyId, string secret)
         return sealedText;
     }
 
-    /// <exception cref="CryptographicException">Another key encrypted it.</exception>
+    /// <exception cref="CryptographicException">The data was encrypted with another key.</exception>
     public byte[] Decrypt(string by, ReadOnlySpan<byte> sealedText)
     {
         var plaintext = new byte[sealedText.Length - Nonce - Tag];

@@ -5,7 +5,7 @@ using Grpc.Core;
 
 namespace Cpctl.KmsPlugin;
 
-/// <summary>What an API server asks of a KMS plugin.</summary>
+/// <summary>The KMS v2 gRPC service that API servers call.</summary>
 internal sealed class KeyManagement(KeyEncryption keys) : KeyManagementService.KeyManagementServiceBase
 {
     public override Task<StatusResponse> Status(StatusRequest request, ServerCallContext context) =>

@@ -5,7 +5,7 @@ using Command = System.CommandLine.Command;
 
 namespace Cpctl.Dev.Commands;
 
-/// <summary>Usually answered by the tools/dev script itself; this is its documentation, and the fallback.</summary>
+/// <summary>The tools/dev script usually handles exec itself. This command provides its help text and a fallback.</summary>
 internal static class ExecCommand
 {
     public static Command Create()

@@ -4,7 +4,7 @@ using Cpctl.DevCluster.Releases;
 
 namespace Cpctl.Dev.Commands;
 
-/// <summary>The options that say what a new node is made of.</summary>
+/// <summary>The options that select a new node's Kubernetes version and operating system.</summary>
 internal sealed class MachineOptions
 {
     private const string Mixed = "mixed";

@@ -82,7 +82,7 @@ internal static class BillOfMaterials
             ]),
         };
 
-    /// <summary>A UUID of version 8, whose content is the maker's affair: the same release has the same.</summary>
+    /// <summary>Derives a version 8 (custom) UUID from the text, so that the same release always gets the same serial number.</summary>
     private static Guid Identity(string text)
     {
         var bytes = SHA256.HashData(Encoding.UTF8.GetBytes(text))[..16];

@@ -2,12 +2,12 @@ using System.Security.Cryptography;
 
 namespace Cpctl.Dev.Releasing;
 
-/// <summary>What `sha256sum --check` reads.</summary>
+/// <summary>Writes the checksum file that `sha256sum --check` reads.</summary>
 internal static class Checksums
 {
     public const string FileName = "SHA256SUMS";
 
-    /// <summary>Writes the sums of every file in a folder there.</summary>
+    /// <summary>Writes the checksums of all files in a folder into that folder.</summary>
     public static async Task WriteAsync(string folder, CancellationToken cancellationToken)
     {
         var lines = new List<string>();

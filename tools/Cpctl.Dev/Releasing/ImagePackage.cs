@@ -1,15 +1,15 @@
 namespace Cpctl.Dev.Releasing;
 
 /// <summary>A Debian package in the image.</summary>
-/// <param name="Name">Of the binary package.</param>
-/// <param name="Version">Debian's.</param>
-/// <param name="Architecture">Debian's name of one, or all.</param>
+/// <param name="Name">The name of the binary package.</param>
+/// <param name="Version">The Debian version.</param>
+/// <param name="Architecture">The Debian architecture, or "all".</param>
 internal sealed record ImagePackage(string Name, string Version, string Architecture)
 {
     public string Purl =>
         $"pkg:deb/debian/{Uri.EscapeDataString(Name)}@{Uri.EscapeDataString(Version)}?arch={Architecture}&distro=debian-12";
 
-    /// <summary>What the root of an image was unpacked from.</summary>
+    /// <summary>Reads the packages that an image's root file system was unpacked from.</summary>
     public static IReadOnlyList<ImagePackage> ReadAll(string root) =>
         [
             .. Directory

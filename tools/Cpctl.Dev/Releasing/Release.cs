@@ -9,13 +9,13 @@ using Cpctl.DevCluster.Processes;
 namespace Cpctl.Dev.Releasing;
 
 /// <summary>
-/// Makes the files of a release from one commit, in a checkout of its own: what lies around in the developer's one has no part in it. Made
-/// again, every byte is the same, as long as the SDK, the tools and Debian's packages for the image are.
+/// Builds the files of a release from one commit in a fresh checkout, so that the developer's working tree has no effect. The build is
+/// byte-for-byte reproducible with the same SDK, tools and Debian packages.
 /// </summary>
 internal sealed class Release(ReleaseOptions options, Progress progress, CancellationToken cancellationToken)
 {
     /// <returns>The folder with the files.</returns>
-    /// <exception cref="InvalidOperationException">The folder is in use, or what was made is not fit to be published.</exception>
+    /// <exception cref="InvalidOperationException">The output folder is not empty, or the result is not fit to be published.</exception>
     public async Task<string> MakeAsync()
     {
         if (options.SecretKey is { } key && !File.Exists(key))
@@ -155,10 +155,9 @@ internal sealed class Release(ReleaseOptions options, Progress progress, Cancell
     private async Task RunAsync(string program, params string[] arguments) =>
         (await new Command(program, arguments).RunAsync(cancellationToken)).EnsureSuccess();
 
-    /// <param name="Architecture">What it runs on.</param>
-    /// <param name="Path">The program.</param>
-    /// <param name="Packages">What is compiled into it.</param>
-    /// <param name="ImageRoot">Its image without it.</param>
+    /// <param name="Path">The path of the published binary.</param>
+    /// <param name="Packages">The NuGet packages that are compiled into it.</param>
+    /// <param name="ImageRoot">The root file system of its image, without the binary.</param>
     private sealed record PublishedProgram(
         MachineArchitecture Architecture,
         string Path,

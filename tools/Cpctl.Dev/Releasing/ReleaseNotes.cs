@@ -6,8 +6,8 @@ internal static class ReleaseNotes
     private const string Unreleased = "Unreleased";
 
     /// <param name="changelog">In the format of Keep a Changelog: a heading of the second level for each version.</param>
-    /// <param name="version">Like 0.1.0. Where it has no heading yet, what is unreleased is taken.</param>
-    /// <exception cref="InvalidOperationException">There is nothing to say.</exception>
+    /// <param name="version">A version such as 0.1.0. If it has no heading yet, the Unreleased section is used.</param>
+    /// <exception cref="InvalidOperationException">The changelog has no notes for the version.</exception>
     public static string Of(string changelog, string version)
     {
         var sections = changelog.ReplaceLineEndings("\n").Split("\n## ").Skip(1).ToArray();
@@ -21,6 +21,6 @@ internal static class ReleaseNotes
             );
     }
 
-    /// <summary>Of "[0.1.0] - 2026-01-31", too.</summary>
+    /// <summary>Returns the version in a section's heading, also in the form "[0.1.0] - 2026-01-31".</summary>
     private static string NameOf(string section) => section.Split('\n')[0].Split(' ')[0].Trim('[', ']');
 }

@@ -4,13 +4,11 @@ using System.Xml.Linq;
 namespace Cpctl.Dev.Releasing;
 
 /// <summary>A NuGet package that is compiled into the program.</summary>
-/// <param name="Id">Its name.</param>
-/// <param name="Version">What was restored.</param>
 /// <param name="Licence">An SPDX expression.</param>
-/// <param name="Copyright">Whose it is.</param>
-/// <param name="Sha512">Of the package's file, hexadecimal.</param>
-/// <param name="DependsOn">Names of packages.</param>
-/// <param name="Folder">Where it was unpacked.</param>
+/// <param name="Copyright">The copyright notice.</param>
+/// <param name="Sha512">SHA-512 of the package file, in hexadecimal.</param>
+/// <param name="DependsOn">The ids of the packages that it depends on.</param>
+/// <param name="Folder">The folder that the package was unpacked to.</param>
 internal sealed record RestoredPackage(
     string Id,
     string Version,
@@ -23,7 +21,7 @@ internal sealed record RestoredPackage(
 {
     public string Purl => $"pkg:nuget/{Id}@{Version}";
 
-    /// <summary>What the restore of a project for one runtime chose.</summary>
+    /// <summary>Reads the packages that NuGet restored for a project's single runtime.</summary>
     /// <param name="assets">NuGet's project.assets.json.</param>
     public static IReadOnlyList<RestoredPackage> Read(string assets) =>
         ReadTarget(
@@ -35,7 +33,7 @@ internal sealed record RestoredPackage(
     /// The packages with assemblies, and the runtime itself where it is compiled in. Analyzers and compilers are left out.
     /// </summary>
     /// <param name="assets">NuGet's project.assets.json.</param>
-    /// <param name="target">Like net10.0/linux-x64.</param>
+    /// <param name="target">A restore target such as net10.0/linux-x64.</param>
     internal static IReadOnlyList<RestoredPackage> ReadTarget(string assets, string target)
     {
         var json = Parse(assets);

@@ -6,11 +6,11 @@ namespace Cpctl.Dev.Releasing;
 internal static class Signature
 {
     /// <summary>Writes FILE.minisig.</summary>
-    /// <param name="file">What to sign.</param>
     /// <param name="secretKey">The file of minisign's secret key.</param>
-    /// <param name="comment">Signed as well. Without one minisign takes the time, and no two signatures are the same.</param>
-    /// <param name="cancellationToken">Ends minisign.</param>
-    /// <exception cref="InvalidOperationException">minisign has said why.</exception>
+    /// <param name="comment">
+    /// The trusted comment, which is signed too. By default minisign uses the time, which makes signatures irreproducible.
+    /// </param>
+    /// <exception cref="InvalidOperationException">minisign failed, and has printed the reason.</exception>
     public static async Task SignAsync(string file, string secretKey, string comment, CancellationToken cancellationToken)
     {
         var sign = new Command(

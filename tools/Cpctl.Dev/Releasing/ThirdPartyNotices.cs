@@ -2,19 +2,18 @@ using System.Text;
 
 namespace Cpctl.Dev.Releasing;
 
-/// <summary>The licences of what is compiled into the program, as they ask to be passed on.</summary>
+/// <summary>Builds the third-party notices that the licences of the compiled-in packages require.</summary>
 internal static class ThirdPartyNotices
 {
-    /// <param name="packages">With their folders.</param>
-    /// <param name="source">The checkout that is released: it has the texts of licences that packages only name.</param>
-    /// <exception cref="InvalidOperationException">A licence has no text there.</exception>
+    /// <param name="source">The checkout being released. It has the texts of the licences that packages only name.</param>
+    /// <exception cref="InvalidOperationException">The checkout has no text for a licence.</exception>
     public static string Of(IReadOnlyList<RestoredPackage> packages, string source)
     {
         var text = new StringBuilder("These components are compiled into cpctl. Licences that they share are at the end.\n");
         foreach (var package in packages)
             text.Append($"\n{package.Id} {package.Version}\n  {package.Licence}\n  {package.Copyright}\n");
 
-        // Packages of one maker bring the same text.
+        // Packages from one publisher include the same text, so print it once.
         var own = packages.SelectMany(Texts).GroupBy(one => one.Text, StringComparer.Ordinal);
         foreach (var group in own)
             Append(text, string.Join(", ", group.Select(one => one.Package).Distinct(StringComparer.Ordinal)), group.Key);

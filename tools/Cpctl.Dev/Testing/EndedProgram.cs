@@ -1,4 +1,4 @@
 namespace Cpctl.Dev.Testing;
 
-/// <summary>A test program that has run, and what it amounts to.</summary>
+/// <summary>A finished test program and its verdict.</summary>
 internal sealed record EndedProgram(TestProgram Program, ProgramVerdict Verdict);

@@ -3,7 +3,7 @@ namespace Cpctl.Dev.Testing;
 /// <summary>Where test programs leave logs and reports.</summary>
 internal static class EvidenceFolder
 {
-    /// <summary>Without what an earlier run left there.</summary>
+    /// <summary>Recreates the folder, removing the files of an earlier run.</summary>
     public static void Renew(string path)
     {
         if (Directory.Exists(path))

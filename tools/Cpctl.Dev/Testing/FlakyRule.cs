@@ -1,8 +1,8 @@
 namespace Cpctl.Dev.Testing;
 
 /// <summary>
-/// Tests on real processes may fail for what the machine does: each that fails is run once more, from a clean cluster. One that passes then
-/// is flaky. A run survives two such causes, no more. A unit test has no such excuse.
+/// Tests with real processes can fail because of the host, so each failed one is rerun once on a clean cluster. If it passes then, it is
+/// flaky. A run tolerates at most two causes of flakiness. Unit tests are never rerun.
 /// </summary>
 internal static class FlakyRule
 {
@@ -12,23 +12,21 @@ internal static class FlakyRule
 
     private static readonly string[] RunAgainCategories = ["Nodes", "Etcd", "S3"];
 
-    /// <returns>
-    /// Methods to run again. None when more failed than a run survives: nothing that a second run says would change the verdict.
-    /// </returns>
+    /// <returns>The methods to rerun. Empty if more failed than a run tolerates, because a rerun could not change the verdict.</returns>
     public static IReadOnlyList<string> MethodsToRunAgain(TestReport first)
     {
         var failed = first.Failed.Where(MayBeFlaky).ToArray();
         return Causes(failed) > Survived ? [] : [.. failed.Select(test => test.Method).Distinct(StringComparer.Ordinal)];
     }
 
-    /// <param name="again">Null when nothing was run again.</param>
+    /// <param name="again">The report of the rerun; null if there was none.</param>
     public static ProgramVerdict Judge(TestReport first, TestReport? again)
     {
         var second = (again?.Tests ?? []).ToLookup(test => test.Name, StringComparer.Ordinal);
         bool PassedAgain(ReportedTest test) => MayBeFlaky(test) && second[test.Name].Any() && second[test.Name].All(one => one.Passed);
 
         var failed = first.Failed.ToArray();
-        // Another case of the same method, which passed before.
+        // Rerunning a method runs all its cases, and one that passed the first time may fail now.
         var failedLater = (again?.Failed ?? []).Where(test => first.Tests.Any(one => one.Passed && one.Name == test.Name)).ToArray();
         FlakyTest[] flaky =
         [
@@ -38,7 +36,7 @@ internal static class FlakyRule
                 .GroupBy(test => test.Cause, StringComparer.Ordinal)
                 .Select(group => new FlakyTest(group.Key, group.Count(), Cut(group.First().Reason))),
         ];
-        // A fixture that did not come up may not have been able to go down either.
+        // Ignore the cleanup error of a flaky fixture: one that failed to start may also fail to stop.
         var errors = first
             .Errors.Where(error => flaky.All(one => one.Cause != TestReport.FailedFixture(error)))
             .Concat(again?.Errors ?? []);

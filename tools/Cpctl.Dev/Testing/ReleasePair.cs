@@ -1,10 +1,10 @@
 namespace Cpctl.Dev.Testing;
 
 /// <summary>Binaries of a Kubernetes release and of the etcd that it runs with.</summary>
-/// <param name="Name">Of their folder.</param>
-/// <param name="Kubernetes">As KUBE_BIN_DIR names it.</param>
-/// <param name="Etcd">As ETCD_BIN_DIR names it.</param>
-/// <param name="OlderEtcd">The etcd that upgrade tests begin with; null for what Debian has of the minor version before.</param>
+/// <param name="Name">The name of the pair's folder.</param>
+/// <param name="Kubernetes">The folder to pass as KUBE_BIN_DIR.</param>
+/// <param name="Etcd">The folder to pass as ETCD_BIN_DIR.</param>
+/// <param name="OlderEtcd">The etcd folder that upgrade tests start from; null for Debian's package of the previous minor version.</param>
 internal sealed record ReleasePair(string Name, string Kubernetes, string Etcd, string? OlderEtcd)
 {
     public const string Layout =
@@ -14,7 +14,7 @@ internal sealed record ReleasePair(string Name, string Kubernetes, string Etcd, 
     public string? OlderKubernetes { get; init; }
 
     /// <summary>Every pair below a folder, by name.</summary>
-    /// <exception cref="InvalidOperationException">There is none, or one lacks a program.</exception>
+    /// <exception cref="InvalidOperationException">The folder has no pairs, or a pair lacks a binary.</exception>
     public static IReadOnlyList<ReleasePair> Find(string folder)
     {
         var pairs = Directory.Exists(folder) ? Directory.GetDirectories(folder).Order(StringComparer.Ordinal).Select(Read).ToArray() : [];

@@ -3,17 +3,15 @@ using Cpctl.DevCluster;
 
 namespace Cpctl.Dev.Testing;
 
-/// <summary>
-/// What earlier runs on this machine took, test by test: a run in a new clone has nothing else to be compared with.
-/// </summary>
+/// <summary>Keeps the test reports of earlier runs in the user's cache, so that a run in a new clone has timings to compare with.</summary>
 internal static class RunHistory
 {
     private const int Kept = 10;
 
     private static string Folder => Path.Combine(DevPaths.Cache, "test-runs");
 
-    /// <summary>Keeps the reports of the run that ends now, and lets go of the oldest.</summary>
-    /// <param name="evidence">Where they are.</param>
+    /// <summary>Stores the reports of the current run, and deletes the oldest runs.</summary>
+    /// <param name="evidence">The folder that holds the reports.</param>
     /// <param name="began">When the run began.</param>
     public static void Keep(string evidence, DateTimeOffset began)
     {

@@ -1,9 +1,9 @@
 namespace Cpctl.Dev.Testing;
 
-/// <summary>The end of what a run prints.</summary>
+/// <summary>Prints the summary at the end of a test run.</summary>
 internal static class RunReport
 {
-    /// <summary>Failures once more, where they are not lost among progress, then what is flaky; the last line is the run's.</summary>
+    /// <summary>Repeats the failures, so that they are not lost in the progress output, then prints flaky tests and the totals.</summary>
     /// <returns>The run's exit code.</returns>
     public static int Print(IReadOnlyList<EndedProgram> ended)
     {

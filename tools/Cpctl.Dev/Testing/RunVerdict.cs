@@ -1,12 +1,12 @@
 namespace Cpctl.Dev.Testing;
 
-/// <summary>What all test programs of a run amount to.</summary>
+/// <summary>The combined result of all test programs of a run.</summary>
 internal sealed record RunVerdict(int Passed, int Failed)
 {
     /// <summary>0 when nothing failed and something passed, else 1.</summary>
     public int ExitCode => Failed == 0 && Passed > 0 ? 0 : 1;
 
-    /// <summary>Flaky tests count as passed, unless there are more causes of them than a run survives: then they failed.</summary>
+    /// <summary>Sums the verdicts. Flaky tests count as passed, unless they have more causes than a run tolerates.</summary>
     public static RunVerdict Of(IReadOnlyList<ProgramVerdict> programs)
     {
         var flaky = programs.SelectMany(program => program.Flaky).ToArray();

@@ -4,25 +4,25 @@ using Cpctl.DevCluster.Processes;
 namespace Cpctl.Dev.Testing;
 
 /// <summary>One test program of the solution.</summary>
-/// <param name="name">As its project is called.</param>
-/// <param name="options">Of its command line, in both runs.</param>
+/// <param name="name">The name of the test project.</param>
+/// <param name="options">Command-line options for both the run and the rerun.</param>
 /// <param name="isLive">
-/// Its lines are shown as it prints them; any other's are shown together when it ends, because several run side by side.
+/// Whether output is shown as it is printed. Otherwise it is shown at the end, because several programs run in parallel.
 /// </param>
-/// <param name="evidence">Gets logs, reports, and what tests leave behind.</param>
+/// <param name="evidence">The folder for logs, reports and the tests' diagnostics.</param>
 internal sealed class TestProgram(string name, IReadOnlyList<string> options, bool isLive, string evidence, Progress progress)
 {
-    /// <summary>A run has a limit: what takes its time is to be seen in every run.</summary>
+    /// <summary>The number of slowest tests that every run lists, because the suite has a time budget.</summary>
     private const string SlowestTests = "10";
 
-    /// <summary>Where end-to-end tests leave what they know of a failure.</summary>
+    /// <summary>The environment variable that names the folder for the diagnostics of failed end-to-end tests.</summary>
     private const string EvidenceVariable = "CPCTL_TEST_EVIDENCE";
 
     private const string Second = ".again";
 
     public string Name { get; } = name;
 
-    /// <summary>Files of both runs, for a person who looks into a flaky test.</summary>
+    /// <summary>The log files of the run and the rerun, for investigating a flaky test.</summary>
     public IReadOnlyList<string> Logs { get; } = [Path.Combine(evidence, name + ".log"), Path.Combine(evidence, name + Second + ".log")];
 
     /// <summary>Builds every program of the solution.</summary>
@@ -33,9 +33,7 @@ internal sealed class TestProgram(string name, IReadOnlyList<string> options, bo
             (await build.RunAsync(cancellationToken)).EnsureSuccess();
         });
 
-    /// <summary>
-    /// Runs it, and what failed of its tests on real processes once more: in a process of its own, thus with new fixtures.
-    /// </summary>
+    /// <summary>Runs the program, then reruns its failed tests with real processes in a new process, and thus with new fixtures.</summary>
     public async Task<ProgramVerdict> RunAsync(IReadOnlyDictionary<string, string> environment, CancellationToken cancellationToken)
     {
         var first = await RunOnceAsync("", [], environment, cancellationToken);

@@ -4,7 +4,7 @@ using System.Xml.Linq;
 
 namespace Cpctl.Dev.Testing;
 
-/// <summary>What a test program wrote of itself in xUnit.net's XML format.</summary>
+/// <summary>A test program's report, parsed from xUnit.net's XML format.</summary>
 /// <param name="Errors">What failed outside of a test: the clean-up of a fixture, or the program itself.</param>
 internal sealed partial record TestReport(IReadOnlyList<ReportedTest> Tests, IReadOnlyList<string> Errors)
 {
@@ -13,8 +13,8 @@ internal sealed partial record TestReport(IReadOnlyList<ReportedTest> Tests, IRe
 
     public IEnumerable<ReportedTest> Failed => Tests.Where(test => !test.Passed);
 
-    /// <param name="xml">Null when the program wrote no report, or broke off in it.</param>
-    /// <param name="exitCode">A bad one that the report does not explain is an error of its own.</param>
+    /// <param name="xml">The report's text; null if the program wrote none. A truncated report counts as none.</param>
+    /// <param name="exitCode">The program's exit code. A failure that the report does not explain becomes a separate error.</param>
     public static TestReport Read(string? xml, int exitCode)
     {
         var report = Parse(xml);

@@ -7,19 +7,17 @@ using Cpctl.DevCluster.Releases;
 namespace Cpctl.Dev.Testing;
 
 /// <summary>
-/// Runs every test program of the solution: first what computes, while cpctl is published; then what waits for real processes. Side by
-/// side, both would take longer: a cluster that lacks processor time spends it on probes and elections.
+/// Runs every test program of the solution: first the CPU-bound ones, while cpctl is published, then those that wait for real processes.
+/// Running both together is slower, because a cluster that is short of CPU spends it on probes and elections.
 /// </summary>
 internal sealed class TestRun(bool quick, bool full, bool soak, Progress progress)
 {
     public const string EndToEnd = "Cpctl.EndToEnd.Tests";
 
-    /// <summary>
-    /// Its tests wait for real members most of the time, and for no more than they need: not beside what takes every processor.
-    /// </summary>
+    /// <summary>The etcd tests wait for real members with tight timeouts, so they must not run beside the CPU-bound programs.</summary>
     private const string Waiting = "Cpctl.Etcd.Tests";
 
-    /// <summary>Programs that compute: one for each core of the machine that the run is made for.</summary>
+    /// <summary>The number of CPU-bound programs that run in parallel: one for each core of the reference machine.</summary>
     private const int ComputingAtOnce = 2;
 
     private static string Evidence => Path.Combine(DevPaths.Artifacts, "test");
@@ -41,7 +39,7 @@ internal sealed class TestRun(bool quick, bool full, bool soak, Progress progres
             [KubernetesRelease.Variable] = kubernetes.Folder,
         };
 
-        // When one of two lanes can't go on, the other is of no use.
+        // If either of two parallel tasks throws, cancel the other.
         using var ending = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         var endToEnd = EndingOthersAsync(WithCpctlAsync(environment, ending.Token), ending);
         var computing = EndingOthersAsync(ComputeAsync(environment, ending.Token), ending);
@@ -105,7 +103,7 @@ internal sealed class TestRun(bool quick, bool full, bool soak, Progress progres
         if (!soak)
             options.AddRange(["--filter-not-trait", "Category=Soak"]);
         else if (name == EndToEnd)
-            // They measure, fill disks and have up to eight nodes: one cluster at a time.
+            // Soak tests take measurements, fill disks and use up to eight nodes, so run one cluster at a time.
             options.AddRange(["--parallel", "none"]);
         return new TestProgram(name, options, isLive: name == EndToEnd, Evidence, progress);
     }

@@ -9,7 +9,7 @@ namespace Cpctl.DevCluster.Clusters;
 /// <summary>Machines for control planes: node containers on a network of their own, and a load balancer.</summary>
 public sealed class Cluster(ClusterSettings settings, Progress progress) : IDisposable
 {
-    /// <summary>One change of the set of nodes at a time: addresses and the load balancer depend on all of them.</summary>
+    /// <summary>Serializes changes to the set of nodes, because addresses and the load balancer depend on the whole set.</summary>
     private readonly SemaphoreSlim _membership = new(1, 1);
 
     public ClusterSettings Settings { get; } = settings;
@@ -47,8 +47,8 @@ public sealed class Cluster(ClusterSettings settings, Progress progress) : IDisp
     }
 
     /// <summary>
-    /// Starts a new bare node: containerd with every image (with none, where the cluster has a registry), the kubelet as soon as somebody
-    /// configures it.
+    /// Starts a new bare node. Its containerd has every image, or none if the cluster has a registry. Its kubelet starts once it is
+    /// configured.
     /// </summary>
     /// <param name="savedIn">A folder with saved disks (<see cref="NodeDisks.SaveAsync"/>) to start from instead of empty ones.</param>
     public async Task<Node> AddNodeAsync(
@@ -80,7 +80,7 @@ public sealed class Cluster(ClusterSettings settings, Progress progress) : IDisp
         await FollowAsync(cancellationToken);
     }
 
-    /// <summary>Makes the cluster's network if it is missing, and closes its way out.</summary>
+    /// <summary>Creates the cluster's network if it is missing, and blocks its outbound traffic.</summary>
     public async Task EnsureNetworkAsync(CancellationToken cancellationToken = default)
     {
         var network = await FindNetworkAsync(cancellationToken) ?? await CreateNetworkAsync(cancellationToken);

@@ -1,6 +1,6 @@
 namespace Cpctl.DevCluster.Clusters;
 
-/// <summary>Labels by which containers of a cluster are found again by another process.</summary>
+/// <summary>The labels by which another process finds a cluster's containers.</summary>
 internal static class ClusterLabels
 {
     public const string Cluster = "dev.cpctl.cluster";

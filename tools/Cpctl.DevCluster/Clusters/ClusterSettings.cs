@@ -2,7 +2,7 @@ using Cpctl.DevCluster.Nodes;
 
 namespace Cpctl.DevCluster.Clusters;
 
-/// <summary>What keeps clusters on one machine apart.</summary>
+/// <summary>The names and addresses that keep the clusters on one host apart.</summary>
 /// <param name="Name">Names the network, the label and the folder of disks.</param>
 /// <param name="Prefix">Put before node names to name containers; empty: containers are named as the nodes.</param>
 /// <param name="SubnetPrefix">First three parts of the addresses of nodes, for example 172.28.0.</param>
@@ -34,7 +34,7 @@ public sealed record ClusterSettings(string Name, string Prefix, string SubnetPr
     /// A cluster of the end-to-end tests. CPCTL_TEST_PREFIX and CPCTL_TEST_SUBNETS (first two parts) let a second run of them use the same
     /// machine.
     /// </summary>
-    /// <param name="name">Tells the tests' clusters apart.</param>
+    /// <param name="name">Distinguishes the clusters of one test run.</param>
     /// <param name="network">Third part of the nodes' addresses.</param>
     /// <param name="podPrefix">First two parts of the addresses of pods.</param>
     public static ClusterSettings Test(string name, int network, string podPrefix)
@@ -51,13 +51,15 @@ public sealed record ClusterSettings(string Name, string Prefix, string SubnetPr
 
     public string LoadBalancerAddress => SubnetPrefix + ".9";
 
-    /// <summary>Free for spec.virtualIP.</summary>
+    /// <summary>An unused address for spec.virtualIP.</summary>
     public string VirtualAddress => SubnetPrefix + ".7";
 
-    /// <summary>Free for a virtual address that is not cpctl's.</summary>
+    /// <summary>An unused address for a second virtual IP that cpctl does not manage.</summary>
     public string SecondVirtualAddress => SubnetPrefix + ".6";
 
-    /// <summary>Free for a relay to the API: the API servers' certificate may not name a worker's own address.</summary>
+    /// <summary>
+    /// An unused address for a relay to the API, because the API servers' certificate may not name a worker's own address.
+    /// </summary>
     public string RelayAddress => SubnetPrefix + ".5";
 
     internal string RegistryAddress => SubnetPrefix + ".8";

@@ -3,7 +3,7 @@ using Cpctl.DevCluster.Nodes;
 namespace Cpctl.DevCluster.Clusters;
 
 /// <summary>
-/// The disks of all nodes at one moment. Tests that destroy a control plane put it back by this: installing it again would take a minute.
+/// A snapshot of all nodes' disks. Tests that destroy a control plane restore it from this, because reinstalling takes a minute.
 /// </summary>
 public sealed class ClusterSnapshot : IDisposable
 {

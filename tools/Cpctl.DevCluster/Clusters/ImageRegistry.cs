@@ -11,8 +11,8 @@ using DotNet.Testcontainers.Configurations;
 namespace Cpctl.DevCluster.Clusters;
 
 /// <summary>
-/// The container `registry`: Debian's docker-registry with TLS and a password. Where it exists, nodes are made without images and pull them
-/// from it: the cluster's configuration names it as the mirror of the registry that the images' names begin with.
+/// The container `registry`: Debian's docker-registry with TLS and a password. If it exists, nodes are created without images, and the
+/// cluster's configuration names it as the mirror to pull them from.
 /// </summary>
 public sealed class ImageRegistry(ClusterSettings settings)
 {
@@ -33,9 +33,8 @@ public sealed class ImageRegistry(ClusterSettings settings)
     public async Task<bool> ExistsAsync(CancellationToken cancellationToken) =>
         await ContainerEngine.FindAsync(Container, cancellationToken) is not null;
 
-    /// <param name="image">The container's.</param>
-    /// <param name="images">What the registry has.</param>
-    /// <param name="cancellationToken">Ends it.</param>
+    /// <param name="image">The image that the registry's container runs.</param>
+    /// <param name="images">The images to push to the registry.</param>
     internal async Task CreateAsync(string image, IReadOnlyList<ImageArchive> images, CancellationToken cancellationToken)
     {
         var archives = Path.GetDirectoryName(images[0].Path)!;
@@ -45,7 +44,7 @@ public sealed class ImageRegistry(ClusterSettings settings)
             .WithName(Container)
             .WithHostname("registry")
             .WithNetwork(settings.Network)
-            // As the second name it is the registry itself, which containerd asks when the mirror lacks an image.
+            // The second alias makes it the upstream registry too, which containerd tries when the mirror lacks an image.
             .WithNetworkAliases("registry", ImageNames.Repository)
             .WithCreateParameterModifier(parameters => NodeContainer.FixAddress(parameters, settings.Network, Address))
             .WithLabel(ClusterLabels.Cluster, settings.Name)
@@ -54,7 +53,7 @@ public sealed class ImageRegistry(ClusterSettings settings)
             .WithResourceMapping(Encoding.UTF8.GetBytes(key.ExportPkcs8PrivateKeyPem()), new FileInfo($"{Folder}/tls.key"))
             .Build()
             .StartAsync(cancellationToken);
-        // It makes a file of passwords of its own when it starts.
+        // Wait until the registry listens: it writes its own password file at startup.
         await ShellAsync(
             "for i in $(seq 300); do (exec 3<> /dev/tcp/127.0.0.1/443) 2> /dev/null && exit 0; sleep 0.1; done; exit 1",
             cancellationToken
@@ -63,7 +62,7 @@ public sealed class ImageRegistry(ClusterSettings settings)
         await PushAsync(images, Password, cancellationToken);
     }
 
-    /// <summary>From now on only this password opens the registry.</summary>
+    /// <summary>Replaces the registry's password.</summary>
     public Task SetPasswordAsync(string password, CancellationToken cancellationToken = default) =>
         ShellAsync($"htpasswd -Bbc {Folder}/htpasswd {User} {password}", cancellationToken);
 
@@ -80,11 +79,11 @@ public sealed class ImageRegistry(ClusterSettings settings)
         }
     }
 
-    /// <summary>Runs a line of bash beside the registry, whose files are in /var/lib/registry.</summary>
+    /// <summary>Runs a bash command in the registry's container, which stores its data in /var/lib/registry.</summary>
     public async Task<string> ShellAsync(string script, CancellationToken cancellationToken = default) =>
         (await new ContainerExec(Container, "bash", "-c", script).RunAsync(cancellationToken)).EnsureSuccess().Output;
 
-    /// <summary>Its entry in <c>spec.registries</c>.</summary>
+    /// <summary>Returns the registry's entry for <c>spec.registries</c>.</summary>
     public async Task<JsonObject> SettingsAsync(CancellationToken cancellationToken = default) =>
         new()
         {
@@ -97,7 +96,7 @@ public sealed class ImageRegistry(ClusterSettings settings)
     internal static Task IntroduceAsync(Node node, CancellationToken cancellationToken) =>
         node.WriteFileAsync(CredentialsPath, Credentials(Password), cancellationToken);
 
-    /// <summary>In the format of Docker's config.json.</summary>
+    /// <summary>Returns credentials in the format of Docker's config.json.</summary>
     public static string Credentials(string password)
     {
         var auth = Convert.ToBase64String(Encoding.UTF8.GetBytes($"{User}:{password}"));

@@ -28,7 +28,7 @@ public sealed class LoadBalancer(ClusterSettings settings)
             .Build()
             .StartAsync(cancellationToken);
 
-    /// <summary>Follows the nodes; established connections stay.</summary>
+    /// <summary>Reloads HAProxy with the given nodes as backends. Established connections are kept.</summary>
     internal async Task FollowAsync(IEnumerable<Node> nodes, CancellationToken cancellationToken)
     {
         (
@@ -51,8 +51,8 @@ public sealed class LoadBalancer(ClusterSettings settings)
     private static string Text(IEnumerable<Node> nodes) => Configuration(nodes.Select(node => (node.Name, node.Address)));
 
     /// <summary>
-    /// A node that is out of order gets no new connections after a second at most. Established ones are left alone: an API server that
-    /// drains still answers on them, and those to a dead machine end by TCP keep-alive.
+    /// Renders haproxy.cfg. An unhealthy node gets no new connections after at most a second. Established ones are kept: a draining API
+    /// server still answers on them, and TCP keep-alive ends those to a dead machine.
     /// </summary>
     internal static string Configuration(IEnumerable<(string Name, string Address)> nodes)
     {

@@ -13,14 +13,14 @@ internal sealed class NetworkFence(string networkId, string subnet)
 
     private string Bridge => "br-" + networkId[..BridgeNameDigits];
 
-    /// <summary>Forwarded packets, and those for this machine's other addresses.</summary>
+    /// <summary>The iptables rules that reject forwarded packets, and packets for the host's other addresses.</summary>
     private string[][] Rules =>
         [
             ["DOCKER-USER", "-i", Bridge, "!", "-o", Bridge, "-j", "REJECT"],
             ["INPUT", "-i", Bridge, "!", "-d", subnet, "-j", "REJECT"],
         ];
 
-    /// <summary>Adds the rules that are missing: a network outlives a restart of this machine, and they do not.</summary>
+    /// <summary>Adds the missing rules. A network survives a reboot of the host, but its rules do not.</summary>
     public async Task CloseAsync(CancellationToken cancellationToken)
     {
         foreach (var rule in Rules)

@@ -18,7 +18,9 @@ internal static class ContainerEngine
 
     private static readonly Lazy<DockerClient> Shared = new(Connect);
 
-    /// <summary>For programs that speak to the engine themselves: the version of Debian 12's, unless another one is named.</summary>
+    /// <summary>
+    /// The environment for programs that call the engine directly. The API version defaults to that of Debian 12's Docker.
+    /// </summary>
     public static IReadOnlyDictionary<string, string> Environment { get; } =
         new Dictionary<string, string>
         {
@@ -28,7 +30,7 @@ internal static class ContainerEngine
 
     public static DockerClient Client => Shared.Value;
 
-    /// <param name="image">On this machine already: nothing is pulled.</param>
+    /// <param name="image">An image that is already on the host; nothing is pulled.</param>
     public static ContainerBuilder NewContainer(string image)
     {
         _ = Client;
@@ -62,7 +64,7 @@ internal static class ContainerEngine
     public static Task StartAsync(string container, CancellationToken cancellationToken) =>
         Client.Containers.StartContainerAsync(container, new ContainerStartParameters(), cancellationToken);
 
-    /// <summary>Asks the first process to stop and kills it after ten seconds.</summary>
+    /// <summary>Asks the container's first process to stop, and kills it after 30 seconds.</summary>
     public static Task StopAsync(string container, CancellationToken cancellationToken) =>
         EndAsync(
             container,
@@ -96,7 +98,7 @@ internal static class ContainerEngine
         }
     }
 
-    /// <summary>Null for what the engine does not know.</summary>
+    /// <summary>Runs a request to the engine, and returns null if it answers 404.</summary>
     public static async Task<T?> OrNullAsync<T>(Func<Task<T>> ask)
         where T : class
     {
@@ -119,8 +121,7 @@ internal static class ContainerEngine
 
     private static DockerClient Connect()
     {
-        // First of all: Testcontainers asks the engine as soon as it is touched, and an engine that does not know the version counts as
-        // absent.
+        // Set the version first: Testcontainers contacts the engine on first use, and treats one that rejects the API version as absent.
         System.Environment.SetEnvironmentVariable(VersionVariable, Environment[VersionVariable]);
         // The reaper is a container of an image that would have to be pulled.
         TestcontainersSettings.ResourceReaperEnabled = false;

@@ -21,8 +21,8 @@ internal sealed class ContainerExec(string container, params IEnumerable<string>
     public Action<string>? OnLine { get; init; }
 
     /// <summary>
-    /// Runs to the end. Exit code 125 and the engine's words when the program could not be run or lost its container. Cancelling ends the
-    /// wait; the program goes on.
+    /// Runs the program to completion. Returns exit code 125 and the engine's message if it could not start or lost its container.
+    /// Cancelling only stops the wait; the program keeps running.
     /// </summary>
     public async Task<CommandResult> RunAsync(CancellationToken cancellationToken = default)
     {
@@ -74,7 +74,7 @@ internal sealed class ContainerExec(string container, params IEnumerable<string>
         }
         catch (IOException)
         {
-            // The program ended before it read everything; its exit code tells.
+            // The program exited before it read all input; its exit code reports any failure.
         }
     }
 
@@ -85,7 +85,7 @@ internal sealed class ContainerExec(string container, params IEnumerable<string>
             (read.Target == MultiplexedStream.TargetStream.StandardError ? error : output).Append(buffer.AsSpan(0, (int)read.Count));
     }
 
-    /// <summary>The streams end a moment before the engine knows that the program has.</summary>
+    /// <summary>Polls for the exit code. The streams close shortly before the engine records the exit.</summary>
     private static async Task<long> ExitCodeAsync(string exec, CancellationToken cancellationToken)
     {
         while (true)

@@ -3,12 +3,12 @@ using Docker.DotNet.Models;
 
 namespace Cpctl.DevCluster.Engine;
 
-/// <summary>Files and folders between this machine and a container, running or not, by the engine's archives.</summary>
+/// <summary>Copies files and folders between the host and a container, running or not, through the engine's archive API.</summary>
 internal static class ContainerFiles
 {
-    /// <summary>Puts a file or folder where nothing is yet.</summary>
-    /// <param name="source">On this machine.</param>
-    /// <param name="target">Absolute, in the container; its folder exists.</param>
+    /// <summary>Copies a file or folder into a container, to a path that does not exist yet.</summary>
+    /// <param name="source">A path on the host.</param>
+    /// <param name="target">An absolute path in the container, whose parent folder exists.</param>
     public static async Task CopyInAsync(string container, string source, string target, CancellationToken cancellationToken)
     {
         await using var archive = NewArchive();
@@ -38,8 +38,8 @@ internal static class ContainerFiles
     }
 
     /// <summary>Fetches a file, or the files and folders of a folder; links and devices are left out.</summary>
-    /// <param name="source">Absolute, in the container.</param>
-    /// <param name="target">What becomes of it on this machine; files that are there are overwritten.</param>
+    /// <param name="source">An absolute path in the container.</param>
+    /// <param name="target">The destination on the host. Existing files are overwritten.</param>
     public static async Task CopyOutAsync(string container, string source, string target, CancellationToken cancellationToken)
     {
         var response = await ContainerEngine.Client.Containers.GetArchiveFromContainerAsync(
@@ -49,14 +49,14 @@ internal static class ContainerFiles
             cancellationToken
         );
         await using var archive = NewArchive();
-        // A reader of archives asks again at the end, which the client's stream takes for an error.
+        // Buffer the archive: TarReader reads again at the end of the stream, which the Docker client treats as an error.
         await using (var stream = response.Stream!)
             await stream.CopyToAsync(archive, cancellationToken);
         archive.Position = 0;
         await using var reader = new TarReader(archive);
         while (await reader.GetNextEntryAsync(copyData: false, cancellationToken) is { } entry)
         {
-            // The first part of every name is that of the source.
+            // Every entry's name starts with the name of the source.
             var parts = entry.Name.TrimEnd('/').Split('/');
             var path = Path.Combine([target, .. parts.Skip(1)]);
             if (entry.EntryType == TarEntryType.Directory)
@@ -71,7 +71,7 @@ internal static class ContainerFiles
         }
     }
 
-    // Images are some hundred megabytes: on disk, not in memory.
+    // Buffer on disk, not in memory, because images have hundreds of megabytes.
     private static FileStream NewArchive() =>
         new(
             Path.Combine(Path.GetTempPath(), Path.GetRandomFileName()),

@@ -1,8 +1,8 @@
 namespace Cpctl.DevCluster.Engine;
 
 /// <summary>
-/// A container runtime freezes a pod's control group for the moment in which it sets it up. With control groups version 1 what is frozen
-/// can't be killed: a node whose power is cut in that moment would never go off.
+/// Thaws frozen cgroups while a node stops. A container runtime briefly freezes a pod's cgroup during setup, and with cgroup v1 a frozen
+/// process can't be killed, so a node that is killed at that moment would never stop.
 /// </summary>
 internal static class ControlGroups
 {
@@ -11,9 +11,9 @@ internal static class ControlGroups
     private static readonly TimeSpan BetweenLooks = TimeSpan.FromMilliseconds(200);
     private static readonly EnumerationOptions Everywhere = new() { RecurseSubdirectories = true, IgnoreInaccessible = true };
 
-    /// <summary>Waits until a container has ended, and lets go what is frozen in it meanwhile.</summary>
-    /// <param name="id">The container's whole id.</param>
-    /// <param name="end">Ends the container.</param>
+    /// <summary>Waits for a container to stop, and thaws its frozen cgroups meanwhile.</summary>
+    /// <param name="id">The container's full id.</param>
+    /// <param name="end">The task that stops the container.</param>
     public static async Task ThawUntilAsync(string id, Task end)
     {
         while (await Task.WhenAny(end, Task.Delay(BetweenLooks)) != end)
@@ -37,7 +37,7 @@ internal static class ControlGroups
         }
         catch (IOException)
         {
-            // The group went while we looked.
+            // The cgroup was removed during the enumeration.
         }
     }
 }

@@ -2,7 +2,7 @@ using System.Text;
 
 namespace Cpctl.DevCluster.Engine;
 
-/// <summary>One output stream of a program: the whole text at the end, each line when it is complete.</summary>
+/// <summary>Collects one output stream of a program, and passes each complete line to a callback.</summary>
 internal sealed class ExecOutput(Action<string>? onLine)
 {
     private readonly Decoder _decoder = Encoding.UTF8.GetDecoder();
@@ -17,7 +17,7 @@ internal sealed class ExecOutput(Action<string>? onLine)
             TellLines(onLine);
     }
 
-    /// <summary>The whole text; a last line without a line break is told too.</summary>
+    /// <summary>Returns the whole text, after passing an unterminated last line to the callback.</summary>
     public string End()
     {
         if (onLine is not null && _told < _text.Length)

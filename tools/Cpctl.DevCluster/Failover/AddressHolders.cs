@@ -2,10 +2,10 @@ using Cpctl.DevCluster.Nodes;
 
 namespace Cpctl.DevCluster.Failover;
 
-/// <summary>Who has an address, by the nodes' kernels.</summary>
+/// <summary>Finds the nodes that have an address on a network interface.</summary>
 public static class AddressHolders
 {
-    /// <param name="nodes">They must be running.</param>
+    /// <param name="nodes">The nodes to check, which must be running.</param>
     public static async Task<IReadOnlyList<Node>> OfAsync(string address, IEnumerable<Node> nodes, CancellationToken cancellationToken)
     {
         var holders = new List<Node>();

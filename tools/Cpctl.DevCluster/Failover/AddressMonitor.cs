@@ -6,16 +6,16 @@ using Cpctl.Api.Node.Links;
 namespace Cpctl.DevCluster.Failover;
 
 /// <summary>
-/// Asks the nodes' network twenty times a second who has an IPv4 address, and counts the ARP replies by MAC address. It trusts nothing that
-/// a node says of itself.
+/// Sends an ARP probe for an IPv4 address twenty times a second, and counts the replies by MAC address. It does not rely on what nodes
+/// report about themselves.
 /// </summary>
 public sealed class AddressMonitor : IAsyncDisposable
 {
-    /// <summary>Of an Ethernet frame with ARP: the low byte of the operation, which is 2 in a reply (RFC 826).</summary>
+    /// <summary>The offset of the ARP operation's low byte in an Ethernet frame. It is 2 in a reply (RFC 826).</summary>
     private const int OperationOffset = 21;
     private const byte Reply = 2;
 
-    /// <summary>Of the same frame: the address of the machine that asked.</summary>
+    /// <summary>The offset of the ARP target address, which in a reply is the requester's.</summary>
     private const int TargetOffset = 38;
 
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(50);
@@ -23,7 +23,7 @@ public sealed class AddressMonitor : IAsyncDisposable
     private readonly PeriodicTimer _timer = new(Interval);
     private readonly Task _asking;
 
-    /// <summary>Begins at once.</summary>
+    /// <summary>Starts probing immediately.</summary>
     public AddressMonitor(string address) => _asking = AskAsync(IPAddress.Parse(address));
 
     /// <summary>Requests that exactly one machine answered.</summary>
@@ -32,7 +32,7 @@ public sealed class AddressMonitor : IAsyncDisposable
     /// <summary>Requests that several machines answered.</summary>
     public int Conflicts { get; private set; }
 
-    /// <summary>How often another machine answered than before.</summary>
+    /// <summary>The number of times that the answering machine changed.</summary>
     public int Moves { get; private set; }
 
     public async ValueTask DisposeAsync()
@@ -71,7 +71,7 @@ public sealed class AddressMonitor : IAsyncDisposable
         {
             var length = socket.Receive(frame);
 
-            // Replies to a probe name no asker: those to this machine's kernel belong to other moments.
+            // A reply to a probe has an all-zero target. Replies to the host's kernel belong to other requests.
             var isForProbe = !frame.AsSpan(TargetOffset, 4).ContainsAnyExcept((byte)0);
             if (frame[OperationOffset] == Reply && isForProbe && LinkFrames.OwnerIn(frame.AsSpan(0, length), address) is { } owner)
                 owners.Add(owner);

@@ -5,12 +5,11 @@ using Cpctl.DevCluster.Processes;
 namespace Cpctl.DevCluster.Failover;
 
 /// <summary>
-/// Something that happens to a control-plane node and makes its clients fail over. What happens to the agent also happens to keepalived,
-/// where that runs.
+/// A fault of a control-plane node that makes its clients fail over. Faults of the agent also apply to keepalived, if it runs.
 /// </summary>
-/// <param name="Name">As it is asked for, and as reports call it.</param>
-/// <param name="BeginAsync">Takes the node and the other control-plane nodes.</param>
-/// <param name="EndAsync">Takes the same.</param>
+/// <param name="Name">The name on the command line and in reports.</param>
+/// <param name="BeginAsync">Injects the fault, given the node and the other control-plane nodes.</param>
+/// <param name="EndAsync">Ends the fault, given the same arguments.</param>
 public sealed record NodeFault(
     string Name,
     Func<Node, IReadOnlyList<Node>, Task> BeginAsync,
@@ -24,11 +23,11 @@ public sealed record NodeFault(
 
     public static NodeFault ApiServerFrozen { get; } = Frozen("api-server-frozen", ApiServer);
 
-    /// <summary>The node's own health checks fail; everybody else reaches its API server.</summary>
+    /// <summary>The node's own health checks fail, while all other clients still reach its API server.</summary>
     public static NodeFault CheckFails { get; } =
         Filter("check-fails", "output", _ => $"ip daddr 127.0.0.1 tcp dport {ComponentPorts.ApiServer} reject with tcp reset");
 
-    /// <summary>Those after which every process is still there.</summary>
+    /// <summary>The faults that every process survives.</summary>
     public static IReadOnlyList<NodeFault> Passing { get; } =
     [
         AgentFrozen,
@@ -41,7 +40,7 @@ public sealed record NodeFault(
         CheckFails,
     ];
 
-    /// <summary>Those after which processes start anew.</summary>
+    /// <summary>The faults after which processes restart.</summary>
     public static IReadOnlyList<NodeFault> Restarting { get; } =
     [
         Killed("agent-killed", Agent),
@@ -50,7 +49,7 @@ public sealed record NodeFault(
         new("power-cut", (node, _) => node.KillAsync(), (node, _) => node.StartAsync()),
     ];
 
-    /// <summary>The API servers of the node and of all others but the first run for a twentieth of the time.</summary>
+    /// <summary>Slows all API servers except that of the first other node, by letting them run only 5 % of the time.</summary>
     public static NodeFault AllButOneSlow { get; } =
         new(
             "all-but-one-slow",
@@ -68,11 +67,13 @@ public sealed record NodeFault(
     private static NodeFault Killed(string name, string process) =>
         new(name, (node, _) => SignalAsync(node, "KILL", process), (_, _) => Task.CompletedTask);
 
-    /// <summary>Exit code 1: an earlier fault has ended the process.</summary>
+    /// <summary>Signals a process. pkill's exit code 1 is accepted, because an earlier fault may have ended the process.</summary>
     private static Task<string> SignalAsync(Node node, string signal, string process) =>
         node.ShellAsync($"pkill -{signal} {process} || [ $? = 1 ]");
 
-    /// <summary>Before the redirect of the API's port, so that rules see the port that was asked for.</summary>
+    /// <summary>
+    /// Creates a packet filter fault. Its chain runs before the API port's redirect, so that rules see the original port.
+    /// </summary>
     private static NodeFault Filter(string name, string hook, Func<IReadOnlyList<Node>, string> rule) =>
         new(
             name,
@@ -83,7 +84,9 @@ public sealed record NodeFault(
             (node, _) => node.ShellAsync("nft delete table ip fault")
         );
 
-    /// <summary>At this machine's end: the node's interface loses its carrier, and keeps its routes.</summary>
+    /// <summary>
+    /// Sets the state of the host's end of the veth pair, so that the node's interface loses its carrier but keeps its routes.
+    /// </summary>
     private static async Task SetCableAsync(Node node, string state)
     {
         var index = await node.ReadFileAsync("/sys/class/net/eth0/iflink");

@@ -8,7 +8,7 @@ namespace Cpctl.DevCluster.Images;
 /// <param name="Hash">Short hash of the program's content.</param>
 public sealed record CpctlBinary(string Path, string Version, string Hash)
 {
-    /// <summary>Names a published program to use instead of publishing one: how a test run publishes once for all its tests.</summary>
+    /// <summary>The environment variable that names an already published binary. A test run uses it to publish only once.</summary>
     public const string Variable = "CPCTL_BINARY";
 
     private static readonly string[] SourceFolders = ["api", "pki", "etcd-operator", "static-pods", "recovery", "bootstrap"];

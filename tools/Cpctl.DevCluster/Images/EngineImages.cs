@@ -9,7 +9,7 @@ namespace Cpctl.DevCluster.Images;
 /// <summary>The images that containers of the engine itself run: nodes, the load balancer and the registry.</summary>
 internal sealed class EngineImages(Progress progress, CancellationToken cancellationToken)
 {
-    /// <summary>Clusters that start at the same time need the same base images.</summary>
+    /// <summary>Serializes builds, because clusters that start at the same time need the same base images.</summary>
     private static readonly SemaphoreSlim Building = new(1, 1);
 
     public Task<string> NodeAsync(NodeSystem system) => FindAsync("node", system);
@@ -19,7 +19,7 @@ internal sealed class EngineImages(Progress progress, CancellationToken cancella
     public Task<string> RegistryAsync() => FindAsync("registry", system: null);
 
     /// <summary>Builds tools/images/NAME unless the engine has an image of the same content and system.</summary>
-    /// <param name="system">Null for an image that is no node.</param>
+    /// <param name="system">The node's operating system; null for other images.</param>
     /// <returns>The image's name.</returns>
     private async Task<string> FindAsync(string name, NodeSystem? system)
     {
@@ -66,7 +66,7 @@ internal sealed class EngineImages(Progress progress, CancellationToken cancella
                 .WithDockerfileDirectory(context.FullName)
                 .WithCleanUp(false)
                 .WithLogger(NullLogger.Instance)
-                // Debian's packages come by the way this machine reaches them.
+                // Use the host's network, so that the build reaches Debian's packages as the host does.
                 .WithCreateParameterModifier(parameters => parameters.NetworkMode = "host");
             foreach (var (name, value) in system?.BuildArguments ?? new Dictionary<string, string>())
                 builder = builder.WithBuildArgument(name, value);

@@ -16,7 +16,7 @@ internal static class Fingerprint
         return Short(await SHA256.HashDataAsync(stream, cancellationToken));
     }
 
-    /// <summary>By name, size and time of change: enough for release binaries of a hundred megabytes each.</summary>
+    /// <summary>Hashes the files' names, sizes and modification times, which is enough for release binaries of 100 MB each.</summary>
     public static string OfFiles(params IEnumerable<string> paths)
     {
         var text = new StringBuilder();
@@ -28,7 +28,7 @@ internal static class Fingerprint
         return OfText(text.ToString());
     }
 
-    /// <summary>By the names (relative to <paramref name="root"/>) and content of the files.</summary>
+    /// <summary>Hashes the files' contents and their names relative to <paramref name="root"/>.</summary>
     public static async Task<string> OfSourcesAsync(string root, IEnumerable<string> paths, CancellationToken cancellationToken)
     {
         using var hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);

@@ -4,10 +4,10 @@ using Cpctl.DevCluster.Releases;
 
 namespace Cpctl.DevCluster.Images;
 
-/// <summary>Makes the images that run on nodes, in the cache, when their content changed.</summary>
+/// <summary>Builds the images that run on nodes. They are cached, and rebuilt only when their content changes.</summary>
 internal sealed class ImageFactory(Progress progress, CancellationToken cancellationToken)
 {
-    /// <summary>What a dynamically linked program that speaks TLS and changes packet filters needs, and no shell.</summary>
+    /// <summary>The Debian packages of cpctl's image: shared libraries, TLS and nftables, but no shell.</summary>
     private static readonly string[] ProgramRoot =
     [
         "libc6",
@@ -31,7 +31,7 @@ internal sealed class ImageFactory(Progress progress, CancellationToken cancella
         "libmd0",
     ];
 
-    /// <summary>What kube-proxy calls in each of its modes, with the libraries of these programs.</summary>
+    /// <summary>The Debian packages of the tools that kube-proxy calls in each mode, with their libraries.</summary>
     private static readonly string[] KubeProxyRoot =
     [
         "libc6",
@@ -85,7 +85,7 @@ internal sealed class ImageFactory(Progress progress, CancellationToken cancella
         var root = await RootAsync(ImageNames.KubeProxy, KubeProxyRoot);
         var program = kubernetes.Binary(ImageNames.KubeProxy);
 
-        // Debian's package leaves the choice to its maintainer script. The nodes' own iptables write to nftables, too.
+        // Debian's maintainer script would choose the iptables backend. Use the nft backend, like the nodes' own iptables.
         string[] commands =
         [
             .. from family in new[] { "iptables", "ip6tables" } from suffix in new[] { "", "-save", "-restore" } select family + suffix,
@@ -124,7 +124,7 @@ internal sealed class ImageFactory(Progress progress, CancellationToken cancella
         return await WriteAsync(recipe, $"cpctl-{cpctl.Version}-{cpctl.Hash}");
     }
 
-    /// <param name="name">The image's.</param>
+    /// <param name="name">The image's name.</param>
     /// <param name="root">What <see cref="FetchProgramRootAsync"/> fetched.</param>
     /// <param name="program">The published program.</param>
     public static ImageRecipe CpctlRecipe(string name, string root, string program) =>
@@ -187,7 +187,7 @@ internal sealed class ImageFactory(Progress progress, CancellationToken cancella
 
     private async Task<ImageArchive> WriteAsync(ImageRecipe recipe, string content)
     {
-        // Another layout of the same content is another file.
+        // Include the layout in the file name, so that the same content with another layout gets its own cache entry.
         var layout = recipe.Layers.SelectMany(files => files).Select(file => file.Target).Concat(recipe.Entrypoint).Append(recipe.Name);
         var path = Path.Combine(Folder, $"{content}-{Fingerprint.OfText(string.Join('\n', layout))}.tar");
         if (!File.Exists(path))

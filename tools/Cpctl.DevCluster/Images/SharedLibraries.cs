@@ -12,7 +12,7 @@ internal static class SharedLibraries
         if (result.ExitCode != 0)
             return [];
 
-        // ldd says so also of Go's position-independent programs, which need no library but are started by the loader.
+        // ldd also prints this for Go's position-independent programs, which need no library but do need the loader.
         if (result.Output.Contains("statically linked", StringComparison.Ordinal))
             return [.. (await OfAsync("/bin/sh", cancellationToken)).Where(file => file.Target.Contains("/ld-", StringComparison.Ordinal))];
 

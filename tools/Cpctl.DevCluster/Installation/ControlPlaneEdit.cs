@@ -3,7 +3,7 @@ using Cpctl.DevCluster.Nodes;
 
 namespace Cpctl.DevCluster.Installation;
 
-/// <summary>Changes the settings of a control plane as its administrator does, with kubectl, and follows what comes of it.</summary>
+/// <summary>Changes a control plane's settings with kubectl, as an administrator would, and follows the rollout.</summary>
 /// <param name="node">A node that has kubectl and the administrator's kubeconfig.</param>
 public sealed class ControlPlaneEdit(Node node)
 {
@@ -50,8 +50,8 @@ public sealed class ControlPlaneEdit(Node node)
                 .Order(),
         ];
 
-    /// <summary>Looks until <paramref name="isReached"/>; a cluster that changes may not answer now and then.</summary>
-    /// <exception cref="TimeoutException">Not within <paramref name="limit"/>; the message says how it was last.</exception>
+    /// <summary>Polls until <paramref name="isReached"/> holds, and tolerates API errors while the cluster changes.</summary>
+    /// <exception cref="TimeoutException"><paramref name="limit"/> has passed. The message includes the last observed state.</exception>
     public async Task<IReadOnlyList<NodeRevision>> WaitAsync(
         string what,
         TimeSpan limit,

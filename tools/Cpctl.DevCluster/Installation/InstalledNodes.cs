@@ -2,10 +2,10 @@ using Cpctl.DevCluster.Nodes;
 
 namespace Cpctl.DevCluster.Installation;
 
-/// <summary>What can be seen from outside of an installation.</summary>
+/// <summary>Checks the state of installed nodes from outside.</summary>
 public static class InstalledNodes
 {
-    /// <summary>A node that was bootstrapped or joined has the administrator's (control plane) or its agent's kubeconfig.</summary>
+    /// <summary>Whether the node was bootstrapped or joined, in which case it has a node.json.</summary>
     public static async Task<bool> IsInstalledAsync(Node node, CancellationToken cancellationToken = default) =>
         (await node.ExecAsync(["test", "-s", "/var/lib/cpctl/node.json"], cancellationToken: cancellationToken)).ExitCode == 0;
 

@@ -30,7 +30,7 @@ public sealed class Installer(Cluster cluster, Toolchain toolchain, Progress pro
     /// <summary>The first half of <see cref="BootstrapAsync"/>, which a benchmark does not count.</summary>
     internal async Task ConfigureAsync(Node first, Action<JsonObject>? change, CancellationToken cancellationToken)
     {
-        // An installation that was begun goes on with the file it began with.
+        // A resumed installation keeps its original configuration file.
         if (!await InstalledNodes.IsInstalledAsync(first, cancellationToken))
         {
             var file = ControlPlaneFile.Create(toolchain, await EndpointAsync(first, cancellationToken));
@@ -54,14 +54,14 @@ public sealed class Installer(Cluster cluster, Toolchain toolchain, Progress pro
         const string key = "/root/recovery.key";
         settings.Remove("metadata");
         await first.WriteFileAsync(patch, ControlPlaneFile.Text(settings), cancellationToken);
-        // The files of an attempt that installed nothing would be refused.
+        // Remove the files of an earlier failed attempt, which `config init` would refuse to overwrite.
         await first.ShellAsync(
             $"rm -f {ControlPlaneFile.Path} {key} && cpctl config init {ControlPlaneFile.Path} --patch {patch} --recovery-key {key}",
             cancellationToken
         );
     }
 
-    /// <summary>containerd 1 uses cgroupfs unless its owner has changed that, and can't tell the kubelet.</summary>
+    /// <summary>Whether the kubelet must use cgroupfs. containerd 1 does by default, and can't report its driver to the kubelet.</summary>
     private static async Task<bool> NeedsCgroupfsAsync(Node node, CancellationToken cancellationToken)
     {
         const string script = "containerd --version | grep -q ' v\\?1\\.' && ! grep -q 'SystemdCgroup = true' /etc/containerd/config.toml";
@@ -94,7 +94,9 @@ public sealed class Installer(Cluster cluster, Toolchain toolchain, Progress pro
         );
     }
 
-    /// <summary>Nodes that join later have them from the cluster.</summary>
+    /// <summary>
+    /// Returns the bootstrap options for registry credentials. Nodes that join later get the credentials from the cluster.
+    /// </summary>
     private async Task<string[]> CredentialsAsync(CancellationToken cancellationToken) =>
         await cluster.Registry.ExistsAsync(cancellationToken) ? ["--registry-credentials", ImageRegistry.CredentialsPath] : [];
 

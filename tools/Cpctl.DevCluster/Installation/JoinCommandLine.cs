@@ -2,7 +2,7 @@ using System.Text.RegularExpressions;
 
 namespace Cpctl.DevCluster.Installation;
 
-/// <summary>What `cpctl token create` prints for the next node.</summary>
+/// <summary>The join parameters that `cpctl token create` prints.</summary>
 public sealed partial record JoinCommandLine(string Token, string AuthorityHash)
 {
     public static JoinCommandLine Parse(string output)
@@ -14,7 +14,7 @@ public sealed partial record JoinCommandLine(string Token, string AuthorityHash)
             : throw new InvalidOperationException($"`cpctl token create` printed no join command:\n{output}");
     }
 
-    /// <summary>A line to show: a token is a secret.</summary>
+    /// <summary>Hides the join token in a line of output.</summary>
     internal static string Redact(string line) => TokenOption().Replace(line, "--token …");
 
     [GeneratedRegex(@"--token[ =](?<value>\S+)", RegexOptions.ExplicitCapture | RegexOptions.NonBacktracking)]

@@ -10,7 +10,7 @@ public static class KubeProxySettings
         release.HasKubeProxy
             ? new JsonObject
             {
-                // The limit belongs to the whole machine: a container can't set it, and kube-proxy would not start.
+                // The conntrack limit is global to the host. A container can't set it, and kube-proxy would fail to start if it tried.
                 ["config"] = new JsonObject { ["conntrack"] = new JsonObject { ["maxPerCore"] = 0 } },
             }
             : new JsonObject { ["enabled"] = false };

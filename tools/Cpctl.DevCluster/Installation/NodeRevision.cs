@@ -1,8 +1,7 @@
 namespace Cpctl.DevCluster.Installation;
 
-/// <summary>Which revision a node is told to run and which it runs.</summary>
-/// <param name="Name">The node's.</param>
-/// <param name="Current">Committed last; null before the first.</param>
-/// <param name="Failed">Given up; null when none is.</param>
-/// <param name="FailureReason">Why.</param>
+/// <summary>A node's target revision and the revision that it runs.</summary>
+/// <param name="Current">The last committed revision; null before the first.</param>
+/// <param name="Failed">The revision that failed on the node; null if none did.</param>
+/// <param name="FailureReason">Why that revision failed.</param>
 public sealed record NodeRevision(string Name, long Target, long? Current, long? Failed, string? FailureReason, string Phase);

@@ -5,19 +5,17 @@ using Cpctl.Api.Contract.Configuration;
 namespace Cpctl.DevCluster.Load;
 
 /// <summary>
-/// Asks the API one way: every second request creates an object of its own, the others read a built-in and a custom one. A server that is
-/// busy or shutting down answers with Retry-After, and is asked again, as clients of Kubernetes do.
+/// Sends requests to the API over one route. Every second request creates an object; the others read a built-in or a custom resource. Like
+/// Kubernetes clients, it retries when a busy or terminating server sends Retry-After.
 /// </summary>
-/// <param name="route">The way.</param>
-/// <param name="http">A client that keeps connections or not, as the way says.</param>
-/// <param name="ledger">Where names of acknowledged objects go.</param>
-/// <param name="clock">Times attempts.</param>
+/// <param name="http">A client that keeps its connection if the route requires it.</param>
+/// <param name="ledger">Records the names of the acknowledged objects.</param>
 public sealed class ApiProber(ApiRoute route, HttpClient http, WriteLedger ledger, LoadClock clock)
 {
-    /// <summary>As client-go.</summary>
+    /// <summary>The maximum number of retries, the same as in client-go.</summary>
     private const int Repeats = 10;
 
-    /// <summary>Of its own for each run: one that was ended by force leaves its objects.</summary>
+    /// <summary>The prefix of object names. It is unique for each run, because a killed run leaves its objects behind.</summary>
     private readonly string _prefix = $"{route.Name.Replace(' ', '-').ToLowerInvariant()}-{Guid.NewGuid():N}";
 
     public RouteLog Log { get; } = new(route.Name);
@@ -59,7 +57,7 @@ public sealed class ApiProber(ApiRoute route, HttpClient http, WriteLedger ledge
         Log.Add(new Attempt(started, clock.Now, method != HttpMethod.Get, failure, isCut, repeats));
     }
 
-    /// <returns>The failure, null when there is none, and when the server wants to be asked again.</returns>
+    /// <returns>The failure, or null on success, and the server's Retry-After delay.</returns>
     private async Task<(string? Failure, TimeSpan? RetryAfter)> FailureOfAsync(HttpMethod method, string path, string? body)
     {
         using var request = new HttpRequestMessage(method, $"https://{route.Host()}:{ComponentPorts.ApiServer}{path}")
@@ -76,7 +74,7 @@ public sealed class ApiProber(ApiRoute route, HttpClient http, WriteLedger ledge
             : ($"{method} {path}: {(int)answer.StatusCode} {MessageOf(text)}", answer.Headers.RetryAfter?.Delta);
     }
 
-    /// <summary>The API's own words when it answers with a Status.</summary>
+    /// <summary>Returns the message of a Status response, or else the body itself.</summary>
     private static string MessageOf(string body)
     {
         try

@@ -5,14 +5,12 @@ using Cpctl.Etcd.Client;
 namespace Cpctl.DevCluster.Load;
 
 /// <summary>
-/// Clients at work on a cluster while something is done to it: some write through etcd, others use the API every way there is. Whoever
-/// starts it ends it with <see cref="StopAsync"/> and then knows what they saw.
+/// Runs clients against a cluster during an operation: some write to etcd, and others use every route to the API. <see cref="StopAsync"/>
+/// stops them and reports what they observed.
 /// </summary>
 public sealed class ClusterLoad : IAsyncDisposable
 {
-    /// <summary>
-    /// A pod's copy of the authorities is brought up to date every minute; two such, and it would have to wait for nobody.
-    /// </summary>
+    /// <summary>How often the clients reload the cluster's CA bundle. A pod's copy is refreshed every minute.</summary>
     private static readonly TimeSpan TrustLasts = TimeSpan.FromSeconds(30);
 
     private static readonly TimeSpan EventsArriveWithin = TimeSpan.FromSeconds(10);
@@ -70,16 +68,14 @@ public sealed class ClusterLoad : IAsyncDisposable
             findings ?? []
         );
 
-    /// <summary>
-    /// Gives the clients of the API a new token, as the kubelet gives one to a pod; for whoever rotates the key that signs them.
-    /// </summary>
+    /// <summary>Gives the API clients a new token, as the kubelet does for a pod. Call it when rotating the service account key.</summary>
     public async Task RenewTokenAsync(CancellationToken cancellationToken) =>
         _access.User.Token.Value = await LoadAccess.TokenAsync(_nodes[0], cancellationToken);
 
     /// <summary>
     /// Ends the clients, and verifies that everything acknowledged is there, was announced to watchers, and is the same on all members.
     /// </summary>
-    /// <param name="from">The report is about what happened since then.</param>
+    /// <param name="from">The start of the interval that the report covers.</param>
     public async Task<LoadReport> StopAsync(TimeSpan from, CancellationToken cancellationToken)
     {
         var to = Clock.Now;
@@ -89,7 +85,7 @@ public sealed class ClusterLoad : IAsyncDisposable
         await _stopWatches.CancelAsync();
         await Task.WhenAll(_watching);
 
-        // Let in anew: while an authority is rotated under load, what the load began with is refused in the end.
+        // Get new credentials: if a CA was rotated under load, the original ones are no longer accepted.
         using var access = await LoadAccess.PrepareAsync(_nodes[0], cancellationToken);
         var members = Members(access);
         _lastTerm = await TermAsync(members, cancellationToken);
@@ -195,8 +191,7 @@ public sealed class ClusterLoad : IAsyncDisposable
         {
             while (await timer.WaitForNextTickAsync(cancellationToken))
             {
-                // A node that is off, or that its agent has yet to give the file to, says nothing of the authorities: what is trusted
-                // stays.
+                // Keep the current trust if the node is off, or if its agent has not written the file yet.
                 if (
                     await _nodes[0].ExecAsync(["cat", LoadAccess.AuthoritiesFile], cancellationToken: cancellationToken) is
                     { ExitCode: 0 } read
@@ -208,7 +203,7 @@ public sealed class ClusterLoad : IAsyncDisposable
         }
         catch (OperationCanceledException)
         {
-            // the load ends
+            // The load has stopped.
         }
     }
 

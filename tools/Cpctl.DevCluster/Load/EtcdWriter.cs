@@ -3,12 +3,11 @@ using Cpctl.Etcd.Client;
 
 namespace Cpctl.DevCluster.Load;
 
-/// <summary>Writes a key of its own with each request; after a failure it goes to the next member, as clients of etcd do.</summary>
-/// <param name="name">Tells writers apart; first part of the keys.</param>
-/// <param name="members">One for each member.</param>
-/// <param name="first">The member to begin with.</param>
-/// <param name="ledger">Where acknowledged keys go.</param>
-/// <param name="clock">Times attempts.</param>
+/// <summary>Writes a new key with each request. After a failure it switches to the next member, as etcd clients do.</summary>
+/// <param name="name">The writer's name, which is also the prefix of its keys.</param>
+/// <param name="members">One write function for each member.</param>
+/// <param name="first">The index of the member to start with.</param>
+/// <param name="ledger">Records the acknowledged keys.</param>
 public sealed class EtcdWriter(string name, IReadOnlyList<PutKey> members, int first, WriteLedger ledger, LoadClock clock)
 {
     private static readonly byte[] Value = Encoding.UTF8.GetBytes(new string('v', 128));

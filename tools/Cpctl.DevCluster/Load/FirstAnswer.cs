@@ -3,13 +3,13 @@ using Cpctl.Api.Contract.Configuration;
 
 namespace Cpctl.DevCluster.Load;
 
-/// <summary>Asks an API server that is not there yet, until it answers.</summary>
+/// <summary>Polls a starting API server until it answers.</summary>
 public static class FirstAnswer
 {
     private static readonly TimeSpan Look = TimeSpan.FromMilliseconds(50);
     private static readonly TimeSpan Limit = TimeSpan.FromSeconds(2);
 
-    /// <param name="user">Who asks, for an object in etcd that its role allows it to read.</param>
+    /// <param name="user">The user that reads an object from etcd, which its role must allow.</param>
     /// <returns>How long it took.</returns>
     public static async Task<TimeSpan> WaitAsync(LoadUser user, string address, CancellationToken cancellationToken)
     {
@@ -31,7 +31,7 @@ public static class FirstAnswer
                     || (e is OperationCanceledException && !cancellationToken.IsCancellationRequested)
                 )
             {
-                // Not yet.
+                // The server is not up yet.
             }
             await Task.Delay(Look, TimeProvider.System, cancellationToken);
         }

@@ -1,7 +1,7 @@
 namespace Cpctl.DevCluster.Load;
 
 /// <summary>A stretch of time in which nothing was acknowledged.</summary>
-/// <param name="At">When it began, since the load began.</param>
+/// <param name="At">When the gap began, relative to the start of the load.</param>
 public sealed record Gap(TimeSpan At, TimeSpan Length)
 {
     /// <summary>

@@ -5,12 +5,12 @@ using Cpctl.Etcd.Client;
 
 namespace Cpctl.DevCluster.Load;
 
-/// <summary>What the load needs to be let in: made on the cluster with the administrator's rights, used without them.</summary>
-/// <param name="User">For the API.</param>
-/// <param name="Etcd">For etcd.</param>
+/// <summary>The load's credentials. They are created with the administrator's rights, but the load runs without those.</summary>
+/// <param name="User">The credentials for the API.</param>
+/// <param name="Etcd">The credentials for etcd.</param>
 public sealed record LoadAccess(LoadUser User, EtcdCredentials Etcd) : IDisposable
 {
-    /// <summary>The cluster's authorities as a node has them, PEM.</summary>
+    /// <summary>The path of the cluster's CA bundle on a node.</summary>
     public const string AuthoritiesFile = $"{Pki}/ca.crt";
 
     private const string Pki = "/etc/kubernetes/pki";

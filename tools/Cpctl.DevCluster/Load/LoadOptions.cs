@@ -1,15 +1,15 @@
 namespace Cpctl.DevCluster.Load;
 
-/// <summary>How much load is put on a cluster.</summary>
+/// <summary>The request rates and timeout of a load.</summary>
 public sealed record LoadOptions
 {
-    /// <summary>Through etcd, by all writers together; 0 for none.</summary>
+    /// <summary>The total write rate of all etcd writers; 0 for none.</summary>
     public int EtcdWritesPerSecond { get; init; } = 100;
 
-    /// <summary>Clients that write through etcd, each with one request under way.</summary>
+    /// <summary>The number of etcd writers, each with one request in flight.</summary>
     public int EtcdWriters { get; init; } = 8;
 
-    /// <summary>On each way to the API, one at a time.</summary>
+    /// <summary>The request rate on each route to the API, with one request in flight.</summary>
     public int ApiRequestsPerSecond { get; init; } = 10;
 
     /// <summary>A client that waits longer counts its request as failed.</summary>

@@ -1,12 +1,12 @@
 namespace Cpctl.DevCluster.Load;
 
-/// <summary>What clients saw within a span of time, and whether what they were promised is there.</summary>
-/// <param name="Api">Each way to the API.</param>
-/// <param name="Watches">The same ways, as clients saw them that wait for events.</param>
-/// <param name="Etcd">All clients of etcd together: its gap is a time in which none of them could write.</param>
+/// <summary>What the load's clients observed in an interval, and whether their acknowledged writes persisted.</summary>
+/// <param name="Api">A summary for each route to the API.</param>
+/// <param name="Watches">A summary for each watch.</param>
+/// <param name="Etcd">A summary of all etcd writers together. Its gap is a time in which none of them could write.</param>
 /// <param name="WorstEtcdClientGap">The longest time that any single client of etcd could not write.</param>
-/// <param name="Acknowledged">Writes, etcd's and the API's together, over the whole life of the load.</param>
-/// <param name="Elections">How often etcd's members have chosen a leader over the whole life of the load: raft's terms.</param>
+/// <param name="Acknowledged">The number of acknowledged etcd and API writes during the whole load.</param>
+/// <param name="Elections">The number of etcd leader elections during the whole load, measured in Raft terms.</param>
 /// <param name="Findings">Lost writes, missed events, members that differ; empty when all is well.</param>
 public sealed record LoadReport(
     IReadOnlyList<RouteSummary> Api,
@@ -18,10 +18,10 @@ public sealed record LoadReport(
     IReadOnlyList<string> Findings
 )
 {
-    /// <summary>Everything that must not be: findings, and each failed request on a way to the API.</summary>
+    /// <summary>Returns all faults: the findings, and every failed request to the API.</summary>
     /// <param name="cutsPerWay">
-    /// How many requests of each way that keeps its connection may end with the connection: an API server before 1.21 exits without waiting
-    /// until its last answers are sent, so that each one replaced can cost such a client one answer.
+    /// The number of requests per kept connection that may be cut off without counting. An API server before 1.21 exits without flushing
+    /// its last responses, so each replacement can cost such a client one.
     /// </param>
     public IReadOnlyList<string> Faults(int cutsPerWay = 0) =>
         [

@@ -11,6 +11,6 @@ public sealed class LoadToken(string value)
         set => _value = value;
     }
 
-    /// <summary>It is a credential.</summary>
+    /// <summary>Omits the token, which is a credential.</summary>
     public override string ToString() => "token of the load";
 }

@@ -2,7 +2,7 @@ using System.Net.Http.Headers;
 
 namespace Cpctl.DevCluster.Load;
 
-/// <summary>Shows the token that there is at the moment of each request, as clients do that read a pod's file again.</summary>
+/// <summary>Sends the current token with each request, like a client that rereads its pod's token file.</summary>
 internal sealed class LoadTokenHandler(LoadToken token, HttpMessageHandler inner) : DelegatingHandler(inner)
 {
     protected override Task<HttpResponseMessage> SendAsync(HttpRequestMessage request, CancellationToken cancellationToken)

@@ -5,21 +5,21 @@ using Cpctl.Api.Kubernetes.Access;
 namespace Cpctl.DevCluster.Load;
 
 /// <summary>
-/// The authorities that the load's clients trust. They are read again now and then, as pods are given theirs: the cluster's may be rotated.
+/// The CAs that the load's clients trust. They are reloaded periodically, as in pods, because the cluster's CA may be rotated.
 /// </summary>
 public sealed class LoadTrust(string authorityPem)
 {
     private string _authorityPem = authorityPem;
     private volatile TrustAnchors _anchors = TrustAnchors.FromPem(authorityPem);
 
-    /// <summary>What new connections are judged by.</summary>
+    /// <summary>Replaces the CAs that new connections are verified against.</summary>
     public void Replace(string authorityPem)
     {
         if (authorityPem != _authorityPem)
             (_authorityPem, _anchors) = (authorityPem, TrustAnchors.FromPem(authorityPem));
     }
 
-    /// <summary>TLS builds a chain to the authorities of this moment; a second one is built only when they have been replaced.</summary>
+    /// <summary>Returns TLS options for the current CAs. If those are replaced later, the callback verifies against the new ones.</summary>
     internal SslClientAuthenticationOptions ClientOptions()
     {
         var first = _anchors;

@@ -3,15 +3,14 @@ using System.Net;
 namespace Cpctl.DevCluster.Load;
 
 /// <summary>
-/// Who asks: a service account that may do what its role says and nothing else, so that an API server which has not read the roles yet is
-/// noticed.
+/// The load's identity: a service account with a minimal role, so that an API server that has not loaded RBAC yet is detected.
 /// </summary>
-/// <param name="Token">The service account's.</param>
-/// <param name="Trust">In the cluster's authorities.</param>
+/// <param name="Token">The service account's token.</param>
+/// <param name="Trust">The cluster's CAs.</param>
 public sealed record LoadUser(LoadToken Token, LoadTrust Trust)
 {
     /// <summary>
-    /// A client for one way. Nothing is retried except what HTTP itself allows: a request that a closing connection never took.
+    /// Creates a client for one route. It retries only what HTTP itself allows: a request that a closing connection never accepted.
     /// </summary>
     public HttpClient Connect(bool keepsConnection, TimeSpan timeout)
     {
@@ -19,7 +18,7 @@ public sealed record LoadUser(LoadToken Token, LoadTrust Trust)
         {
             UseProxy = false,
 
-            // Otherwise the next requests wait for the connection that an earlier one gave up, for five more seconds.
+            // Otherwise later requests would wait five more seconds for a connection attempt that an earlier request abandoned.
             ConnectTimeout = timeout,
             AutomaticDecompression = DecompressionMethods.None,
             PooledConnectionLifetime = keepsConnection ? Timeout.InfiniteTimeSpan : TimeSpan.Zero,

@@ -28,8 +28,8 @@ internal static class LoadVerification
         );
 
     /// <summary>
-    /// Takes the load's traces away again; a portion at a time, and again where it was refused: deleting hundreds of thousands of keys can
-    /// cost a busy etcd its leader.
+    /// Deletes the load's keys and objects in batches, with retries. Deleting hundreds of thousands of keys at once can make a busy etcd
+    /// lose its leader.
     /// </summary>
     public static async Task CleanAsync(Node node, string prefix, IEnumerable<string> keys, CancellationToken cancellationToken)
     {
@@ -46,23 +46,23 @@ internal static class LoadVerification
     private static Task<string> UntilDoneAsync(Node node, string command, CancellationToken cancellationToken) =>
         node.ShellAsync($"for i in $(seq 20); do {command} >/dev/null && exit 0; sleep 1; done; exit 1", cancellationToken);
 
-    /// <summary>A sentence when something is lost; null else.</summary>
+    /// <summary>Describes the acknowledged writes that are missing; null if none are.</summary>
     public static string? Missing(string what, WriteLedger ledger, IReadOnlySet<string> present) =>
         ledger.LostFrom(present) is { Count: > 0 } lost
             ? $"{lost.Count} of {ledger.Count} acknowledged {what} are lost: {string.Join(", ", lost.Take(Shown))}{(lost.Count > Shown ? ", …" : "")}"
             : null;
 
-    /// <summary>A sentence when the members' data differ at one revision; null else.</summary>
+    /// <summary>Describes how the members' data differ at one revision; null if they are equal.</summary>
     public static async Task<string?> DifferenceAsync(IReadOnlyList<EtcdMember> members, CancellationToken cancellationToken)
     {
-        // A compaction in between changes what is hashed: then once more.
+        // Retry if a compaction ran in between, because it changes what is hashed.
         for (var tries = 0; ; tries++)
         {
             var revision = (await members[0].StatusAsync(cancellationToken)).Revision;
             var hashes = new List<EtcdHash>();
             foreach (var member in members)
             {
-                // A read through the quorum: afterwards this member has the revision too.
+                // A linearizable read ensures that this member has reached the revision.
                 await member.ProbeAsync(cancellationToken);
                 hashes.Add(await member.HashAsync(revision, cancellationToken));
             }

@@ -1,8 +1,6 @@
 namespace Cpctl.DevCluster.Load;
 
-/// <summary>
-/// Does one thing again and again at an even pace, never two at once; one that takes longer than its turn makes the next ones late.
-/// </summary>
+/// <summary>Repeats an action at a fixed rate, never concurrently. A slow iteration delays the next ones.</summary>
 internal static class PacedLoop
 {
     /// <summary>Returns when cancelled, after the last turn has ended.</summary>

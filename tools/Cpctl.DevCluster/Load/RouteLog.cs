@@ -1,7 +1,7 @@
 namespace Cpctl.DevCluster.Load;
 
-/// <summary>Every attempt that went one way, for as long as the load runs.</summary>
-/// <param name="name">The way, as reports call it.</param>
+/// <summary>Records every attempt on one route while the load runs.</summary>
+/// <param name="name">The route's name in reports.</param>
 public sealed class RouteLog(string name)
 {
     private readonly List<Attempt> _attempts = [];
@@ -15,7 +15,7 @@ public sealed class RouteLog(string name)
             _attempts.Add(attempt);
     }
 
-    /// <summary>What there is until now.</summary>
+    /// <summary>Returns a copy of the attempts so far.</summary>
     public IReadOnlyList<Attempt> Attempts()
     {
         lock (_gate)

@@ -1,15 +1,15 @@
 namespace Cpctl.DevCluster.Load;
 
-/// <summary>What went one way within a span of time.</summary>
-/// <param name="Name">The way.</param>
+/// <summary>A summary of the requests on one route in an interval.</summary>
+/// <param name="Name">The route's name.</param>
 /// <param name="Requests">Attempts that ended within the span.</param>
-/// <param name="Failures">Those of them that were not acknowledged, in order.</param>
+/// <param name="Failures">The attempts that were not acknowledged, in order.</param>
 /// <param name="Repeated">How many had to be sent again, because the server was busy or shutting down.</param>
 /// <param name="ReadGap">The longest time without an acknowledged read; null when nothing was read.</param>
 /// <param name="WriteGap">The longest time without an acknowledged write; null when nothing was written.</param>
 public sealed record RouteSummary(string Name, int Requests, IReadOnlyList<Attempt> Failures, int Repeated, Gap? ReadGap, Gap? WriteGap)
 {
-    /// <summary>Of one request, answered or not. Unlike a gap, it does not include the pause between two requests.</summary>
+    /// <summary>The longest duration of one request, answered or not. Unlike a gap, it excludes the pause between requests.</summary>
     public TimeSpan LongestWait { get; private init; }
 
     public static RouteSummary Of(string name, IEnumerable<Attempt> attempts, TimeSpan from, TimeSpan to)

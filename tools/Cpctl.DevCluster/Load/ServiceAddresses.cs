@@ -5,8 +5,8 @@ using Cpctl.Api.Contract.Configuration;
 namespace Cpctl.DevCluster.Load;
 
 /// <summary>
-/// What the address of the service default/kubernetes leads to: a published endpoint, any of them, as kube-proxy picks for each connection
-/// (the development cluster has none). When nobody answers, what was read last still holds, as it does there.
+/// Imitates kube-proxy for the Service default/kubernetes: it picks a random published endpoint for each connection. Like kube-proxy, it
+/// keeps the last endpoints while the API does not answer.
 /// </summary>
 public sealed class ServiceAddresses(ApiRoute through, HttpClient http, LoadClock clock)
 {
@@ -32,7 +32,7 @@ public sealed class ServiceAddresses(ApiRoute through, HttpClient http, LoadCloc
         }
         catch (Exception e) when (e is HttpRequestException or TaskCanceledException)
         {
-            // Counted where requests are counted: on the way through which this was asked.
+            // The prober of the same route counts the failure.
         }
     }
 

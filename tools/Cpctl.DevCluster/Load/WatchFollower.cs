@@ -5,9 +5,8 @@ using Cpctl.Api.Contract.Configuration;
 namespace Cpctl.DevCluster.Load;
 
 /// <summary>
-/// Watches the objects that the load creates, as an informer does: when the server ends the watch it goes on from the last event, and when
-/// the server does not know that revision any more (410: a server that has just started knows none before its start) it begins anew with
-/// all there is.
+/// Watches the objects that the load creates, like an informer. When a watch ends, it resumes from the last event. On 410 Gone, which a
+/// newly started server returns for older revisions, it starts over from the current state.
 /// </summary>
 public sealed class WatchFollower(ApiRoute route, HttpClient http, LoadClock clock)
 {
@@ -18,22 +17,22 @@ public sealed class WatchFollower(ApiRoute route, HttpClient http, LoadClock clo
     private string? _version;
 
     /// <summary>
-    /// An attempt is an event that came by for the first time, or an opening that the server refused. That an open watch breaks off when
-    /// its server goes is no failure: it goes on elsewhere, and whether an event got lost over it is verified.
+    /// The log, with one attempt for each new event and each failure to open a watch. A watch that breaks when its server stops is not a
+    /// failure: it resumes elsewhere, and lost events are detected by the verification.
     /// </summary>
     public RouteLog Log { get; } = new(route.Name);
 
-    /// <summary>Names of all objects that came by.</summary>
+    /// <summary>Returns the names of all objects that the watch has seen.</summary>
     public IReadOnlySet<string> Seen()
     {
         lock (_gate)
             return _seen.Keys.ToHashSet(StringComparer.Ordinal);
     }
 
-    /// <summary>What came by within a span of time, and how late.</summary>
+    /// <summary>Summarizes the events in an interval and their longest delay.</summary>
     /// <param name="writes">The objects whose creation was acknowledged.</param>
-    /// <param name="from">Since the load began.</param>
-    /// <param name="to">Since the load began.</param>
+    /// <param name="from">The interval's start, relative to the start of the load.</param>
+    /// <param name="to">The interval's end, relative to the start of the load.</param>
     public WatchSummary Between(WriteLedger writes, TimeSpan from, TimeSpan to)
     {
         Dictionary<string, TimeSpan> seen;
@@ -66,7 +65,7 @@ public sealed class WatchFollower(ApiRoute route, HttpClient http, LoadClock clo
             }
             catch (Exception e) when (e is IOException or JsonException)
             {
-                // Broken off: the next turn goes on from the last event.
+                // The watch broke; the next iteration resumes from the last event.
             }
             await Task.Delay(Pause, clock.Time, CancellationToken.None);
         }

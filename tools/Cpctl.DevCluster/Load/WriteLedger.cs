@@ -1,6 +1,6 @@
 namespace Cpctl.DevCluster.Load;
 
-/// <summary>Every write that was acknowledged. One whose answer got lost may be there or not: nobody was promised anything.</summary>
+/// <summary>Records every acknowledged write. A write whose response was lost may or may not exist, and is not checked.</summary>
 public sealed class WriteLedger
 {
     private readonly Dictionary<string, TimeSpan> _acknowledged = new(StringComparer.Ordinal);
@@ -15,8 +15,8 @@ public sealed class WriteLedger
         }
     }
 
-    /// <param name="key">What was written; each key once.</param>
-    /// <param name="at">Since the load began.</param>
+    /// <param name="key">The written key, which must be unique.</param>
+    /// <param name="at">The time of the acknowledgement, relative to the start of the load.</param>
     public void Acknowledge(string key, TimeSpan at)
     {
         lock (_gate)
@@ -30,12 +30,10 @@ public sealed class WriteLedger
             return [.. _acknowledged.Keys.Where(key => !present.Contains(key)).Order(StringComparer.Ordinal)];
     }
 
-    /// <summary>
-    /// The longest time from an acknowledgement to the event about it, from the former on; null when there was nothing to wait for.
-    /// </summary>
+    /// <summary>Returns the longest gap from an acknowledgement to its watch event; null if there were no writes.</summary>
     /// <param name="events">When a watcher got the first event about each key.</param>
-    /// <param name="from">Events from before are left out.</param>
-    /// <param name="to">Writes from after it are left out. Of those before it, one without an event counts as late until then.</param>
+    /// <param name="from">Events before this time are ignored.</param>
+    /// <param name="to">Writes after this time are ignored. An earlier write without an event counts as delayed until this time.</param>
     public Gap? LongestDelay(IReadOnlyDictionary<string, TimeSpan> events, TimeSpan from, TimeSpan to)
     {
         lock (_gate)
@@ -44,7 +42,7 @@ public sealed class WriteLedger
                 .Where(write => write.Value <= to)
                 .Select(write => (Acknowledged: write.Value, Seen: events.TryGetValue(write.Key, out var seen) ? seen : to))
                 .Where(one => one.Seen > from)
-                // The event may come before the answer to who wrote.
+                // The event may arrive before the writer gets its response.
                 .Select(one => new Gap(one.Acknowledged, one.Seen > one.Acknowledged ? one.Seen - one.Acknowledged : TimeSpan.Zero))
                 .MaxBy(delay => delay.Length);
         }

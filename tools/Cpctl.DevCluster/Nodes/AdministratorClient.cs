@@ -5,16 +5,14 @@ using k8s;
 namespace Cpctl.DevCluster.Nodes;
 
 /// <summary>
-/// The public KubernetesClient for an administrator's kubeconfig, so that what is asserted of a cluster does not depend on the product's
-/// own client. The package alone trusts only the first authority of a bundle and, with an authority of its own, compares no host name; here
-/// all of them are trusted, as during a rotation, and names are compared.
+/// Builds the official KubernetesClient from an administrator's kubeconfig, so that assertions do not depend on cpctl's own client. By
+/// itself the package trusts only the first CA of a bundle and, with a custom CA, skips the host name check. This client trusts all CAs, as
+/// a rotation requires, and checks names.
 /// </summary>
 internal static class AdministratorClient
 {
-    /// <param name="kubeconfig">Its text, with certificates and key inline.</param>
-    /// <param name="first">The server to ask first; the kubeconfig's is asked while no connection to it can be made.</param>
-    /// <param name="connectTimeout">Of one connection.</param>
-    /// <param name="requestTimeout">Of a request and its answer.</param>
+    /// <param name="kubeconfig">The kubeconfig's text, with certificates and key inline.</param>
+    /// <param name="first">The preferred server. The kubeconfig's server is the fallback while this one is unreachable.</param>
     /// <exception cref="k8s.Exceptions.KubeConfigException">The kubeconfig is not usable.</exception>
     public static Kubernetes Connect(string kubeconfig, Uri first, TimeSpan connectTimeout, TimeSpan requestTimeout)
     {
@@ -26,7 +24,7 @@ internal static class AdministratorClient
         var failover = new EndpointFailover(first, new Uri(configuration.Host), TimeProvider.System);
         var tls = TrustAnchors.FromPem(Encoding.UTF8.GetString(Convert.FromBase64String(authorities))).ClientOptions();
 
-        // With these the package would put its own check of certificates, without names, into the handler.
+        // With SslCaCerts set, the package would install its own certificate check, which ignores host names.
         configuration.SslCaCerts = null;
         configuration.Host = first.AbsoluteUri;
         configuration.HttpClientTimeout = requestTimeout;

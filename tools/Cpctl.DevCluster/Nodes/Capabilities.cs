@@ -8,7 +8,7 @@ namespace Cpctl.DevCluster.Nodes;
 /// </summary>
 internal static class Capabilities
 {
-    /// <summary>By number, as in linux/capability.h; the engine of Debian 12 knows no later ones.</summary>
+    /// <summary>The capability names in the order of linux/capability.h. Debian 12's Docker knows no later ones.</summary>
     private static readonly string[] Names =
     [
         "CHOWN",

@@ -13,14 +13,14 @@ internal sealed class ContentSeed(string folder)
 {
     private const int Kept = 6;
 
-    /// <summary>Clusters that start at the same time want the same one.</summary>
+    /// <summary>Serializes creation, because clusters that start at the same time need the same seed.</summary>
     private static readonly SemaphoreSlim Making = new(1, 1);
 
     private static string Root => Path.Combine(DevPaths.State, "seeds");
 
     public static async Task<ContentSeed> PrepareAsync(Toolchain toolchain, Progress progress, CancellationToken cancellationToken)
     {
-        // The oldest containerd writes it, so that one folder serves every system.
+        // Use the oldest containerd to write the seed, so that every node system can read it.
         toolchain = await toolchain.OnAsync(NodeSystem.Default, progress, cancellationToken);
         await Making.WaitAsync(cancellationToken);
         try
@@ -50,7 +50,7 @@ internal sealed class ContentSeed(string folder)
     public async Task LinkIntoAsync(string target, CancellationToken cancellationToken)
     {
         (await new Command("cp", "-al", folder, target).RunAsync(cancellationToken)).EnsureSuccess();
-        // The databases do change: they must be copies.
+        // containerd modifies its databases, so replace their hard links with copies.
         foreach (
             var database in Directory.EnumerateFiles(
                 target,

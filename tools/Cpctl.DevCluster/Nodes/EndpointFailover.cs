@@ -1,8 +1,8 @@
 namespace Cpctl.DevCluster.Nodes;
 
 /// <summary>
-/// Sends a request without a body to one server, and to a second one when no connection to the first can be made. After that the second is
-/// asked first for a minute: a node without power refuses nothing, and each attempt would wait for its whole limit.
+/// Sends a request without a body to the first server, and to the second if the connection fails. It then prefers the second for a minute,
+/// because a powered-off node does not refuse connections and every attempt would time out.
 /// </summary>
 internal sealed class EndpointFailover(Uri first, Uri second, TimeProvider time) : DelegatingHandler
 {

@@ -5,7 +5,6 @@ namespace Cpctl.DevCluster.Nodes;
 
 /// <summary>One machine of the cluster: a container with systemd, its own containerd and kubelet.</summary>
 /// <param name="name">The node's name and host name.</param>
-/// <param name="container">The container's name.</param>
 /// <param name="address">Its fixed address.</param>
 /// <param name="disks">Its disks on this machine.</param>
 public sealed class Node(string name, string container, string address, NodeDisks disks)
@@ -18,10 +17,10 @@ public sealed class Node(string name, string container, string address, NodeDisk
 
     public NodeDisks Disks { get; } = disks;
 
-    /// <summary>The cluster that it is a node of.</summary>
+    /// <summary>A client for the API of the node's cluster.</summary>
     public NodeApi Api => field ??= new NodeApi(this);
 
-    /// <summary>What its systemd runs.</summary>
+    /// <summary>The node's systemd services.</summary>
     public NodeServices Services => field ??= new NodeServices(this);
 
     /// <summary>Runs a program on the node, without a shell and without a terminal.</summary>

@@ -10,10 +10,10 @@ using k8s.Exceptions;
 namespace Cpctl.DevCluster.Nodes;
 
 /// <summary>
-/// The API as a node's administrator sees it, asked by this process: who waits for something asks twice a second, and a kubectl in a
-/// container takes half a second of a processor each time.
+/// Reads the API from this process with a node's administrator kubeconfig. Callers poll twice a second, and kubectl in a container would
+/// cost half a second of CPU each time.
 /// </summary>
-/// <param name="node">Its own API server is asked first, the endpoint while that one is away.</param>
+/// <param name="node">The node whose API server is tried first. The cluster's endpoint is the fallback.</param>
 public sealed class NodeApi(Node node)
 {
     private const string Kubeconfig = "/etc/kubernetes/admin.conf";
@@ -32,10 +32,10 @@ public sealed class NodeApi(Node node)
 
     private Kubernetes? _client;
 
-    /// <param name="kind">In the plural, as in nodes or controlplanenodes.</param>
+    /// <param name="kind">The plural resource name, such as nodes or controlplanenodes.</param>
     /// <param name="ns">Null for kinds without namespaces, and for all namespaces.</param>
-    /// <param name="selector">As in app=idle.</param>
-    /// <exception cref="NodeApiException">It was not answered, or with an error.</exception>
+    /// <param name="selector">A label selector, such as app=idle.</param>
+    /// <exception cref="NodeApiException">The request got no response, or an error.</exception>
     public async Task<IReadOnlyList<JsonNode>> ListAsync(
         string kind,
         string? ns = null,
@@ -51,7 +51,7 @@ public sealed class NodeApi(Node node)
     public Task<JsonNode> GetAsync(string kind, string name, string? ns = null, CancellationToken cancellationToken = default) =>
         AskAsync($"get {kind} {name}", client => GetAsync(client, kind, name, ns, cancellationToken), cancellationToken);
 
-    /// <summary>Kinds of the core group are read as those of the group "" are: as JSON, without a model that could hide a field.</summary>
+    /// <summary>Lists any kind, including core kinds (group ""), as plain JSON, so that no typed model can hide a field.</summary>
     internal static Task<JsonNode> ListAsync(
         IKubernetes client,
         string kind,
@@ -88,7 +88,7 @@ public sealed class NodeApi(Node node)
             : client.CustomObjects.GetNamespacedCustomObjectAsync<JsonNode>(group, version, ns, kind, name, cancellationToken);
     }
 
-    /// <summary>What to say of a request that got no answer, or an error; null for what is not the API's doing.</summary>
+    /// <summary>Describes a failed request; null if the exception is not an API or connection failure.</summary>
     internal static string? Problem(Exception exception, CancellationToken cancellationToken) =>
         exception switch
         {
@@ -111,8 +111,8 @@ public sealed class NodeApi(Node node)
         }
         catch (Exception e) when (Problem(e, cancellationToken) is not null)
         {
-            // The authority or the administrator's certificate may be another by now. The client is not disposed: others may be in the
-            // middle of a request.
+            // Reconnect next time, because the CA or the administrator's certificate may have changed. Do not dispose the client: other
+            // requests may still use it.
             _client = null;
             throw new NodeApiException($"{what} at {node.Name}: {Problem(e, cancellationToken)}", e);
         }

@@ -1,4 +1,4 @@
 namespace Cpctl.DevCluster.Nodes;
 
-/// <summary>An API server did not answer, or with an error.</summary>
+/// <summary>Thrown when an API server does not respond, or responds with an error.</summary>
 public sealed class NodeApiException(string message, Exception? inner = null) : Exception(message, inner);

@@ -38,13 +38,13 @@ internal static class NodeContainer
             var host = parameters.HostConfig!;
             host.CapAdd = [.. Capabilities.Available()];
             host.SecurityOpt = ["seccomp=unconfined", "apparmor=unconfined"];
-            // A control group tree of its own: systemd sees its root, and what is left in it goes with the container.
+            // A private cgroup namespace gives systemd its own root, and its leftover cgroups are removed with the container.
             host.CgroupnsMode = "private";
             host.DeviceCgroupRules = ["a *:* rwm"];
             host.Tmpfs = new Dictionary<string, string> { ["/run"] = "exec,mode=755", ["/run/lock"] = "" };
         });
 
-    /// <summary>A container's address in its network.</summary>
+    /// <summary>Assigns a fixed address to a container in its network.</summary>
     public static void FixAddress(CreateContainerParameters parameters, string network, string address) =>
         parameters.NetworkingConfig!.EndpointsConfig[network].IPAMConfig = new EndpointIPAMConfig { IPv4Address = address };
 }

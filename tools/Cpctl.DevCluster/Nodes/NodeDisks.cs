@@ -21,16 +21,14 @@ public sealed class NodeDisks(string folder)
 
     public string Folder { get; } = folder;
 
-    /// <summary>Folder here → path on the node.</summary>
+    /// <summary>Maps each folder on the host to its path on the node.</summary>
     internal IReadOnlyDictionary<string, string> BindMounts =>
         Mounts.ToDictionary(mount => Path.Combine(Folder, mount.Name), mount => mount.Path);
 
-    /// <summary>
-    /// What is worth copying: everything but containerd's images and containers, which are made again from images and manifests.
-    /// </summary>
+    /// <summary>The disks that snapshots copy: all but containerd's, whose content is recreated from images and manifests.</summary>
     private static IEnumerable<string> Copied => Mounts.Select(mount => mount.Name).Where(name => name != Containerd);
 
-    /// <summary>Makes the disks: prepared images or none, and the rest empty or as it was saved from another node.</summary>
+    /// <summary>Creates the disks. containerd's starts from the seed, if any; the others are empty or restored from saved disks.</summary>
     internal async Task CreateAsync(ContentSeed? seed, string? savedIn, CancellationToken cancellationToken)
     {
         await RemoveAsync(cancellationToken);
@@ -45,8 +43,8 @@ public sealed class NodeDisks(string folder)
             await RestoreAsync(savedIn, cancellationToken);
     }
 
-    /// <summary>Where a file of the node is on this machine.</summary>
-    /// <param name="path">On the node, on one of the disks.</param>
+    /// <summary>Returns the host path of a file on the node.</summary>
+    /// <param name="path">A path on one of the node's disks.</param>
     public string Here(string path)
     {
         var mount = Mounts.FirstOrDefault(mount => path.StartsWith(mount.Path + "/", StringComparison.Ordinal));

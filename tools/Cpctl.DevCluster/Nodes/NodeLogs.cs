@@ -23,7 +23,7 @@ public static class NodeLogs
         """;
 
     /// <param name="component">A service of the machine (<see cref="NodeServices.Logged"/>), or the beginning of a pod's name.</param>
-    /// <returns>Exit code 1 and the names there are when the component has no log.</returns>
+    /// <returns>The log; or exit code 1 and the available names if the component has none.</returns>
     public static async Task<CommandResult> ReadAsync(Node node, string component, CancellationToken cancellationToken = default) =>
         NodeServices.Logged.Contains(component)
             ? new CommandResult("journal", 0, await node.Services.JournalAsync(component, cancellationToken), "")

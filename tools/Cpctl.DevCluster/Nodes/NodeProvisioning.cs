@@ -6,12 +6,10 @@ namespace Cpctl.DevCluster.Nodes;
 internal static class NodeProvisioning
 {
     /// <summary>
-    /// The package installed and its image in containerd; both replace what was there, a running cluster goes on with the old image.
+    /// Installs the package and imports its image into containerd, replacing what was there. A running cluster keeps the old image.
     /// </summary>
-    /// <param name="node">Where.</param>
     /// <param name="package">The .deb.</param>
-    /// <param name="image">Null for a node that pulls it.</param>
-    /// <param name="cancellationToken">Ends it.</param>
+    /// <param name="image">The image to import; null for a node that pulls it.</param>
     public static async Task InstallAsync(Node node, string package, ImageArchive? image, CancellationToken cancellationToken)
     {
         await node.CopyInAsync(package, "/root/cpctl.deb", cancellationToken);
@@ -20,7 +18,7 @@ internal static class NodeProvisioning
             await ImportAsync(node, image, cancellationToken);
     }
 
-    /// <summary>A containerd with its distribution's configuration asks for a sandbox image of its own choice: ours gets that name.</summary>
+    /// <summary>Tags our pause image with the name that containerd's configuration expects for its sandbox image.</summary>
     public static Task NameSandboxImageAsync(Node node, CancellationToken cancellationToken) =>
         node.ShellAsync(
             $"""
@@ -30,7 +28,7 @@ internal static class NodeProvisioning
             cancellationToken
         );
 
-    /// <summary>An image in containerd, beside those that are there.</summary>
+    /// <summary>Imports an image into the node's containerd.</summary>
     public static async Task ImportAsync(Node node, ImageArchive image, CancellationToken cancellationToken)
     {
         var target = "/var/lib/containerd/" + Path.GetFileName(image.Path);

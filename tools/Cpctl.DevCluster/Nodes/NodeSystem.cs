@@ -1,7 +1,7 @@
 namespace Cpctl.DevCluster.Nodes;
 
 /// <summary>The operating system of a node, and how its owner has set it up. tools/images/node/set-up.sh applies the differences.</summary>
-/// <param name="Name">As `--system` takes it.</param>
+/// <param name="Name">The name that `--system` accepts.</param>
 /// <param name="Suite">Debian's name of the release.</param>
 public sealed record NodeSystem(string Name, string Suite)
 {
@@ -17,7 +17,7 @@ public sealed record NodeSystem(string Name, string Suite)
     /// <summary>Debian 13 with the containerd 2 of Debian testing, whose own systemd does not run on control groups v1.</summary>
     public static NodeSystem Containerd2 { get; } = Debian13 with { Name = "debian-13-containerd-2", ContainerdSuite = "testing" };
 
-    /// <summary>One system for each node of a cluster that mixes what users mix.</summary>
+    /// <summary>One system for each node of a mixed cluster, covering containerd 1.6, 1.7 and 2.</summary>
     public static IReadOnlyList<NodeSystem> Mixed { get; } = [Debian12, Debian13, Containerd2];
 
     public static IReadOnlyList<NodeSystem> All { get; } = [Default, .. Mixed];

@@ -5,19 +5,16 @@ using Cpctl.DevCluster.Processes;
 namespace Cpctl.DevCluster.Packages;
 
 /// <summary>
-/// Writes the .deb. It has no maintainer scripts: dpkg puts files below /usr or takes them away, and nothing that runs on the machine
-/// notices.
+/// Writes the .deb. It has no maintainer scripts: dpkg only adds or removes files below /usr, and running components are unaffected.
 /// </summary>
 internal static class DebianPackage
 {
-    /// <summary>Of the package, not of what is in it.</summary>
+    /// <summary>The Debian revision of the package.</summary>
     private const string Revision = "1";
 
     public static string FileName(PackageContent content) => $"cpctl_{content.Version}-{Revision}_{content.Architecture.Name}.deb";
 
-    /// <param name="content">What to pack.</param>
-    /// <param name="folder">Gets the package; its name is <see cref="FileName"/>.</param>
-    /// <param name="cancellationToken">Ends the tools.</param>
+    /// <param name="folder">The output folder. <see cref="FileName"/> gives the package's name.</param>
     public static async Task<string> WriteAsync(PackageContent content, string folder, CancellationToken cancellationToken)
     {
         var root = Directory.CreateTempSubdirectory("cpctl-deb-");
@@ -40,7 +37,7 @@ internal static class DebianPackage
             InstalledFiles.SetModes(Path.Combine(root.FullName, "DEBIAN"));
 
             var target = Path.Combine(folder, FileName(content));
-            // xz packs in blocks that depend on the number of threads.
+            // Use one thread for reproducibility: xz's block layout depends on the thread count.
             var build = new Command(
                 "dpkg-deb",
                 "--root-owner-group",
@@ -63,8 +60,8 @@ internal static class DebianPackage
     }
 
     /// <summary>
-    /// OpenSSL is loaded at run time, so that the program itself does not tell. Runtime and nft are needed on nodes only, and may come from
-    /// elsewhere.
+    /// Renders the control file. OpenSSL is listed explicitly, because it is loaded at run time. The container runtime and nft are only
+    /// recommended: only nodes need them, and they may come from elsewhere.
     /// </summary>
     private static string Control(PackageContent content, Version? glibc, long size) =>
         $"""
@@ -130,7 +127,7 @@ internal static class DebianPackage
                 .Select(file => $"{Md5(file.FullName)}  {file.Name}\n")
         );
 
-    // dpkg's format. It finds damaged files; who packed them is proved by the release's signature.
+    // dpkg's format requires MD5. It only detects damaged files; the release's signature proves their origin.
 #pragma warning disable CA5351
     private static string Md5(string path)
     {

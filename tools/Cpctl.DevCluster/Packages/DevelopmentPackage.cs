@@ -3,7 +3,7 @@ using Cpctl.DevCluster.Images;
 
 namespace Cpctl.DevCluster.Packages;
 
-/// <summary>The .deb that nodes install: a release's package, around a program that is no release.</summary>
+/// <summary>The .deb that development nodes install: a development build, packaged like a release.</summary>
 internal static class DevelopmentPackage
 {
     private static readonly SourceCommit Source = new("none", DateTimeOffset.UnixEpoch.AddYears(50), "cpctl <development@cpctl.invalid>");

@@ -2,20 +2,21 @@ using System.IO.Compression;
 
 namespace Cpctl.DevCluster.Packages;
 
-/// <summary>Writes what is installed below /usr or /usr/local: the same in the tarball and in both packages, but for two places.</summary>
-/// <param name="content">What to install.</param>
+/// <summary>
+/// Writes the files that are installed below /usr or /usr/local. The tarball and both packages differ only in two settings.
+/// </summary>
 internal sealed class InstalledFiles(PackageContent content)
 {
     private const UnixFileMode Data = UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.GroupRead | UnixFileMode.OtherRead;
     private const UnixFileMode Program = Data | UnixFileMode.UserExecute | UnixFileMode.GroupExecute | UnixFileMode.OtherExecute;
 
-    /// <summary>Relative to the prefix.</summary>
+    /// <summary>The documentation folder, relative to the prefix.</summary>
     public const string Documentation = "share/doc/cpctl";
 
-    /// <summary>Where zsh looks; Debian's looks elsewhere for what packages bring.</summary>
+    /// <summary>The folder of zsh completions. Debian packages use a different one.</summary>
     public string ZshFunctions { get; init; } = "share/zsh/site-functions";
 
-    /// <summary>Debian has the text of common licences on every machine, and wants no copies.</summary>
+    /// <summary>Whether to install the licence text. Debian ships common licences itself, and its policy forbids copies.</summary>
     public bool WithLicence { get; init; } = true;
 
     public void WriteTo(string prefix)
@@ -37,7 +38,7 @@ internal sealed class InstalledFiles(PackageContent content)
         SetModes(prefix);
     }
 
-    /// <summary>Without the name and the time of a file: equal content gives equal bytes.</summary>
+    /// <summary>Writes a gzip file without a name or timestamp, so that equal content gives equal bytes.</summary>
     public static void Compress(byte[] content, string prefix, string target)
     {
         using var file = File.Create(Prepare(prefix, target));
@@ -47,7 +48,7 @@ internal sealed class InstalledFiles(PackageContent content)
 
     public static void Write(string text, string prefix, string target) => File.WriteAllText(Prepare(prefix, target), text);
 
-    /// <summary>Whatever the umask of who builds is.</summary>
+    /// <summary>Sets standard file modes, independent of the builder's umask.</summary>
     public static void SetModes(string folder)
     {
         File.SetUnixFileMode(folder, Program);

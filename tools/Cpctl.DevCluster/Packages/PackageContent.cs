@@ -3,11 +3,10 @@ using Cpctl.Api.Node.Images;
 namespace Cpctl.DevCluster.Packages;
 
 /// <summary>What the tarball and the packages of one architecture are made from.</summary>
-/// <param name="Version">The product's, like 0.1.0.</param>
-/// <param name="Architecture">What the program runs on.</param>
+/// <param name="Version">The cpctl version, such as 0.1.0.</param>
 /// <param name="Program">The published program.</param>
 /// <param name="Documents">A checkout: its licence, changelog, man page and completions are packed.</param>
-/// <param name="Source">What it was built from.</param>
+/// <param name="Source">The commit that the program was built from.</param>
 internal sealed record PackageContent(
     string Version,
     MachineArchitecture Architecture,

@@ -9,9 +9,7 @@ internal static class RpmPackage
 
     public static string FileName(PackageContent content) => $"cpctl-{content.Version}-{Release}.{content.Architecture.Rpm}.rpm";
 
-    /// <param name="content">What to pack.</param>
-    /// <param name="folder">Gets the package; its name is <see cref="FileName"/>.</param>
-    /// <param name="cancellationToken">Ends the tools.</param>
+    /// <param name="folder">The output folder. <see cref="FileName"/> gives the package's name.</param>
     public static async Task<string> WriteAsync(PackageContent content, string folder, CancellationToken cancellationToken)
     {
         var work = Directory.CreateTempSubdirectory("cpctl-rpm-");

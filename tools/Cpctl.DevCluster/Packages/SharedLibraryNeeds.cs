@@ -3,14 +3,14 @@ using Cpctl.DevCluster.Processes;
 
 namespace Cpctl.DevCluster.Packages;
 
-/// <summary>What a program needs of the machine that it is installed on, read from the program itself.</summary>
+/// <summary>Reads a program's shared library requirements from its binary.</summary>
 internal static partial class SharedLibraryNeeds
 {
     /// <summary>The oldest glibc that has every function the program calls, like 2.34; null for a program without libc.</summary>
     public static async Task<Version?> GlibcAsync(string program, CancellationToken cancellationToken) =>
         Newest((await new Command("readelf", "--version-info", "--wide", program).RunAsync(cancellationToken)).EnsureSuccess().Output);
 
-    /// <param name="versions">What readelf says of the versions of symbols.</param>
+    /// <param name="versions">The output of readelf --version-info.</param>
     internal static Version? Newest(string versions) =>
         GlibcSymbol().Matches(versions).Select(match => Version.Parse(match.Groups["version"].ValueSpan)).DefaultIfEmpty().Max();
 

@@ -3,13 +3,13 @@ using Cpctl.DevCluster.Processes;
 
 namespace Cpctl.DevCluster.Packages;
 
-/// <summary>A commit: its time is that of everything made from it, so that it can be made again.</summary>
+/// <summary>The commit of a build. Its time is the timestamp of every artifact, which makes the build reproducible.</summary>
 /// <param name="Id">The full hash.</param>
 /// <param name="Time">When it was committed.</param>
 /// <param name="Author">Name and address, as packages want a maintainer.</param>
 internal sealed record SourceCommit(string Id, DateTimeOffset Time, string Author)
 {
-    /// <summary>SOURCE_DATE_EPOCH, which tools for packages take for the present.</summary>
+    /// <summary>The environment for reproducible packaging. Tools use SOURCE_DATE_EPOCH in place of the current time.</summary>
     public IReadOnlyDictionary<string, string> Environment =>
         new Dictionary<string, string>
         {
@@ -20,7 +20,6 @@ internal sealed record SourceCommit(string Id, DateTimeOffset Time, string Autho
 
     /// <param name="repository">A checkout.</param>
     /// <param name="revision">As git understands it, like HEAD or v0.1.0.</param>
-    /// <param name="cancellationToken">Ends git.</param>
     public static async Task<SourceCommit> ReadAsync(string repository, string revision, CancellationToken cancellationToken)
     {
         var git = new Command("git", "-C", repository, "show", "-s", "--format=%H%n%ct%n%an <%ae>", revision + "^{commit}");

@@ -9,9 +9,7 @@ internal static class Tarball
 
     public static string FileName(PackageContent content) => FolderName(content) + ".tar.gz";
 
-    /// <param name="content">What to pack.</param>
-    /// <param name="folder">Gets the tarball; its name is <see cref="FileName"/>.</param>
-    /// <param name="cancellationToken">Ends the tools.</param>
+    /// <param name="folder">The output folder. <see cref="FileName"/> gives the tarball's name.</param>
     public static async Task<string> WriteAsync(PackageContent content, string folder, CancellationToken cancellationToken)
     {
         var work = Directory.CreateTempSubdirectory("cpctl-tar-");

@@ -87,7 +87,7 @@ public sealed class Command(string file, params IEnumerable<string> arguments)
         }
         catch (IOException)
         {
-            // The process ended before it read everything; its exit code tells.
+            // The process exited before it read all input; its exit code reports any failure.
         }
     }
 

@@ -16,7 +16,7 @@ public sealed class CommandException(CommandResult result) : Exception(Describe(
         return $"`{Shown(result.CommandLine)}` ended with exit code {result.ExitCode}:\n{text}";
     }
 
-    /// <summary>One line without secrets: scripts are many lines long.</summary>
+    /// <summary>Shortens a command line to its first line, and hides join tokens.</summary>
     private static string Shown(string commandLine)
     {
         const int longest = 200;

@@ -3,13 +3,15 @@ using Cpctl.DevCluster.Processes;
 
 namespace Cpctl.DevCluster.Releases;
 
-/// <summary>A folder of etcd binaries and the version they tell (for example 3.5.30).</summary>
+/// <summary>A folder of etcd binaries and the version that they report, such as 3.5.30.</summary>
 public sealed record EtcdRelease(string Folder, string Version)
 {
-    /// <summary>Names a folder with the binaries of any other release.</summary>
+    /// <summary>The environment variable that names a folder with the binaries of any other release.</summary>
     public const string Variable = "ETCD_BIN_DIR";
 
-    /// <summary>Names a folder with the etcd that upgrade tests begin with, where Debian has none of the minor version before.</summary>
+    /// <summary>
+    /// The environment variable that names the etcd folder that upgrade tests start from, if Debian lacks the previous minor version.
+    /// </summary>
     public const string OlderVariable = "ETCD_OLDER_BIN_DIR";
 
     /// <summary>Debian's suites, and the minor version of etcd 3 that each has.</summary>
@@ -41,7 +43,7 @@ public sealed record EtcdRelease(string Folder, string Version)
             );
     }
 
-    /// <summary>What a Debian suite has, whatever ETCD_BIN_DIR says: bookworm 3.4, trixie and testing 3.5.</summary>
+    /// <summary>Returns the etcd of a Debian suite, ignoring ETCD_BIN_DIR: 3.4 for bookworm, 3.5 for trixie and testing.</summary>
     public static async Task<EtcdRelease> OfSuiteAsync(string suite, Progress progress, CancellationToken cancellationToken)
     {
         var root = Path.Combine(DevPaths.Cache, "etcd");
@@ -55,7 +57,7 @@ public sealed record EtcdRelease(string Folder, string Version)
         return await ReadAsync(Directory.ResolveLinkTarget(folder, returnFinalTarget: true)?.FullName ?? folder, cancellationToken);
     }
 
-    /// <summary>What a folder of binaries holds.</summary>
+    /// <summary>Reads the version of the binaries in a folder.</summary>
     public static async Task<EtcdRelease> ReadAsync(string folder, CancellationToken cancellationToken)
     {
         const string label = "etcd Version: ";

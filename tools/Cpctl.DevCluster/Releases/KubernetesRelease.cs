@@ -6,21 +6,23 @@ using Cpctl.DevCluster.Processes;
 
 namespace Cpctl.DevCluster.Releases;
 
-/// <summary>A folder of Kubernetes binaries and the version they tell (for example v1.34.3).</summary>
+/// <summary>A folder of Kubernetes binaries and the version that they report, such as v1.34.3.</summary>
 public sealed partial record KubernetesRelease(string Folder, string Version)
 {
     /// <summary>The newest release that can be had as a package.</summary>
     public const string DefaultVersion = "v1.34.3";
 
-    /// <summary>Names a folder with the binaries of any other release.</summary>
+    /// <summary>The environment variable that names a folder with the binaries of any other release.</summary>
     public const string Variable = "KUBE_BIN_DIR";
 
-    /// <summary>Names a folder with the release that upgrade tests begin with, where no source has the minor version before.</summary>
+    /// <summary>
+    /// The environment variable that names the folder that upgrade tests start from, if no source has the previous minor version.
+    /// </summary>
     public const string OlderVariable = "KUBE_OLDER_BIN_DIR";
 
     public int Minor => int.Parse(Version.Split('.')[1], CultureInfo.InvariantCulture);
 
-    /// <summary>False for a folder of KUBE_BIN_DIR without it: such a cluster has no Services.</summary>
+    /// <summary>Whether the folder has kube-proxy. KUBE_BIN_DIR may lack it, and then Services do not work.</summary>
     public bool HasKubeProxy => File.Exists(Binary(ImageNames.KubeProxy));
 
     public string Binary(string name) => Path.Combine(Folder, name);
@@ -53,9 +55,13 @@ public sealed partial record KubernetesRelease(string Folder, string Version)
             ? ReadAsync(Path.GetFullPath(given), cancellationToken)
             : OfVersionAsync($"v1.{Minor - 1}", progress, cancellationToken);
 
-    /// <summary>The kubelet under another version, for tests of releases that nobody has published: broken ones, and what follows them.</summary>
-    /// <param name="version">As long as <see cref="Version"/>, so that replacing it in the program moves nothing.</param>
-    /// <param name="misspelt">A word that the program has in upper case then, so that what it names does not work; null for none.</param>
+    /// <summary>
+    /// Creates a copy of the kubelet that reports another version, for tests of unpublished releases: broken ones and their successors.
+    /// </summary>
+    /// <param name="version">
+    /// The new version. It must have the same length as <see cref="Version"/>, because it is patched into the binary.
+    /// </param>
+    /// <param name="misspelt">A word to change to upper case in the binary, which breaks the feature that it names; null for none.</param>
     public async Task<KubernetesRelease> KubeletAsync(string version, string? misspelt, CancellationToken cancellationToken)
     {
         var folder = Directory.CreateDirectory(Path.Combine(DevPaths.Cache, "kubernetes", $"{version}-of-{Version}{misspelt}")).FullName;
@@ -74,7 +80,9 @@ public sealed partial record KubernetesRelease(string Folder, string Version)
         return await ReadAsync(folder, cancellationToken);
     }
 
-    /// <exception cref="InvalidOperationException">The next version is longer.</exception>
+    /// <exception cref="InvalidOperationException">
+    /// The next patch version has more characters, so it can't be patched into a binary.
+    /// </exception>
     public static string NextPatch(string version)
     {
         var dot = version.LastIndexOf('.');
@@ -93,7 +101,7 @@ public sealed partial record KubernetesRelease(string Folder, string Version)
         }
     }
 
-    /// <summary>What a folder of binaries holds.</summary>
+    /// <summary>Reads the version of the binaries in a folder.</summary>
     public static async Task<KubernetesRelease> ReadAsync(string folder, CancellationToken cancellationToken)
     {
         var text = (await new Command(Path.Combine(folder, "kubelet"), "--version").RunAsync(cancellationToken)).EnsureSuccess().Output;

@@ -8,13 +8,14 @@ using Grpc.Core;
 
 namespace Cpctl.KmsPlugin.Tokens;
 
-/// <summary>What an API server asks of an external signer. It signs with an ECDSA key.</summary>
+/// <summary>The external JWT signer gRPC service that API servers call. It signs with an ECDSA key.</summary>
 /// <param name="key">A P-256 key.</param>
 /// <param name="others">Public keys whose tokens are accepted as well, as SubjectPublicKeyInfo.</param>
-/// <param name="time">Clock.</param>
 internal sealed class TokenSigner(ECDsa key, IReadOnlyList<byte[]> others, TimeProvider time) : ExternalJWTSigner.ExternalJWTSignerBase
 {
-    /// <summary>API servers make tokens of pods valid for a year if they may, so that old clients have time.</summary>
+    /// <summary>
+    /// The maximum token lifetime. API servers extend pods' tokens to a year if allowed, for clients that do not refresh them.
+    /// </summary>
     private const long LongestLife = 366 * 24 * 3600;
 
     private readonly byte[] _publicKey = key.ExportSubjectPublicKeyInfo();
@@ -45,7 +46,7 @@ internal sealed class TokenSigner(ECDsa key, IReadOnlyList<byte[]> others, TimeP
             ExcludeFromOidcDiscovery = isOld,
         };
 
-    /// <summary>As API servers derive it, which have the keys in files.</summary>
+    /// <summary>Derives a key's id in the same way as an API server that reads the key from a file.</summary>
     private static string IdOf(byte[] publicKey) => Base64Url.EncodeToString(SHA256.HashData(publicKey));
 
     private static string Text(string json) => Base64Url.EncodeToString(Encoding.UTF8.GetBytes(json));

@@ -5,8 +5,8 @@ using Cpctl.DevCluster.Clusters;
 namespace Cpctl.Dev.Benchmarks.Backups;
 
 /// <summary>
-/// Backups of a one-node cluster beside etcd's own tools, in turns in one run: making one, looking into one, and what a client that writes
-/// all the while notices of it. Only the ratios mean something on another machine.
+/// Compares cpctl's backup commands with etcd's own tools on a one-node cluster, alternating within one run. It measures creating and
+/// inspecting a backup, and the latency of a client that writes meanwhile. Only the ratios carry over to other machines.
 /// </summary>
 internal sealed class BackupBenchmark(string? version, IReadOnlyList<int> sizes, int rounds, int writesPerSecond, Progress progress)
 {

@@ -3,7 +3,7 @@ using Cpctl.Dev.Benchmarks.Suite;
 
 namespace Cpctl.Dev.Benchmarks.Backups;
 
-/// <summary>A verified backup beside a snapshot that nobody verifies, while a client writes.</summary>
+/// <summary>Compares a verified backup with an unverified etcdctl snapshot while a client writes.</summary>
 internal sealed class BackupGroup(SuiteOptions options) : IBenchmarkGroup
 {
     private const int WritesPerSecond = 100;

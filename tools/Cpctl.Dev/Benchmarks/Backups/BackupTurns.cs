@@ -4,13 +4,13 @@ using Cpctl.DevCluster.Load;
 
 namespace Cpctl.Dev.Benchmarks.Backups;
 
-/// <summary>Commands that ran in turns on a filled cluster, and what a client saw that wrote all the while.</summary>
-/// <param name="AtRest">The client's writes before the first turn.</param>
+/// <summary>The results of commands that ran in alternation on a filled cluster, and the writes of a client that ran throughout.</summary>
+/// <param name="AtRest">The client's write latency before the first command.</param>
 internal sealed record BackupTurns(long SnapshotBytes, IReadOnlyList<BackupTurn> Turns, IReadOnlyList<Attempt> Writes, WriteLatency? AtRest)
 {
     private static readonly TimeSpan Rest = TimeSpan.FromSeconds(10);
 
-    /// <param name="contenders"><see cref="FilledCluster.Save"/> is one of them.</param>
+    /// <param name="contenders">The commands to measure, which must include <see cref="FilledCluster.Save"/>.</param>
     public static async Task<BackupTurns> TakeAsync(
         FilledCluster filled,
         IReadOnlyList<Contender> contenders,
@@ -60,5 +60,5 @@ internal sealed record BackupTurns(long SnapshotBytes, IReadOnlyList<BackupTurn>
         WriteLatency.Of(Writes, [.. turns.Select(turn => (turn.From, turn.To))]);
 }
 
-/// <param name="From">On the clock of the client's writes.</param>
+/// <param name="From">When the command started, on the writing client's clock.</param>
 internal sealed record BackupTurn(Contender Contender, MeasuredCommand Cost, TimeSpan From, TimeSpan To);

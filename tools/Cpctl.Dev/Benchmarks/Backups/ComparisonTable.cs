@@ -3,7 +3,7 @@ using Cpctl.Dev.Benchmarks.Measuring;
 
 namespace Cpctl.Dev.Benchmarks.Backups;
 
-/// <summary>Medians of commands that were measured in turns, and how those of a group compare with its first.</summary>
+/// <summary>Formats the medians of measured commands, with each command's ratio to the first of its group.</summary>
 internal static class ComparisonTable
 {
     private const int NameWidth = 48;

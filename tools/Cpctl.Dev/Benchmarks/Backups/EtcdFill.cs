@@ -6,8 +6,8 @@ using Cpctl.Etcd.Database;
 namespace Cpctl.Dev.Benchmarks.Backups;
 
 /// <summary>
-/// Fills a cluster's etcd with ConfigMaps of 8 KB. Those of the first 200 MB are objects that the API server serves and keeps in its
-/// memory, as it would those of users; what is beyond has other keys, that only etcd knows of.
+/// Fills a cluster's etcd with ConfigMaps of 8 KB. The first 200 MB are real objects that the API server serves and caches; the rest go
+/// under a key prefix that the API server does not read.
 /// </summary>
 internal sealed class EtcdFill(EtcdMember member)
 {
@@ -21,7 +21,7 @@ internal sealed class EtcdFill(EtcdMember member)
 
     private int _objects;
 
-    /// <summary>Writes until the database has that size.</summary>
+    /// <summary>Writes objects until the database reaches the given size.</summary>
     public async Task GrowToAsync(long bytes, CancellationToken cancellationToken)
     {
         var options = new ParallelOptions { MaxDegreeOfParallelism = Writers, CancellationToken = cancellationToken };
@@ -34,7 +34,7 @@ internal sealed class EtcdFill(EtcdMember member)
         }
     }
 
-    /// <summary>As an API server reads it; every uid is another.</summary>
+    /// <summary>Builds a ConfigMap that an API server can read from etcd, with a unique UID.</summary>
     private static byte[] Object(int number) =>
         Encoding.UTF8.GetBytes(
             $$$"""{"kind":"ConfigMap","apiVersion":"v1","metadata":{"name":"fill-{{{number}}}","namespace":"{{{Namespace}}}","uid":"{{{Guid.NewGuid()}}}","creationTimestamp":"2026-01-01T00:00:00Z"},"data":{"text":"{{{Text}}}"}}"""

@@ -10,16 +10,16 @@ using Cpctl.Etcd.Client;
 
 namespace Cpctl.Dev.Benchmarks.Backups;
 
-/// <summary>A cluster of one node with as much data as is asked for, and a recovery key.</summary>
+/// <summary>A one-node cluster that can be filled to a given size, with a recovery key for its backups.</summary>
 internal sealed class FilledCluster : IDisposable
 {
-    /// <summary>On a disk of the node.</summary>
+    /// <summary>The benchmark's working folder, on one of the node's disks.</summary>
     public const string Folder = "/var/lib/cpctl/bench";
     public const string Key = $"{Folder}/recovery.key";
     public const string Snapshot = $"{Folder}/plain.db";
     public const string Bundle = $"{Folder}/bundle.tar.age";
 
-    /// <summary>What etcdctl needs to be let in.</summary>
+    /// <summary>The etcdctl command line with the endpoint and client credentials.</summary>
     private static readonly IReadOnlyList<string> Etcdctl =
     [
         "env",
@@ -62,11 +62,11 @@ internal sealed class FilledCluster : IDisposable
 
     public EtcdMember Member { get; }
 
-    /// <summary>Makes <see cref="Snapshot"/>.</summary>
+    /// <summary>The command that writes <see cref="Snapshot"/>.</summary>
     public Contender Save { get; } =
         new("etcdctl snapshot save", "make", [.. Etcdctl, "snapshot", "save", Snapshot], $"rm -f {Snapshot}; sync");
 
-    /// <summary>Makes <see cref="Bundle"/>, which <see cref="Key"/> opens.</summary>
+    /// <summary>The command that writes <see cref="Bundle"/>, which <see cref="Key"/> decrypts.</summary>
     public Contender Create { get; }
 
     public static async Task<FilledCluster> InstallAsync(

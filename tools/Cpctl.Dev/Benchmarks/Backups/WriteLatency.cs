@@ -9,8 +9,8 @@ internal sealed record WriteLatency(int Writes, int Failed, double MedianMillise
 {
     public const string Head = "writes   failed       p50       p99   longest";
 
-    /// <param name="spans">Only writes that were under way in one of them count.</param>
-    /// <returns>Null when there was none.</returns>
+    /// <param name="spans">Only writes that overlap one of these intervals count.</param>
+    /// <returns>Null when no write overlaps them.</returns>
     public static WriteLatency? Of(IEnumerable<Attempt> attempts, IReadOnlyList<(TimeSpan From, TimeSpan To)> spans)
     {
         var within = attempts.Where(attempt => spans.Any(span => attempt.Ended > span.From && attempt.Started < span.To)).ToArray();

@@ -7,17 +7,17 @@ using Cpctl.DevCluster.Load;
 namespace Cpctl.Dev.Benchmarks.Endpoints;
 
 /// <summary>
-/// What clients notice of a fault of the node that they use: through the virtual address, through keepalived's on the same nodes, and
-/// through a worker's local endpoint, all at the same time.
+/// Measures how a node's fault affects its clients, on three routes at the same time: cpctl's virtual address, keepalived's on the same
+/// nodes, and a worker's local endpoint.
 /// </summary>
 internal sealed class EndpointBenchmark(string? version, IReadOnlyCollection<string> names, Progress progress)
 {
     private const int RequestsPerSecond = 10;
 
-    /// <summary>Short, so that a gap is the endpoint's and not that of a client that waits for a lost answer.</summary>
+    /// <summary>The timeout is short, so that a gap measures the endpoint and not a client waiting for a lost response.</summary>
     private static readonly TimeSpan RequestTimeout = TimeSpan.FromSeconds(2);
 
-    /// <summary>Before a fault, for the other nodes to pass their health checks; and after it.</summary>
+    /// <summary>The pause before a fault, which lets the other nodes pass their health checks, and after it.</summary>
     private static readonly TimeSpan Rest = TimeSpan.FromSeconds(4);
 
     private static readonly TimeSpan FaultDuration = TimeSpan.FromSeconds(14);
@@ -70,7 +70,7 @@ internal sealed class EndpointBenchmark(string? version, IReadOnlyCollection<str
         }
     }
 
-    /// <returns>How often two nodes answered for cpctl's address.</returns>
+    /// <returns>The number of ARP probes for cpctl's address that two nodes answered.</returns>
     private static async Task<int> MeasureAsync(
         FailoverCluster cluster,
         NodeFault fault,

@@ -10,9 +10,9 @@ using Cpctl.DevCluster.Nodes;
 namespace Cpctl.Dev.Benchmarks.Endpoints;
 
 /// <summary>Three control-plane nodes with two virtual addresses, cpctl's and keepalived's, and a worker.</summary>
-/// <param name="Target">The node that the worker's local endpoint prefers: a fault there concerns all three ways.</param>
+/// <param name="Target">The node that the worker's local endpoint prefers, so that a fault there affects all three routes.</param>
 /// <param name="Others">The other control-plane nodes.</param>
-/// <param name="Worker">Port 6443 of <see cref="ClusterSettings.RelayAddress"/> leads to its local endpoint.</param>
+/// <param name="Worker">The worker. Port 6443 of <see cref="ClusterSettings.RelayAddress"/> forwards to its local endpoint.</param>
 internal sealed record FailoverCluster(ClusterSettings Settings, Node Target, IReadOnlyList<Node> Others, Node Worker)
 {
     private const string ServersFile = "/var/lib/cpctl/api-servers";

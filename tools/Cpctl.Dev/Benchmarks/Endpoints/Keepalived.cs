@@ -15,7 +15,7 @@ internal static class Keepalived
         {
             await node.WriteFileAsync("/etc/keepalived/keepalived.conf", Configuration(address, nodes.Except([node])), cancellationToken);
 
-            // As the kubelet does for the agent.
+            // Restart keepalived when it dies, as the kubelet restarts the agent.
             await node.WriteFileAsync(
                 "/etc/systemd/system/keepalived.service.d/restart.conf",
                 "[Service]\nRestart=always\n",
@@ -25,7 +25,7 @@ internal static class Keepalived
         }
     }
 
-    /// <summary>By unicast, so that a partition between two nodes is the same for VRRP as for etcd.</summary>
+    /// <summary>Renders keepalived.conf. It uses unicast, so that a partition between two nodes affects VRRP as it affects etcd.</summary>
     private static string Configuration(string address, IEnumerable<Node> peers) =>
         $$"""
             global_defs {

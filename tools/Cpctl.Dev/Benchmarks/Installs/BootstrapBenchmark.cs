@@ -6,8 +6,8 @@ using Cpctl.DevCluster.Clusters;
 namespace Cpctl.Dev.Benchmarks.Installs;
 
 /// <summary>
-/// First install of one and of three nodes: kubeadm, then cpctl, on fresh nodes each time, in one run. Only the ratios mean something on
-/// another machine.
+/// Times the first install of one and of three nodes with kubeadm and then cpctl, each on fresh nodes. Only the ratios carry over to other
+/// machines.
 /// </summary>
 internal sealed class BootstrapBenchmark(string? version, IReadOnlyList<int> sizes, bool baselineOnly, Progress progress)
 {

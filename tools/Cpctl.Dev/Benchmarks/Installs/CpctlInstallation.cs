@@ -6,7 +6,9 @@ using Cpctl.DevCluster.Nodes;
 
 namespace Cpctl.Dev.Benchmarks.Installs;
 
-/// <summary>`cpctl bootstrap`, handed over to itself when it returns; then `cpctl join` on the other nodes at the same time.</summary>
+/// <summary>
+/// Times an install with cpctl: `cpctl bootstrap` including its handover, then `cpctl join` on all other nodes in parallel.
+/// </summary>
 internal sealed class CpctlInstallation(Cluster cluster, Toolchain toolchain, Progress progress)
 {
     public async Task<Installation> InstallAsync(IReadOnlyList<Node> nodes, CancellationToken cancellationToken)

@@ -4,7 +4,7 @@ using Cpctl.DevCluster.Nodes;
 
 namespace Cpctl.Dev.Benchmarks.Installs;
 
-/// <summary>New nodes for a measurement, in place of those of the one before; a load balancer where there are several.</summary>
+/// <summary>Replaces a cluster's nodes with new ones for a measurement, and adds a load balancer if there are several.</summary>
 internal static class FreshNodes
 {
     public static async Task<IReadOnlyList<Node>> AddAsync(

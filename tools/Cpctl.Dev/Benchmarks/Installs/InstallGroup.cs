@@ -4,7 +4,9 @@ using Cpctl.Dev.Benchmarks.Timelines;
 
 namespace Cpctl.Dev.Benchmarks.Installs;
 
-/// <summary>kubeadm and cpctl in turns on fresh nodes. Both are watched alike, so that both pay for it.</summary>
+/// <summary>
+/// Installs with kubeadm and cpctl in alternation on fresh nodes. Both are recorded in the same way, so both bear its overhead.
+/// </summary>
 internal sealed class InstallGroup(SuiteOptions options, int size, Row row) : IBenchmarkGroup
 {
     public string Name => row.Id;
@@ -14,7 +16,9 @@ internal sealed class InstallGroup(SuiteOptions options, int size, Row row) : IB
     public static InstallGroup OneNode(SuiteOptions options) =>
         new(options, 1, new Row("install-one", "one node, handed over", Unit.Seconds, Goal.TimesRival(1), "kubeadm init"));
 
-    /// <summary>The kubeadm of 1.20 takes much longer to join a node than later ones, so the goal beside it is lower.</summary>
+    /// <summary>
+    /// Creates the three-node group. kubeadm 1.20 joins nodes much more slowly than later releases, so the goal ratio is lower there.
+    /// </summary>
     public static InstallGroup ThreeNodes(SuiteOptions options, int kubernetesMinor) =>
         new(
             options,

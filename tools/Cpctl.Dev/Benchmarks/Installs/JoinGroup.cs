@@ -7,12 +7,12 @@ using Cpctl.DevCluster.Installation;
 
 namespace Cpctl.Dev.Benchmarks.Installs;
 
-/// <summary>A second node joins, alone: two that join together wait for each other.</summary>
+/// <summary>Times the join of a single second node. Two nodes that join together would wait for each other.</summary>
 internal sealed class JoinGroup(SuiteOptions options) : IBenchmarkGroup
 {
     /// <summary>
-    /// Kills the node's API server and prints the seconds from the start of the next one's process until it is ready. The start during the
-    /// join won't do: an API server that waits for its etcd would excuse the join for that wait.
+    /// Kills the node's API server and prints the seconds that its replacement takes from process start to ready. The start during the join
+    /// is not a fair baseline, because it includes waiting for etcd.
     /// </summary>
     private const string ApiServerStart = """
         old=$(pgrep -n -x kube-apiserver) && kill -KILL "$old" || exit 1

@@ -9,20 +9,22 @@ using Cpctl.DevCluster.Releases;
 namespace Cpctl.Dev.Benchmarks.Installs;
 
 /// <summary>
-/// `kubeadm init`, then a join for each other node, one after the other, as its documentation has it. Preflight is left out (it wants
-/// crictl) and so are the addons (cpctl installs none): both are in kubeadm's favour.
+/// Times an install with kubeadm: `kubeadm init`, then one join after the other, as its documentation describes. It skips preflight, which
+/// needs crictl, and the add-ons; both omissions favour kubeadm.
 /// </summary>
 internal sealed class KubeadmBaseline(Cluster cluster, Toolchain toolchain, Progress progress)
 {
     private const string ConfigurationPath = "/root/kubeadm.yaml";
 
     /// <summary>
-    /// kubeadm 1.34.3 chooses etcd's flags by the image's tag; later minors are run with 3.6 only. kubeadm waits for minutes when its etcd
-    /// does not start.
+    /// The first Kubernetes minor whose kubeadm is run only with etcd 3.6 or later; 1.34.3 still picks etcd's flags by the image tag. With
+    /// an etcd that does not start, kubeadm waits for minutes.
     /// </summary>
     private const int FirstWithEtcd36 = 35;
 
-    /// <summary>Looks at the binaries only, so that nobody waits for images or a published cpctl to learn that they won't do.</summary>
+    /// <summary>
+    /// Checks that kubeadm can run. It inspects only the binaries, to fail before images are built and cpctl is published.
+    /// </summary>
     /// <exception cref="InvalidOperationException">kubeadm is missing, or can't run this etcd.</exception>
     public static async Task CheckAsync(string? version, Progress progress, CancellationToken cancellationToken)
     {

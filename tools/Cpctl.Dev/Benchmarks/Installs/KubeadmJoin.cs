@@ -2,7 +2,7 @@ using System.Text.RegularExpressions;
 
 namespace Cpctl.Dev.Benchmarks.Installs;
 
-/// <summary>What `kubeadm init` prints for the next node.</summary>
+/// <summary>The join parameters that `kubeadm init` prints.</summary>
 internal sealed partial record KubeadmJoin(string Token, string Hash, string CertificateKey)
 {
     public static KubeadmJoin Parse(string output)

@@ -3,15 +3,15 @@ using Cpctl.DevCluster.Nodes;
 
 namespace Cpctl.Dev.Benchmarks.Measuring;
 
-/// <summary>What one command cost on a node, as the kernel tells it when the process has ended.</summary>
-/// <param name="Seconds">On the clock.</param>
-/// <param name="CpuSeconds">Of all its threads, in the kernel too.</param>
-/// <param name="PeakMebibytes">The most that was resident at one moment, mapped files included.</param>
+/// <summary>The resource usage of one command on a node, as the kernel reports it when the process exits.</summary>
+/// <param name="Seconds">Wall-clock time.</param>
+/// <param name="CpuSeconds">User and system time of all threads.</param>
+/// <param name="PeakMebibytes">Peak resident memory, including mapped files.</param>
 internal sealed record MeasuredCommand(double Seconds, double CpuSeconds, double PeakMebibytes)
 {
     private const string Label = "measured ";
 
-    /// <summary>Perl is part of every Debian; clock_gettime and wait4 have these numbers on x86-64.</summary>
+    /// <summary>The timing wrapper. It is Perl, which every Debian has; 228 and 61 are clock_gettime and wait4 on x86-64.</summary>
     private const string Script = """
         my $time = "\0" x 16;
         sub now { syscall(228, 1, $time); my ($s, $n) = unpack("q2", $time); return $s + $n / 1e9; }
@@ -31,7 +31,7 @@ internal sealed record MeasuredCommand(double Seconds, double CpuSeconds, double
     public static async Task<MeasuredCommand> RunAsync(Node node, IReadOnlyList<string> command, CancellationToken cancellationToken) =>
         Parse((await node.ExecAsync(Around(command), cancellationToken: cancellationToken)).EnsureSuccess().Output);
 
-    /// <summary>A command that runs this one, ends with its exit code, and prints only what <see cref="Parse"/> reads.</summary>
+    /// <summary>Wraps a command so that it keeps its exit code and prints only the measurement that <see cref="Parse"/> reads.</summary>
     public static IReadOnlyList<string> Around(IReadOnlyList<string> command) => ["perl", "-e", Script, "--", .. command];
 
     public static MeasuredCommand Parse(string output)

@@ -3,11 +3,11 @@ using Cpctl.DevCluster.Nodes;
 
 namespace Cpctl.Dev.Benchmarks.Measuring;
 
-/// <summary>What a program costs while nothing happens.</summary>
+/// <summary>The memory and CPU usage of an idle program.</summary>
 /// <param name="Program">agent or operator.</param>
 /// <param name="PssMebibytes">Proportional set size: pages shared with other processes are divided among them.</param>
 /// <param name="RssMebibytes">Resident set size.</param>
-/// <param name="CpuPercent">Of one core, with the programs that it runs.</param>
+/// <param name="CpuPercent">Percent of one core, including child processes.</param>
 internal sealed record ProcessCost(string Program, double PssMebibytes, double RssMebibytes, double CpuPercent)
 {
     private const int MeasuredSeconds = 30;

@@ -1,6 +1,6 @@
 namespace Cpctl.Dev.Benchmarks.Measuring;
 
-/// <summary>The value below which a share of all values lies; between two of them, the nearer one's way.</summary>
+/// <summary>Computes quantiles, with linear interpolation between neighbouring values.</summary>
 internal static class Quantile
 {
     public static double Median(IEnumerable<double> values) => Of(values, 0.5);

@@ -5,7 +5,7 @@ using Cpctl.DevCluster.Nodes;
 
 namespace Cpctl.Dev.Benchmarks.Reconciles;
 
-/// <summary>What agent and operator cost at rest on three nodes. The goals hold for each node, so the worst one counts.</summary>
+/// <summary>Measures the idle cost of agent and operator on three nodes. The goals apply to each node, so the worst one counts.</summary>
 internal sealed class IdleGroup(SuiteOptions options) : IBenchmarkGroup
 {
     private const int Objects = 1000;

@@ -11,7 +11,7 @@ namespace Cpctl.Dev.Benchmarks.Reconciles;
 /// </summary>
 internal sealed class ReconcileBenchmark(IReadOnlyList<int> sizes, Progress progress)
 {
-    /// <summary>Each makes the controllers of the whole cluster look once more.</summary>
+    /// <summary>The number of annotation updates. Each triggers a reconcile of the cluster-wide controllers.</summary>
     private const int Touches = 30;
 
     private const string Touch = """

@@ -4,7 +4,7 @@ using Cpctl.Dev.Benchmarks.Results;
 
 namespace Cpctl.Dev.Benchmarks.Reconciles;
 
-/// <summary>What an operator's metrics say about its controllers: how many reconciles, how long together.</summary>
+/// <summary>The reconcile count and total duration of each controller, parsed from the operator's metrics.</summary>
 internal sealed partial record ReconcileTimes(IReadOnlyDictionary<string, (double Seconds, double Count)> Controllers)
 {
     public static ReconcileTimes Parse(string metrics)
@@ -23,7 +23,7 @@ internal sealed partial record ReconcileTimes(IReadOnlyDictionary<string, (doubl
     }
 
     /// <summary>
-    /// Milliseconds of a reconcile on average since <paramref name="before"/>, by controller; only of those that had one.
+    /// Returns each controller's mean reconcile time in milliseconds since <paramref name="before"/>. Idle controllers are omitted.
     /// </summary>
     public IReadOnlyDictionary<string, double> MillisecondsSince(ReconcileTimes before) =>
         Controllers

@@ -3,8 +3,8 @@ using Cpctl.DevCluster.Nodes;
 namespace Cpctl.Dev.Benchmarks.Reconciles;
 
 /// <summary>
-/// Objects that pile up in a cluster and that the operator keeps in its memory or lists: ControlPlaneNodes of workers, and Events about the
-/// ControlPlane. Revisions do not pile up: ten are kept. They are made through the API, with nobody behind them.
+/// Creates objects that accumulate in a cluster and that the operator caches or lists: ControlPlaneNodes of workers, without real machines,
+/// and Events about the ControlPlane. Revisions do not accumulate: ten are kept.
 /// </summary>
 internal sealed class RetainedObjects(Node node)
 {
@@ -39,7 +39,7 @@ internal sealed class RetainedObjects(Node node)
         curl -sf -o /dev/null -X DELETE "$api/api/v1/namespaces/default/events?labelSelector=cpctl.dev%2Fbench%3Dtrue"
         """;
 
-    /// <summary>Makes those that are missing, so that there are as many of each kind.</summary>
+    /// <summary>Creates the missing objects, so that there are <paramref name="count"/> of each kind.</summary>
     public async Task FillAsync(int count, CancellationToken cancellationToken)
     {
         var there = await node.ShellAsync(Proxy + Fill.Replace("COUNT", $"{count}", StringComparison.Ordinal), cancellationToken);

@@ -8,8 +8,8 @@ using Cpctl.DevCluster.Nodes;
 
 namespace Cpctl.Dev.Benchmarks.Restores;
 
-/// <summary>Backups that outlive their cluster, and their restores on a bare node of another name and address.</summary>
-/// <param name="lost">The first restore removes its node.</param>
+/// <summary>Keeps backups after their cluster is removed, and restores them on a bare node with another name and address.</summary>
+/// <param name="lost">The cluster to back up. The first restore removes its node.</param>
 internal sealed class HeldBackups(FilledCluster lost, Cluster cluster, Toolchain toolchain, Progress progress) : IDisposable
 {
     private const string Bundle = FilledCluster.Bundle;

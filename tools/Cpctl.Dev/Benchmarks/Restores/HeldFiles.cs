@@ -5,7 +5,7 @@ using Cpctl.DevCluster.Processes;
 
 namespace Cpctl.Dev.Benchmarks.Restores;
 
-/// <summary>Large files that go from one node to the next by hard links between their disks, which are folders of this machine.</summary>
+/// <summary>Passes large files from one node to the next by hard links; the nodes' disks are folders on the host.</summary>
 internal sealed class HeldFiles : IDisposable
 {
     private readonly string _folder = Path.Combine(DevPaths.State, $"{ClusterSettings.Benchmark.Name}-files");

@@ -5,9 +5,8 @@ using Cpctl.DevCluster.Clusters;
 namespace Cpctl.Dev.Benchmarks.Restores;
 
 /// <summary>
-/// The only node of a cluster is gone, and `cpctl restore` makes the cluster again from a bundle on a bare one of another name and address:
-/// how long until its API answers a client of the old cluster, what each phase takes, and how its making of etcd's data directory compares
-/// with etcd's own tool.
+/// Measures `cpctl restore` of a lost one-node cluster on a bare node with another name and address: the time until the API answers a
+/// client of the old cluster, the time of each phase, and the creation of etcd's data directory compared with etcdutl.
 /// </summary>
 internal sealed class RestoreBenchmark(string? version, IReadOnlyList<int> sizes, int rounds, Progress progress)
 {

@@ -3,10 +3,12 @@ using Cpctl.Dev.Benchmarks.Suite;
 
 namespace Cpctl.Dev.Benchmarks.Restores;
 
-/// <summary>Restores of a lost cluster: of a small one for the time until it serves, of large ones for what grows with the data.</summary>
+/// <summary>
+/// Measures restores of a lost cluster: a small one for the time until it serves, and large ones for how cost grows with the data.
+/// </summary>
 internal sealed class RestoreGroup(SuiteOptions options) : IBenchmarkGroup
 {
-    /// <summary>What still counts as constant, or as linear.</summary>
+    /// <summary>The tolerance within which memory counts as constant and time as linear.</summary>
     private static readonly Goal Alike = Goal.TimesRival(1.2);
 
     private readonly Row _serving = new(

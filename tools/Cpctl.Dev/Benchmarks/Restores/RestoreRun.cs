@@ -2,11 +2,11 @@ using Cpctl.Dev.Benchmarks.Measuring;
 
 namespace Cpctl.Dev.Benchmarks.Restores;
 
-/// <summary>One restore on a fresh node, and etcd's own tool on the same one before it.</summary>
+/// <summary>One restore on a fresh node, and the run of etcdutl on the same node before it.</summary>
 /// <param name="Theirs">`etcdutl snapshot restore` of the plain snapshot.</param>
 /// <param name="Ours">`cpctl restore` of the bundle.</param>
-/// <param name="ServingSeconds">From the command until the API answered a client of the old cluster.</param>
-/// <param name="Phases">From the journal of the restore.</param>
+/// <param name="ServingSeconds">The time from the command's start until the API answered a client of the old cluster.</param>
+/// <param name="Phases">The phases from the restore's journal.</param>
 internal sealed record RestoreRun(
     MeasuredCommand Theirs,
     MeasuredCommand Ours,
@@ -16,11 +16,11 @@ internal sealed record RestoreRun(
 {
     private const string DataPhase = "data";
 
-    /// <summary>What comes before the first phase: the whole bundle is read and checked.</summary>
+    /// <summary>The time before the first phase, in which the whole bundle is read and verified.</summary>
     public double OpeningSeconds => Math.Max(0, Ours.Seconds - Phases.Max(phase => (phase.At + phase.Took).TotalSeconds));
 
-    /// <summary>The phase that makes etcd's data directory, as etcd's own tool does.</summary>
-    /// <exception cref="InvalidOperationException">The journal has no such phase: no time at all would beat every rival.</exception>
+    /// <summary>The duration of the phase that creates etcd's data directory, which is comparable to etcdutl.</summary>
+    /// <exception cref="InvalidOperationException">The journal has no such phase. Reporting zero would falsely meet every goal.</exception>
     public double DataSeconds =>
         Phases.Any(one => one.Phase == DataPhase)
             ? SecondsOf(DataPhase)

@@ -2,12 +2,12 @@ using Cpctl.Dev.Benchmarks.Measuring;
 
 namespace Cpctl.Dev.Benchmarks.Results;
 
-/// <summary>What the rounds of one row gave.</summary>
-/// <param name="Rounds">Empty when it was not measured.</param>
-/// <param name="WhyNotMeasured">Null when it was.</param>
+/// <summary>The results of all rounds of one row.</summary>
+/// <param name="Rounds">One sample per round; empty if the row was not measured.</param>
+/// <param name="WhyNotMeasured">The reason why the row was not measured; null if it was.</param>
 internal sealed record Figure(string Group, Row Row, IReadOnlyList<Sample> Rounds, string? WhyNotMeasured = null)
 {
-    /// <summary>The median; of failures the worst round, because a median would hide one bad round in three.</summary>
+    /// <summary>cpctl's median. For failure counts it is the worst round, because a median would hide one bad round in three.</summary>
     public double? Ours =>
         Rounds.Count == 0 ? null
         : Row.Unit == Unit.Failures ? Rounds.Max(round => round.Ours)
@@ -18,9 +18,9 @@ internal sealed record Figure(string Group, Row Row, IReadOnlyList<Sample> Round
 
     public double? Result => Ours is { } ours ? Row.Goal?.Result(ours, Rival) : null;
 
-    /// <summary>Null without a goal or a figure.</summary>
+    /// <summary>Whether the goal is met; null without a goal or a measurement.</summary>
     public bool? IsMet => Result is { } result ? result <= Row.Goal!.Limit : null;
 }
 
-/// <summary>One round's figure, and its rival's in the same round.</summary>
+/// <summary>cpctl's value in one round, and the rival's value in the same round.</summary>
 internal sealed record Sample(double Ours, double? Rival = null);

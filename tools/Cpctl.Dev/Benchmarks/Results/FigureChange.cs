@@ -1,6 +1,6 @@
 namespace Cpctl.Dev.Benchmarks.Results;
 
-/// <summary>A row that is worse or better than in an earlier run.</summary>
+/// <summary>One row's figures in an earlier run and in the current one.</summary>
 internal sealed record FigureChange(Figure Before, Figure Now)
 {
     /// <summary>Runs of the same program differ by about this much.</summary>
@@ -17,7 +17,9 @@ internal sealed record FigureChange(Figure Before, Figure Now)
             select new FigureChange(earlier, later),
         ];
 
-    /// <summary>A figure that one of the earlier rounds had as well is no change, however far it is from their median.</summary>
+    /// <summary>
+    /// Whether the change is significant. A value within the range of the earlier rounds is not, however far from their median.
+    /// </summary>
     public bool IsBeyondNoise() =>
         Now.Row.Unit == Unit.Failures
             ? Math.Abs(Now.Ours!.Value - Before.Ours!.Value) >= 1

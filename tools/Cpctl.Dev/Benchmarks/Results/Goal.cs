@@ -1,6 +1,6 @@
 namespace Cpctl.Dev.Benchmarks.Results;
 
-/// <summary>The most that a figure may be.</summary>
+/// <summary>The upper limit for a figure, absolute or relative to its rival.</summary>
 internal sealed record Goal(GoalKind Kind, double Limit)
 {
     public static Goal AtMost(double limit) => new(GoalKind.AtMost, limit);

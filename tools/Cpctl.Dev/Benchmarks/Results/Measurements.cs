@@ -12,7 +12,9 @@ internal sealed class Measurements
 
     public void Add(Row row, Timeline cpctl, Timeline? kubeadm = null) => _timelines.Add((row, cpctl, kubeadm));
 
-    /// <summary>A row with fewer rounds than the page says is not measured; those that were complete before a failure stay.</summary>
+    /// <summary>
+    /// Builds a row's figure. A row with fewer rounds than requested counts as not measured; rows completed before a failure stay.
+    /// </summary>
     public Figure FigureOf(string group, Row row, int rounds, string whyNot) =>
         _samples.Where(one => one.Row == row).Select(one => one.Sample).ToArray() is var samples && samples.Length >= rounds
             ? new Figure(group, row, samples)

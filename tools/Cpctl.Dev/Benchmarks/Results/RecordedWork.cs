@@ -3,11 +3,11 @@ using Cpctl.Dev.Benchmarks.Timelines;
 namespace Cpctl.Dev.Benchmarks.Results;
 
 /// <summary>The timelines of a row's rounds.</summary>
-/// <param name="Id">Names the pictures.</param>
-/// <param name="Kubeadm">Empty where kubeadm does not do this work.</param>
+/// <param name="Id">The prefix of the pictures' file names.</param>
+/// <param name="Kubeadm">kubeadm's timelines; empty if kubeadm has no equivalent operation.</param>
 internal sealed record RecordedWork(string Id, string Work, IReadOnlyList<Timeline> Cpctl, IReadOnlyList<Timeline> Kubeadm)
 {
-    /// <summary>Of the round in the middle: phases of several rounds do not add up to a timeline.</summary>
+    /// <summary>Draws the median round of each installer. Medians of single phases would not add up to a timeline.</summary>
     public IReadOnlyList<(string File, string Svg)> Pictures()
     {
         var shown = Installers()

@@ -137,7 +137,7 @@ internal static class ResultsPage
     private static IEnumerable<string> Table(string[] head, IEnumerable<string[]> rows) =>
         ["", Line(head), $"|{string.Concat(head.Select(_ => "---|"))}", .. rows.Select(Line)];
 
-    /// <summary>Reasons quote other programs, which know nothing of tables.</summary>
+    /// <summary>Formats a table row. Cells are escaped, because failure reasons quote other programs' output.</summary>
     private static string Line(string[] cells) =>
         $"| {string.Join(" | ", cells.Select(cell => cell.ReplaceLineEndings(" ").Replace("|", "\\|", StringComparison.Ordinal)))} |";
 }

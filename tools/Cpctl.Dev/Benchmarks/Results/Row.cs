@@ -1,10 +1,10 @@
 namespace Cpctl.Dev.Benchmarks.Results;
 
 /// <summary>One thing that is measured. Less is better in every row.</summary>
-/// <param name="Id">Finds the row in an earlier run; it includes whatever makes figures incomparable, such as a size.</param>
-/// <param name="Work">As the page calls it.</param>
+/// <param name="Id">Identifies the row across runs. It includes every parameter that makes figures incomparable, such as a size.</param>
+/// <param name="Work">The label on the results page.</param>
 /// <param name="Goal">Null for a row that only explains another.</param>
-/// <param name="Rival">What the same round measures beside it; null for nothing.</param>
+/// <param name="Rival">The name of the baseline that is measured in the same round; null for none.</param>
 /// <param name="Needs">Why a run with these options leaves the row out; null if it does not.</param>
 internal sealed record Row(string Id, string Work, Unit Unit, Goal? Goal, string? Rival = null, string? Needs = null)
 {

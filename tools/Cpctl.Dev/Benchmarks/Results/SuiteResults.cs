@@ -22,8 +22,8 @@ internal sealed record SuiteResults(
         Converters = { new JsonStringEnumConverter(JsonNamingPolicy.CamelCase) },
     };
 
-    /// <param name="file">For the message.</param>
-    /// <exception cref="InvalidOperationException">The text is something else.</exception>
+    /// <param name="file">The file name for the error message.</param>
+    /// <exception cref="InvalidOperationException">The text is not a valid results.json.</exception>
     public static SuiteResults Parse(string json, string file)
     {
         try
@@ -40,7 +40,7 @@ internal sealed record SuiteResults(
 }
 
 /// <param name="Load">The machine's load average when the run began.</param>
-/// <param name="RequestsPerSecond">On each way to the API. Results that do not say it are of runs with 10.</param>
+/// <param name="RequestsPerSecond">The request rate on each route to the API. Results that omit it were measured with 10.</param>
 internal sealed record RunConditions(
     DateTimeOffset Began,
     string Kubernetes,

@@ -3,7 +3,7 @@ using Cpctl.DevCluster;
 
 namespace Cpctl.Dev.Benchmarks.Rollouts;
 
-/// <summary>What is told of every change under load: how long it took, and what requests on all ways to the API saw.</summary>
+/// <summary>The rows reported for every change under load: its duration, and the longest wait and the failures of API requests.</summary>
 internal sealed class ChangeRows(string id, string work, Goal? time = null, Goal? wait = null, Goal? failed = null)
 {
     private readonly Row _time = new(id, work, Unit.Seconds, time);
@@ -12,8 +12,8 @@ internal sealed class ChangeRows(string id, string work, Goal? time = null, Goal
 
     public IReadOnlyList<Row> All => [_time, _wait, _failed];
 
-    /// <param name="progress">Is told why each request failed: the page has only their number.</param>
-    /// <exception cref="InvalidOperationException">Writes were lost or members differ: no time is worth telling then.</exception>
+    /// <param name="progress">Logs why each request failed; the results page shows only the count.</param>
+    /// <exception cref="InvalidOperationException">Writes were lost or members differ, which invalidates the measurement.</exception>
     public void Add(Measurements measured, RolloutMeasurement change, Progress progress)
     {
         if (change.During.Findings.Count > 0)

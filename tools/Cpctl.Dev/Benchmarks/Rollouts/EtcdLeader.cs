@@ -3,7 +3,7 @@ using Cpctl.DevCluster.Nodes;
 
 namespace Cpctl.Dev.Benchmarks.Rollouts;
 
-/// <summary>The node whose etcd leads, as the control plane's status has it.</summary>
+/// <summary>Finds the node of the etcd leader in the ControlPlane's status.</summary>
 internal static class EtcdLeader
 {
     public static async Task<Node> FindAsync(IReadOnlyList<Node> nodes, CancellationToken cancellationToken)

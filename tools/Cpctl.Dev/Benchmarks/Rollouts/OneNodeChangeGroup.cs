@@ -6,8 +6,8 @@ using Cpctl.DevCluster.Nodes;
 
 namespace Cpctl.Dev.Benchmarks.Rollouts;
 
-/// <summary>Something that interrupts etcd, under load, on a node that has no other member to help.</summary>
-/// <param name="prepare">Gives the node for one round, and what to do to it.</param>
+/// <summary>Measures an operation that interrupts etcd in a one-node cluster under load.</summary>
+/// <param name="prepare">Returns the node and the scenario for one round.</param>
 internal sealed class OneNodeChangeGroup(
     SuiteOptions options,
     string name,
@@ -30,7 +30,7 @@ internal sealed class OneNodeChangeGroup(
     public static OneNodeChangeGroup Upgrade(SuiteOptions options) =>
         new(options, "upgrade", "etcd-upgrade-one", "etcd upgrade on one node", InstallOlderAsync);
 
-    /// <summary>With data: an empty database is defragmented before anybody notices.</summary>
+    /// <summary>Defragments a filled database; an empty one would finish before any client noticed.</summary>
     public static OneNodeChangeGroup Defragmentation(SuiteOptions options) =>
         new(
             options,
@@ -56,7 +56,7 @@ internal sealed class OneNodeChangeGroup(
         }
     }
 
-    /// <summary>For each round anew: etcd does not go back.</summary>
+    /// <summary>Installs a new cluster with the older etcd for each round, because the upgrade can't be undone.</summary>
     private static async Task<(Node, RolloutScenario)> InstallOlderAsync(SharedCluster shared, CancellationToken cancellationToken)
     {
         var present = shared.Toolchain;

@@ -10,8 +10,8 @@ using Cpctl.DevCluster.Nodes;
 namespace Cpctl.Dev.Benchmarks.Rollouts;
 
 /// <summary>
-/// Members of etcd replaced under load: one that is alive (its successor joins, then it goes), and one whose machine is lost with its disk.
-/// How long until three voters are there again, and what clients of the nodes that stay notice.
+/// Replaces etcd members under load: a live one, whose successor joins before it leaves, and one whose machine and disk are lost. Measures
+/// the time until there are three voters again, and the effect on clients of the remaining nodes.
 /// </summary>
 internal sealed class ReplaceBenchmark(string? version, LoadOptions load, Progress progress)
 {

@@ -7,7 +7,7 @@ using Cpctl.DevCluster.Nodes;
 namespace Cpctl.Dev.Benchmarks.Rollouts;
 
 /// <summary>
-/// Changed settings under load: how long until every node runs them, and what clients notice on every way to the API and through etcd.
+/// Rolls out setting changes under load. Measures the time until every node runs them, and the effect on API and etcd clients.
 /// </summary>
 internal sealed class RolloutBenchmark(
     string? version,

@@ -3,7 +3,7 @@ using Cpctl.Dev.Benchmarks.Suite;
 
 namespace Cpctl.Dev.Benchmarks.Rollouts;
 
-/// <summary>Changed settings on three nodes under load. The one of etcd restarts every member, so the leader too.</summary>
+/// <summary>Rolls out setting changes on three nodes under load. The etcd change restarts every member, including the leader.</summary>
 internal sealed class RolloutGroup(SuiteOptions options) : IBenchmarkGroup
 {
     private static readonly ChangeRows ApiServer = new(

@@ -6,13 +6,15 @@ namespace Cpctl.Dev.Benchmarks.Rollouts;
 /// <summary>What one change of a running control plane took, and what clients saw of it.</summary>
 /// <param name="What">The change.</param>
 /// <param name="Took">From the change until every node had committed it.</param>
-/// <param name="AtRest">The same clients just before, so that a gap of the machine's own making is not taken for the change's.</param>
-/// <param name="During">From the change on, until everything was verified.</param>
+/// <param name="AtRest">The clients' results just before the change, as a baseline for gaps that the host itself causes.</param>
+/// <param name="During">The clients' results from the start of the change until the load was stopped and verified.</param>
 internal sealed record RolloutMeasurement(string What, TimeSpan Took, LoadReport AtRest, LoadReport During)
 {
     private static readonly TimeSpan Rest = TimeSpan.FromSeconds(10);
 
-    /// <summary>Per second. Fewer than were asked for when the load alone is too much for the machine.</summary>
+    /// <summary>
+    /// The etcd writes per second before the change. It is below the requested rate when the load alone saturates the host.
+    /// </summary>
     public double EtcdWritesAtRest => AtRest.Etcd.Requests / Rest.TotalSeconds;
 
     /// <summary>Starts clients, lets them work for a while, makes the change, and verifies what they wrote.</summary>
@@ -34,7 +36,7 @@ internal sealed record RolloutMeasurement(string What, TimeSpan Took, LoadReport
         await change();
         var took = clients.Clock.Now - begin;
 
-        // What was started first may still be draining: clients notice the end of it too.
+        // Keep measuring: a replaced API server may still be draining, and its exit affects clients too.
         await Task.Delay(Rest, TimeProvider.System, cancellationToken);
         return new RolloutMeasurement(what, took, clients.Seen(warm, begin), await clients.StopAsync(begin, cancellationToken));
     }

@@ -3,7 +3,7 @@ using Cpctl.DevCluster.Load;
 
 namespace Cpctl.Dev.Benchmarks.Rollouts;
 
-/// <summary>Prints each measurement as soon as it is there, and at the end what was wrong.</summary>
+/// <summary>Prints each measurement when it completes, and tracks whether any found a fault.</summary>
 internal sealed class RolloutReport(TextWriter writer, Toolchain toolchain)
 {
     private const int Shown = 10;
@@ -56,7 +56,7 @@ internal sealed class RolloutReport(TextWriter writer, Toolchain toolchain)
         _findings.AddRange(during.Findings);
     }
 
-    /// <returns>False when something acknowledged was lost or members differ: that is no figure but a fault.</returns>
+    /// <returns>False if acknowledged writes were lost or members differ.</returns>
     public bool Write()
     {
         writer.WriteLine();

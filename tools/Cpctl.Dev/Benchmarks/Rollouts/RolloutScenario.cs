@@ -5,11 +5,11 @@ using Cpctl.DevCluster.Nodes;
 
 namespace Cpctl.Dev.Benchmarks.Rollouts;
 
-/// <summary>Something that is done to a control plane under load.</summary>
-/// <param name="Name">As it is asked for.</param>
-/// <param name="What">As the report calls it.</param>
-/// <param name="NeedsPeers">It makes no sense with one member.</param>
-/// <param name="RunAsync">Does it and returns when it is over.</param>
+/// <summary>An operation that is performed on a control plane under load.</summary>
+/// <param name="Name">The name on the command line.</param>
+/// <param name="What">The description in the report.</param>
+/// <param name="NeedsPeers">Whether the scenario needs more than one etcd member.</param>
+/// <param name="RunAsync">Performs the operation and waits for it to finish.</param>
 internal sealed record RolloutScenario(
     string Name,
     string What,
@@ -32,15 +32,13 @@ internal sealed record RolloutScenario(
             (int?)spec["etcd"]?["snapshotCount"] == 20000 ? 10000 : 20000
         );
 
-    /// <summary>
-    /// What a rollout that knows nothing of leaders would do: it asks the leader to stop, and the kubelet starts it again.
-    /// </summary>
+    /// <summary>Simulates a rollout that ignores leadership: the leader gets SIGTERM, and the kubelet restarts it.</summary>
     private static RolloutScenario LeaderStopped { get; } =
         Signal("leader-stopped", "etcd leader stopped by SIGTERM and started by the kubelet", "TERM");
 
     private static RolloutScenario LeaderKilled { get; } = Signal("leader-killed", "etcd leader killed: nobody moves leadership", "KILL");
 
-    /// <summary>Those of `tools/dev bench rollout`, in the order in which it measures them.</summary>
+    /// <summary>The scenarios of `tools/dev bench rollout`, in the order in which they run.</summary>
     public static IReadOnlyList<RolloutScenario> All { get; } = [ApiServerSetting, EtcdSetting, LeaderStopped, LeaderKilled];
 
     public static RolloutScenario Defragmentation { get; } =
@@ -48,7 +46,7 @@ internal sealed record RolloutScenario(
             nodes[0].ShellAsync("cpctl etcd defrag", cancellationToken)
         );
 
-    /// <param name="version">The nodes have its image.</param>
+    /// <param name="version">The etcd version to upgrade to. The nodes must already have its image.</param>
     public static RolloutScenario EtcdUpgrade(string version) =>
         Setting("etcd-upgrade", $"etcd: upgrade to {version}", "etcd", "version", _ => version);
 

@@ -5,15 +5,17 @@ using Cpctl.DevCluster.Nodes;
 
 namespace Cpctl.Dev.Benchmarks.Status;
 
-/// <summary>`cpctl status` timed on the node, from start to end of the process. One node: others would take its processors.</summary>
+/// <summary>Times `cpctl status` on the node, from process start to exit. It uses one node, because others would compete for CPU.</summary>
 internal sealed class StatusGroup(SuiteOptions options) : IBenchmarkGroup
 {
-    /// <summary>In each round, whose figure is their median: a single call is too short to be steady.</summary>
+    /// <summary>The calls per round, whose median is the round's figure. A single call is too short to measure reliably.</summary>
     private const int Calls = 9;
 
     private static readonly string[] Command = ["cpctl", "status"];
 
-    /// <summary>No API server can be reached from there, while the agent's socket can, and the cluster stays as it is.</summary>
+    /// <summary>
+    /// Runs a command in an empty network namespace, where it reaches the agent's socket but no API server. The cluster is unaffected.
+    /// </summary>
     private static readonly string[] WithoutNetwork = ["unshare", "--net"];
 
     private static readonly Row FromApi = new("status-api", "`cpctl status` with the API up", Unit.Milliseconds, Goal.AtMost(60));
@@ -48,7 +50,7 @@ internal sealed class StatusGroup(SuiteOptions options) : IBenchmarkGroup
         }
     }
 
-    /// <summary>Exit code 1 is an answer too: a cluster whose API does not answer is degraded.</summary>
+    /// <summary>Runs the command and accepts exit code 1, which `cpctl status` returns when the API does not answer.</summary>
     private static async Task<string> RunAsync(Node node, string[] command, CancellationToken cancellationToken)
     {
         var result = await node.ExecAsync(command, cancellationToken: cancellationToken);

@@ -10,7 +10,9 @@ namespace Cpctl.Dev.Benchmarks.Suite;
 /// <summary>The groups of `tools/dev bench all`.</summary>
 internal static class BenchmarkGroups
 {
-    /// <summary>In the order in which they run: neighbours share a cluster, and the one that spoils it comes last.</summary>
+    /// <summary>
+    /// Returns all groups in run order. Neighbours share a cluster, and a group that makes it unusable comes last among them.
+    /// </summary>
     public static IReadOnlyList<IBenchmarkGroup> All(SuiteOptions options, int kubernetesMinor) =>
         [
             InstallGroup.OneNode(options),

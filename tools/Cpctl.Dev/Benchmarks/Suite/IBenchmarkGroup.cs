@@ -5,7 +5,7 @@ namespace Cpctl.Dev.Benchmarks.Suite;
 /// <summary>Rows that are measured together, and fail together.</summary>
 internal interface IBenchmarkGroup
 {
-    /// <summary>As --only takes it.</summary>
+    /// <summary>The group's name, as --only accepts it.</summary>
     string Name { get; }
 
     IReadOnlyList<Row> Rows { get; }

@@ -6,7 +6,7 @@ using Cpctl.DevCluster.Nodes;
 
 namespace Cpctl.Dev.Benchmarks.Suite;
 
-/// <summary>The machines of a run. A group gets the installation that the one before has left, if that is what it asks for.</summary>
+/// <summary>The cluster of a benchmark run. A group reuses the previous group's installation if that matches what it needs.</summary>
 internal sealed class SharedCluster(Toolchain toolchain, Progress progress) : IAsyncDisposable
 {
     /// <summary>How long components stay busy after an install or many new objects.</summary>
@@ -22,7 +22,7 @@ internal sealed class SharedCluster(Toolchain toolchain, Progress progress) : IA
 
     public Progress Progress { get; } = progress;
 
-    /// <summary>Nodes without an installation, in place of all that there are.</summary>
+    /// <summary>Replaces all nodes with new ones that have no installation.</summary>
     public Task<IReadOnlyList<Node>> BareAsync(int size, CancellationToken cancellationToken)
     {
         Forget();
@@ -44,7 +44,7 @@ internal sealed class SharedCluster(Toolchain toolchain, Progress progress) : IA
         return _installed!;
     }
 
-    /// <summary>An installation that has come to rest.</summary>
+    /// <summary>Returns an installation after waiting for its components to become idle.</summary>
     public async Task<IReadOnlyList<Node>> SettledAsync(int size, CancellationToken cancellationToken)
     {
         var nodes = await InstalledAsync(size, cancellationToken);
@@ -66,7 +66,7 @@ internal sealed class SharedCluster(Toolchain toolchain, Progress progress) : IA
         return filled;
     }
 
-    /// <summary>The installation is no longer what another group would expect: the next one gets a new one.</summary>
+    /// <summary>Marks the installation as not reusable, so that the next group gets a new one.</summary>
     public void Forget()
     {
         _filled?.Cluster.Dispose();

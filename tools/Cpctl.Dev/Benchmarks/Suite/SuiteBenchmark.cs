@@ -7,7 +7,7 @@ using Cpctl.DevCluster.Releases;
 
 namespace Cpctl.Dev.Benchmarks.Suite;
 
-/// <summary>`tools/dev bench all`: every goal beside its rival from the same run, in a folder of its own for each run.</summary>
+/// <summary>`tools/dev bench all`: measures every goal and its rival in the same run, and writes the results to a new folder.</summary>
 /// <param name="earlierFile">The results.json to compare with; null for none.</param>
 internal sealed class SuiteBenchmark(
     string? version,
@@ -20,7 +20,7 @@ internal sealed class SuiteBenchmark(
     /// <returns>1 when a group failed. A missed goal is a figure, not a failure.</returns>
     public async Task<int> RunAsync(CancellationToken cancellationToken)
     {
-        // Whatever can be wrong with the input is found before the first node starts.
+        // Validate all input before the first node starts.
         var earlier = earlierFile is null
             ? null
             : SuiteResults.Parse(await File.ReadAllTextAsync(earlierFile, cancellationToken), earlierFile);

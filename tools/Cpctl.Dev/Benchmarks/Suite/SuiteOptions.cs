@@ -3,11 +3,11 @@ using Cpctl.DevCluster.Load;
 namespace Cpctl.Dev.Benchmarks.Suite;
 
 /// <summary>How much a run measures. Sizes are of etcd's data, in MB.</summary>
-/// <param name="Largest">Is only restored, to see whether the time grows with the size and no faster; null to leave that out.</param>
+/// <param name="Largest">An optional third size that is only restored, to check that the time grows linearly.</param>
 /// <param name="Load">What clients do during rollouts.</param>
 internal sealed record SuiteOptions(int Rounds, int Small, int Large, int? Largest, LoadOptions Load)
 {
-    /// <exception cref="InvalidOperationException">Nothing can be measured with these.</exception>
+    /// <exception cref="InvalidOperationException">An option is out of range.</exception>
     public static SuiteOptions Of(int rounds, IEnumerable<int> sizes, int writesPerSecond, int requestsPerSecond)
     {
         if (rounds < 1 || writesPerSecond < 1 || requestsPerSecond < 1)

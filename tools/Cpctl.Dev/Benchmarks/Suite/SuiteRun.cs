@@ -4,8 +4,8 @@ using Cpctl.DevCluster;
 
 namespace Cpctl.Dev.Benchmarks.Suite;
 
-/// <summary>Measures group after group, and tells the results after each: a long run that is stopped has not been in vain.</summary>
-/// <param name="groups">All of them: the page has every row, measured or not.</param>
+/// <summary>Runs the groups in turn and writes the results after each, so that an interrupted run keeps what it has measured.</summary>
+/// <param name="groups">All groups, including those not chosen; the page lists every row.</param>
 internal sealed class SuiteRun(
     RunConditions conditions,
     IReadOnlyList<IBenchmarkGroup> groups,
@@ -48,7 +48,7 @@ internal sealed class SuiteRun(
         }
     }
 
-    /// <summary>The beginning of a command's failure says which it was, and the end what went wrong.</summary>
+    /// <summary>Cuts the middle out of a long message. Its start names the failed command, and its end gives the cause.</summary>
     private static string Shortened(string message) =>
         message.Length <= LongestReason ? message : $"{message[..(LongestReason / 3)]} … {message[^(LongestReason * 2 / 3)..]}";
 

@@ -15,7 +15,7 @@ internal static class PhaseTimeline
         CancellationToken cancellationToken
     ) => Parse(await node.ReadFileAsync(BootstrapJournal, cancellationToken));
 
-    /// <param name="origin">What times are counted from; null for the first entry.</param>
+    /// <param name="origin">The zero point of the times; null for the first entry.</param>
     internal static IReadOnlyList<(string Phase, TimeSpan At, TimeSpan Took)> Parse(string journal, DateTimeOffset? origin = null)
     {
         var phases = new List<(string, TimeSpan, TimeSpan)>();

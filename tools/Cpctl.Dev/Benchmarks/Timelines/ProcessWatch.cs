@@ -5,16 +5,16 @@ using Cpctl.DevCluster.Processes;
 namespace Cpctl.Dev.Benchmarks.Timelines;
 
 /// <summary>
-/// Looks at a node's processes five times a second, because those that end before an install does count too. Such a process loses what it
-/// computed after the last look to <see cref="Programs.Other"/>.
+/// Samples a node's processes five times a second, to include those that exit during an install. CPU time that such a process uses after
+/// its last sample is counted as <see cref="Programs.Other"/>.
 /// </summary>
 internal sealed class ProcessWatch : IAsyncDisposable
 {
     private const string StopFile = "/run/bench-watch-stop";
 
     /// <summary>
-    /// Start times are ticks since the machine booted, so the script adds when that was (clocks 0 and 7). Children's times stay out: a shim
-    /// inherits those of its containers.
+    /// The sampling script. Start times are ticks since boot, so it adds the boot time (clocks 0 and 7). It excludes children's CPU time,
+    /// because a shim inherits that of its containers.
     /// </summary>
     private const string Script = """
         $| = 1;
@@ -91,7 +91,7 @@ internal sealed class ProcessWatch : IAsyncDisposable
         var cpu = processes.GroupBy(process => process.Program).ToDictionary(own => own.Key, own => own.Sum(process => process.Cpu));
         cpu[Programs.Other] = Math.Max(0, Number(lines.First(words => words is ["total", _])[1]) - cpu.Values.Sum());
 
-        // containerd and its shims say nothing of the order of things, and neither does a process that only one look has met.
+        // Omit containerd, its shims and processes seen in only one sample; they show nothing about the order of events.
         var bars = processes
             .Where(process => process.Program != Programs.Containerd && process.To - process.From > 0.2)
             .OrderBy(process => process.From)

@@ -1,6 +1,6 @@
 namespace Cpctl.Dev.Benchmarks.Timelines;
 
-/// <summary>Whom processor time is counted for.</summary>
+/// <summary>The programs to which timelines attribute CPU time.</summary>
 internal static class Programs
 {
     public const string Containerd = "containerd";
@@ -8,13 +8,13 @@ internal static class Programs
     /// <summary>What the node's control group counted beyond the named programs: runc, systemd, iptables, the measurement itself.</summary>
     public const string Other = "other programs";
 
-    /// <summary>They run whoever installs them: their time is the floor.</summary>
+    /// <summary>The components that run under every installer. Their CPU time is the floor for an install.</summary>
     public static IReadOnlyList<string> Components { get; } =
     ["etcd", "API server", "controller manager", "scheduler", "kubelet", Containerd];
 
     public static IReadOnlyList<string> Installers { get; } = ["cpctl", "kubeadm"];
 
-    /// <param name="command">As the kernel has it: the first 15 characters of the program's name.</param>
+    /// <param name="command">The kernel's command name: the first 15 characters of the program's name.</param>
     public static string Of(string command) =>
         command switch
         {

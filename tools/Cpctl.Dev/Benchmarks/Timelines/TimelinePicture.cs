@@ -14,7 +14,7 @@ internal static class TimelinePicture
 
     private static readonly XNamespace Svg = "http://www.w3.org/2000/svg";
 
-    /// <param name="axisSeconds">The same for pictures that are compared, so that the longer one looks longer.</param>
+    /// <param name="axisSeconds">The length of the time axis. Pictures that are compared use the same value.</param>
     public static string Draw(string title, Timeline timeline, double axisSeconds)
     {
         var lines = new List<XElement>();

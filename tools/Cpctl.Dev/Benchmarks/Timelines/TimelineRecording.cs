@@ -2,7 +2,7 @@ using Cpctl.DevCluster.Nodes;
 
 namespace Cpctl.Dev.Benchmarks.Timelines;
 
-/// <summary>Puts the processes of nodes and the phases of cpctl's journals on one clock: nodes share this machine's.</summary>
+/// <summary>Records the nodes' processes and the phases in cpctl's journals on one timeline. All nodes share the host's clock.</summary>
 internal static class TimelineRecording
 {
     public static async Task<(T Result, Timeline Timeline)> OfAsync<T>(
@@ -31,7 +31,7 @@ internal static class TimelineRecording
         }
     }
 
-    /// <summary>A node has one of the journals, and none if kubeadm installed it.</summary>
+    /// <summary>Reads the phases from the node's bootstrap or join journal. A node that kubeadm installed has neither.</summary>
     private static async Task<IEnumerable<Bar>> PhasesAsync(Node node, DateTimeOffset origin, CancellationToken cancellationToken)
     {
         var journals = await node.ExecAsync(
