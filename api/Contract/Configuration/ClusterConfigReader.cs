@@ -49,7 +49,7 @@ public static class ClusterConfigReader
     private sealed class DocumentCheck(YamlDocumentNode document, string fileName)
     {
         /// <summary>The number of preceding characters that a message quotes to locate an unexpected character.</summary>
-        private const int Before = 30;
+        private const int QuotedLength = 30;
 
         private readonly List<ConfigProblem> _problems = [];
         private readonly List<ConfigProblem> _notes = [];
@@ -187,7 +187,7 @@ public static class ClusterConfigReader
 
         private void Add(string path, bool aboutName, string what, string why, string remedy) =>
             _problems.Add(
-                new ConfigProblem(path, what, why + Strange(aboutName ? path : document.TextOf(path)), remedy)
+                new ConfigProblem(path, what, why + DescribeNonAscii(aboutName ? path : document.TextOf(path)), remedy)
                 {
                     File = fileName,
                     Position = PositionOf(path, aboutName),
@@ -198,7 +198,7 @@ public static class ClusterConfigReader
 
         // Describes the first character that is not printable ASCII. Text pasted from a web page or a chat may contain non-breaking spaces,
         // zero-width marks or look-alike letters.
-        private static string Strange(string? text)
+        private static string DescribeNonAscii(string? text)
         {
             if (text is null || text.AsSpan().IndexOfAnyExceptInRange(' ', '~') is not (>= 0 and var index))
                 return "";
@@ -206,7 +206,7 @@ public static class ClusterConfigReader
             return string.Create(
                 CultureInfo.InvariantCulture,
                 $", and there is U+{point:X4} "
-                    + $"{(index == 0 ? "at its beginning" : $"after \"{text[Math.Max(0, index - Before)..index]}\"")}, which is "
+                    + $"{(index == 0 ? "at its beginning" : $"after \"{text[Math.Max(0, index - QuotedLength)..index]}\"")}, which is "
                     + $"{(VisibleText.TryFindHidden(text, out _, out var hidden) && hidden == index ? "invisible" : "not an ASCII letter")}"
             );
         }

@@ -11,7 +11,7 @@ internal sealed class ContainerExec(string container, params IEnumerable<string>
     /// <summary>The exit code of the engine's own command line when it could not run the program.</summary>
     private const int NotRun = 125;
 
-    private static readonly TimeSpan BetweenLooks = TimeSpan.FromMilliseconds(20);
+    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(20);
 
     private readonly string[] _command = [.. command];
 
@@ -93,7 +93,7 @@ internal sealed class ContainerExec(string container, params IEnumerable<string>
             var state = await ContainerEngine.Client.Exec.InspectContainerExecAsync(exec, cancellationToken);
             if (!state.Running)
                 return state.ExitCode ?? NotRun;
-            await Task.Delay(BetweenLooks, cancellationToken);
+            await Task.Delay(PollInterval, cancellationToken);
         }
     }
 }

@@ -8,7 +8,7 @@ internal static class ControlGroups
 {
     private const string Root = "/sys/fs/cgroup/freezer";
 
-    private static readonly TimeSpan BetweenLooks = TimeSpan.FromMilliseconds(200);
+    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(200);
     private static readonly EnumerationOptions Everywhere = new() { RecurseSubdirectories = true, IgnoreInaccessible = true };
 
     /// <summary>Waits for a container to stop, and thaws its frozen cgroups meanwhile.</summary>
@@ -16,7 +16,7 @@ internal static class ControlGroups
     /// <param name="end">The task that stops the container.</param>
     public static async Task ThawUntilAsync(string id, Task end)
     {
-        while (await Task.WhenAny(end, Task.Delay(BetweenLooks)) != end)
+        while (await Task.WhenAny(end, Task.Delay(PollInterval)) != end)
             Thaw(id);
         await end;
     }

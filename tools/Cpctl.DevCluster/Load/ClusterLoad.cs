@@ -11,7 +11,7 @@ namespace Cpctl.DevCluster.Load;
 public sealed class ClusterLoad : IAsyncDisposable
 {
     /// <summary>How often the clients reload the cluster's CA bundle. A pod's copy is refreshed every minute.</summary>
-    private static readonly TimeSpan TrustLasts = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan TrustReloadInterval = TimeSpan.FromSeconds(30);
 
     private static readonly TimeSpan EventsArriveWithin = TimeSpan.FromSeconds(10);
 
@@ -186,7 +186,7 @@ public sealed class ClusterLoad : IAsyncDisposable
 
     private async Task FollowAuthoritiesAsync(CancellationToken cancellationToken)
     {
-        using var timer = new PeriodicTimer(TrustLasts);
+        using var timer = new PeriodicTimer(TrustReloadInterval);
         try
         {
             while (await timer.WaitForNextTickAsync(cancellationToken))

@@ -6,7 +6,7 @@ namespace Cpctl.DevCluster.Load;
 /// <summary>Polls a starting API server until it answers.</summary>
 public static class FirstAnswer
 {
-    private static readonly TimeSpan Look = TimeSpan.FromMilliseconds(50);
+    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(50);
     private static readonly TimeSpan Limit = TimeSpan.FromSeconds(2);
 
     /// <param name="user">The user that reads an object from etcd, which its role must allow.</param>
@@ -33,7 +33,7 @@ public static class FirstAnswer
             {
                 // The server is not up yet.
             }
-            await Task.Delay(Look, TimeProvider.System, cancellationToken);
+            await Task.Delay(PollInterval, TimeProvider.System, cancellationToken);
         }
     }
 }

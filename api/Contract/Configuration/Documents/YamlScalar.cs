@@ -27,7 +27,7 @@ internal static partial class YamlScalar
 
     /// <summary>Whether a text must be quoted to be read back as this very text, by this reader and by YAML 1.1 readers.</summary>
     public static bool NeedsQuotes(string text) =>
-        text.Length == 0 || Resolve(text) is not { } value || !value.TryGetValue(out string? _) || Old().IsMatch(text);
+        text.Length == 0 || Resolve(text) is not { } value || !value.TryGetValue(out string? _) || Yaml11Value().IsMatch(text);
 
     /// <summary>Whether a string can be written unquoted without any of its characters acting as YAML syntax.</summary>
     public static bool IsSafeWithoutQuotes(string text) => Safe().IsMatch(text);
@@ -91,5 +91,5 @@ internal static partial class YamlScalar
         RegexOptions.CultureInvariant | RegexOptions.ExplicitCapture,
         RegexTimeout.Milliseconds
     )]
-    private static partial Regex Old();
+    private static partial Regex Yaml11Value();
 }

@@ -65,7 +65,7 @@ internal static class YamlWriter
         var style =
             YamlScalar.NeedsQuotes(text) ? ScalarStyle.DoubleQuoted
             : !isKey && FitsLiteral(text) ? ScalarStyle.Literal
-            : text.Any(MustEscape) || IsHiding(text) ? ScalarStyle.DoubleQuoted
+            : text.Any(MustEscape) || HasInvisibleCharacter(text) ? ScalarStyle.DoubleQuoted
             : YamlScalar.IsSafeWithoutQuotes(text) ? ScalarStyle.Plain
             : ScalarStyle.SingleQuoted;
         return new Scalar(
@@ -83,7 +83,7 @@ internal static class YamlWriter
         text.Contains('\n', StringComparison.Ordinal)
         && !char.IsWhiteSpace(text[0])
         && !text.Any(c => MustEscape(c) && c != '\n')
-        && !IsHiding(text)
+        && !HasInvisibleCharacter(text)
         && !text.Contains(" \n", StringComparison.Ordinal)
         && !text.EndsWith(' ');
 
@@ -91,5 +91,5 @@ internal static class YamlWriter
 
     // Invisible characters need double quotes: YAML 1.1 treats Unicode line separators as line breaks, byte order marks get dropped, and a
     // character that is escaped for the terminal must still parse back to itself.
-    private static bool IsHiding(string text) => VisibleText.TryFindHidden(text, out _, out _);
+    private static bool HasInvisibleCharacter(string text) => VisibleText.TryFindHidden(text, out _, out _);
 }

@@ -17,7 +17,7 @@ public static partial class PemCertificates
         {
             var certificates = new X509Certificate2Collection();
             certificates.ImportFromPem(pem);
-            return certificates.Count > 0 && Whole().Count(pem) == certificates.Count;
+            return certificates.Count > 0 && PemBlock().Count(pem) == certificates.Count;
         }
         catch (CryptographicException)
         {
@@ -29,5 +29,5 @@ public static partial class PemCertificates
         @"^-----BEGIN CERTIFICATE-----[ \t\r]*\n[^-]*\n-----END CERTIFICATE-----[ \t\r]*$",
         RegexOptions.Multiline | RegexOptions.NonBacktracking
     )]
-    private static partial Regex Whole();
+    private static partial Regex PemBlock();
 }

@@ -11,8 +11,8 @@ internal static partial class PemPublicKeys
     /// joined or indented.
     /// </summary>
     public static bool AreIn(string pem) =>
-        Whole().Matches(pem) is { Count: > 0 } keys
-        && string.IsNullOrWhiteSpace(Whole().Replace(pem, ""))
+        PemBlock().Matches(pem) is { Count: > 0 } keys
+        && string.IsNullOrWhiteSpace(PemBlock().Replace(pem, ""))
         && keys.All(key => IsKey(RSA.Create(), key.Value) || IsKey(ECDsa.Create(), key.Value));
 
     private static bool IsKey(AsymmetricAlgorithm algorithm, string pem)
@@ -35,5 +35,5 @@ internal static partial class PemPublicKeys
         @"^-----BEGIN PUBLIC KEY-----[ \t\r]*\n[^-]*\n-----END PUBLIC KEY-----[ \t\r]*$",
         RegexOptions.Multiline | RegexOptions.NonBacktracking
     )]
-    private static partial Regex Whole();
+    private static partial Regex PemBlock();
 }

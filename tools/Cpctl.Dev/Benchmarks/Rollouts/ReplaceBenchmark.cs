@@ -16,7 +16,7 @@ namespace Cpctl.Dev.Benchmarks.Rollouts;
 internal sealed class ReplaceBenchmark(string? version, LoadOptions load, Progress progress)
 {
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(5);
-    private static readonly TimeSpan Look = TimeSpan.FromMilliseconds(250);
+    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(250);
 
     public async Task<int> RunAsync(CancellationToken cancellationToken)
     {
@@ -90,7 +90,7 @@ internal sealed class ReplaceBenchmark(string? version, LoadOptions load, Progre
                 return;
             if (Stopwatch.GetElapsedTime(started) > Limit)
                 throw new InvalidOperationException($"The voters are {found}, not {expected}, after {Limit.TotalMinutes} minutes.");
-            await Task.Delay(Look, TimeProvider.System, cancellationToken);
+            await Task.Delay(PollInterval, TimeProvider.System, cancellationToken);
         }
     }
 }
