@@ -11,6 +11,9 @@ namespace Cpctl.Api.Node;
 /// </summary>
 public sealed class NodePaths
 {
+    /// <summary>The path of <see cref="RegistryHostsDirectory"/> on a node.</summary>
+    public const string RegistryHostsFolder = "/etc/containerd/certs.d";
+
     /// <summary>The name prefix of the directories that <see cref="EncryptionConfigs"/> returns for KMS plugins.</summary>
     public const string KmsEncryptionConfigPrefix = "kms-";
 
@@ -127,7 +130,7 @@ public sealed class NodePaths
     public string RegistryCredentialsFile => At("var/lib/kubelet/config.json");
 
     /// <summary>Where containerd reads mirrors and certificates of registries, when it is configured to: a folder for each.</summary>
-    public string RegistryHostsDirectory => At(RegistryHosts.Folder);
+    public string RegistryHostsDirectory => At(RegistryHostsFolder);
 
     public string KubeletEnvironmentFile => At("var/lib/kubelet/cpctl.env");
 

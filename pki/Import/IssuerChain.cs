@@ -1,5 +1,6 @@
 using System.Security.Cryptography.X509Certificates;
 using Cpctl.Pki.Inspection;
+using Cpctl.Pki.Signers;
 
 namespace Cpctl.Pki.Import;
 
@@ -10,7 +11,7 @@ internal static class IssuerChain
     /// <param name="place">The file's name in messages.</param>
     internal static IEnumerable<string> Problems(X509Certificate2Collection certificates, string place)
     {
-        var root = certificates.ToList().FindIndex(CertificateDefects.IsSelfSigned);
+        var root = certificates.ToList().FindIndex(AuthorityBundle.IsSelfSigned);
         if (root >= 0 && root < certificates.Count - 1)
         {
             yield return $"{place}: {certificates[root].Subject} is self-signed but followed by {Names(certificates.Skip(root + 1))}: "

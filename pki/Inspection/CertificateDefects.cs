@@ -12,18 +12,6 @@ internal static class CertificateDefects
     /// <summary>The smallest RSA key size that is accepted for Kubernetes components.</summary>
     private const int LeastRsaBits = 2048;
 
-    /// <summary>
-    /// Compares subject and issuer, and the key identifiers if present, because a CA may be signed by a predecessor with the same name.
-    /// Does not verify the signature; no client verifies a root's.
-    /// </summary>
-    internal static bool IsSelfSigned(X509Certificate2 certificate)
-    {
-        var own = certificate.Extensions.OfType<X509SubjectKeyIdentifierExtension>().FirstOrDefault()?.SubjectKeyIdentifierBytes;
-        var signer = certificate.Extensions.OfType<X509AuthorityKeyIdentifierExtension>().FirstOrDefault()?.KeyIdentifier;
-        return certificate.SubjectName.RawData.AsSpan().SequenceEqual(certificate.IssuerName.RawData)
-            && (own is not { } mine || signer is not { } theirs || mine.Span.SequenceEqual(theirs.Span));
-    }
-
     internal static string KeyText(X509Certificate2 certificate)
     {
         using var rsa = certificate.GetRSAPublicKey();
@@ -52,7 +40,7 @@ internal static class CertificateDefects
 
         // Clients do not verify a root's own signature, so its algorithm does not matter.
         if (
-            !IsSelfSigned(certificate)
+            !AuthorityBundle.IsSelfSigned(certificate)
             && certificate.SignatureAlgorithm.FriendlyName is { } algorithm
             && (
                 algorithm.Contains("sha1", StringComparison.OrdinalIgnoreCase)

@@ -10,7 +10,7 @@ internal static class SignedLeaf
 {
     /// <summary>The certificates that must follow a leaf, as far as the CA alone shows: the CA itself if it is an intermediate.</summary>
     internal static IReadOnlyList<X509Certificate2> Followers(X509Certificate2 authority) =>
-        CertificateDefects.IsSelfSigned(authority) ? [] : [authority];
+        AuthorityBundle.IsSelfSigned(authority) ? [] : [authority];
 
     /// <param name="chain">PEM, the leaf first.</param>
     /// <exception cref="CryptographicException">The leaf is not for this key.</exception>
@@ -24,7 +24,7 @@ internal static class SignedLeaf
         var store = new PairFiles(spec.Directory!, spec.FileName);
 
         // Omit root CAs from the chain: a client must not learn its trust anchor from here.
-        var shown = certificates.Where((certificate, index) => index == 0 || !CertificateDefects.IsSelfSigned(certificate));
+        var shown = certificates.Where((certificate, index) => index == 0 || !AuthorityBundle.IsSelfSigned(certificate));
         store.Write(string.Concat(shown.Select(certificate => certificate.ExportCertificatePem() + "\n")), key);
         PendingKey.Remove(spec);
         return new LeafOutcome(spec.Name, store.Path, found, CertificateFacts.Of(certificates[0], renewBefore));

@@ -33,4 +33,16 @@ public static class AuthorityBundle
 
     internal static string Fingerprint(X509Certificate2 certificate) =>
         Convert.ToHexStringLower(SHA256.HashData(certificate.RawDataMemory.Span));
+
+    /// <summary>
+    /// Compares subject and issuer, and the key identifiers if present, because a CA may be signed by a predecessor with the same name.
+    /// Does not verify the signature; no client verifies a root's.
+    /// </summary>
+    internal static bool IsSelfSigned(X509Certificate2 certificate)
+    {
+        var own = certificate.Extensions.OfType<X509SubjectKeyIdentifierExtension>().FirstOrDefault()?.SubjectKeyIdentifierBytes;
+        var signer = certificate.Extensions.OfType<X509AuthorityKeyIdentifierExtension>().FirstOrDefault()?.KeyIdentifier;
+        return certificate.SubjectName.RawData.AsSpan().SequenceEqual(certificate.IssuerName.RawData)
+            && (own is not { } mine || signer is not { } theirs || mine.Span.SequenceEqual(theirs.Span));
+    }
 }

@@ -11,10 +11,7 @@ namespace Cpctl.StaticPods.Machines;
 /// <summary>Everything that the cluster decides about a node's operating system.</summary>
 internal sealed record MachineConfiguration
 {
-    /// <summary>Id of the configuration that sets nothing.</summary>
-    public const string NoneId = "none";
-
-    public string Id { get; set; } = NoneId;
+    public string Id { get; set; } = MachineAssignment.NoneId;
 
     public MachineSpec Spec { get; set; } = new();
 

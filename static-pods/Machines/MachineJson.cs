@@ -14,8 +14,6 @@ namespace Cpctl.StaticPods.Machines;
 )]
 [JsonSerializable(typeof(MachineRequest))]
 [JsonSerializable(typeof(MachineReport))]
-[JsonSerializable(typeof(MachineState))]
-[JsonSerializable(typeof(LedgerEntries))]
 internal sealed partial class MachineJson : JsonSerializerContext
 {
     /// <summary>Null when the file does not exist.</summary>

@@ -6,14 +6,13 @@ namespace Cpctl.StaticPods.Machines;
 internal static class MachineProgress
 {
     /// <summary>The id of the machine's desired configuration.</summary>
-    public static string Given(ControlPlaneNode node) =>
-        node.Spec.PoolMachine?.Id ?? node.Status?.Machine?.Id ?? MachineConfiguration.NoneId;
+    public static string Given(ControlPlaneNode node) => node.Spec.PoolMachine?.Id ?? node.Status?.Machine?.Id ?? MachineAssignment.NoneId;
 
     /// <summary>The phase of the desired configuration, one of <see cref="MachinePhases"/>.</summary>
     public static string Phase(ControlPlaneNode node) =>
         (node.Status?.Machine, Given(node)) switch
         {
-            (null or { Phase: MachinePhases.Unavailable }, MachineConfiguration.NoneId) => MachinePhases.Applied,
+            (null or { Phase: MachinePhases.Unavailable }, MachineAssignment.NoneId) => MachinePhases.Applied,
             ({ Phase: MachinePhases.Unavailable }, _) => MachinePhases.Failed,
             ({ } machine, var given) when machine.Id == given => machine.Phase,
             _ => MachinePhases.Applying,

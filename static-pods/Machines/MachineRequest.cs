@@ -27,24 +27,5 @@ internal sealed record MachineReport(MachineStatus Status, long? Trial = null)
 {
     /// <summary>The report for a machine without a request.</summary>
     public static MachineReport Untouched { get; } =
-        new(new MachineStatus { Id = MachineConfiguration.NoneId, Phase = MachinePhases.Applied });
-}
-
-/// <summary>The values of ControlPlaneNode.status.machine.phase.</summary>
-internal static class MachinePhases
-{
-    public const string Applying = "Applying";
-    public const string RebootRequired = "RebootRequired";
-    public const string Verifying = "Verifying";
-    public const string Applied = "Applied";
-    public const string FallingBack = "FallingBack";
-
-    /// <summary>The machine has its previous configuration again.</summary>
-    public const string Failed = "Failed";
-
-    /// <summary>The machine has no service that could configure or reboot it.</summary>
-    public const string Unavailable = "Unavailable";
-
-    /// <summary>Whether the machine is being changed, and may therefore become unhealthy at any moment.</summary>
-    public static bool IsChanging(string phase) => phase is Applying or Verifying or FallingBack;
+        new(new MachineStatus { Id = MachineAssignment.NoneId, Phase = MachinePhases.Applied });
 }

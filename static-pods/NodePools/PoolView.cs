@@ -40,7 +40,7 @@ internal sealed record PoolView(
         cluster.Spec.Kubelet?.Source is { Type: not KubeletSourceSpec.NoneType }
         || nodes.Any(node =>
             node.Spec.Pool is null
-            && (PoolKubelet.Read(node.Spec.PoolKubelet)?.Program is not null || MachineProgress.Given(node) != MachineConfiguration.NoneId)
+            && (PoolKubelet.Read(node.Spec.PoolKubelet)?.Program is not null || MachineProgress.Given(node) != MachineAssignment.NoneId)
         );
 
     public static PoolView Of(
@@ -123,7 +123,7 @@ internal sealed record PoolView(
     {
         var step = plan([.. members.Select(node => node with { IsControlPlane = false })]);
         return step is not PoolStep.Give || gate is null ? step
-            : plan([.. members.Where(node => node.Given is null or MachineConfiguration.NoneId)]) is PoolStep.Give joined ? joined
+            : plan([.. members.Where(node => node.Given is null or MachineAssignment.NoneId)]) is PoolStep.Give joined ? joined
             : new PoolStep.Wait(gate);
     }
 

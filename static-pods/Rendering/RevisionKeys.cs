@@ -21,8 +21,6 @@ public static class RevisionKeys
     /// <exception cref="InvalidDataException">The keys file is invalid.</exception>
     public static KeysStatus? Of(Revision revision) => Read(revision.Content.Files);
 
-    internal static KeysStatus? Of(TargetRevision revision) => Read(revision.Files);
-
     /// <summary>The endpoints of the KMS plugins that a revision's API servers need; its manifests mount their sockets.</summary>
     internal static IReadOnlyList<string> KmsEndpoints(IEnumerable<RevisionFile> files) => Read(files)?.KmsEndpoints ?? [];
 
@@ -63,7 +61,7 @@ public static class RevisionKeys
     internal static KeysStatus? OfWorker(KeysStatus? keys) =>
         keys?.KeyRing(RotationName.Cluster) is { } line ? new KeysStatus { Lines = [line] } : null;
 
-    private static KeysStatus? Read(IEnumerable<RevisionFile> files) =>
+    internal static KeysStatus? Read(IEnumerable<RevisionFile> files) =>
         files.FirstOrDefault(file => file.Component == ComponentNames.Keys) is { } file ? Read(file.Path, file.Text) : null;
 
     /// <param name="path">The file's path, for error messages.</param>

@@ -65,32 +65,6 @@ public sealed record UpgradeNode
     public bool NamesAllImages { get; init; }
 }
 
-/// <summary>The kubelet of a node, of workers as well.</summary>
-/// <param name="Node">The node's name.</param>
-/// <param name="Version">As the kubelet reports it, e.g. v1.20.2.</param>
-public sealed record NodeKubelet(string Node, string Version)
-{
-    /// <summary>The node's pool; null for none.</summary>
-    public string? Pool { get; init; }
-
-    /// <summary>The kubelet settings from the pool, as in <see cref="ControlPlaneNodeSpec.PoolKubelet"/>; null if there are none.</summary>
-    public string? PoolSettings { get; init; }
-
-    /// <summary>The kubelets of all nodes that have reported a version.</summary>
-    internal static IReadOnlyList<NodeKubelet> Of(IReadOnlyList<KubeNode> nodes, IReadOnlyList<ControlPlaneNode> members) =>
-        [
-            .. from node in nodes
-            where node.Status?.NodeInfo?.KubeletVersion is not null
-            join candidate in members on node.Metadata.Name equals candidate.Metadata.Name into same
-            let member = same.FirstOrDefault()
-            select new NodeKubelet(node.Metadata.Name ?? "", node.Status!.NodeInfo!.KubeletVersion!)
-            {
-                Pool = member?.Spec.Pool,
-                PoolSettings = member?.Spec.PoolKubelet,
-            },
-        ];
-}
-
 /// <summary>The use of an API that is about to be removed.</summary>
 /// <param name="Objects">The number of objects that clients other than Kubernetes' own components have written in this version.</param>
 /// <param name="Requested">Whether the queried API server has had requests for it since it started; the clients are unknown.</param>

@@ -81,6 +81,9 @@ public sealed record ContainerdSpec
 /// <summary>The configuration of a machine, as the operator hands it out to one node.</summary>
 public sealed record MachineAssignment
 {
+    /// <summary>Id of the configuration that sets nothing.</summary>
+    public const string NoneId = "none";
+
     /// <summary>Identifies the configuration.</summary>
     public string Id { get; set; } = "";
 

@@ -98,8 +98,7 @@ public static class RuntimeMetrics
     public static IReadOnlyList<MetricDefinition> All { get; } =
     [QueueDepth, QueueRetries, ReconcileDuration, ApiRequests, ApiLastAnswer, LeaseAcquired, EventsWritten, CallRetries];
 
-    internal static void Watch<TKey>(string controller, WorkQueue<TKey> queue)
-        where TKey : notnull => Queues[controller] = () => queue.Count;
+    internal static void Watch(string controller, Func<int> queueLength) => Queues[controller] = queueLength;
 
     internal static void Retried(string controller) => Retries.Add(1, QueueRetries.Tags(controller));
 

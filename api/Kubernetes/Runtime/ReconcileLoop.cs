@@ -23,7 +23,7 @@ public sealed partial class ReconcileLoop<TKey> : IController
         _queue = queue;
         _reconcile = reconcile;
         _logger = logger;
-        RuntimeMetrics.Watch(name, queue);
+        RuntimeMetrics.Watch(name, () => queue.Count);
     }
 
     public string Name { get; }

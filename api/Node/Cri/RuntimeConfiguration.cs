@@ -25,7 +25,7 @@ internal static class RuntimeConfiguration
                 runtime is not null && Text(runtime["runtimeType"]) is null && Text(runtime["runtimePath"]) is null ? name : null,
             UsesSELinux = config["enableSelinux"] is JsonValue value && value.TryGetValue<bool>(out var enabled) && enabled,
             ReadsRegistryHosts = config["registry"] is JsonObject registry
-                ? Text(registry["configPath"])?.Split(':').Contains(RegistryHosts.Folder, StringComparer.Ordinal) ?? false
+                ? Text(registry["configPath"])?.Split(':').Contains(NodePaths.RegistryHostsFolder, StringComparer.Ordinal) ?? false
                 : null,
             NetworkPluginDirectories =
             [

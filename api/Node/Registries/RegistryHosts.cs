@@ -9,15 +9,14 @@ namespace Cpctl.Api.Node.Registries;
 /// </summary>
 public sealed class RegistryHosts(NodePaths paths, TimeProvider time)
 {
-    /// <summary>The directory on a node.</summary>
-    public const string Folder = "/etc/containerd/certs.d";
-
     /// <summary>The problem reported when containerd is not configured to read the folder.</summary>
-    public const string NotRead = $"containerd does not read {Folder}, and ignores the mirrors and CAs of spec.registries";
+    public const string NotRead =
+        $"containerd does not read {NodePaths.RegistryHostsFolder}, and ignores the mirrors and CAs of spec.registries";
 
     /// <summary>The remedy for that problem.</summary>
     public const string HowToRead =
-        $"In /etc/containerd/config.toml, set config_path = \"{Folder}\" in [plugins.\"io.containerd.grpc.v1.cri\".registry], or with "
+        $"In /etc/containerd/config.toml, set config_path = \"{NodePaths.RegistryHostsFolder}\" "
+        + "in [plugins.\"io.containerd.grpc.v1.cri\".registry], or with "
         + "containerd 2 in [plugins.\"io.containerd.cri.v1.images\".registry]. Then run: systemctl restart containerd.";
 
     /// <summary>Idempotent; writes only the files that differ.</summary>

@@ -29,5 +29,7 @@ internal sealed class RegistriesCheck(ICri cri, IHost host) : IPreflightCheck
 
     /// <summary>Reads the setting from containerd's config dump, because containerd 2 omits it from its CRI status.</summary>
     private async Task<bool> IsConfiguredAsync(PreflightSubject subject, CancellationToken cancellationToken) =>
-        await ContainerdDump.ReadAsync(host, subject.Paths, cancellationToken) is null or { RegistryFolders: RegistryHosts.Folder };
+        await ContainerdDump.ReadAsync(host, subject.Paths, cancellationToken)
+            is null
+                or { RegistryFolders: NodePaths.RegistryHostsFolder };
 }

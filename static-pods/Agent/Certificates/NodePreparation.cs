@@ -35,7 +35,7 @@ internal sealed class NodePreparation(
 
         // The kubelet creates this directory world-readable when it starts the agent, and etcd keeps an existing mode.
         NodeDirectory.Ensure(paths.EtcdDataDirectory, FileModes.SecretDirectory);
-        await RenewAsync(asked: null, RevisionKeys.Of(target)?.Generation ?? 0, cancellationToken);
+        await RenewAsync(asked: null, RevisionKeys.Read(target.Files)?.Generation ?? 0, cancellationToken);
         _programs.Publish(LaunchPrograms.OfThisProcess());
     }
 

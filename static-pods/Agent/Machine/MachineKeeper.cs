@@ -26,7 +26,7 @@ internal sealed class MachineKeeper(
 
     private static readonly MachineStatus WithoutService = new()
     {
-        Id = MachineConfiguration.NoneId,
+        Id = MachineAssignment.NoneId,
         Phase = MachinePhases.Unavailable,
         Message =
             "the machine has no service of cpctl: it has no systemd, or an earlier release installed it. "
@@ -133,8 +133,8 @@ internal sealed class MachineKeeper(
     private void Write(MachineRequest request, MachineStatus status)
     {
         var isIdle =
-            request is { Configuration.Id: MachineConfiguration.NoneId, Reboot: null }
-            && status is { Id: MachineConfiguration.NoneId, Phase: MachinePhases.Applied }
+            request is { Configuration.Id: MachineAssignment.NoneId, Reboot: null }
+            && status is { Id: MachineAssignment.NoneId, Phase: MachinePhases.Applied }
             && (_request is null || _request == request);
         var wanted = isIdle ? null : request;
         if (wanted == _request)

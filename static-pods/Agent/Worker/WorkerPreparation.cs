@@ -29,7 +29,7 @@ internal sealed class WorkerPreparation(
     private readonly LaunchPrograms _programs = new(paths);
 
     /// <summary>The keys with which the components were started, which may differ from those on disk.</summary>
-    public KeysStatus? Keys => committed() is { } revision ? RevisionKeys.Of(revision) : null;
+    public KeysStatus? Keys => committed() is { } revision ? RevisionKeys.Read(revision.Files) : null;
 
     public IReadOnlyList<CertificateStatus> Certificates { get; private set; } = [];
 
@@ -37,7 +37,7 @@ internal sealed class WorkerPreparation(
     {
         SettingsFile.Write(target, paths);
         _programs.Publish(LaunchPrograms.OfThisProcess());
-        return RenewAsync(RevisionKeys.Of(target)?.KeyRing(RotationName.Cluster), cancellationToken);
+        return RenewAsync(RevisionKeys.Read(target.Files)?.KeyRing(RotationName.Cluster), cancellationToken);
     }
 
     public Task RenewCertificatesAsync(CertificateRenewal? asked, CancellationToken cancellationToken) =>

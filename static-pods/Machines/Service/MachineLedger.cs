@@ -8,11 +8,11 @@ internal sealed class MachineLedger(NodePaths paths)
     private readonly string _file = Path.Combine(paths.MachineDirectory, "ledger.json");
 
     /// <summary>The ledger's content. Change it only through <see cref="Update"/>.</summary>
-    public LedgerEntries Entries => field ??= MachineJson.Load(_file, MachineJson.Default.LedgerEntries) ?? new();
+    public LedgerEntries Entries => field ??= MachineJson.Load(_file, MachineServiceJson.Default.LedgerEntries) ?? new();
 
     public void Update(Action<LedgerEntries> change)
     {
         change(Entries);
-        MachineJson.Save(_file, Entries, MachineJson.Default.LedgerEntries);
+        MachineJson.Save(_file, Entries, MachineServiceJson.Default.LedgerEntries);
     }
 }

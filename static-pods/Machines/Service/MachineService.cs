@@ -35,7 +35,7 @@ public sealed class MachineService
         _ledger = new MachineLedger(paths);
         _systemd = new Systemd(programs);
         _settings = new MachineSettings(paths, _ledger, programs, log);
-        _state = MachineJson.Load(paths.MachineStateFile, MachineJson.Default.MachineState) ?? new();
+        _state = MachineJson.Load(paths.MachineStateFile, MachineServiceJson.Default.MachineState) ?? new();
         _boot = BootOf(paths);
         // Delay the first drift check: after a boot, units may not have started yet.
         _nextCheck = Uptime + DriftInterval;
@@ -176,7 +176,7 @@ public sealed class MachineService
         if (state == _state)
             return false;
 
-        MachineJson.Save(_paths.MachineStateFile, state, MachineJson.Default.MachineState);
+        MachineJson.Save(_paths.MachineStateFile, state, MachineServiceJson.Default.MachineState);
         if ((state.Target.Id, state.Phase) != (_state.Target.Id, _state.Phase))
             _log($"configuration {state.Target.Id} is {state.Phase}{(state.Failure is null ? "" : ": ")}{state.Failure}");
         _state = state;

@@ -177,7 +177,7 @@ public sealed class MachineRolloutTests
 
         _cluster.Kubernetes.Put(ResourceTypes.ControlPlaneNodes, _cluster.Node("w2") with { Spec = Spec("w2") with { Pool = null } });
         await SettleAsync();
-        Assert.Equal((PoolReasons.AsExpected, MachineConfiguration.NoneId), (Verdict.Reason, Spec("w2").PoolMachine!.Id));
+        Assert.Equal((PoolReasons.AsExpected, MachineAssignment.NoneId), (Verdict.Reason, Spec("w2").PoolMachine!.Id));
     }
 
     private ControlPlaneNodeSpec Spec(string name) => _cluster.Node(name).Spec;
