@@ -1,7 +1,6 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Cpctl.Api.Contract.Resources;
-using Cpctl.Api.Kubernetes.Http;
 
 namespace Cpctl.Api.Kubernetes;
 

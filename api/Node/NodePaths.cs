@@ -1,7 +1,6 @@
 using System.Security.Cryptography;
 using System.Text;
 using Cpctl.Api.Contract.Configuration;
-using Cpctl.Api.Node.Registries;
 
 namespace Cpctl.Api.Node;
 

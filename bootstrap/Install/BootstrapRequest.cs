@@ -7,6 +7,7 @@ using Cpctl.Api.Node.Registries;
 using Cpctl.Bootstrap.Host;
 using Cpctl.Bootstrap.Nodes;
 using Cpctl.Pki.Import;
+using Cpctl.Pki.Signers;
 
 namespace Cpctl.Bootstrap.Install;
 

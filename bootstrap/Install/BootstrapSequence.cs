@@ -1,10 +1,10 @@
+using Cpctl.Agent.Slots;
 using Cpctl.Api.Node.Cri;
 using Cpctl.Bootstrap.Host;
 using Cpctl.Bootstrap.Install.Endpoint;
 using Cpctl.Bootstrap.Install.Phases;
 using Cpctl.Bootstrap.Preflight;
 using Cpctl.Bootstrap.Sequence;
-using Cpctl.StaticPods.Agent.Slots;
 
 namespace Cpctl.Bootstrap.Install;
 

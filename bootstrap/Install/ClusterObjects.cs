@@ -4,12 +4,12 @@ using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Kubernetes;
 using Cpctl.Api.Node;
-using Cpctl.Bootstrap.OwnObjects;
+using Cpctl.Cluster.OwnObjects;
+using Cpctl.Cluster.Registries;
 using Cpctl.Pki.Joining;
 using Cpctl.Pki.Rbac;
 using Cpctl.Pki.Sealing;
-using Cpctl.StaticPods.Agent.Registries;
-using Cpctl.StaticPods.Revisions;
+using Cpctl.StaticPods.RevisionStorage;
 
 namespace Cpctl.Bootstrap.Install;
 

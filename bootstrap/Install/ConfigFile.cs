@@ -3,7 +3,8 @@ using System.Text.Json.Nodes;
 using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
-using Cpctl.StaticPods.Revisions;
+using Cpctl.StaticPods.ExtraFiles;
+using Cpctl.StaticPods.Validation;
 
 namespace Cpctl.Bootstrap.Install;
 

@@ -2,7 +2,7 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Resources;
-using Cpctl.StaticPods.Revisions;
+using Cpctl.StaticPods.ExtraFiles;
 
 namespace Cpctl.Bootstrap.Install;
 

@@ -1,9 +1,9 @@
+using Cpctl.Agent.Slots;
+using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Node;
 using Cpctl.Bootstrap.Nodes;
-using Cpctl.StaticPods.Agent.Slots;
 using Cpctl.StaticPods.Rendering;
-using Cpctl.StaticPods.Revisions;
 
 namespace Cpctl.Bootstrap.Install;
 

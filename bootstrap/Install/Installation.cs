@@ -8,10 +8,8 @@ using Cpctl.Api.Node.Registries;
 using Cpctl.Bootstrap.Host;
 using Cpctl.Bootstrap.Kubelets;
 using Cpctl.Bootstrap.Nodes;
-using Cpctl.Pki;
-using Cpctl.Pki.Import;
 using Cpctl.Pki.Signers;
-using Cpctl.StaticPods.Revisions;
+using Cpctl.StaticPods.Rendering;
 
 namespace Cpctl.Bootstrap.Install;
 

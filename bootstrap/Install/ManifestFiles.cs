@@ -1,8 +1,8 @@
 using System.Text;
 using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Resources;
+using Cpctl.Cluster.Manifests;
 using Cpctl.Pki.Joining;
-using Cpctl.StaticPods.Manifests;
 
 namespace Cpctl.Bootstrap.Install;
 

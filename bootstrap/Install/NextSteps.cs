@@ -4,8 +4,8 @@ using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Contract.Text;
 using Cpctl.Api.Node;
 using Cpctl.Bootstrap.Join;
-using Cpctl.Pki;
-using Cpctl.StaticPods.Manifests;
+using Cpctl.Cluster.Manifests;
+using Cpctl.Pki.Signers;
 
 namespace Cpctl.Bootstrap.Install;
 

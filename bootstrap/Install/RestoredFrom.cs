@@ -1,5 +1,5 @@
 using System.Text.Json.Nodes;
-using Cpctl.StaticPods.Revisions;
+using Cpctl.StaticPods.Rendering;
 
 namespace Cpctl.Bootstrap.Install;
 

@@ -1,3 +1,4 @@
+using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Node;
 using Cpctl.Bootstrap.Nodes;
@@ -5,7 +6,6 @@ using Cpctl.Etcd.Client;
 using Cpctl.Etcd.Launch;
 using Cpctl.Etcd.Membership;
 using Cpctl.Etcd.Versions;
-using Cpctl.StaticPods.Rendering;
 using Cpctl.StaticPods.Rendering.Components;
 
 namespace Cpctl.Bootstrap.Install;

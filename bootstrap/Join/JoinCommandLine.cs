@@ -1,4 +1,4 @@
-using Cpctl.Pki;
+using Cpctl.Pki.Signers;
 
 namespace Cpctl.Bootstrap.Join;
 

@@ -2,8 +2,8 @@ using Cpctl.Api.Contract;
 using Cpctl.Api.Node;
 using Cpctl.Api.Node.Registries;
 using Cpctl.Bootstrap.Nodes;
-using Cpctl.Pki;
 using Cpctl.Pki.Joining;
+using Cpctl.Pki.Signers;
 
 namespace Cpctl.Bootstrap.Join;
 

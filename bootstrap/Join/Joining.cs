@@ -1,6 +1,6 @@
 using System.Security.Cryptography.X509Certificates;
 using Cpctl.Api.Contract.Resources;
-using Cpctl.Api.Kubernetes;
+using Cpctl.Api.Kubernetes.Http;
 using Cpctl.Api.Kubernetes.Resilience;
 using Cpctl.Api.Node;
 using Cpctl.Api.Node.Cri;

@@ -2,10 +2,9 @@ using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Kubernetes;
 using Cpctl.Api.Node;
-using Cpctl.Pki;
+using Cpctl.Machines.Pools;
 using Cpctl.Pki.Joining;
 using Cpctl.Pki.Signers;
-using Cpctl.StaticPods.NodePools;
 
 namespace Cpctl.Bootstrap.Join;
 

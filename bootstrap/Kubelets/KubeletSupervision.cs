@@ -1,7 +1,7 @@
+using Cpctl.Agent.Execution;
 using Cpctl.Api.Contract;
 using Cpctl.Api.Node;
 using Cpctl.Bootstrap.Host;
-using Cpctl.StaticPods.Agent.Execution;
 
 namespace Cpctl.Bootstrap.Kubelets;
 

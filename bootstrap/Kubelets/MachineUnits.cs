@@ -1,5 +1,4 @@
 using Cpctl.Api.Node;
-using Cpctl.Bootstrap.Install;
 
 namespace Cpctl.Bootstrap.Kubelets;
 

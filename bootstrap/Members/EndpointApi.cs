@@ -3,6 +3,7 @@ using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Kubernetes;
 using Cpctl.Api.Kubernetes.Access;
+using Cpctl.Api.Kubernetes.Http;
 using Cpctl.Api.Node;
 using Cpctl.Etcd.Membership;
 using Microsoft.Extensions.Logging.Abstractions;

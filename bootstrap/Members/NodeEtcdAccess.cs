@@ -2,7 +2,7 @@ using Cpctl.Api.Contract;
 using Cpctl.Api.Node;
 using Cpctl.Bootstrap.Host;
 using Cpctl.Etcd.Client;
-using Cpctl.Etcd.Membership;
+using Cpctl.Etcd.Observation;
 
 namespace Cpctl.Bootstrap.Members;
 

@@ -2,10 +2,10 @@ using System.Globalization;
 using System.Text;
 using System.Text.Json;
 using Cpctl.Api.Contract.Resources;
+using Cpctl.Cluster.Registries;
 using Cpctl.Etcd.Database;
 using Cpctl.Etcd.Restoration;
-using Cpctl.StaticPods.Agent.Registries;
-using Cpctl.StaticPods.Revisions;
+using Cpctl.StaticPods.RevisionStorage;
 
 namespace Cpctl.Bootstrap.Members;
 

@@ -1,5 +1,4 @@
 using Cpctl.Api.Contract;
-using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Node;
 using Cpctl.Api.Node.Images;

@@ -4,7 +4,6 @@ using Cpctl.Api.Node;
 using Cpctl.Api.Node.Cri;
 using Cpctl.Api.Node.Registries;
 using Cpctl.Bootstrap.Host;
-using Cpctl.Bootstrap.Install;
 using Cpctl.Bootstrap.Nodes;
 using Cpctl.StaticPods.Rendering;
 

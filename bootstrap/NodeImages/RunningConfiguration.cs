@@ -1,7 +1,7 @@
 using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Kubernetes;
-using Cpctl.StaticPods.KubeProxy;
+using Cpctl.Cluster.KubeProxy;
 using Cpctl.StaticPods.Rollouts;
 
 namespace Cpctl.Bootstrap.NodeImages;

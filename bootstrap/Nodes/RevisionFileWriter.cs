@@ -1,5 +1,5 @@
 using Cpctl.Api.Node;
-using Cpctl.StaticPods.Revisions;
+using Cpctl.StaticPods.Rendering;
 
 namespace Cpctl.Bootstrap.Nodes;
 

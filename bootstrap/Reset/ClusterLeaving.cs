@@ -1,3 +1,5 @@
+using Cpctl.Agent.LocalApi;
+using Cpctl.Agent.Slots;
 using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Kubernetes;
@@ -6,8 +8,6 @@ using Cpctl.Api.Node;
 using Cpctl.Etcd.Client;
 using Cpctl.Pki.Joining;
 using Cpctl.Pki.Signers;
-using Cpctl.StaticPods.Agent.LocalApi;
-using Cpctl.StaticPods.Agent.Slots;
 
 namespace Cpctl.Bootstrap.Reset;
 

@@ -1,9 +1,9 @@
+using Cpctl.Agent.Slots;
 using Cpctl.Api.Contract.Text;
 using Cpctl.Api.Kubernetes.Resilience;
 using Cpctl.Api.Node;
 using Cpctl.Api.Node.Cri;
 using Cpctl.Bootstrap.Kubelets;
-using Cpctl.StaticPods.Agent.Slots;
 
 namespace Cpctl.Bootstrap.Reset;
 

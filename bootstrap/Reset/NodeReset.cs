@@ -1,6 +1,6 @@
 using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Text;
-using Cpctl.Api.Kubernetes;
+using Cpctl.Api.Kubernetes.Access;
 using Cpctl.Api.Node;
 using Cpctl.Bootstrap.Host;
 using Cpctl.Bootstrap.Sequence;

@@ -1,8 +1,9 @@
+using Cpctl.Agent.State;
 using Cpctl.Api.Node;
 using Cpctl.Bootstrap.Members;
 using Cpctl.Etcd.Client;
 using Cpctl.Etcd.Membership;
-using Cpctl.StaticPods.Agent.State;
+using Cpctl.Etcd.Observation;
 
 namespace Cpctl.Bootstrap.Reset;
 

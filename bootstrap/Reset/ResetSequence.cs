@@ -1,8 +1,11 @@
 using System.Security.Cryptography;
+using Cpctl.Agent.Slots;
 using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Kubernetes;
+using Cpctl.Api.Kubernetes.Access;
+using Cpctl.Api.Kubernetes.Http;
 using Cpctl.Api.Kubernetes.Resilience;
 using Cpctl.Api.Node;
 using Cpctl.Api.Node.Cri;
@@ -11,7 +14,6 @@ using Cpctl.Bootstrap.Kubelets;
 using Cpctl.Bootstrap.Nodes;
 using Cpctl.Bootstrap.Sequence;
 using Cpctl.Pki.Signers;
-using Cpctl.StaticPods.Agent.Slots;
 using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Cpctl.Bootstrap.Reset;

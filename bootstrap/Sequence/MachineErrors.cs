@@ -1,6 +1,7 @@
+using Cpctl.Agent.Nftables;
+using Cpctl.Agent.Slots;
 using Cpctl.Api.Contract;
 using Cpctl.Api.Node.Cri;
-using Cpctl.StaticPods.Agent.Slots;
 
 namespace Cpctl.Bootstrap.Sequence;
 

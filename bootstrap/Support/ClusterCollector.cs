@@ -1,5 +1,7 @@
+using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Kubernetes;
+using Cpctl.Api.Kubernetes.Http;
 using Cpctl.StaticPods.Rendering;
 
 namespace Cpctl.Bootstrap.Support;

@@ -2,6 +2,7 @@ using System.Globalization;
 using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Text;
 using Cpctl.Api.Kubernetes;
+using Cpctl.Api.Kubernetes.Http;
 using Cpctl.Api.Node;
 using Cpctl.Bootstrap.Host;
 

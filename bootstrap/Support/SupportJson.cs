@@ -1,5 +1,5 @@
 using System.Text.Json.Serialization;
-using Cpctl.StaticPods.Agent.LocalApi;
+using Cpctl.Cluster.Status;
 
 namespace Cpctl.Bootstrap.Support;
 

@@ -1,5 +1,5 @@
 using Cpctl.Api.Node.Cri;
-using Cpctl.Etcd.Membership;
+using Cpctl.Etcd.Observation;
 
 namespace Cpctl.Bootstrap.Support;
 

@@ -1,5 +1,4 @@
 using System.Net;
-using System.Net.Http;
 using Grpc.Net.Client;
 
 namespace Cpctl.Etcd.Client;

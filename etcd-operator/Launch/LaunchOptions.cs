@@ -8,7 +8,7 @@ namespace Cpctl.Etcd.Launch;
 /// <param name="WaitPorts">TCP ports that must be free first.</param>
 /// <param name="WaitTimeout">How long to wait for ports and data before giving up.</param>
 /// <param name="Command">etcd and its arguments.</param>
-public sealed record LaunchOptions(
+internal sealed record LaunchOptions(
     string DataDirectory,
     string IdentityFile,
     IReadOnlyList<int> WaitPorts,

@@ -1,4 +1,5 @@
 using Cpctl.Etcd.Membership;
+using Cpctl.Etcd.Observation;
 
 namespace Cpctl.Etcd.Maintenance;
 

@@ -1,5 +1,5 @@
 using Cpctl.Etcd.Client;
-using Cpctl.Etcd.Membership;
+using Cpctl.Etcd.Observation;
 
 namespace Cpctl.Etcd.Maintenance;
 

@@ -1,6 +1,6 @@
 using System.Globalization;
 using Cpctl.Etcd.Client;
-using Cpctl.Etcd.Membership;
+using Cpctl.Etcd.Observation;
 
 namespace Cpctl.Etcd.Maintenance;
 

@@ -4,6 +4,7 @@ using System.Text.Json.Nodes;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Kubernetes;
 using Cpctl.Api.Kubernetes.Runtime;
+using Cpctl.Etcd.Consistency;
 using Microsoft.Extensions.Logging;
 
 namespace Cpctl.Etcd.Maintenance;

@@ -1,6 +1,8 @@
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Etcd.Client;
+using Cpctl.Etcd.Consistency;
 using Cpctl.Etcd.Membership;
+using Cpctl.Etcd.Observation;
 
 namespace Cpctl.Etcd.Maintenance;
 

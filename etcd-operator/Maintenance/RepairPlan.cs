@@ -1,6 +1,7 @@
 using System.Globalization;
 using Cpctl.Etcd.Client;
-using Cpctl.Etcd.Membership;
+using Cpctl.Etcd.Consistency;
+using Cpctl.Etcd.Observation;
 
 namespace Cpctl.Etcd.Maintenance;
 

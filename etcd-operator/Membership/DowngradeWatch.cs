@@ -1,6 +1,7 @@
 using System.Globalization;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Etcd.Client;
+using Cpctl.Etcd.Observation;
 
 namespace Cpctl.Etcd.Membership;
 

@@ -1,6 +1,7 @@
 using System.Diagnostics.Metrics;
 using Cpctl.Api.Kubernetes.Metrics;
 using Cpctl.Etcd.Client;
+using Cpctl.Etcd.Observation;
 
 namespace Cpctl.Etcd.Membership;
 

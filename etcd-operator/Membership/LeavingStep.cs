@@ -1,3 +1,5 @@
+using Cpctl.Etcd.Observation;
+
 namespace Cpctl.Etcd.Membership;
 
 /// <summary>Decides which voter to remove: the temporary member, the member of a leaving node, or one whose node or data is gone.</summary>

@@ -1,9 +1,11 @@
+using Cpctl.Etcd.Observation;
+
 namespace Cpctl.Etcd.Membership;
 
 /// <summary>
 /// Tracks how long members have been learners, unhealthy or draining. A new operator starts from zero, which only lengthens waits.
 /// </summary>
-public sealed class MemberHistory(TimeProvider time)
+internal sealed class MemberHistory(TimeProvider time)
 {
     private readonly Dictionary<ulong, DateTimeOffset> _learners = [];
     private readonly Dictionary<ulong, DateTimeOffset> _unhealthy = [];

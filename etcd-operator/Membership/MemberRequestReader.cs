@@ -1,5 +1,6 @@
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Etcd.Client;
+using Cpctl.Etcd.Observation;
 
 namespace Cpctl.Etcd.Membership;
 

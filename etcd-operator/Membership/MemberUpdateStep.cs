@@ -1,3 +1,5 @@
+using Cpctl.Etcd.Observation;
+
 namespace Cpctl.Etcd.Membership;
 
 /// <summary>

@@ -5,7 +5,7 @@ namespace Cpctl.Etcd.Membership;
 /// <param name="LearnerSince">When each learner was first seen.</param>
 /// <param name="UnhealthySince">When each unhealthy member's current unhealthy period was first observed.</param>
 /// <param name="JoinFailedAt">When a learner with each peer URL was last removed as stale.</param>
-public sealed record MembershipClock(
+internal sealed record MembershipClock(
     DateTimeOffset Now,
     IReadOnlyDictionary<ulong, DateTimeOffset> LearnerSince,
     IReadOnlyDictionary<ulong, DateTimeOffset> UnhealthySince,

@@ -1,4 +1,5 @@
 using Cpctl.Etcd.Client;
+using Cpctl.Etcd.Observation;
 
 namespace Cpctl.Etcd.Membership;
 

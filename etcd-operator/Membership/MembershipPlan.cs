@@ -1,3 +1,5 @@
+using Cpctl.Etcd.Observation;
+
 namespace Cpctl.Etcd.Membership;
 
 /// <summary>
@@ -5,7 +7,7 @@ namespace Cpctl.Etcd.Membership;
 /// voter is healthy; no step leaves fewer healthy voters than a quorum of the voters it leaves; nothing is decided from a list that no
 /// quorum confirmed.
 /// </summary>
-public static class MembershipPlan
+internal static class MembershipPlan
 {
     public static MembershipStep Next(ClusterView view, MembershipRequests requests, MembershipClock clock, MembershipLimits? limits = null)
     {

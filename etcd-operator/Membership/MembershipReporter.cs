@@ -3,6 +3,7 @@ using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Kubernetes;
 using Cpctl.Api.Kubernetes.Runtime;
 using Cpctl.Etcd.Client;
+using Cpctl.Etcd.Observation;
 using Microsoft.Extensions.Logging;
 
 namespace Cpctl.Etcd.Membership;

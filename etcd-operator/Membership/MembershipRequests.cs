@@ -1,4 +1,5 @@
 using Cpctl.Api.Contract.Resources;
+using Cpctl.Etcd.Observation;
 
 namespace Cpctl.Etcd.Membership;
 

@@ -2,7 +2,8 @@ using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Kubernetes;
 using Cpctl.Api.Kubernetes.Runtime;
 using Cpctl.Etcd.Client;
-using Cpctl.Etcd.Maintenance;
+using Cpctl.Etcd.Consistency;
+using Cpctl.Etcd.Observation;
 using Microsoft.Extensions.Logging;
 
 namespace Cpctl.Etcd.Membership;

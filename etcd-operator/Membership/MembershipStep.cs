@@ -3,7 +3,7 @@ using Cpctl.Api.Contract.Resources;
 namespace Cpctl.Etcd.Membership;
 
 /// <summary>The one thing to do next. Every step can be repeated: it is decided anew from a fresh view.</summary>
-public abstract record MembershipStep
+internal abstract record MembershipStep
 {
     private MembershipStep() { }
 

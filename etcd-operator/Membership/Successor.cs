@@ -1,6 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Cpctl.Api.Contract.Resources;
+using Cpctl.Etcd.Observation;
 
 namespace Cpctl.Etcd.Membership;
 

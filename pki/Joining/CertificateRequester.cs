@@ -8,7 +8,7 @@ using Cpctl.Api.Kubernetes.Resilience;
 namespace Cpctl.Pki.Joining;
 
 /// <summary>Submits a CertificateSigningRequest and waits for the operator's answer. Needs only the create and get permissions.</summary>
-public sealed class CertificateRequester(IKubernetesClient client, TimeProvider time)
+internal sealed class CertificateRequester(IKubernetesClient client, TimeProvider time)
 {
     private static readonly TimeSpan Poll = TimeSpan.FromMilliseconds(250);
 

@@ -2,6 +2,7 @@ using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Kubernetes;
 using Cpctl.Api.Node;
 using Cpctl.Pki.Leaves;
+using Cpctl.Pki.Signers;
 
 namespace Cpctl.Pki.Joining;
 
@@ -84,7 +85,7 @@ internal sealed class JoinFactsReader(IKubernetesClient client, TimeProvider tim
 }
 
 /// <summary>What <see cref="JoinRequestPolicy"/> decides from.</summary>
-public sealed record JoinFacts
+internal sealed record JoinFacts
 {
     /// <summary>The request as stored. The API server sets its username and groups, so they can be trusted.</summary>
     public required CertificateSigningRequest Request { get; init; }

@@ -11,7 +11,7 @@ using Cpctl.Pki.Signers;
 namespace Cpctl.Pki.Joining;
 
 /// <summary>Builds the certificate requests of nodes.</summary>
-public static class JoinRequest
+internal static class JoinRequest
 {
     /// <summary>
     /// A joining node's request for its identity: CN=cpctl:agent:&lt;node&gt;, O by role; its name, address and, for a control-plane node,

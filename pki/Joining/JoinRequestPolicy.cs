@@ -10,7 +10,7 @@ namespace Cpctl.Pki.Joining;
 /// Decides on requests for a node identity. A bootstrap token admits a node of the token's role under a name that no live node has; a
 /// worker's agent may renew its own identity; everything else is denied. Pure.
 /// </summary>
-public static class JoinRequestPolicy
+internal static class JoinRequestPolicy
 {
     private const string TokenUserPrefix = "system:bootstrap:";
     private static readonly HashSet<string> ReservedNames = new(
@@ -187,7 +187,7 @@ public static class JoinRequestPolicy
 /// <param name="Approved">False denies the request permanently; the node must submit a new one.</param>
 /// <param name="Reason">A CamelCase word for conditions and events.</param>
 /// <param name="Message">For the person who runs <c>cpctl join</c>.</param>
-public sealed record JoinDecision(bool Approved, string Reason, string Message)
+internal sealed record JoinDecision(bool Approved, string Reason, string Message)
 {
     internal static JoinDecision Deny(string reason, string message) => new(false, reason, message);
 
@@ -201,7 +201,7 @@ public sealed record JoinDecision(bool Approved, string Reason, string Message)
 /// <param name="PublicKey">The key to certify.</param>
 /// <param name="KeyFingerprint">sha256:&lt;hex&gt; of that key.</param>
 /// <param name="Sealing">Where to seal the signers; control-plane nodes only.</param>
-public sealed record JoinTerms(
+internal sealed record JoinTerms(
     string Node,
     string Ip,
     NodeRole Role,

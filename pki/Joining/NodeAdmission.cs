@@ -1,4 +1,3 @@
-using System.Security.Cryptography.X509Certificates;
 using System.Text.Json.Nodes;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Kubernetes;

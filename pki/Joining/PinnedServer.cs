@@ -3,6 +3,7 @@ using System.Net.Sockets;
 using System.Security.Authentication;
 using System.Security.Cryptography.X509Certificates;
 using Cpctl.Api.Contract;
+using Cpctl.Pki.Signers;
 
 namespace Cpctl.Pki.Joining;
 

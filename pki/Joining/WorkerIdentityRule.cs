@@ -1,5 +1,6 @@
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Node;
+using Cpctl.Pki.Leaves;
 
 namespace Cpctl.Pki.Joining;
 

@@ -2,7 +2,6 @@ using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Kubernetes.Access;
-using Cpctl.Pki.Joining;
 using Cpctl.Pki.Signers;
 
 namespace Cpctl.Pki.Leaves;

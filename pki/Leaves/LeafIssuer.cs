@@ -1,10 +1,9 @@
-using Cpctl.Pki.Kubeconfigs;
 using Cpctl.Pki.Signers;
 
 namespace Cpctl.Pki.Leaves;
 
 /// <summary>Issues what is missing, wrong or due, and leaves the rest alone: safe to repeat at any time.</summary>
-public sealed class LeafIssuer(SignerSet signers, PkiSettings settings, TimeProvider time)
+internal sealed class LeafIssuer(SignerSet signers, PkiSettings settings, TimeProvider time)
 {
     /// <summary>Brings every leaf to its spec.</summary>
     /// <param name="leaves">The expected leaves.</param>

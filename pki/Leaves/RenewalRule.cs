@@ -7,7 +7,7 @@ namespace Cpctl.Pki.Leaves;
 /// Decides when a valid certificate is renewed: at 80 % of its lifetime, or earlier by renewBefore, and early enough for all components to
 /// reload it before the old one expires; never in the first half of its lifetime.
 /// </summary>
-public static class RenewalRule
+internal static class RenewalRule
 {
     private const double LifeShare = 0.8;
 

@@ -1,6 +1,5 @@
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
-using Cpctl.Pki.Inspection;
 using Cpctl.Pki.Signers;
 
 namespace Cpctl.Pki.Leaves;

@@ -1,7 +1,6 @@
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using Cpctl.Api.Contract.Resources;
-using Cpctl.Pki.Inspection;
 
 namespace Cpctl.Pki.Signers;
 

@@ -1,7 +1,6 @@
 using System.Security.Cryptography;
 using System.Text.Json;
 using Cpctl.Api.Node;
-using Cpctl.Pki.Import;
 
 namespace Cpctl.Pki.Signers;
 

@@ -5,7 +5,7 @@ using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Kubernetes;
 using Cpctl.Api.Kubernetes.Access;
 using Cpctl.Pki.Joining;
-using Cpctl.Pki.Kubeconfigs;
+using Cpctl.Pki.Leaves;
 using Cpctl.Pki.Signers;
 
 namespace Cpctl.Pki.Users;

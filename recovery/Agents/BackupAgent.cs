@@ -1,15 +1,15 @@
 using System.Text.Json.Nodes;
+using Cpctl.Agent;
 using Cpctl.Api.Contract.Resources;
-using Cpctl.Api.Kubernetes;
 using Cpctl.Api.Kubernetes.Runtime;
 using Cpctl.Api.Node;
 using Cpctl.Api.Node.Cri;
 using Cpctl.Etcd.Client;
 using Cpctl.Pki.Signers;
+using Cpctl.Recovery.Bundles;
 using Cpctl.Recovery.Destinations;
 using Cpctl.Recovery.Drills;
 using Cpctl.Recovery.Status;
-using Cpctl.StaticPods.Agent;
 using Microsoft.Extensions.Logging;
 
 namespace Cpctl.Recovery.Agents;

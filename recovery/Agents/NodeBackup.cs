@@ -1,9 +1,10 @@
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Node;
 using Cpctl.Etcd.Client;
-using Cpctl.Etcd.Membership;
+using Cpctl.Etcd.Observation;
 using Cpctl.Pki.Signers;
 using Cpctl.Recovery.Age;
+using Cpctl.Recovery.Bundles;
 using Cpctl.Recovery.Creation;
 using Cpctl.Recovery.Destinations;
 

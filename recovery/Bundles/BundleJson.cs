@@ -1,5 +1,4 @@
 using System.Text.Json.Serialization;
-using Cpctl.Recovery.Destinations;
 
 namespace Cpctl.Recovery.Bundles;
 

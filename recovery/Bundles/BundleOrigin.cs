@@ -1,5 +1,4 @@
 using System.Security.Cryptography.X509Certificates;
-using Cpctl.Pki;
 using Cpctl.Pki.Signers;
 
 namespace Cpctl.Recovery.Bundles;

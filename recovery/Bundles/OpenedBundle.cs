@@ -1,7 +1,7 @@
 using Cpctl.Etcd.Database;
 using Cpctl.Pki.Signers;
 using Cpctl.Recovery.Age;
-using Cpctl.StaticPods.Revisions;
+using Cpctl.StaticPods.RevisionStorage;
 
 namespace Cpctl.Recovery.Bundles;
 

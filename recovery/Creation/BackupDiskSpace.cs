@@ -1,6 +1,7 @@
 using System.Globalization;
 using Cpctl.Api.Contract;
 using Cpctl.Api.Node;
+using Cpctl.Recovery.Destinations;
 
 namespace Cpctl.Recovery.Creation;
 

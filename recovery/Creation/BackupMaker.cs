@@ -1,14 +1,15 @@
 using System.Globalization;
 using System.Security.Cryptography;
+using Cpctl.Agent.State;
 using Cpctl.Api.Contract;
 using Cpctl.Api.Node;
 using Cpctl.Etcd.Database;
 using Cpctl.Etcd.Launch;
-using Cpctl.Etcd.Membership;
+using Cpctl.Etcd.Observation;
 using Cpctl.Pki.Signers;
 using Cpctl.Recovery.Age;
 using Cpctl.Recovery.Bundles;
-using Cpctl.StaticPods.Agent.State;
+using Cpctl.Recovery.Destinations;
 
 namespace Cpctl.Recovery.Creation;
 

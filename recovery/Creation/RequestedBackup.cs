@@ -4,9 +4,10 @@ using Cpctl.Api.Contract.Text;
 using Cpctl.Bootstrap;
 using Cpctl.Bootstrap.Host;
 using Cpctl.Bootstrap.Members;
-using Cpctl.Etcd.Membership;
+using Cpctl.Etcd.Observation;
 using Cpctl.Recovery.Age;
 using Cpctl.Recovery.Bundles;
+using Cpctl.Recovery.Destinations;
 
 namespace Cpctl.Recovery.Creation;
 

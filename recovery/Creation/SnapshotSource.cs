@@ -1,4 +1,4 @@
-using Cpctl.Etcd.Membership;
+using Cpctl.Etcd.Observation;
 
 namespace Cpctl.Recovery.Creation;
 

@@ -1,7 +1,6 @@
 using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Kubernetes;
-using Cpctl.Recovery.Bundles;
 
 namespace Cpctl.Recovery.Destinations;
 

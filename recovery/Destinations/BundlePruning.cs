@@ -1,7 +1,6 @@
 using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Pki.Signers;
-using Cpctl.Recovery.Bundles;
 
 namespace Cpctl.Recovery.Destinations;
 

@@ -1,7 +1,6 @@
 using System.Security.Cryptography;
 using Cpctl.Pki.Signers;
 using Cpctl.Recovery.Bundles;
-using Cpctl.Recovery.Creation;
 
 namespace Cpctl.Recovery.Destinations;
 

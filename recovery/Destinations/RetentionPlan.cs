@@ -1,6 +1,7 @@
 using System.Globalization;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Pki.Signers;
+using Cpctl.Recovery.Bundles;
 
 namespace Cpctl.Recovery.Destinations;
 

@@ -1,18 +1,20 @@
 using System.Globalization;
 using System.Net;
 using Cpctl.Api.Contract;
+using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Kubernetes;
 using Cpctl.Api.Kubernetes.Access;
+using Cpctl.Api.Kubernetes.Http;
 using Cpctl.Api.Node;
 using Cpctl.Etcd.Client;
 using Cpctl.Etcd.Database;
 using Cpctl.Etcd.Restoration;
-using Cpctl.Pki;
+using Cpctl.Pki.Credentials;
+using Cpctl.Pki.Signers;
 using Cpctl.Recovery.Bundles;
 using Cpctl.Recovery.Restore;
 using Cpctl.StaticPods.Rendering;
-using Cpctl.StaticPods.Revisions;
 using Microsoft.Extensions.Logging;
 
 namespace Cpctl.Recovery.Drills;

@@ -1,6 +1,6 @@
 using System.Text;
 using Cpctl.Etcd.Database;
-using Cpctl.Pki;
+using Cpctl.Pki.Signers;
 
 namespace Cpctl.Recovery.Drills;
 

@@ -5,6 +5,8 @@ using Cpctl.Api.Node;
 using Cpctl.Api.Node.Cri;
 using Cpctl.Bootstrap.Host;
 using Cpctl.Recovery.Bundles;
+using Cpctl.Recovery.Destinations;
+using Cpctl.Recovery.Reading;
 using Cpctl.Recovery.Status;
 using Microsoft.Extensions.Logging.Abstractions;
 

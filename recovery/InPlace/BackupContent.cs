@@ -1,7 +1,6 @@
 using System.Text;
 using Cpctl.Etcd.Database;
 using Cpctl.Etcd.Restoration;
-using Cpctl.Pki;
 using Cpctl.Pki.Signers;
 
 namespace Cpctl.Recovery.InPlace;

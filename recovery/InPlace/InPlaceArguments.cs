@@ -1,4 +1,5 @@
-using Cpctl.Pki;
+using Cpctl.Pki.Signers;
+using Cpctl.Recovery.Quorum;
 
 namespace Cpctl.Recovery.InPlace;
 

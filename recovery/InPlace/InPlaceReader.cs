@@ -7,9 +7,9 @@ using Cpctl.Bootstrap.Members;
 using Cpctl.Etcd.Client;
 using Cpctl.Etcd.Database;
 using Cpctl.Etcd.Launch;
-using Cpctl.Etcd.Membership;
+using Cpctl.Etcd.Observation;
 using Cpctl.Pki.Signers;
-using Cpctl.Recovery.Bundles;
+using Cpctl.Recovery.Destinations;
 using Cpctl.Recovery.Restore;
 
 namespace Cpctl.Recovery.InPlace;

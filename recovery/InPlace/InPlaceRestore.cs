@@ -6,8 +6,9 @@ using Cpctl.Bootstrap.Host;
 using Cpctl.Bootstrap.Members;
 using Cpctl.Bootstrap.Sequence;
 using Cpctl.Etcd.Launch;
-using Cpctl.Recovery.Bundles;
+using Cpctl.Recovery.Destinations;
 using Cpctl.Recovery.Quorum;
+using Cpctl.Recovery.Reading;
 using Cpctl.Recovery.Restore;
 
 namespace Cpctl.Recovery.InPlace;

@@ -1,8 +1,8 @@
 using System.Text;
 using System.Text.Json.Nodes;
+using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Text;
 using Cpctl.Etcd.Database;
-using Cpctl.StaticPods.Rendering;
 
 namespace Cpctl.Recovery.InPlace;
 

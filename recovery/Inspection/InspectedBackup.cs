@@ -1,6 +1,8 @@
 using Cpctl.Api.Contract;
 using Cpctl.Etcd.Database;
 using Cpctl.Recovery.Bundles;
+using Cpctl.Recovery.Destinations;
+using Cpctl.Recovery.Reading;
 
 namespace Cpctl.Recovery.Inspection;
 

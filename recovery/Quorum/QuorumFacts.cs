@@ -1,6 +1,6 @@
 using Cpctl.Etcd.Client;
 using Cpctl.Etcd.Database;
-using Cpctl.Etcd.Membership;
+using Cpctl.Etcd.Observation;
 
 namespace Cpctl.Recovery.Quorum;
 

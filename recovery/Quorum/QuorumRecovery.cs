@@ -8,7 +8,6 @@ using Cpctl.Bootstrap.Members;
 using Cpctl.Bootstrap.Sequence;
 using Cpctl.Etcd.Launch;
 using Cpctl.Pki.Signers;
-using Cpctl.Recovery.InPlace;
 using Cpctl.Recovery.Restore;
 
 namespace Cpctl.Recovery.Quorum;

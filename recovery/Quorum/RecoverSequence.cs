@@ -1,4 +1,3 @@
-using System.Globalization;
 using Cpctl.Api.Contract.Text;
 using Cpctl.Api.Node;
 using Cpctl.Api.Node.Cri;

@@ -4,7 +4,7 @@ using Cpctl.Bootstrap.Members;
 using Cpctl.Etcd.Client;
 using Cpctl.Etcd.Database;
 using Cpctl.Etcd.Launch;
-using Cpctl.Etcd.Membership;
+using Cpctl.Etcd.Observation;
 
 namespace Cpctl.Recovery.Quorum;
 

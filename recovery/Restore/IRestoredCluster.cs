@@ -4,7 +4,7 @@ using Cpctl.Bootstrap.Install;
 using Cpctl.Etcd.Client;
 using Cpctl.Etcd.Restoration;
 using Cpctl.Pki.Signers;
-using Cpctl.StaticPods.Revisions;
+using Cpctl.StaticPods.Rendering;
 
 namespace Cpctl.Recovery.Restore;
 

@@ -5,8 +5,10 @@ using Cpctl.Bootstrap.Host;
 using Cpctl.Bootstrap.Install;
 using Cpctl.Bootstrap.Sequence;
 using Cpctl.Recovery.Bundles;
+using Cpctl.Recovery.Destinations;
+using Cpctl.Recovery.Reading;
 using Cpctl.Recovery.Restore.Foreign;
-using Cpctl.Recovery.TakeOver;
+using Cpctl.Recovery.Restore.TakeOver;
 
 namespace Cpctl.Recovery.Restore;
 

@@ -10,7 +10,11 @@ using Cpctl.Etcd.Database;
 using Cpctl.Etcd.Restoration;
 using Cpctl.Pki.Signers;
 using Cpctl.Recovery.Bundles;
-using Cpctl.StaticPods.Revisions;
+using Cpctl.Recovery.Destinations;
+using Cpctl.Recovery.Reading;
+using Cpctl.StaticPods.ExtraFiles;
+using Cpctl.StaticPods.Rendering;
+using Cpctl.StaticPods.RevisionStorage;
 
 namespace Cpctl.Recovery.Restore;
 

@@ -1,6 +1,6 @@
 using Cpctl.Bootstrap.Sequence;
 using Cpctl.Etcd.Client;
-using Cpctl.Etcd.Membership;
+using Cpctl.Etcd.Observation;
 
 namespace Cpctl.Recovery.Restore;
 

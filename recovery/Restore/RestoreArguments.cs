@@ -1,4 +1,4 @@
-using Cpctl.Pki;
+using Cpctl.Pki.Signers;
 using Cpctl.Recovery.Restore.Foreign;
 
 namespace Cpctl.Recovery.Restore;

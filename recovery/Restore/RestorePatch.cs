@@ -5,7 +5,7 @@ using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Bootstrap.Install;
 using Cpctl.Bootstrap.Members;
-using Cpctl.StaticPods.Revisions;
+using Cpctl.StaticPods.Validation;
 
 namespace Cpctl.Recovery.Restore;
 

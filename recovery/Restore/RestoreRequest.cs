@@ -10,7 +10,7 @@ using Cpctl.Bootstrap.Host;
 using Cpctl.Bootstrap.Install;
 using Cpctl.Bootstrap.Members;
 using Cpctl.Bootstrap.Nodes;
-using Cpctl.Recovery.TakeOver;
+using Cpctl.Recovery.Restore.TakeOver;
 
 namespace Cpctl.Recovery.Restore;
 

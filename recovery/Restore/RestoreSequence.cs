@@ -1,3 +1,4 @@
+using Cpctl.Agent.Slots;
 using Cpctl.Api.Node.Cri;
 using Cpctl.Bootstrap.Host;
 using Cpctl.Bootstrap.Install;
@@ -6,8 +7,7 @@ using Cpctl.Bootstrap.Install.Phases;
 using Cpctl.Bootstrap.Preflight;
 using Cpctl.Bootstrap.Sequence;
 using Cpctl.Etcd.Client;
-using Cpctl.Recovery.TakeOver;
-using Cpctl.StaticPods.Agent.Slots;
+using Cpctl.Recovery.Restore.TakeOver;
 
 namespace Cpctl.Recovery.Restore;
 

@@ -3,12 +3,13 @@ using System.Text.Json;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Node.Registries;
 using Cpctl.Bootstrap.Members;
+using Cpctl.Cluster.Registries;
 using Cpctl.Etcd.Database;
 using Cpctl.Etcd.Restoration;
 using Cpctl.Pki.Signers;
 using Cpctl.Recovery.Restore.Foreign;
-using Cpctl.StaticPods.Agent.Registries;
-using Cpctl.StaticPods.Revisions;
+using Cpctl.StaticPods.Rendering;
+using Cpctl.StaticPods.RevisionStorage;
 
 namespace Cpctl.Recovery.Restore;
 

@@ -4,7 +4,7 @@ using Cpctl.Api.Contract.Text;
 using Cpctl.Api.Kubernetes;
 using Cpctl.Api.Kubernetes.Runtime;
 using Cpctl.Recovery.Status;
-using Cpctl.StaticPods.Nodes;
+using Cpctl.StaticPods.NodeObjects;
 using Microsoft.Extensions.Logging;
 
 namespace Cpctl.Recovery.Schedule;

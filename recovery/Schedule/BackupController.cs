@@ -1,8 +1,8 @@
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Kubernetes;
 using Cpctl.Api.Kubernetes.Runtime;
+using Cpctl.Cluster.Status;
 using Cpctl.Recovery.Status;
-using Cpctl.StaticPods.Status;
 using Microsoft.Extensions.Logging;
 
 namespace Cpctl.Recovery.Schedule;

@@ -1,5 +1,5 @@
 using Cpctl.Api.Contract.Resources;
-using Cpctl.StaticPods.Nodes;
+using Cpctl.StaticPods.NodeObjects;
 
 namespace Cpctl.Recovery.Schedule;
 

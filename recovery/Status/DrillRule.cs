@@ -1,6 +1,7 @@
 using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Contract.Status;
 using Cpctl.Api.Contract.Text;
-using Cpctl.StaticPods.Status;
+using Cpctl.Cluster.Status;
 
 namespace Cpctl.Recovery.Status;
 

@@ -1,6 +1,5 @@
 using Cpctl.Api.Contract.Resources;
-using Cpctl.Pki;
-using Cpctl.StaticPods.Revisions;
+using Cpctl.Pki.Credentials;
 
 namespace Cpctl.StaticPods.Rendering;
 
@@ -13,7 +12,7 @@ namespace Cpctl.StaticPods.Rendering;
 /// Capabilities are names instead of one level, so that a backported fix can add its name without those in between. Once every supported
 /// release has a capability, remove its name and the fallback rendering.
 /// </remarks>
-internal static class AgentCapabilities
+public static class AgentCapabilities
 {
     /// <summary>
     /// The agent keeps a directory of keys and certificates for each component (owned as in <see cref="ComponentUsers"/>), so that a
@@ -69,7 +68,7 @@ internal static class AgentCapabilities
     /// <summary>
     /// Whether a node of either role lacks its local endpoint. Leaving and unreported nodes are ignored, as in <see cref="Of"/>.
     /// </summary>
-    internal static bool LacksLocalEndpoint(ControlPlaneNode node) =>
+    public static bool LacksLocalEndpoint(ControlPlaneNode node) =>
         ReportedCapabilities(node) is { } told && !told.Contains(LocalEndpoint, StringComparer.Ordinal);
 
     /// <summary>Whether the node's reported capabilities have changed, which may require a new revision.</summary>

@@ -1,6 +1,5 @@
 using Cpctl.Api.Contract.Resources;
 using Cpctl.StaticPods.Rendering.Components;
-using Cpctl.StaticPods.Revisions;
 
 namespace Cpctl.StaticPods.Rendering;
 
@@ -31,7 +30,7 @@ public sealed record ClusterFacts(Guid ClusterId, string ControlPlaneEndpoint, s
     /// <summary>The published keys, which determine what components must trust; null until a key is rotated.</summary>
     public KeysStatus? Keys { get; init; }
 
-    /// <summary>Component files from the Secrets and ConfigMaps that the spec names; see <see cref="Revisions.FileSources"/>.</summary>
+    /// <summary>Component files from the Secrets and ConfigMaps that the spec names; see <c>FileSources</c>.</summary>
     public IReadOnlyList<RevisionFile> SourcedFiles { get; init; } = [];
 
     /// <summary>The file name by which etcd's manifest refers to the loader of its launcher.</summary>

@@ -1,5 +1,5 @@
+using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
-using Cpctl.StaticPods.Revisions;
 
 namespace Cpctl.StaticPods.Rendering;
 

@@ -1,6 +1,5 @@
 using System.Globalization;
 using System.Text.Json.Nodes;
-using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
 
 namespace Cpctl.StaticPods.Rendering;
@@ -9,7 +8,7 @@ namespace Cpctl.StaticPods.Rendering;
 /// The kubelet's graceful node shutdown on control-plane nodes. It stops all critical pods at once, before systemd stops any unit. A
 /// preStop hook therefore keeps etcd, the API server and the agent running until the agent has handed the node's work to other nodes.
 /// </summary>
-internal static class GracefulShutdown
+public static class GracefulShutdown
 {
     /// <summary>The agent's HTTP path that the hook requests.</summary>
     public const string HookPath = "/pre-stop";

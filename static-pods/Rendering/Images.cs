@@ -1,6 +1,5 @@
+using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
-using Cpctl.StaticPods.Agent.State;
-using Cpctl.StaticPods.Revisions;
 
 namespace Cpctl.StaticPods.Rendering;
 
@@ -38,14 +37,14 @@ public static class Images
     /// <summary>The image that holds the kubelet.</summary>
     /// <param name="spec">Supplies the repository and version.</param>
     /// <param name="source">May override the image.</param>
-    internal static string Kubelet(ControlPlaneSpec spec, KubeletSourceSpec source) =>
+    public static string Kubelet(ControlPlaneSpec spec, KubeletSourceSpec source) =>
         source.Image ?? $"{spec.ImageRepository}/kubelet:{spec.KubeletTag() ?? spec.Version}";
 
     /// <summary>The image of agent and operator.</summary>
     public static string Cpctl(ControlPlaneSpec spec, ClusterFacts facts) => spec.Images.Cpctl ?? facts.CpctlImage;
 
     /// <summary>The image of agent and operator in a revision; null when it has none.</summary>
-    internal static string? OfAgent(Revision revision) =>
+    public static string? OfAgent(Revision revision) =>
         revision.Content.Files.FirstOrDefault(file => file.Component == ComponentNames.Agent) is { } manifest
             ? ManifestFacts.Read(manifest.Text).Images.FirstOrDefault(image => image.Length > 0)
             : null;

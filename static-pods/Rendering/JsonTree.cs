@@ -3,7 +3,7 @@ using System.Text.Json.Nodes;
 namespace Cpctl.StaticPods.Rendering;
 
 /// <summary>Helpers that build JSON trees without reflection.</summary>
-internal static class JsonTree
+public static class JsonTree
 {
     public static JsonArray Strings(IEnumerable<string> values) => [.. values.Select(value => (JsonNode)value)];
 

@@ -2,7 +2,6 @@ using System.Text.Json.Nodes;
 using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Node;
-using Cpctl.StaticPods.Revisions;
 using Cpctl.StaticPods.Versions;
 
 namespace Cpctl.StaticPods.Rendering;
@@ -11,7 +10,7 @@ namespace Cpctl.StaticPods.Rendering;
 /// Renders the kubelet's configuration and arguments, with placeholders. On a control-plane node they are part of the revision; on a worker
 /// the agent renders them itself.
 /// </summary>
-public static class KubeletConfigRenderer
+internal static class KubeletConfigRenderer
 {
     private const string Taints = "registerWithTaints";
 

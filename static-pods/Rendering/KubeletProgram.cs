@@ -1,8 +1,6 @@
 using System.Security.Cryptography;
 using System.Text;
-using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
-using Cpctl.StaticPods.Revisions;
 
 namespace Cpctl.StaticPods.Rendering;
 
@@ -12,7 +10,7 @@ namespace Cpctl.StaticPods.Rendering;
 /// </summary>
 /// <param name="Image">The image, whose tag gives the version.</param>
 /// <param name="Version">The kubelet's version, for which its settings are rendered.</param>
-internal sealed record KubeletProgram(string Image, ReleaseVersion Version)
+public sealed record KubeletProgram(string Image, ReleaseVersion Version)
 {
     /// <summary>The prefix of the line that records the image in the kubelet's environment file.</summary>
     private const string Mark = "# Image of the kubelet: ";

@@ -1,4 +1,4 @@
-using Cpctl.StaticPods.Revisions;
+using Cpctl.Api.Contract.Configuration;
 
 namespace Cpctl.StaticPods.Rendering;
 
@@ -6,7 +6,7 @@ namespace Cpctl.StaticPods.Rendering;
 /// Per-node kubelet files, for control-plane nodes whose pool overrides the settings. A revision stores them beside the shared files, in a
 /// directory named after each node, and each node picks its own.
 /// </summary>
-internal static class NodeKubeletFiles
+public static class NodeKubeletFiles
 {
     private static readonly string Kubelets = Path.Combine(NodeFiles.Paths.ConfigDirectory, "kubelets") + "/";
 

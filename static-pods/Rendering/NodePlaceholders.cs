@@ -3,7 +3,6 @@ using System.Text.RegularExpressions;
 using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Text;
 using Cpctl.Api.Node;
-using Cpctl.StaticPods.Revisions;
 
 namespace Cpctl.StaticPods.Rendering;
 

@@ -3,7 +3,6 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
-using Cpctl.StaticPods.Revisions;
 
 namespace Cpctl.StaticPods.Rendering;
 
@@ -94,7 +93,7 @@ public static class NodeSettings
     }
 
     /// <summary>spec.apiServer.shutdownDelayDuration, from the manifest of an API server.</summary>
-    internal static TimeSpan ShutdownDelay(string manifest) =>
+    public static TimeSpan ShutdownDelay(string manifest) =>
         GoDuration.TryParse(Flags(manifest)["shutdown-delay-duration"].LastOrDefault(), out var delay) ? delay : TimeSpan.Zero;
 
     /// <summary>Parses the flags of a static pod manifest. A repeated flag keeps its values in order.</summary>

@@ -1,3 +1,5 @@
+using Cpctl.Api.Contract.Configuration;
+
 namespace Cpctl.StaticPods.Rendering;
 
 /// <summary>Labels by which cpctl recognises its static pods.</summary>
@@ -7,5 +9,5 @@ public static class PodLabels
     public const string Component = "cpctl.dev/component";
 
     /// <summary>The revision in which the pod's content last changed.</summary>
-    internal const string Revision = "cpctl.dev/revision";
+    public const string Revision = "cpctl.dev/revision";
 }

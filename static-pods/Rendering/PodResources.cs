@@ -3,7 +3,7 @@ using System.Text.Json.Nodes;
 namespace Cpctl.StaticPods.Rendering;
 
 /// <summary>Resource requests of control-plane pods. A pod without requests gets almost no CPU under contention.</summary>
-internal static class PodResources
+public static class PodResources
 {
     /// <summary>
     /// The request of any etcd that serves the cluster, temporary or not. It exceeds the other components' requests, because a leader that

@@ -3,7 +3,7 @@ using System.Text.Json.Nodes;
 namespace Cpctl.StaticPods.Rendering;
 
 /// <summary>Least-privilege security contexts for static pods.</summary>
-internal static class PodSecurity
+public static class PodSecurity
 {
     /// <summary>The pod's securityContext.</summary>
     public static JsonObject Pod() => new() { ["seccompProfile"] = new JsonObject { ["type"] = "RuntimeDefault" } };

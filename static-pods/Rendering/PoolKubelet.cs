@@ -1,10 +1,8 @@
 using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json;
-using System.Text.Json.Nodes;
 using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
-using Cpctl.StaticPods.Revisions;
 
 namespace Cpctl.StaticPods.Rendering;
 
@@ -19,12 +17,12 @@ public sealed record PoolKubelet(string Id, KubeletSpec Settings)
     internal const string Mark = "# Settings of the node's NodePool: ";
 
     /// <summary>The kubelet binary that the node runs; null for the host's own.</summary>
-    internal KubeletProgram? Program { get; } = KubeletProgram.Of(Settings.Source?.Image);
+    public KubeletProgram? Program { get; } = KubeletProgram.Of(Settings.Source?.Image);
 
     /// <summary>
     /// Serializes a pool's settings for ControlPlaneNode.spec.poolKubelet. Equal settings give equal text; empty settings give null.
     /// </summary>
-    internal static string? Write(KubeletSpec? settings) =>
+    public static string? Write(KubeletSpec? settings) =>
         settings is null or { Configuration: null, Source: null, ExtraArgs: null or { Count: 0 } }
             ? null
             : JsonTree.Canonical(JsonSerializer.SerializeToNode(settings, ApiJson.Default.KubeletSpec)!.AsObject()).ToJsonString();
@@ -32,7 +30,7 @@ public sealed record PoolKubelet(string Id, KubeletSpec Settings)
     /// <summary>
     /// Parses the text of <see cref="Write"/>. Returns null if it is missing or invalid; the operator overwrites invalid text.
     /// </summary>
-    internal static PoolKubelet? Read(string? text)
+    public static PoolKubelet? Read(string? text)
     {
         try
         {
@@ -46,11 +44,11 @@ public sealed record PoolKubelet(string Id, KubeletSpec Settings)
     }
 
     /// <summary>The id of a text from <see cref="Write"/>; null if there is no text.</summary>
-    internal static string? IdOf(string? text) =>
+    public static string? IdOf(string? text) =>
         text is null ? null : Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(text)))[..12];
 
     /// <summary>The id with which the kubelet's files were rendered; null if they have no pool settings.</summary>
-    internal static string? IdIn(IReadOnlyList<RevisionFile> files) =>
+    public static string? IdIn(IReadOnlyList<RevisionFile> files) =>
         files
             .FirstOrDefault(file => file.Path == NodeFiles.Paths.KubeletEnvironmentFile)
             ?.Text.Split('\n')
@@ -58,7 +56,7 @@ public sealed record PoolKubelet(string Id, KubeletSpec Settings)
             ?[Mark.Length..];
 
     /// <summary>Applies the ControlPlane's validation rules, and returns only the problems that the pool's settings cause.</summary>
-    internal static IEnumerable<ConfigProblem> Problems(
+    public static IEnumerable<ConfigProblem> Problems(
         KubeletSpec? settings,
         ControlPlaneSpec cluster,
         Func<ControlPlaneSpec, IEnumerable<ConfigProblem>> rules

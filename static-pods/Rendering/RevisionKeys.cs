@@ -1,10 +1,9 @@
 using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json;
+using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Pki.Rotation;
-using Cpctl.StaticPods.Agent.Planning;
-using Cpctl.StaticPods.Revisions;
 
 namespace Cpctl.StaticPods.Rendering;
 
@@ -15,14 +14,14 @@ namespace Cpctl.StaticPods.Rendering;
 /// </summary>
 public static class RevisionKeys
 {
-    internal static string FilePath => Path.Combine(NodeFiles.Paths.ConfigDirectory, "keys.json");
+    public static string FilePath => Path.Combine(NodeFiles.Paths.ConfigDirectory, "keys.json");
 
     /// <summary>The keys for which a revision was rendered; null if it predates any rotation.</summary>
     /// <exception cref="InvalidDataException">The keys file is invalid.</exception>
     public static KeysStatus? Of(Revision revision) => Read(revision.Content.Files);
 
     /// <summary>The endpoints of the KMS plugins that a revision's API servers need; its manifests mount their sockets.</summary>
-    internal static IReadOnlyList<string> KmsEndpoints(IEnumerable<RevisionFile> files) => Read(files)?.KmsEndpoints ?? [];
+    public static IReadOnlyList<string> KmsEndpoints(IEnumerable<RevisionFile> files) => Read(files)?.KmsEndpoints ?? [];
 
     internal static IEnumerable<RevisionFile> Render(KeysStatus? keys)
     {
@@ -61,12 +60,12 @@ public static class RevisionKeys
     internal static KeysStatus? OfWorker(KeysStatus? keys) =>
         keys?.KeyRing(RotationName.Cluster) is { } line ? new KeysStatus { Lines = [line] } : null;
 
-    internal static KeysStatus? Read(IEnumerable<RevisionFile> files) =>
+    public static KeysStatus? Read(IEnumerable<RevisionFile> files) =>
         files.FirstOrDefault(file => file.Component == ComponentNames.Keys) is { } file ? Read(file.Path, file.Text) : null;
 
     /// <param name="path">The file's path, for error messages.</param>
     /// <exception cref="InvalidDataException">The text is not a valid keys file.</exception>
-    internal static KeysStatus Read(string path, string text)
+    public static KeysStatus Read(string path, string text)
     {
         try
         {

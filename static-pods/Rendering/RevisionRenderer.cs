@@ -1,7 +1,7 @@
+using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Node;
 using Cpctl.StaticPods.Rendering.Components;
-using Cpctl.StaticPods.Revisions;
 
 namespace Cpctl.StaticPods.Rendering;
 
@@ -12,7 +12,7 @@ namespace Cpctl.StaticPods.Rendering;
 public static class RevisionRenderer
 {
     /// <summary>Renders the files of a control-plane node.</summary>
-    /// <param name="spec">A spec with defaults applied that has passed <see cref="SpecRules.Check"/>.</param>
+    /// <param name="spec">A spec with defaults applied that has passed <c>SpecRules.Check</c>.</param>
     /// <param name="facts">The inputs besides the spec.</param>
     public static RevisionContent Render(ControlPlaneSpec spec, ClusterFacts facts)
     {

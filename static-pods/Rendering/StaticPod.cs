@@ -1,3 +1,4 @@
+using Cpctl.Api.Contract.Configuration;
 using Cpctl.Pki.Joining;
 
 namespace Cpctl.StaticPods.Rendering;

@@ -1,9 +1,11 @@
 using System.Text.Json.Nodes;
 using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Contract.Status;
 using Cpctl.Api.Kubernetes;
 using Cpctl.Api.Kubernetes.Runtime;
 using Cpctl.Pki.Signers;
-using Cpctl.StaticPods.Events;
+using Cpctl.StaticPods.Rendering;
+using Cpctl.StaticPods.RevisionStorage;
 using Microsoft.Extensions.Logging;
 
 namespace Cpctl.StaticPods.Revisions;

@@ -3,8 +3,12 @@ using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Kubernetes;
 using Cpctl.Api.Kubernetes.Runtime;
 using Cpctl.Pki.Signers;
+using Cpctl.StaticPods.Caches;
+using Cpctl.StaticPods.ExtraFiles;
+using Cpctl.StaticPods.NodeObjects;
 using Cpctl.StaticPods.Rendering;
-using Cpctl.StaticPods.Rollouts;
+using Cpctl.StaticPods.RevisionStorage;
+using Cpctl.StaticPods.Validation;
 using Microsoft.Extensions.Logging;
 
 namespace Cpctl.StaticPods.Revisions;
@@ -34,7 +38,7 @@ public sealed partial class RevisionController : ControlPlaneController
     /// <summary>
     /// The caller runs the caches. <paramref name="disk"/> and <paramref name="signers"/> belong to the operator's own node.
     /// </summary>
-    internal RevisionController(
+    public RevisionController(
         IKubernetesClient client,
         EventRecorder recorder,
         ClusterCaches caches,

@@ -6,7 +6,7 @@ namespace Cpctl.StaticPods.Revisions;
 /// Collects revision numbers from every place that records them. A number must never be reused, even if Secrets are deleted, because nodes
 /// prefer their own copy of that number on disk.
 /// </summary>
-internal static class RevisionNumbers
+public static class RevisionNumbers
 {
     /// <summary>The highest number ever assigned; 0 before the first revision.</summary>
     /// <param name="existing">The numbers of the existing Secrets.</param>

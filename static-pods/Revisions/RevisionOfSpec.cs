@@ -1,6 +1,6 @@
 using Cpctl.Api.Contract.Resources;
-using Cpctl.StaticPods.ClusterEndpoint;
 using Cpctl.StaticPods.Rendering;
+using Cpctl.StaticPods.Validation;
 
 namespace Cpctl.StaticPods.Revisions;
 
@@ -10,7 +10,7 @@ namespace Cpctl.StaticPods.Revisions;
 /// </summary>
 /// <param name="facts">The inputs besides the spec.</param>
 /// <param name="nodes">Lists all ControlPlaneNodes, for their agents' capabilities and their pools' kubelet settings.</param>
-internal sealed class RevisionOfSpec(ClusterFacts facts, Func<IReadOnlyList<ControlPlaneNode>> nodes, TimeProvider time)
+public sealed class RevisionOfSpec(ClusterFacts facts, Func<IReadOnlyList<ControlPlaneNode>> nodes, TimeProvider time)
 {
     private static readonly SortedDictionary<string, PoolKubelet> NoPools = new(StringComparer.Ordinal);
 
@@ -78,10 +78,10 @@ internal sealed class RevisionOfSpec(ClusterFacts facts, Func<IReadOnlyList<Cont
     }
 
     /// <summary>host:port that the cluster uses; null while there is no revision.</summary>
-    internal static string? EndpointOf(Revision? latest) => latest is null ? null : NodeSettings.Of(latest).ControlPlaneEndpoint;
+    public static string? EndpointOf(Revision? latest) => latest is null ? null : NodeSettings.Of(latest).ControlPlaneEndpoint;
 
     /// <summary>Null unless the spec requests another endpoint than the newest revision has.</summary>
-    internal EndpointMove? MoveOf(ControlPlane controlPlane, Revision? latest) =>
+    public EndpointMove? MoveOf(ControlPlane controlPlane, Revision? latest) =>
         latest is null ? null : EndpointMove.Of(controlPlane, latest.Number, NodeSettings.Of(latest), nodes(), time.GetUtcNow());
 
     /// <summary>The pool settings of control-plane nodes only; workers render their own files.</summary>
@@ -105,7 +105,7 @@ internal sealed class RevisionOfSpec(ClusterFacts facts, Func<IReadOnlyList<Cont
     /// <param name="latest">The newest revision that exists; null while there is none.</param>
     /// <param name="told">The highest revision number in the status or a node's target.</param>
     /// <param name="files">As for <see cref="Render"/>.</param>
-    internal string? Difference(ControlPlane controlPlane, Revision? latest, long told, IReadOnlyList<RevisionFile> files)
+    public string? Difference(ControlPlane controlPlane, Revision? latest, long told, IReadOnlyList<RevisionFile> files)
     {
         var why = Refusal is { } refusal ? $": {refusal}" : "";
         try

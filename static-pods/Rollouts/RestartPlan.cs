@@ -1,3 +1,5 @@
+using Cpctl.StaticPods.NodeObjects;
+
 namespace Cpctl.StaticPods.Rollouts;
 
 /// <summary>

@@ -1,9 +1,9 @@
+using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Contract.Status;
 using Cpctl.Api.Contract.Text;
-using Cpctl.StaticPods.Nodes;
-using Cpctl.StaticPods.Rendering;
+using Cpctl.StaticPods.NodeObjects;
 using Cpctl.StaticPods.Revisions;
-using Cpctl.StaticPods.Status;
 
 namespace Cpctl.StaticPods.Rollouts;
 
@@ -57,7 +57,7 @@ public static class RolloutAssessment
     /// <summary>
     /// The generation of the spec that has been neither turned into a revision nor rejected; null if the status is up to date.
     /// </summary>
-    internal static long? PendingGeneration(ControlPlane controlPlane) =>
+    public static long? PendingGeneration(ControlPlane controlPlane) =>
         controlPlane.Status?.ObservedGeneration is { } seen && seen >= (controlPlane.Metadata.Generation ?? 0)
             ? null
             : controlPlane.Metadata.Generation ?? 0;

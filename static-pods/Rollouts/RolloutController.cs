@@ -1,13 +1,15 @@
 using System.Text.Json.Nodes;
+using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Contract.Text;
 using Cpctl.Api.Kubernetes;
 using Cpctl.Api.Kubernetes.Runtime;
 using Cpctl.Etcd.Client;
-using Cpctl.Etcd.Membership;
-using Cpctl.StaticPods.Nodes;
-using Cpctl.StaticPods.Rendering;
+using Cpctl.Etcd.Observation;
+using Cpctl.StaticPods.Caches;
+using Cpctl.StaticPods.NodeObjects;
 using Cpctl.StaticPods.Revisions;
+using Cpctl.StaticPods.RevisionStorage;
 using Microsoft.Extensions.Logging;
 
 namespace Cpctl.StaticPods.Rollouts;

@@ -1,8 +1,8 @@
 using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Kubernetes;
-using Cpctl.StaticPods.Revisions;
 using Cpctl.StaticPods.Revisions.History;
+using Cpctl.StaticPods.RevisionStorage;
 
 namespace Cpctl.StaticPods.Rollouts;
 

@@ -1,4 +1,5 @@
 using Cpctl.Etcd.Membership;
+using Cpctl.StaticPods.NodeObjects;
 
 namespace Cpctl.StaticPods.Rollouts;
 
@@ -7,7 +8,7 @@ namespace Cpctl.StaticPods.Rollouts;
 /// assigned to no other; deleting a revision never moves a node to an older one; an unreachable node delays only itself; etcd restarts only
 /// if <see cref="QuorumGate"/> currently allows it.
 /// </summary>
-public static class RolloutPlan
+internal static class RolloutPlan
 {
     public static RolloutStep Next(RolloutState state)
     {

@@ -1,10 +1,11 @@
 using Cpctl.Api.Contract.Resources;
-using Cpctl.Etcd.Membership;
+using Cpctl.Etcd.Observation;
+using Cpctl.StaticPods.NodeObjects;
 
 namespace Cpctl.StaticPods.Rollouts;
 
 /// <summary>Everything the next step of a rollout depends on.</summary>
-public sealed record RolloutState
+internal sealed record RolloutState
 {
     /// <summary>The control-plane nodes.</summary>
     public required IReadOnlyList<RolloutNode> Nodes { get; init; }

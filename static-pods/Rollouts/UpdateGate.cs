@@ -1,5 +1,5 @@
 using Cpctl.Api.Contract.Resources;
-using Cpctl.StaticPods.Status;
+using Cpctl.Api.Contract.Status;
 
 namespace Cpctl.StaticPods.Rollouts;
 
@@ -7,7 +7,7 @@ namespace Cpctl.StaticPods.Rollouts;
 /// Decides whether an update in progress may change another node. The rollout and pool controllers pass in their own counts, so no node
 /// starts before the update controller has observed the previous one. A rollback is never delayed. Pure.
 /// </summary>
-internal static class UpdateGate
+public static class UpdateGate
 {
     /// <summary>
     /// The hint for cancelling an update. Other spec changes wait with the update, because their revision contains its release.

@@ -5,7 +5,7 @@ using Cpctl.Api.Contract.Text;
 namespace Cpctl.StaticPods.Rollouts;
 
 /// <summary>Evaluates the maintenance windows in which updates may change nodes. Pure.</summary>
-internal static class UpdateWindows
+public static class UpdateWindows
 {
     /// <summary>Whether spec.updates is valid. If not, the SpecValid condition gives the reason.</summary>
     public static bool AreValid(ControlPlaneSpec spec) => ControlPlaneRules.CheckUpdates(spec).Count == 0;

@@ -1,6 +1,6 @@
+using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Etcd.Versions;
-using Cpctl.StaticPods.Rendering;
 
 namespace Cpctl.StaticPods.Upgrades;
 

@@ -1,4 +1,3 @@
-using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.StaticPods.Rendering;
 

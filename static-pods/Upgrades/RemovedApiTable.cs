@@ -1,7 +1,7 @@
 namespace Cpctl.StaticPods.Upgrades;
 
 /// <summary>APIs that releases from 1.21 on have removed. Source: Kubernetes' "Deprecated API Migration Guide".</summary>
-internal static class RemovedApiTable
+public static class RemovedApiTable
 {
     public static IReadOnlyList<RemovedApi> All { get; } =
     [

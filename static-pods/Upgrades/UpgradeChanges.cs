@@ -1,5 +1,5 @@
+using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
-using Cpctl.StaticPods.Rendering;
 
 namespace Cpctl.StaticPods.Upgrades;
 

@@ -1,5 +1,6 @@
 using Cpctl.Api.Contract.Resources;
-using Cpctl.StaticPods.Revisions;
+using Cpctl.StaticPods.ExtraFiles;
+using Cpctl.StaticPods.Validation;
 
 namespace Cpctl.StaticPods.Upgrades;
 

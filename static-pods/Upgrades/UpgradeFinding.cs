@@ -12,7 +12,8 @@ public sealed record UpgradeFinding(UpgradeFindingLevel Level, string About, str
     /// <summary>
     /// Whether a kubelet of the next minor version would not start. A user may proceed anyway; an automatic update may not.
     /// </summary>
-    internal bool StopsKubelet { get; init; }
+    [JsonIgnore]
+    public bool StopsKubelet { get; init; }
 
     /// <summary>The first release's name of <see cref="Remedy"/>, which programs may still read in the JSON output.</summary>
     public string? Mend => Remedy;

@@ -1,7 +1,7 @@
 using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.StaticPods.Rendering;
-using Cpctl.StaticPods.Revisions;
+using Cpctl.StaticPods.Validation;
 using Cpctl.StaticPods.Versions;
 
 namespace Cpctl.StaticPods.Upgrades;
@@ -9,7 +9,7 @@ namespace Cpctl.StaticPods.Upgrades;
 /// <summary>
 /// Collects the findings for an upgrade. The operator refuses the same versions, because both use <see cref="SpecRules"/>.
 /// </summary>
-internal static class UpgradeFindings
+public static class UpgradeFindings
 {
     public static IEnumerable<UpgradeFinding> Of(UpgradeFacts facts, IReadOnlyList<ImagePresence> images)
     {

@@ -1,5 +1,5 @@
 using System.Globalization;
-using Cpctl.StaticPods.Rendering;
+using Cpctl.Api.Contract.Configuration;
 
 namespace Cpctl.StaticPods.Versions;
 

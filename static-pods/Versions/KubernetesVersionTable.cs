@@ -1,7 +1,6 @@
 using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
-using Cpctl.Api.Node;
-using static Cpctl.StaticPods.Rendering.ComponentNames;
+using static Cpctl.Api.Contract.Configuration.ComponentNames;
 using static Cpctl.StaticPods.Versions.SettingKind;
 
 namespace Cpctl.StaticPods.Versions;

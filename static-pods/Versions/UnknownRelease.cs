@@ -6,7 +6,7 @@ namespace Cpctl.StaticPods.Versions;
 /// Warnings for a Kubernetes minor newer than this cpctl. Such a release runs with the settings of the newest known one, because only a
 /// known fault justifies refusing a release.
 /// </summary>
-internal static class UnknownRelease
+public static class UnknownRelease
 {
     public const string Remedy = "Upgrade cpctl first, or read the release notes yourself.";
 

@@ -1,5 +1,4 @@
 using Cpctl.Api.Contract;
-using Cpctl.Temporary;
 
 namespace Cpctl.Api.Tests;
 

@@ -2,7 +2,7 @@ using System.Xml.Linq;
 
 namespace Cpctl.Architecture.Tests;
 
-/// <summary>api ← pki ← etcd-operator ← static-pods ← bootstrap ← recovery ← bootstrap/Cli; within api the contract stands first.</summary>
+/// <summary>The projects use each other in the order of <see cref="Product.Names"/>.</summary>
 [Trait("Category", "Unit")]
 public sealed class ArrowTests
 {
@@ -65,7 +65,7 @@ public sealed class ArrowTests
     }
 
     [Fact]
-    public void ProductProjects_OpenTheirInternals_OnlyToTheirOwnTests()
+    public void ProductProjects_OpenTheirInternals_OnlyToTests()
     {
         var friends = Product.ProductProjects.SelectMany(file =>
             XDocument.Load(file).Descendants("InternalsVisibleTo").Select(friend => (string?)friend.Attribute("Include"))

@@ -15,12 +15,29 @@ internal static class Product
         "Cpctl.Pki",
         "Cpctl.Etcd",
         "Cpctl.StaticPods",
+        "Cpctl.Machines",
+        "Cpctl.Cluster",
+        "Cpctl.Agent",
+        "Cpctl.Updates",
         "Cpctl.Bootstrap",
         "Cpctl.Recovery",
         "cpctl",
     ];
 
-    public static readonly string[] Folders = ["api", "pki", "etcd-operator", "static-pods", "bootstrap", "recovery"];
+    public static readonly string[] Folders =
+    [
+        "api",
+        "pki",
+        "etcd-operator",
+        "static-pods",
+        "machines",
+        "cluster",
+        "agent",
+        "updates",
+        "bootstrap",
+        "recovery",
+        "cli",
+    ];
 
     public static IReadOnlyList<Assembly> Assemblies { get; } = [.. Names.Select(Assembly.Load)];
 

@@ -18,7 +18,12 @@ internal static class PublicSurface
         var exported = Product.WrittenTypes(assembly).Where(type => type.IsVisible).ToHashSet();
         var needed = new HashSet<Type>();
         var named = Consumers(assembly).SelectMany(file => NamesOf(file, assembly.GetName().Name!)).ToHashSet(StringComparer.Ordinal);
-        var open = new Queue<Type>(exported.Where(type => named.Contains(Outermost(type).FullName!) || HoldsOnlyConstants(type)));
+        var otherSources = SourcesOutside(assembly);
+        var open = new Queue<Type>(
+            exported.Where(type =>
+                named.Contains(Outermost(type).FullName!) || HoldsOnlyConstants(type) || HasConstantIn(otherSources, type)
+            )
+        );
         while (open.TryDequeue(out var type))
         {
             if (needed.Add(type))
@@ -65,6 +70,15 @@ internal static class PublicSurface
     private static bool HoldsOnlyConstants(Type type) =>
         type is { IsAbstract: true, IsSealed: true }
         && type.GetMembers(Everything).All(member => member is FieldInfo { IsLiteral: true } or Type);
+
+    private static bool HasConstantIn(string sources, Type type) =>
+        type.GetFields().Any(field => field.IsLiteral && sources.Contains($"{type.Name}.{field.Name}", StringComparison.Ordinal));
+
+    private static string SourcesOutside(Assembly assembly)
+    {
+        var others = Product.ProductProjects.Where(project => Path.GetFileNameWithoutExtension(project) != assembly.GetName().Name);
+        return string.Concat(Product.Sources(others.Select(project => Path.GetDirectoryName(project)!)).Select(File.ReadAllText));
+    }
 
     private static IEnumerable<Type> ShownBy(Type type)
     {

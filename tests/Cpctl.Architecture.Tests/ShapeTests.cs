@@ -65,18 +65,9 @@ public sealed class ShapeTests
         var unneeded = PublicSurface
             .Unneeded(Product.Assemblies[Array.IndexOf(Product.Names, name)])
             .Select(type => type.FullName!)
-            .Except(NotYetNeeded())
             .Order(StringComparer.Ordinal);
 
         Assert.True(!unneeded.Any(), $"make these internal: {string.Join(", ", unneeded)}");
-    }
-
-    [Fact]
-    public void TypesNotYetNeeded_StillExist()
-    {
-        var exported = Product.Assemblies.SelectMany(assembly => assembly.GetExportedTypes()).Select(type => type.FullName!);
-
-        Assert.Empty(NotYetNeeded().Except(exported));
     }
 
     [Fact]
@@ -138,8 +129,4 @@ public sealed class ShapeTests
     private static bool IsTopLevelClass(string line) =>
         (line.StartsWith("public ", StringComparison.Ordinal) || line.StartsWith("internal ", StringComparison.Ordinal))
         && line.Contains(" class ", StringComparison.Ordinal);
-
-    // What waits for its user in another assembly; this list only ever shrinks.
-    private static string[] NotYetNeeded() =>
-        File.ReadAllLines(Path.Combine(Product.Root, "tests/Cpctl.Architecture.Tests/not-yet-needed.txt"));
 }

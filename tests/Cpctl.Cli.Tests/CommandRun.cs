@@ -1,5 +1,6 @@
 using Cpctl.Bootstrap.Tests;
 using Cpctl.Bootstrap.Tests.Host;
+using Cpctl.Cli.Services;
 using Cpctl.Cli.Terminal;
 
 namespace Cpctl.Cli.Tests;

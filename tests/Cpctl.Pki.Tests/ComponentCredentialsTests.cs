@@ -1,5 +1,6 @@
 using System.Security.Cryptography.X509Certificates;
 using Cpctl.Api.Node;
+using Cpctl.Pki.Credentials;
 
 namespace Cpctl.Pki.Tests;
 

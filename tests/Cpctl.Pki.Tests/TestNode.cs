@@ -1,4 +1,5 @@
 using Cpctl.Api.Node;
+using Cpctl.Pki.Credentials;
 using Cpctl.Pki.Signers;
 using Microsoft.Extensions.Time.Testing;
 

@@ -43,11 +43,11 @@ if [ "$architecture" != "$host" ]; then
   properties+=("-p:CppCompilerAndLinker=$work/linker" "-p:ObjCopyName=$triple-objcopy")
 fi
 # A test run computes beside it, and must not wait.
-nice -n 10 dotnet publish "$root/bootstrap/Cli/Cpctl.Cli.csproj" -c Release -r "$runtime" "${properties[@]}" -v q -nologo -o "$work/out" 9>&-
+nice -n 10 dotnet publish "$root/cli/Cpctl.Cli.csproj" -c Release -r "$runtime" "${properties[@]}" -v q -nologo -o "$work/out" 9>&-
 mkdir "$work/bin"
 "$strip" --strip-unneeded -o "$work/bin/cpctl" "$work/out/cpctl"
 # What was restored for it: a release tells what is in the program.
-cp "$root/bootstrap/Cli/obj/project.assets.json" "$work/bin/"
+cp "$root/cli/obj/project.assets.json" "$work/bin/"
 rm -rf "$target"
 mv "$work/bin" "$target"
 # Keep the newest few: every change of a source makes one. Only what was published goes: other folders beside it are not ours.

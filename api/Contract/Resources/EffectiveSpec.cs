@@ -1,5 +1,3 @@
-using Cpctl.Api.Contract.Configuration;
-
 namespace Cpctl.Api.Contract.Resources;
 
 /// <summary>

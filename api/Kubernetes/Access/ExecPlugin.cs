@@ -55,7 +55,7 @@ internal sealed record ExecPlugin : ICredentialSource
     /// <exception cref="KubernetesTransportException">The plugin can't be run, fails, or prints no usable credential.</exception>
     public async Task<ExecCredential> GetAsync(KubernetesClientOptions options, TimeProvider time, CancellationToken cancellationToken)
     {
-        using var limited = new Runtime.TimeoutToken(options.PluginTimeout, time, cancellationToken);
+        using var limited = new TimeoutToken(options.PluginTimeout, time, cancellationToken);
         try
         {
             if (InteractiveMode == "Always" && !options.PluginMayAsk)

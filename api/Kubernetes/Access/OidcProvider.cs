@@ -7,7 +7,6 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
-using Cpctl.Api.Kubernetes.Runtime;
 
 namespace Cpctl.Api.Kubernetes.Access;
 

@@ -2,7 +2,6 @@ using System.Net.Http.Headers;
 using System.Text.Json;
 using System.Text.Json.Serialization.Metadata;
 using Cpctl.Api.Contract.Resources;
-using Cpctl.Api.Kubernetes.Runtime;
 
 namespace Cpctl.Api.Kubernetes.Http;
 

@@ -3,7 +3,6 @@ using System.IO.Pipelines;
 using System.Runtime.CompilerServices;
 using System.Text.Json;
 using Cpctl.Api.Contract.Resources;
-using Cpctl.Api.Kubernetes.Runtime;
 
 namespace Cpctl.Api.Kubernetes.Http;
 

@@ -1,6 +1,5 @@
 using System.Collections.Concurrent;
 using System.Diagnostics.Metrics;
-using Cpctl.Api.Kubernetes.Runtime;
 
 namespace Cpctl.Api.Kubernetes.Metrics;
 

@@ -1,5 +1,4 @@
 using System.Net;
-using Cpctl.Api.Kubernetes.Http;
 
 namespace Cpctl.Api.Kubernetes.Proxies;
 

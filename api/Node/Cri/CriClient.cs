@@ -1,4 +1,3 @@
-using System.Net.Sockets;
 using Cpctl.Api.Node.Cri.Protocol;
 using Grpc.Core;
 using Grpc.Net.Client;

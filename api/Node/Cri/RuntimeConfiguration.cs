@@ -2,7 +2,6 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Node.Cri.Protocol;
-using Cpctl.Api.Node.Registries;
 
 namespace Cpctl.Api.Node.Cri;
 

@@ -1,5 +1,5 @@
 using System.Security.Cryptography.X509Certificates;
-using Cpctl.Pki;
+using Cpctl.Pki.Signers;
 
 namespace Cpctl.Bootstrap.Install.Endpoint;
 

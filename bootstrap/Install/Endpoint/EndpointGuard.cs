@@ -1,11 +1,10 @@
 using System.Globalization;
 using System.Security.Cryptography.X509Certificates;
+using Cpctl.Agent.Slots;
 using Cpctl.Api.Contract;
-using Cpctl.Api.Kubernetes.Resilience;
 using Cpctl.Bootstrap.Kubelets;
 using Cpctl.Bootstrap.Reset;
-using Cpctl.Pki;
-using Cpctl.StaticPods.Agent.Slots;
+using Cpctl.Pki.Signers;
 
 namespace Cpctl.Bootstrap.Install.Endpoint;
 

@@ -1,5 +1,5 @@
+using Cpctl.Agent.VirtualIP;
 using Cpctl.Api.Contract;
-using Cpctl.StaticPods.Agent.VirtualIP;
 
 namespace Cpctl.Bootstrap.Install.Endpoint;
 

@@ -1,3 +1,4 @@
+using Cpctl.Api.Contract.Configuration;
 using Cpctl.Bootstrap.Sequence;
 using Cpctl.StaticPods.Rendering;
 

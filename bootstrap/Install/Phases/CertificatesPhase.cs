@@ -1,7 +1,7 @@
 using Cpctl.Api.Node;
 using Cpctl.Bootstrap.Host;
 using Cpctl.Bootstrap.Sequence;
-using Cpctl.Pki;
+using Cpctl.Pki.Credentials;
 using Cpctl.Pki.Sealing;
 using Cpctl.Pki.Signers;
 

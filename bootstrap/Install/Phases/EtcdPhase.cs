@@ -1,7 +1,7 @@
+using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Node;
 using Cpctl.Bootstrap.Sequence;
 using Cpctl.Etcd.Client;
-using Cpctl.StaticPods.Rendering;
 
 namespace Cpctl.Bootstrap.Install.Phases;
 

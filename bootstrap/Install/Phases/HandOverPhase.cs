@@ -1,7 +1,7 @@
+using Cpctl.Agent.Etcd;
+using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Node.Cri;
 using Cpctl.Bootstrap.Sequence;
-using Cpctl.StaticPods.Agent.Etcd;
-using Cpctl.StaticPods.Rendering;
 
 namespace Cpctl.Bootstrap.Install.Phases;
 

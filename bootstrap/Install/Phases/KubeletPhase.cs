@@ -1,3 +1,6 @@
+using Cpctl.Agent.Failover;
+using Cpctl.Agent.State;
+using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Node;
 using Cpctl.Api.Node.Registries;
@@ -7,8 +10,6 @@ using Cpctl.Bootstrap.Sequence;
 using Cpctl.Etcd.Client;
 using Cpctl.Pki.Rotation;
 using Cpctl.Pki.Signers;
-using Cpctl.StaticPods.Agent.Failover;
-using Cpctl.StaticPods.Agent.State;
 using Cpctl.StaticPods.Rendering;
 
 namespace Cpctl.Bootstrap.Install.Phases;

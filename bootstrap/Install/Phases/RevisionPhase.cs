@@ -1,7 +1,6 @@
-using Cpctl.Api.Contract;
-using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Contract.Configuration;
+using Cpctl.Bootstrap.Nodes;
 using Cpctl.Bootstrap.Sequence;
-using Cpctl.StaticPods.Rendering;
 
 namespace Cpctl.Bootstrap.Install.Phases;
 
@@ -21,39 +20,9 @@ public sealed class RevisionPhase(Installation installation) : IPhase
             .UntilAsync(
                 $"the agent to apply revision {installation.Revision.Number}",
                 Limit,
-                async token => Missing(await installation.NodeObjectAsync(token)),
+                async token => RevisionProgress.Missing(await installation.NodeObjectAsync(token)),
                 progress.Say,
                 "Check `cpctl status`, then run the same command again to continue.",
                 cancellationToken
             );
-
-    /// <summary>Null once the node runs a revision; otherwise a description of the progress.</summary>
-    /// <exception cref="CpctlException">The agent reports that the revision failed.</exception>
-    internal static string? Missing(ControlPlaneNode? node)
-    {
-        if (node?.Status is not { } status)
-            return "the API server does not answer, or does not know this node";
-        if (status.CurrentRevision >= 1)
-            return null;
-        if (status.FailedRevision is { } failed && failed >= node.Spec.TargetRevision)
-        {
-            throw new CpctlException(
-                ExitCode.Failed,
-                $"revision {failed} failed on this node",
-                status.FailureReason ?? "the agent gave no reason",
-                "Find the cause in the agent's log and `cpctl status`. "
-                    + "If it is in the ControlPlane object, correct that. Then run the same command again."
-            );
-        }
-
-        if (status.Phase is null)
-            return "the agent has not started yet";
-        var waiting = status
-            .Components.Where(component => !component.Ready || component.Message is { Length: > 0 })
-            .Select(component => $"{component.Name}: {(component.Message is { Length: > 0 } message ? message : "not ready")}")
-            .ToList();
-        return waiting.Count == 0
-            ? $"the agent has not committed the revision yet, and reports no unready component (phase {status.Phase})"
-            : $"the agent waits for {string.Join("; ", waiting)}";
-    }
 }

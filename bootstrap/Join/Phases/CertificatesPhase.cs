@@ -1,6 +1,6 @@
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Bootstrap.Sequence;
-using Cpctl.Pki;
+using Cpctl.Pki.Credentials;
 using Cpctl.Pki.Joining;
 using Cpctl.Pki.Signers;
 

@@ -1,7 +1,7 @@
 using System.Globalization;
 using Cpctl.Api.Contract;
-using Cpctl.Api.Kubernetes;
 using Cpctl.Api.Kubernetes.Access;
+using Cpctl.Api.Kubernetes.Http;
 using Cpctl.Api.Kubernetes.Resilience;
 using Cpctl.Bootstrap.Sequence;
 using Cpctl.Pki.Joining;

@@ -2,7 +2,6 @@ using System.Text.Json;
 using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Kubernetes;
-using Cpctl.Api.Kubernetes.Resilience;
 using Cpctl.Api.Node;
 using Cpctl.Api.Node.Registries;
 using Cpctl.Bootstrap.Kubelets;
@@ -10,9 +9,10 @@ using Cpctl.Bootstrap.NodeImages;
 using Cpctl.Bootstrap.Nodes;
 using Cpctl.Bootstrap.Preflight.Checks;
 using Cpctl.Bootstrap.Sequence;
-using Cpctl.StaticPods.Agent.Registries;
+using Cpctl.Cluster.Registries;
+using Cpctl.StaticPods.NodeObjects;
 using Cpctl.StaticPods.Rendering;
-using Cpctl.StaticPods.Revisions;
+using Cpctl.StaticPods.RevisionStorage;
 
 namespace Cpctl.Bootstrap.Join.Phases;
 

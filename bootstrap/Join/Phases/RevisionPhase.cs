@@ -1,7 +1,8 @@
+using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Kubernetes;
+using Cpctl.Bootstrap.Nodes;
 using Cpctl.Bootstrap.Sequence;
-using Cpctl.StaticPods.Rendering;
 
 namespace Cpctl.Bootstrap.Join.Phases;
 
@@ -33,7 +34,7 @@ internal sealed class RevisionPhase(Joining joining) : IPhase
     {
         try
         {
-            var missing = Install.Phases.RevisionPhase.Missing(
+            var missing = RevisionProgress.Missing(
                 await joining.Api.TryGetAsync(ResourceTypes.ControlPlaneNodes, null, joining.Input.Node.Name, cancellationToken)
             );
             return missing is null ? null : missing + await MembershipAsync(cancellationToken);

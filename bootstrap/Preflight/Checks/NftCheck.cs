@@ -1,5 +1,5 @@
+using Cpctl.Agent.Slots;
 using Cpctl.Bootstrap.Host;
-using Cpctl.StaticPods.Agent.Slots;
 
 namespace Cpctl.Bootstrap.Preflight.Checks;
 

@@ -1,3 +1,4 @@
+using Cpctl.Api.Node;
 using Cpctl.Api.Node.Cri;
 using Cpctl.Api.Node.Registries;
 using Cpctl.Bootstrap.Host;

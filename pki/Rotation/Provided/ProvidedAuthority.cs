@@ -13,7 +13,7 @@ namespace Cpctl.Pki.Rotation.Provided;
 /// The Secret cpctl-system/brought-authority: a user-supplied CA for a rotation, sealed to every control-plane node like the signers. It
 /// exists from the request until an operator has published or rejected the CA.
 /// </summary>
-public sealed class ProvidedAuthority(IKubernetesClient client)
+internal sealed class ProvidedAuthority(IKubernetesClient client)
 {
     internal const string SecretName = "brought-authority";
 

@@ -1,4 +1,5 @@
 using Cpctl.Api.Contract.Resources;
+using Cpctl.Pki.Signers;
 
 namespace Cpctl.Pki.Rotation.Schedule;
 

@@ -1,4 +1,5 @@
 using Amazon.S3.Model;
+using Cpctl.Recovery.Bundles;
 
 namespace Cpctl.Recovery.Destinations.S3;
 

@@ -1,5 +1,5 @@
 using Amazon.S3.Model;
-using Cpctl.Api.Kubernetes.Runtime;
+using Cpctl.Api.Kubernetes;
 
 namespace Cpctl.Recovery.Destinations.S3;
 

@@ -1,7 +1,6 @@
 using Amazon.S3.Model;
 using Amazon.S3.Util;
-using Cpctl.Api.Kubernetes.Runtime;
-using Cpctl.Recovery.Creation;
+using Cpctl.Api.Kubernetes;
 
 namespace Cpctl.Recovery.Destinations.S3;
 

@@ -1,12 +1,11 @@
 using System.Globalization;
 using Cpctl.Api.Contract;
-using Cpctl.Api.Kubernetes.Resilience;
+using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Node;
 using Cpctl.Bootstrap.Sequence;
 using Cpctl.Etcd.Client;
 using Cpctl.Etcd.Membership;
 using Cpctl.Recovery.Quorum;
-using Cpctl.StaticPods.Rendering;
 
 namespace Cpctl.Recovery.InPlace.Phases;
 

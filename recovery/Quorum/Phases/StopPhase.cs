@@ -1,5 +1,5 @@
+using Cpctl.Agent.Execution;
 using Cpctl.Bootstrap.Sequence;
-using Cpctl.StaticPods.Agent.Execution;
 
 namespace Cpctl.Recovery.Quorum.Phases;
 

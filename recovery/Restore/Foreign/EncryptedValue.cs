@@ -1,5 +1,5 @@
 using System.Text;
-using Cpctl.Pki;
+using Cpctl.Pki.Signers;
 
 namespace Cpctl.Recovery.Restore.Foreign;
 

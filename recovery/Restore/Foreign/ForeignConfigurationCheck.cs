@@ -1,7 +1,7 @@
 using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Etcd.Database;
-using Cpctl.Pki;
+using Cpctl.Pki.Signers;
 using Cpctl.StaticPods.Rendering;
 
 namespace Cpctl.Recovery.Restore.Foreign;

@@ -1,5 +1,4 @@
 using System.Text;
-using Cpctl.Api.Contract.Resources;
 using Cpctl.Etcd.Database;
 using Cpctl.Etcd.Restoration;
 using Cpctl.Pki.Signers;

@@ -8,11 +8,11 @@ using Cpctl.Bootstrap.Install;
 using Cpctl.Etcd.Client;
 using Cpctl.Etcd.Database;
 using Cpctl.Etcd.Restoration;
-using Cpctl.Pki;
 using Cpctl.Pki.Import;
 using Cpctl.Pki.Signers;
 using Cpctl.Recovery.Bundles;
-using Cpctl.StaticPods.Revisions;
+using Cpctl.Recovery.Destinations;
+using Cpctl.StaticPods.Rendering;
 
 namespace Cpctl.Recovery.Restore.Foreign;
 

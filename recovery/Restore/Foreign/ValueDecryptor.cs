@@ -1,4 +1,3 @@
-using Cpctl.Pki;
 using Cpctl.Pki.Signers;
 
 namespace Cpctl.Recovery.Restore.Foreign;

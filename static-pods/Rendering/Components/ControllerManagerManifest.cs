@@ -1,6 +1,6 @@
 using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
-using Cpctl.Pki;
+using Cpctl.Pki.Credentials;
 using Cpctl.StaticPods.Versions;
 
 namespace Cpctl.StaticPods.Rendering.Components;

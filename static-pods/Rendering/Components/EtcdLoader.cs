@@ -4,7 +4,7 @@ namespace Cpctl.StaticPods.Rendering.Components;
 /// File names, in a node's bin directory, of the dynamic loader that starts etcd-launch. Every agent writes its loader under both names,
 /// whatever its architecture.
 /// </summary>
-internal static class EtcdLoader
+public static class EtcdLoader
 {
     public const string Name = "ld.so";
 

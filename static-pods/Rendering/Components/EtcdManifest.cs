@@ -9,7 +9,7 @@ namespace Cpctl.StaticPods.Rendering.Components;
 /// belongs to this member, adds the member's identity and execs etcd. The launcher is mounted from the host with its own loader and
 /// libraries, because etcd's image has none.
 /// </summary>
-internal static class EtcdManifest
+public static class EtcdManifest
 {
     /// <summary>
     /// Short, because leadership is transferred before a planned stop, and a long drain of watches would make writes fail.

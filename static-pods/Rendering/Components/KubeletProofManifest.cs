@@ -1,10 +1,12 @@
+using Cpctl.Api.Contract.Configuration;
+
 namespace Cpctl.StaticPods.Rendering.Components;
 
 /// <summary>
 /// Renders a no-op pod that proves that the kubelet can start pods with a new configuration. Its network, resolver and seccomp settings
 /// match those of cpctl's own pods.
 /// </summary>
-internal static class KubeletProofManifest
+public static class KubeletProofManifest
 {
     public const string PodName = "cpctl-kubelet-proof";
 

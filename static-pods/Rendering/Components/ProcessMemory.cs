@@ -1,7 +1,7 @@
 namespace Cpctl.StaticPods.Rendering.Components;
 
 /// <summary>Environment variables that keep the agent and operator small: by default, .NET and glibc both hold on to free memory.</summary>
-internal static class ProcessMemory
+public static class ProcessMemory
 {
     /// <summary>
     /// .NET collects garbage only when generation 0 is full, and sizes that like the CPU cache: up to 200 MB on a server, far above these

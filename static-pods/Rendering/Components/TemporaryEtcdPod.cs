@@ -1,3 +1,5 @@
+using Cpctl.Api.Contract.Configuration;
+
 namespace Cpctl.StaticPods.Rendering.Components;
 
 /// <summary>

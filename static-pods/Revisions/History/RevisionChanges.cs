@@ -1,3 +1,5 @@
+using Cpctl.StaticPods.Rendering;
+
 namespace Cpctl.StaticPods.Revisions.History;
 
 /// <summary>

@@ -1,4 +1,5 @@
 using Cpctl.Api.Contract.Resources;
+using Cpctl.StaticPods.Rendering;
 
 namespace Cpctl.StaticPods.Revisions.History;
 

@@ -9,7 +9,6 @@ using Cpctl.Api.Contract.Text;
 using Cpctl.Api.Kubernetes;
 using Cpctl.Api.Kubernetes.Access;
 using Cpctl.Api.Kubernetes.Http;
-using Cpctl.Api.Kubernetes.Runtime;
 using Cpctl.Api.Node;
 using Cpctl.Api.Node.Cri;
 using Cpctl.Api.Node.Cri.Protocol;

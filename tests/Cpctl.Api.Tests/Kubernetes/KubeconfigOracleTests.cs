@@ -5,6 +5,7 @@ using System.Text.Json.Nodes;
 using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Kubernetes;
 using Cpctl.Api.Kubernetes.Access;
+using Cpctl.Api.Kubernetes.Http;
 using Cpctl.Api.Tests.Testing;
 using Microsoft.Extensions.Logging.Abstractions;
 

@@ -2,6 +2,7 @@ using System.Net;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Kubernetes;
 using Cpctl.Api.Kubernetes.Access;
+using Cpctl.Api.Kubernetes.Http;
 using Cpctl.Api.Tests.Testing;
 using Microsoft.Extensions.Logging.Abstractions;
 

@@ -1,7 +1,6 @@
 using Cpctl.Api.Contract.Resources;
-using Cpctl.Api.Node;
 using Cpctl.Bootstrap.Install;
-using Cpctl.StaticPods.Revisions;
+using Cpctl.StaticPods.Rendering;
 
 namespace Cpctl.Bootstrap.Tests.Install;
 

@@ -1,4 +1,4 @@
-using Cpctl.StaticPods.Agent.Slots;
+using Cpctl.Agent.Slots;
 
 namespace Cpctl.Bootstrap.Tests.Install;
 

@@ -1,5 +1,4 @@
 using Cpctl.Api.Node;
-using Cpctl.Bootstrap.Host;
 using Cpctl.Bootstrap.Kubelets;
 
 namespace Cpctl.Bootstrap.Tests.Kubelets;

@@ -1,3 +1,5 @@
+using Cpctl.Agent.Nftables;
+using Cpctl.Agent.Slots;
 using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Node.Cri;
@@ -5,7 +7,6 @@ using Cpctl.Bootstrap.Preflight;
 using Cpctl.Bootstrap.Preflight.Checks;
 using Cpctl.Bootstrap.Sequence;
 using Cpctl.Bootstrap.Tests.Host;
-using Cpctl.StaticPods.Agent.Slots;
 
 namespace Cpctl.Bootstrap.Tests.Preflight;
 

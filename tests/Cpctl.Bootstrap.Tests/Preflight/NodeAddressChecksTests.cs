@@ -1,6 +1,5 @@
 using System.Net;
 using Cpctl.Api.Contract.Resources;
-using Cpctl.Api.Node;
 using Cpctl.Bootstrap.Preflight;
 using Cpctl.Bootstrap.Tests.Host;
 using Microsoft.Extensions.Time.Testing;

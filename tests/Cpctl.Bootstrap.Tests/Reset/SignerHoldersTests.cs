@@ -2,7 +2,6 @@ using System.Text;
 using System.Text.Json.Nodes;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Bootstrap.Reset;
-using Cpctl.Pki;
 using Cpctl.Pki.Signers;
 
 namespace Cpctl.Bootstrap.Tests.Reset;

@@ -1,6 +1,5 @@
 using System.Text;
 using Cpctl.Bootstrap.Support;
-using Cpctl.Pki;
 using Cpctl.Pki.Signers;
 
 namespace Cpctl.Bootstrap.Tests.Support;

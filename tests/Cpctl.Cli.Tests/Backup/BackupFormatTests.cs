@@ -3,6 +3,7 @@ using System.IO.Compression;
 using System.Text;
 using Cpctl.Bootstrap.Tests;
 using Cpctl.Bootstrap.Tests.Host;
+using Cpctl.Cli.Services;
 using Cpctl.Cli.Terminal;
 using Cpctl.Cli.Tests.Cases;
 using ZstdSharp;

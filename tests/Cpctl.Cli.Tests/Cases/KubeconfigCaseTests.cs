@@ -2,8 +2,10 @@ using System.Text;
 using Cpctl.Api.Contract;
 using Cpctl.Api.Kubernetes;
 using Cpctl.Api.Kubernetes.Access;
+using Cpctl.Api.Kubernetes.Http;
 using Cpctl.Bootstrap.Tests;
 using Cpctl.Bootstrap.Tests.Host;
+using Cpctl.Cli.Services;
 using Cpctl.Cli.Terminal;
 using Microsoft.Extensions.Logging.Abstractions;
 

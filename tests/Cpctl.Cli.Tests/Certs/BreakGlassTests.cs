@@ -4,7 +4,6 @@ using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Node;
 using Cpctl.Bootstrap.Tests;
 using Cpctl.Bootstrap.Tests.Host;
-using Cpctl.Pki;
 using Cpctl.Pki.Signers;
 
 namespace Cpctl.Cli.Tests.Certs;

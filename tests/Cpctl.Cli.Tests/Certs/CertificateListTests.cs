@@ -1,8 +1,8 @@
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Cli.Certs;
 using Cpctl.Cli.Terminal;
+using Cpctl.Cluster.Status;
 using Cpctl.Pki.Leaves;
-using Cpctl.StaticPods.Status;
 
 namespace Cpctl.Cli.Tests.Certs;
 

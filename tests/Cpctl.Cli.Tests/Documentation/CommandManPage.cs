@@ -23,7 +23,7 @@ internal static class CommandManPage
             text.Append(CultureInfo.InvariantCulture, $".SS {Line(Usage(path, command))}\n{Line(command.Description)}\n");
             foreach (var argument in command.Arguments.Where(argument => !argument.Hidden))
                 Entry(text, Name(argument), Description(argument));
-            foreach (var option in Options(command))
+            foreach (var option in OptionsOf(command))
                 Entry(text, Names(option), Description(option));
             foreach (var (literal, block) in Blocks(command))
             {

@@ -42,7 +42,7 @@ internal static class CommandMarkdown
                 "argument",
                 command.Arguments.Where(argument => !argument.Hidden).Select(argument => (Name(argument), Description(argument)))
             );
-            Table(text, "option", Options(command).Select(option => (Names(option), Description(option))));
+            Table(text, "option", OptionsOf(command).Select(option => (Names(option), Description(option))));
             foreach (var (literal, block) in Blocks(command))
                 text.Append(literal ? $"\n```\n{block}\n```\n" : $"\n{Escaped(block)}\n");
         }

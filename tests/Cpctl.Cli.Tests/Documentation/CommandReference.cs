@@ -3,6 +3,8 @@ using System.CommandLine.Help;
 using System.Globalization;
 using System.Text;
 using Cpctl.Api.Contract;
+using Cpctl.Cli.Help;
+using Cpctl.Cli.Options;
 
 namespace Cpctl.Cli.Tests.Documentation;
 
@@ -28,14 +30,14 @@ internal static class CommandReference
         }
     }
 
-    public static IEnumerable<Option> Options(Command command) =>
+    public static IEnumerable<Option> OptionsOf(Command command) =>
         command.Options.Where(option => !option.Hidden && option is not HelpOption);
 
     public static string Usage(string path, Command command)
     {
         var parts = command.Arguments.Where(argument => !argument.Hidden).Select(Placeholder).ToList();
-        parts.InsertRange(0, Options(command).Where(option => option.Required).Select(option => $"{option.Name} {Value(option)}"));
-        if (Options(command).Any(option => !option.Required))
+        parts.InsertRange(0, OptionsOf(command).Where(option => option.Required).Select(option => $"{option.Name} {Value(option)}"));
+        if (OptionsOf(command).Any(option => !option.Required))
             parts.Add("[options]");
         if (command.Subcommands.Any(child => !child.Hidden))
             parts.Insert(0, "COMMAND");

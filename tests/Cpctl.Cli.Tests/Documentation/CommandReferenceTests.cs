@@ -1,5 +1,6 @@
 using Cpctl.Api.Contract;
 using Cpctl.Cli.Completion;
+using Cpctl.Cli.Services;
 
 namespace Cpctl.Cli.Tests.Documentation;
 
@@ -37,7 +38,7 @@ public sealed class CommandReferenceTests
                     .Select(argument => $"{entry.Path} {argument.Name}")
                     .Concat(
                         CommandReference
-                            .Options(entry.Command)
+                            .OptionsOf(entry.Command)
                             .Where(option => string.IsNullOrEmpty(option.Description))
                             .Select(option => $"{entry.Path} {option.Name}")
                     )

@@ -1,13 +1,12 @@
 using System.Reflection;
 using System.Text.RegularExpressions;
+using Cpctl.Api.Contract.Status;
 using Cpctl.Etcd.Maintenance;
 using Cpctl.Etcd.Membership;
+using Cpctl.Pki.Credentials;
 using Cpctl.Pki.Joining;
-using Cpctl.Pki.Kubeconfigs;
 using Cpctl.Pki.Rotation;
 using Cpctl.Recovery.Status;
-using Cpctl.StaticPods.Events;
-using Cpctl.StaticPods.Status;
 
 namespace Cpctl.Cli.Tests.Documentation;
 
@@ -66,7 +65,7 @@ public sealed partial class ConditionReferenceTests
     [Fact]
     public void Rules_NameTheirReasons_InOnePlace()
     {
-        var written = new[] { "static-pods/Status", "recovery/Status" }
+        var written = new[] { "cluster/Status", "recovery/Status" }
             .SelectMany(folder => Directory.EnumerateFiles(Repository.PathOf(folder), "*Rule.cs"))
             .SelectMany(file => Literal().Matches(File.ReadAllText(file)).Select(match => $"{Path.GetFileName(file)}: {match.Value}"));
 

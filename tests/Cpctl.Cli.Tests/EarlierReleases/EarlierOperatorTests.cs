@@ -3,13 +3,14 @@ using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Kubernetes;
 using Cpctl.Cli.Backup;
+using Cpctl.Cli.Services;
 using Cpctl.Cli.Terminal;
+using Cpctl.Cluster.Nodes.Requests;
+using Cpctl.Machines.Pools;
 using Cpctl.Pki.Joining;
 using Cpctl.Pki.Rotation;
 using Cpctl.Pki.Signers;
 using Cpctl.Pki.Tests;
-using Cpctl.StaticPods.NodePools;
-using Cpctl.StaticPods.Nodes.Requests;
 using Cpctl.StaticPods.Rollouts;
 
 namespace Cpctl.Cli.Tests.EarlierReleases;

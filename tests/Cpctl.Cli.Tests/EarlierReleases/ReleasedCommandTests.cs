@@ -3,12 +3,13 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using Cpctl.Bootstrap.Tests.Host;
 using Cpctl.Cli.Etcd;
+using Cpctl.Cli.Services;
 using Cpctl.Cli.Terminal;
 using Cpctl.Cli.Tests.Documentation;
 using Cpctl.Cli.Tests.Fuzz;
 using Cpctl.Cli.Tests.Release;
 using Cpctl.Etcd.Client;
-using Cpctl.Etcd.Membership;
+using Cpctl.Etcd.Observation;
 
 namespace Cpctl.Cli.Tests.EarlierReleases;
 
@@ -70,7 +71,7 @@ public sealed class ReleasedCommandTests
         var services = new CliServices(console, new StoppedClock(release.RecordedAt), new FakeHost(), release.Paths);
         List<string> arguments = [.. line.Split(' ').Select(word => word.StartsWith('/') ? release.Paths.At(word) : word)];
         var command = CommandTree.Build(services).Parse(arguments).CommandResult.Command;
-        if (CommandReference.Options(command).Any(option => option.Name == "--kubeconfig"))
+        if (CommandReference.OptionsOf(command).Any(option => option.Name == "--kubeconfig"))
             arguments.AddRange(["--kubeconfig", release.Paths.AdminKubeconfig]);
         var code = await CommandLine.RunAsync([.. arguments], services, TestContext.Current.CancellationToken);
         return new CommandRun(code, output.ToString(), error.ToString());

@@ -4,10 +4,11 @@ using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Configuration;
 using Cpctl.Bootstrap.Tests;
 using Cpctl.Bootstrap.Tests.Host;
+using Cpctl.Cli.Monitoring;
 using Cpctl.Cli.Operator;
+using Cpctl.Cli.Services;
 using Cpctl.Cli.Terminal;
 using Cpctl.Cli.Tests.Documentation;
-using Cpctl.StaticPods.Monitoring;
 
 namespace Cpctl.Cli.Tests.EarlierReleases;
 

@@ -1,5 +1,4 @@
 using System.Globalization;
-using Cpctl.Fuzzing;
 
 namespace Cpctl.Cli.Tests.Fuzz;
 

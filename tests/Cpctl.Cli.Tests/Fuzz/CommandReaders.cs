@@ -9,9 +9,9 @@ using Cpctl.Bootstrap.Members;
 using Cpctl.Bootstrap.Nodes;
 using Cpctl.Bootstrap.Tests;
 using Cpctl.Cli.Certs;
+using Cpctl.Cluster.Status;
 using Cpctl.Fuzzing;
 using Cpctl.StaticPods.Rollouts;
-using Cpctl.StaticPods.Status;
 
 namespace Cpctl.Cli.Tests.Fuzz;
 

@@ -2,7 +2,6 @@ using System.Globalization;
 using System.Net;
 using System.Net.Sockets;
 using System.Text;
-using Cpctl.Fuzzing;
 
 namespace Cpctl.Cli.Tests.Fuzz;
 

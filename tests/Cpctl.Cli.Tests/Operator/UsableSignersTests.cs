@@ -1,8 +1,7 @@
 using Cpctl.Bootstrap.Tests;
 using Cpctl.Cli.Operator;
-using Cpctl.Pki;
+using Cpctl.Cluster.Status;
 using Cpctl.Pki.Signers;
-using Cpctl.StaticPods.Status;
 using Microsoft.Extensions.Time.Testing;
 
 namespace Cpctl.Cli.Tests.Operator;

@@ -1,5 +1,5 @@
 using System.Text;
-using Cpctl.StaticPods.Tests.Updates;
+using Cpctl.StaticPods.Tests.Updates.Releases;
 
 namespace Cpctl.Cli.Tests.Release;
 

@@ -1,8 +1,9 @@
 using System.Text.Json.Nodes;
 using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Contract.Status;
 using Cpctl.Cli.Terminal;
-using Cpctl.StaticPods.Revisions;
-using Cpctl.StaticPods.Status;
+using Cpctl.StaticPods.Rendering;
+using Cpctl.StaticPods.RevisionStorage;
 using Microsoft.Extensions.Time.Testing;
 
 namespace Cpctl.Cli.Tests.Rollout;

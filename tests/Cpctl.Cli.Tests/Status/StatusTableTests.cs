@@ -1,8 +1,8 @@
 using Cpctl.Cli.Status;
 using Cpctl.Cli.Terminal;
-using Cpctl.StaticPods.Status;
-using Cpctl.StaticPods.Tests.Status;
-using static Cpctl.StaticPods.Tests.Status.ReportedCluster;
+using Cpctl.Cluster.Status;
+using Cpctl.StaticPods.Tests.Cluster.Status;
+using static Cpctl.StaticPods.Tests.Cluster.Status.ReportedCluster;
 
 namespace Cpctl.Cli.Tests.Status;
 
@@ -14,7 +14,7 @@ public sealed class StatusTableTests
     {
         using var output = new StringWriter();
         using var terminal = new TerminalWriter(output);
-        StatusTable.Write(terminal, StatusAssessment.OfCluster(Cluster(), [ReportedCluster.Node("cp1")], Now));
+        StatusTable.Write(terminal, StatusAssessment.OfCluster(ReportedControlPlane(), [ReportedCluster.Node("cp1")], Now));
         Assert.StartsWith(
             "source: the API server\ncluster: kubernetes at lb:6443, Kubernetes v1.20.2, revision 3\nhealth: healthy\n",
             output.ToString(),
@@ -32,7 +32,7 @@ public sealed class StatusTableTests
     public void Write_EditWithoutRevision_SaysThatTheRestIsAboutTheOneBefore()
     {
         using var output = new StringWriter();
-        var cluster = Cluster();
+        var cluster = ReportedControlPlane();
         cluster.Metadata.Generation = 2;
         using var terminal = new TerminalWriter(output);
         StatusTable.Write(terminal, StatusAssessment.OfCluster(cluster, [ReportedCluster.Node("cp1")], Now));

@@ -1,6 +1,6 @@
 using System.Text.Json.Nodes;
 using Cpctl.Api.Contract.Resources;
-using Cpctl.Api.Tests.Configuration;
+using Cpctl.Api.Tests.Contract.Configuration.Schema;
 using Cpctl.DevCluster.Nodes;
 using Cpctl.DevCluster.Processes;
 using Cpctl.EndToEnd.Tests.Machines;

@@ -4,6 +4,7 @@ using Cpctl.Etcd.Client;
 using Cpctl.Etcd.Database;
 using Cpctl.Etcd.Launch;
 using Cpctl.Etcd.Membership;
+using Cpctl.Etcd.Observation;
 using Cpctl.Etcd.Restoration;
 using Cpctl.Etcd.Tests.Database;
 using Cpctl.Fuzzing;

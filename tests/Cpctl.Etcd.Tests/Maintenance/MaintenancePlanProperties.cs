@@ -1,6 +1,6 @@
 using Cpctl.Etcd.Client;
 using Cpctl.Etcd.Maintenance;
-using Cpctl.Etcd.Membership;
+using Cpctl.Etcd.Observation;
 using Cpctl.Etcd.Tests.Membership;
 using CsCheck;
 

@@ -1,6 +1,7 @@
 using Cpctl.Etcd.Client;
+using Cpctl.Etcd.Consistency;
 using Cpctl.Etcd.Maintenance;
-using Cpctl.Etcd.Membership;
+using Cpctl.Etcd.Observation;
 using CsCheck;
 using static Cpctl.Etcd.Tests.Membership.Views;
 

@@ -1,6 +1,7 @@
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Etcd.Client;
 using Cpctl.Etcd.Membership;
+using Cpctl.Etcd.Observation;
 using static Cpctl.Etcd.Tests.Membership.Views;
 
 namespace Cpctl.Etcd.Tests.Membership;

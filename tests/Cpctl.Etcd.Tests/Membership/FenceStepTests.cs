@@ -1,5 +1,6 @@
 using Cpctl.Etcd.Client;
 using Cpctl.Etcd.Membership;
+using Cpctl.Etcd.Observation;
 
 namespace Cpctl.Etcd.Tests.Membership;
 

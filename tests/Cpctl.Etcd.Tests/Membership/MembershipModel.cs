@@ -1,5 +1,6 @@
 using Cpctl.Etcd.Client;
 using Cpctl.Etcd.Membership;
+using Cpctl.Etcd.Observation;
 using Microsoft.Extensions.Time.Testing;
 
 namespace Cpctl.Etcd.Tests.Membership;

@@ -1,4 +1,5 @@
 using Cpctl.Etcd.Membership;
+using Cpctl.Etcd.Observation;
 using static Cpctl.Etcd.Tests.Membership.Views;
 
 namespace Cpctl.Etcd.Tests.Membership;
@@ -8,7 +9,7 @@ public sealed class MembershipPlanTests
 {
     private static readonly ObservedMember Bootstrap = Voter(BootstrapId, leader: BootstrapId);
 
-    public static TheoryData<string, ClusterView, MembershipRequests, MembershipStep> Joining =>
+    public static TheoryData<string, ClusterView, MembershipRequests, object> Joining =>
         new()
         {
             { "all as wanted", Of(Voter(1), Voter(2), Voter(3)), Requests(Stays(1), Stays(2), Stays(3)), new MembershipStep.Nothing() },
@@ -82,7 +83,7 @@ public sealed class MembershipPlanTests
             },
         };
 
-    public static TheoryData<string, ClusterView, MembershipRequests, MembershipStep> Leaving =>
+    public static TheoryData<string, ClusterView, MembershipRequests, object> Leaving =>
         new()
         {
             { "bootstrap still needed", Of(Voter(BootstrapId), Voter(1)), Requests(Stays(1)), new MembershipStep.Nothing() },
@@ -152,7 +153,7 @@ public sealed class MembershipPlanTests
             { "last voter wants to leave", Of(Voter(1)), Requests(Leaves(1)), Wait("last voter") },
         };
 
-    public static TheoryData<string, ClusterView, MembershipRequests, MembershipStep> Moving =>
+    public static TheoryData<string, ClusterView, MembershipRequests, object> Moving =>
         new()
         {
             {
@@ -197,14 +198,14 @@ public sealed class MembershipPlanTests
 
     [Theory]
     [MemberData(nameof(Moving), DisableDiscoveryEnumeration = true)]
-    public void Next_ANodeAtAnotherAddress_Step(string name, ClusterView view, MembershipRequests requests, MembershipStep expected) =>
-        AssertStep(name, expected, MembershipPlan.Next(view, requests, TwoMinutes()));
+    public void Next_ANodeAtAnotherAddress_Step(string name, ClusterView view, MembershipRequests requests, object expected) =>
+        AssertStep(name, (MembershipStep)expected, MembershipPlan.Next(view, requests, TwoMinutes()));
 
     [Theory]
     [MemberData(nameof(Joining), DisableDiscoveryEnumeration = true)]
     [MemberData(nameof(Leaving), DisableDiscoveryEnumeration = true)]
-    public void Next_View_Step(string name, ClusterView view, MembershipRequests requests, MembershipStep expected) =>
-        AssertStep(name, expected, MembershipPlan.Next(view, requests, Clock()));
+    public void Next_View_Step(string name, ClusterView view, MembershipRequests requests, object expected) =>
+        AssertStep(name, (MembershipStep)expected, MembershipPlan.Next(view, requests, Clock()));
 
     [Fact]
     public void Next_LearnerDoesNotStartInTime_IsRemoved() =>

@@ -1,5 +1,4 @@
 using System.Text;
-using Cpctl.Etcd.Client;
 using Cpctl.Etcd.Launch;
 
 namespace Cpctl.Etcd.Tests.Real;

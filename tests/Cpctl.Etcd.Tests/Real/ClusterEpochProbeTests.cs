@@ -1,7 +1,7 @@
 using System.Text;
 using Cpctl.Etcd.Database;
 using Cpctl.Etcd.Launch;
-using Cpctl.Etcd.Membership;
+using Cpctl.Etcd.Observation;
 
 namespace Cpctl.Etcd.Tests.Real;
 

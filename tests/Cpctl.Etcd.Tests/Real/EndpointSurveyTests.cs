@@ -1,6 +1,6 @@
 using Cpctl.Etcd.Client;
 using Cpctl.Etcd.Launch;
-using Cpctl.Etcd.Membership;
+using Cpctl.Etcd.Observation;
 
 namespace Cpctl.Etcd.Tests.Real;
 

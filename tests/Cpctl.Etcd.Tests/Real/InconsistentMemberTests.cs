@@ -1,3 +1,4 @@
+using Cpctl.Etcd.Consistency;
 using Cpctl.Etcd.Maintenance;
 
 namespace Cpctl.Etcd.Tests.Real;

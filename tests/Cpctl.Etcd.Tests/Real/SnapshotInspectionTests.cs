@@ -1,5 +1,4 @@
 using System.Text;
-using System.Text.Json.Nodes;
 using Cpctl.Etcd.Client;
 using Cpctl.Etcd.Database;
 using Cpctl.Etcd.Launch;

@@ -2,6 +2,7 @@ using Cpctl.Api.Contract.Resources;
 using Cpctl.Etcd.Client;
 using Cpctl.Etcd.Launch;
 using Cpctl.Etcd.Membership;
+using Cpctl.Etcd.Observation;
 
 namespace Cpctl.Etcd.Tests.Real;
 

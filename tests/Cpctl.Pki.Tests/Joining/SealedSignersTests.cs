@@ -3,7 +3,6 @@ using System.Text;
 using System.Text.Json.Nodes;
 using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Resources;
-using Cpctl.Api.Kubernetes;
 using Cpctl.Pki.Joining;
 using Cpctl.Pki.Rotation;
 using Cpctl.Pki.Rotation.Keys;

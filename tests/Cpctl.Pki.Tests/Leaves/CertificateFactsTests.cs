@@ -1,3 +1,4 @@
+using Cpctl.Pki.Credentials;
 using Cpctl.Pki.Signers;
 
 namespace Cpctl.Pki.Tests.Leaves;

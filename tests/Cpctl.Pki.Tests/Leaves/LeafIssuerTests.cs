@@ -1,6 +1,7 @@
 using System.Security.Cryptography.X509Certificates;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Node;
+using Cpctl.Pki.Credentials;
 using Cpctl.Pki.Leaves;
 using Cpctl.Pki.Signers;
 using Microsoft.Extensions.Time.Testing;

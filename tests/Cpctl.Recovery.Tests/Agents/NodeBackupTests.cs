@@ -1,5 +1,4 @@
 using Cpctl.Api.Contract.Resources;
-using Cpctl.Pki;
 using Cpctl.Pki.Signers;
 using Cpctl.Recovery.Agents;
 using Cpctl.Recovery.Bundles;

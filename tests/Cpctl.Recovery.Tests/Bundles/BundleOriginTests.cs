@@ -2,7 +2,6 @@ using System.Formats.Tar;
 using System.Text;
 using Cpctl.Api.Contract;
 using Cpctl.Etcd.Tests.Database;
-using Cpctl.Pki;
 using Cpctl.Pki.Signers;
 using Cpctl.Recovery.Bundles;
 using Cpctl.Recovery.Restore;

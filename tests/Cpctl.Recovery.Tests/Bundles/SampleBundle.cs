@@ -1,4 +1,3 @@
-using Cpctl.Pki;
 using Cpctl.Pki.Signers;
 using Cpctl.Recovery.Bundles;
 

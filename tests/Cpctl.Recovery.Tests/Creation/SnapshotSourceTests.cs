@@ -1,5 +1,5 @@
 using Cpctl.Etcd.Client;
-using Cpctl.Etcd.Membership;
+using Cpctl.Etcd.Observation;
 using Cpctl.Recovery.Creation;
 
 namespace Cpctl.Recovery.Tests.Creation;

@@ -1,4 +1,5 @@
 using Cpctl.Api.Contract.Resources;
+using Cpctl.Recovery.Bundles;
 using Cpctl.Recovery.Destinations;
 using CsCheck;
 using Microsoft.Extensions.Time.Testing;

@@ -10,7 +10,6 @@ using Cpctl.Etcd.Tests.Database;
 using Cpctl.Fuzzing;
 using Cpctl.Recovery.Age;
 using Cpctl.Recovery.Bundles;
-using Cpctl.Recovery.Destinations;
 using Cpctl.Recovery.Drills;
 using Cpctl.Recovery.InPlace;
 using Cpctl.Recovery.Quorum;

@@ -1,5 +1,4 @@
 using Cpctl.Api.Contract;
-using Cpctl.Pki;
 using Cpctl.Pki.Signers;
 using Cpctl.Recovery.Bundles;
 using Cpctl.Recovery.InPlace;

@@ -1,7 +1,7 @@
 using Cpctl.Api.Contract;
 using Cpctl.Etcd.Client;
 using Cpctl.Etcd.Database;
-using Cpctl.Etcd.Membership;
+using Cpctl.Etcd.Observation;
 using Cpctl.Recovery.Quorum;
 using CsCheck;
 

@@ -1,6 +1,6 @@
 using Cpctl.Api.Contract;
 using Cpctl.Bootstrap.Members;
-using Cpctl.Etcd.Membership;
+using Cpctl.Etcd.Observation;
 using Cpctl.Recovery.Quorum;
 
 namespace Cpctl.Recovery.Tests.Quorum;

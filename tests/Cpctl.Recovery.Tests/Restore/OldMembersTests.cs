@@ -2,7 +2,7 @@ using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using Cpctl.Api.Node;
 using Cpctl.Bootstrap.Tests;
-using Cpctl.Pki;
+using Cpctl.Pki.Credentials;
 using Cpctl.Pki.Signers;
 using Cpctl.Recovery.Restore;
 

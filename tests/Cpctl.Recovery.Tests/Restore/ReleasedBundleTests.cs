@@ -2,7 +2,7 @@ using Cpctl.Api.Contract.Resources;
 using Cpctl.Etcd.Restoration;
 using Cpctl.Pki.Signers;
 using Cpctl.Recovery.Restore;
-using Cpctl.StaticPods.Revisions;
+using Cpctl.StaticPods.RevisionStorage;
 
 namespace Cpctl.Recovery.Tests.Restore;
 

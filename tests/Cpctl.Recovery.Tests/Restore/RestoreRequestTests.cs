@@ -10,7 +10,7 @@ using Cpctl.Bootstrap.Members;
 using Cpctl.Bootstrap.Tests;
 using Cpctl.Bootstrap.Tests.Host;
 using Cpctl.Recovery.Restore;
-using Cpctl.Recovery.TakeOver;
+using Cpctl.Recovery.Restore.TakeOver;
 
 namespace Cpctl.Recovery.Tests.Restore;
 

@@ -7,7 +7,8 @@ using Cpctl.Pki.Signers;
 using Cpctl.Recovery.Restore;
 using Cpctl.Recovery.Restore.Foreign;
 using Cpctl.Recovery.Tests.Restore.Foreign;
-using Cpctl.StaticPods.Revisions;
+using Cpctl.StaticPods.Rendering;
+using Cpctl.StaticPods.RevisionStorage;
 
 namespace Cpctl.Recovery.Tests.Restore;
 

@@ -1,6 +1,6 @@
 using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Contract.Status;
 using Cpctl.Recovery.Status;
-using Cpctl.StaticPods.Status;
 
 namespace Cpctl.Recovery.Tests.Status;
 

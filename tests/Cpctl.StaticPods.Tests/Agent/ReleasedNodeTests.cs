@@ -1,11 +1,11 @@
 using System.Text.Json;
+using Cpctl.Agent.LocalApi;
+using Cpctl.Agent.State;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Node;
+using Cpctl.Cluster.Status;
 using Cpctl.Pki.Signers;
-using Cpctl.StaticPods.Agent.LocalApi;
-using Cpctl.StaticPods.Agent.State;
-using Cpctl.StaticPods.Revisions;
-using Cpctl.StaticPods.Status;
+using Cpctl.StaticPods.RevisionStorage;
 
 namespace Cpctl.StaticPods.Tests.Agent;
 

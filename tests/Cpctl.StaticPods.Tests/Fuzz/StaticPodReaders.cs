@@ -1,21 +1,22 @@
 using System.Text;
 using System.Text.Json;
 using System.Text.Json.Serialization.Metadata;
+using Cpctl.Agent.Execution;
+using Cpctl.Agent.Planning;
+using Cpctl.Agent.Slots;
+using Cpctl.Agent.State;
+using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Node;
+using Cpctl.Cluster.Status;
 using Cpctl.Etcd.Membership;
 using Cpctl.Fuzzing;
-using Cpctl.StaticPods.Agent.Execution;
-using Cpctl.StaticPods.Agent.Planning;
-using Cpctl.StaticPods.Agent.Slots;
-using Cpctl.StaticPods.Agent.State;
+using Cpctl.StaticPods.NodeObjects;
 using Cpctl.StaticPods.Rendering;
-using Cpctl.StaticPods.Revisions;
-using Cpctl.StaticPods.Rollouts;
-using Cpctl.StaticPods.Status;
+using Cpctl.StaticPods.RevisionStorage;
 using Cpctl.StaticPods.Tests.Rendering;
-using Cpctl.StaticPods.Tests.Updates;
-using Cpctl.StaticPods.Updates.Releases;
+using Cpctl.StaticPods.Tests.Updates.Releases;
+using Cpctl.Updates.Releases;
 
 namespace Cpctl.StaticPods.Tests.Fuzz;
 

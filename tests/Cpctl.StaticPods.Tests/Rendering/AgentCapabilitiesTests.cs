@@ -1,6 +1,5 @@
 using Cpctl.Api.Contract.Resources;
 using Cpctl.StaticPods.Rendering;
-using Cpctl.StaticPods.Revisions;
 using Cpctl.StaticPods.Tests.Testing;
 using CsCheck;
 
@@ -86,7 +85,7 @@ public sealed class AgentCapabilitiesTests
     [Fact]
     public async Task Reconcile_CpctlIsUpgradedNodeByNode_MakesOneRevisionWhenTheLastAgentCan()
     {
-        var cluster = new Cluster(TestSpecs.Spec());
+        var cluster = new FakeCluster(TestSpecs.Spec());
         string[] nodes = ["cp1", "cp2", "cp3"];
         foreach (var name in nodes)
             cluster.PutNode(name, target: 1, runs: 1, capabilities: []);

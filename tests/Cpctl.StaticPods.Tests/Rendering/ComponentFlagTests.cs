@@ -1,6 +1,5 @@
 using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
-using Cpctl.StaticPods.Rendering;
 using Cpctl.StaticPods.Tests.Versions;
 using Cpctl.StaticPods.Versions;
 

@@ -1,6 +1,6 @@
+using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.StaticPods.Rendering;
-using Cpctl.StaticPods.Revisions;
 using Cpctl.StaticPods.Tests.Golden;
 
 namespace Cpctl.StaticPods.Tests.Rendering;

@@ -3,7 +3,6 @@ using System.Text.Json.Nodes;
 using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.StaticPods.Rendering;
-using Cpctl.StaticPods.Revisions;
 
 namespace Cpctl.StaticPods.Tests.Rendering;
 

@@ -1,7 +1,7 @@
 using System.Diagnostics;
 using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
-using Cpctl.StaticPods.Revisions;
+using Cpctl.StaticPods.Validation;
 using CsCheck;
 
 namespace Cpctl.StaticPods.Tests.Rendering;

@@ -1,7 +1,6 @@
 using System.Text.Json.Nodes;
 using Cpctl.Api.Contract.Configuration;
 using Cpctl.StaticPods.Rendering;
-using Cpctl.StaticPods.Revisions;
 
 namespace Cpctl.StaticPods.Tests.Rendering;
 

@@ -1,5 +1,5 @@
+using Cpctl.Api.Contract.Configuration;
 using Cpctl.StaticPods.Rendering;
-using Cpctl.StaticPods.Revisions;
 
 namespace Cpctl.StaticPods.Tests.Rendering;
 

@@ -1,4 +1,3 @@
-using System.Text.Json.Nodes;
 using Cpctl.Api.Contract.Configuration;
 using Cpctl.StaticPods.Rendering;
 

@@ -1,7 +1,7 @@
 using System.Text.Json.Nodes;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Node;
-using Cpctl.StaticPods.NodePools;
+using Cpctl.Machines.Pools;
 using Cpctl.StaticPods.Rendering;
 
 namespace Cpctl.StaticPods.Tests.Rendering;

@@ -2,7 +2,6 @@ using System.Diagnostics;
 using System.Text.RegularExpressions;
 using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
-using Cpctl.StaticPods.Rendering;
 using Cpctl.StaticPods.Versions;
 
 namespace Cpctl.StaticPods.Tests.Rendering;

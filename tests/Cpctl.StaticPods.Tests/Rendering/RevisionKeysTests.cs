@@ -2,7 +2,6 @@ using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Pki.Rotation;
 using Cpctl.StaticPods.Rendering;
-using Cpctl.StaticPods.Revisions;
 
 namespace Cpctl.StaticPods.Tests.Rendering;
 
@@ -14,14 +13,14 @@ public sealed class RevisionKeysTests
     [Fact]
     public void Render_NothingWasEverRotated_IsAsWithoutKeys()
     {
-        Assert.Null(RevisionKeys.Of(Revision(null)));
+        Assert.Null(RevisionKeys.Of(RevisionWith(null)));
         Assert.Null(RevisionKeys.Mark(null, [RotationName.Etcd]));
     }
 
     [Fact]
     public void Of_Revision_GivesTheKeysItWasMadeFor()
     {
-        var read = RevisionKeys.Of(Revision(Keys(RotationName.Etcd, 3, "a", next: "b")))!;
+        var read = RevisionKeys.Of(RevisionWith(Keys(RotationName.Etcd, 3, "a", next: "b")))!;
         Assert.Equal(3, read.Generation);
         Assert.Equal(Keys(RotationName.Etcd, 3, "a", next: "b").KeyRing(RotationName.Etcd), read.KeyRing(RotationName.Etcd));
     }
@@ -57,7 +56,7 @@ public sealed class RevisionKeysTests
         var keys = Keys(RotationName.Encryption, 1, "a", retired: "vault-1");
         keys.KmsEndpoints = ["unix:///run/kms/plugin.sock"];
 
-        var files = NodePlaceholders.Fill(Revision(keys), TestSpecs.Node, 6444);
+        var files = NodePlaceholders.Fill(RevisionWith(keys), TestSpecs.Node, 6444);
         foreach (var component in new[] { ComponentNames.ApiServer, ComponentNames.Agent })
         {
             var pod = Yaml.Read(files.Single(file => file.Component == component && file.IsManifest).Text)!;
@@ -68,14 +67,14 @@ public sealed class RevisionKeysTests
 
     private static string[] Changed(KeysStatus before, KeysStatus after) =>
         [
-            .. StaticPods
-                .Revisions.Revision.After(Revision(before), Revision(after).Content)
+            .. Revision
+                .After(RevisionWith(before), RevisionWith(after).Content)
                 .Changed.Where(component => component != ComponentNames.Keys)
                 .Order(StringComparer.Ordinal),
         ];
 
-    private static Revision Revision(KeysStatus? keys) =>
-        StaticPods.Revisions.Revision.After(null, RevisionRenderer.Render(TestSpecs.Spec(), TestSpecs.Facts with { Keys = keys }));
+    private static Revision RevisionWith(KeysStatus? keys) =>
+        Revision.After(null, RevisionRenderer.Render(TestSpecs.Spec(), TestSpecs.Facts with { Keys = keys }));
 
     private static KeysStatus Keys(string name, long generation, string active, string? next = null, string? retired = null) =>
         new()

@@ -1,7 +1,6 @@
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Node;
 using Cpctl.StaticPods.Rendering;
-using Cpctl.StaticPods.Revisions;
 
 namespace Cpctl.StaticPods.Tests.Rendering;
 

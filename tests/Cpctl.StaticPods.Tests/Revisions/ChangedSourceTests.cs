@@ -1,6 +1,6 @@
 using System.Text;
 using Cpctl.Api.Contract.Resources;
-using Cpctl.StaticPods.Revisions;
+using Cpctl.StaticPods.RevisionStorage;
 using Cpctl.StaticPods.Tests.Rendering;
 using Cpctl.StaticPods.Tests.Testing;
 
@@ -10,7 +10,7 @@ namespace Cpctl.StaticPods.Tests.Revisions;
 [Trait("Category", "Unit")]
 public sealed class ChangedSourceTests
 {
-    private readonly Cluster _cluster = new(
+    private readonly FakeCluster _cluster = new(
         TestSpecs.Spec() with
         {
             ApiServer = new ApiServerSpec { ExtraFilesFrom = [new FileSource { Secret = "webhook" }] },

@@ -1,6 +1,6 @@
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Etcd.Versions;
-using Cpctl.StaticPods.Revisions;
+using Cpctl.StaticPods.Validation;
 
 namespace Cpctl.StaticPods.Tests.Revisions;
 

@@ -1,6 +1,7 @@
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Node;
-using Cpctl.StaticPods.Revisions;
+using Cpctl.StaticPods.Rendering;
+using Cpctl.StaticPods.RevisionStorage;
 using Cpctl.StaticPods.Tests.Rendering;
 using Cpctl.StaticPods.Tests.Testing;
 
@@ -10,7 +11,7 @@ namespace Cpctl.StaticPods.Tests.Revisions;
 public sealed class RevisionControllerTests : IDisposable
 {
     private readonly DirectoryInfo _root = TemporaryFolder.Create();
-    private readonly Cluster _cluster;
+    private readonly FakeCluster _cluster;
 
     public RevisionControllerTests() => _cluster = new(TestSpecs.Spec()) { Disk = new NodePaths(_root.FullName) };
 
@@ -62,7 +63,7 @@ public sealed class RevisionControllerTests : IDisposable
     public async Task Reconcile_ReplacedWithoutAnImageOfCpctl_KeepsTheOneThatRuns()
     {
         var images = new ImagesSpec { Cpctl = "registry.example/cpctl:1" };
-        var cluster = new Cluster(TestSpecs.Spec() with { Images = images })
+        var cluster = new FakeCluster(TestSpecs.Spec() with { Images = images })
         {
             Disk = new NodePaths(_root.FullName),
             Facts = TestSpecs.Facts with { CpctlImage = "" },

@@ -1,11 +1,10 @@
+using Cpctl.Agent.State;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Kubernetes;
 using Cpctl.Api.Node;
-using Cpctl.Pki;
 using Cpctl.Pki.Signers;
-using Cpctl.StaticPods.Agent.State;
 using Cpctl.StaticPods.Rendering;
-using Cpctl.StaticPods.Revisions;
+using Cpctl.StaticPods.RevisionStorage;
 using Cpctl.StaticPods.Tests.Rendering;
 using Cpctl.StaticPods.Tests.Testing;
 using CsCheck;
@@ -29,7 +28,7 @@ public sealed class SignedRevisionTests : IDisposable
 
     private readonly DirectoryInfo _root = TemporaryFolder.Create();
     private readonly NodePaths _paths;
-    private readonly Cluster _cluster;
+    private readonly FakeCluster _cluster;
 
     public SignedRevisionTests()
     {
@@ -155,7 +154,7 @@ public sealed class SignedRevisionTests : IDisposable
             .SampleAsync(
                 async happenings =>
                 {
-                    var cluster = new Cluster(TestSpecs.Spec()) { Signers = Signers };
+                    var cluster = new FakeCluster(TestSpecs.Spec()) { Signers = Signers };
                     var rendered = new HashSet<string>(StringComparer.Ordinal);
                     var edits = 0;
                     SignerSet before = Signers;
@@ -230,14 +229,14 @@ public sealed class SignedRevisionTests : IDisposable
         return spec;
     }
 
-    private static async Task ForgeAsync(Cluster cluster, long number) =>
+    private static async Task ForgeAsync(FakeCluster cluster, long number) =>
         await cluster.Kubernetes.TryCreateAsync(
             ResourceTypes.Secrets,
             RevisionSecret.Of(Forged with { Number = number }, signers: null),
             TestContext.Current.CancellationToken
         );
 
-    private static async Task<IReadOnlyList<Secret>> SecretsAsync(Cluster cluster) =>
+    private static async Task<IReadOnlyList<Secret>> SecretsAsync(FakeCluster cluster) =>
         [
             .. (
                 await cluster.Kubernetes.ListAsync(

@@ -1,5 +1,6 @@
 using Cpctl.Etcd.Client;
-using Cpctl.Etcd.Membership;
+using Cpctl.Etcd.Observation;
+using Cpctl.StaticPods.NodeObjects;
 using Cpctl.StaticPods.Rollouts;
 
 namespace Cpctl.StaticPods.Tests.Rollouts;

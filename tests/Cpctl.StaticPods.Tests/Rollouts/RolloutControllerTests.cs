@@ -8,7 +8,7 @@ namespace Cpctl.StaticPods.Tests.Rollouts;
 [Trait("Category", "Unit")]
 public class RolloutControllerTests
 {
-    private readonly Cluster _cluster = new(TestSpecs.Spec());
+    private readonly FakeCluster _cluster = new(TestSpecs.Spec());
 
     [Fact]
     public async Task Reconcile_NewRevision_TellsOneNodeAndThenWaits()

@@ -1,4 +1,5 @@
 using Cpctl.Etcd.Membership;
+using Cpctl.StaticPods.NodeObjects;
 using Cpctl.StaticPods.Rollouts;
 
 namespace Cpctl.StaticPods.Tests.Rollouts;

@@ -1,5 +1,8 @@
 using System.Collections.Concurrent;
 using System.Security.Cryptography.X509Certificates;
+using Cpctl.Agent.Certificates;
+using Cpctl.Agent.Observing;
+using Cpctl.Agent.State;
 using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Kubernetes.Access;
@@ -7,11 +10,7 @@ using Cpctl.Api.Node;
 using Cpctl.Pki.Joining;
 using Cpctl.Pki.Sealing;
 using Cpctl.Pki.Signers;
-using Cpctl.StaticPods.Agent.Certificates;
-using Cpctl.StaticPods.Agent.Observing;
-using Cpctl.StaticPods.Agent.Planning;
 using Cpctl.StaticPods.Rendering;
-using Cpctl.StaticPods.Revisions;
 using Cpctl.StaticPods.Tests.Agent.Simulated;
 using Cpctl.StaticPods.Tests.Testing;
 using Microsoft.Extensions.Logging.Abstractions;
@@ -25,7 +24,7 @@ internal sealed class RotatingNode : IDisposable
 {
     private static readonly ConcurrentDictionary<(string Bundle, string Leaf), bool> Known = new();
 
-    private readonly Cluster _cluster;
+    private readonly FakeCluster _cluster;
     private readonly NodeIdentity _identity;
     private readonly NodePreparation _preparation;
     private readonly string _root = TemporaryFolder.CreateInMemory().FullName;
@@ -34,7 +33,7 @@ internal sealed class RotatingNode : IDisposable
     private readonly Dictionary<string, string> _clusterTrust = [];
     private long? _committed;
 
-    public RotatingNode(Cluster cluster, string name, Guid clusterId)
+    public RotatingNode(FakeCluster cluster, string name, Guid clusterId)
     {
         _cluster = cluster;
         Paths = new NodePaths(_root);

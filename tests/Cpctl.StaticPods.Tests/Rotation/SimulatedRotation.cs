@@ -3,7 +3,6 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Kubernetes.Runtime;
-using Cpctl.Pki;
 using Cpctl.Pki.Joining;
 using Cpctl.Pki.Rotation;
 using Cpctl.Pki.Rotation.Hooks;
@@ -30,12 +29,12 @@ internal sealed class SimulatedRotation : IDisposable
 
     private SimulatedRotation(string version)
     {
-        Cluster = new Cluster(TestSpecs.Spec(version));
+        Cluster = new FakeCluster(TestSpecs.Spec(version));
         Values = new ProducedValues(Cluster.Time);
         Cluster.Kubernetes.AfterPatch = Wrote;
     }
 
-    public Cluster Cluster { get; }
+    public FakeCluster Cluster { get; }
 
     /// <summary>What API servers have encrypted and signed.</summary>
     public ProducedValues Values { get; }

@@ -1,6 +1,6 @@
 using System.Text.Json.Nodes;
+using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
-using Cpctl.StaticPods.Rendering;
 using Cpctl.StaticPods.Tests.Rendering;
 using Cpctl.StaticPods.Upgrades;
 

@@ -1,8 +1,8 @@
 using System.Text.Json.Nodes;
+using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
-using Cpctl.StaticPods.Rendering;
-using Cpctl.StaticPods.Updates;
 using Cpctl.StaticPods.Upgrades;
+using Cpctl.Updates.Automatic;
 
 namespace Cpctl.StaticPods.Tests.Upgrades;
 

@@ -11,7 +11,20 @@ public sealed record CpctlBinary(string Path, string Version, string Hash)
     /// <summary>The environment variable that names an already published binary. A test run uses it to publish only once.</summary>
     public const string Variable = "CPCTL_BINARY";
 
-    private static readonly string[] SourceFolders = ["api", "pki", "etcd-operator", "static-pods", "recovery", "bootstrap"];
+    private static readonly string[] SourceFolders =
+    [
+        "api",
+        "pki",
+        "etcd-operator",
+        "static-pods",
+        "machines",
+        "cluster",
+        "agent",
+        "updates",
+        "bootstrap",
+        "recovery",
+        "cli",
+    ];
     private static readonly string[] SourceFiles = ["Directory.Build.props", "Directory.Packages.props", "global.json"];
 
     /// <summary>Publishes the program when its sources changed since it was last published; about two minutes.</summary>

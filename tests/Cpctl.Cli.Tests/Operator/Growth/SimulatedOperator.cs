@@ -1,20 +1,19 @@
 using System.Diagnostics.Metrics;
 using System.Text.Json;
 using Cpctl.Api.Contract.Resources;
-using Cpctl.Api.Kubernetes;
 using Cpctl.Api.Kubernetes.Access;
+using Cpctl.Api.Kubernetes.Http;
 using Cpctl.Api.Kubernetes.Runtime;
 using Cpctl.Api.Node;
-using Cpctl.Bootstrap.OwnObjects;
 using Cpctl.Bootstrap.Tests;
 using Cpctl.Bootstrap.Tests.Host;
 using Cpctl.Cli.Operator;
+using Cpctl.Cli.Services;
 using Cpctl.Cli.Terminal;
-using Cpctl.Pki;
+using Cpctl.Cluster.OwnObjects;
+using Cpctl.Cluster.Status;
 using Cpctl.Pki.Signers;
-using Cpctl.StaticPods;
-using Cpctl.StaticPods.Nodes;
-using Cpctl.StaticPods.Status;
+using Cpctl.StaticPods.Caches;
 using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Time.Testing;
 

@@ -2,6 +2,7 @@ using System.Text.Json.Nodes;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Pki.Rotation;
 using Cpctl.Pki.Rotation.Hooks;
+using Cpctl.Pki.Signers;
 using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Cpctl.Pki.Tests.Rotation.Hooks;

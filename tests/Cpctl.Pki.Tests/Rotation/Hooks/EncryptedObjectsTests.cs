@@ -2,6 +2,7 @@ using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Kubernetes;
 using Cpctl.Pki.Rotation;
 using Cpctl.Pki.Rotation.Hooks;
+using Cpctl.Pki.Signers;
 using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Cpctl.Pki.Tests.Rotation.Hooks;

@@ -1,5 +1,4 @@
 using System.Globalization;
-using Cpctl.Pki;
 using Cpctl.Pki.Signers;
 using Cpctl.Recovery.Bundles;
 using Cpctl.Recovery.Destinations;

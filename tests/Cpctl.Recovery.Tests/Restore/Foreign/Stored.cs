@@ -1,7 +1,6 @@
 using System.Security.Cryptography;
 using System.Text;
 using Cpctl.Api.Contract.Resources;
-using Cpctl.Pki;
 using Cpctl.Pki.Signers;
 using Google.Protobuf;
 using Org.BouncyCastle.Crypto.Engines;

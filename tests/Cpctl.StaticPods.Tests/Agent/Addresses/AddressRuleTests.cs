@@ -1,5 +1,5 @@
 using System.Net;
-using Cpctl.StaticPods.Agent.Addresses;
+using Cpctl.Agent.Addresses;
 
 namespace Cpctl.StaticPods.Tests.Agent.Addresses;
 

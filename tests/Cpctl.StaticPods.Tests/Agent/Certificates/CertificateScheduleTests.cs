@@ -1,5 +1,5 @@
+using Cpctl.Agent.Certificates;
 using Cpctl.Api.Contract.Resources;
-using Cpctl.StaticPods.Agent.Certificates;
 using Microsoft.Extensions.Time.Testing;
 
 namespace Cpctl.StaticPods.Tests.Agent.Certificates;

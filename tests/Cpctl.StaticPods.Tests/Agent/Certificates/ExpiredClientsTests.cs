@@ -1,6 +1,6 @@
+using Cpctl.Agent.Certificates;
+using Cpctl.Agent.Observing;
 using Cpctl.Pki.Leaves;
-using Cpctl.StaticPods.Agent.Certificates;
-using Cpctl.StaticPods.Agent.Observing;
 using Cpctl.StaticPods.Tests.Agent.Simulated;
 using Cpctl.StaticPods.Tests.Rendering;
 using Microsoft.Extensions.Logging.Abstractions;

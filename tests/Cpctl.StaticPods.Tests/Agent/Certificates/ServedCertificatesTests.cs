@@ -3,7 +3,7 @@ using System.Net.Security;
 using System.Net.Sockets;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
-using Cpctl.StaticPods.Agent.Certificates;
+using Cpctl.Agent.Certificates;
 
 namespace Cpctl.StaticPods.Tests.Agent.Certificates;
 

@@ -1,13 +1,11 @@
 using System.Text;
 using System.Text.Json.Nodes;
+using Cpctl.Agent.Certificates;
 using Cpctl.Api.Node;
-using Cpctl.Pki;
 using Cpctl.Pki.Joining;
 using Cpctl.Pki.Sealing;
 using Cpctl.Pki.Signers;
-using Cpctl.StaticPods.Agent.Certificates;
 using Cpctl.StaticPods.Tests.Rendering;
-using Cpctl.StaticPods.Tests.Testing;
 using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Cpctl.StaticPods.Tests.Agent.Certificates;

@@ -1,8 +1,8 @@
 using System.Net;
 using System.Net.Sockets;
+using Cpctl.Agent.Endpoint;
 using Cpctl.Api.Contract.Resources;
-using Cpctl.StaticPods.Agent.Endpoint;
-using Cpctl.StaticPods.ClusterService;
+using Cpctl.Cluster.KubernetesService;
 using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Time.Testing;
 

@@ -1,4 +1,4 @@
-using Cpctl.StaticPods.Agent.Endpoint;
+using Cpctl.Agent.Endpoint;
 
 namespace Cpctl.StaticPods.Tests.Agent.Endpoint;
 

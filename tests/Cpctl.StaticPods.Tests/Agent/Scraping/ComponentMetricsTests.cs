@@ -1,8 +1,8 @@
 using System.Net;
 using System.Net.Sockets;
 using System.Text;
-using Cpctl.StaticPods.Agent.LocalApi;
-using Cpctl.StaticPods.Agent.Scraping;
+using Cpctl.Agent.LocalApi;
+using Cpctl.Agent.Scraping;
 using Cpctl.StaticPods.Tests.Agent.Simulated;
 using Microsoft.Extensions.Logging.Abstractions;
 

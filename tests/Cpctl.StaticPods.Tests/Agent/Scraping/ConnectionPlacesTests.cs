@@ -1,5 +1,5 @@
 using System.Net;
-using Cpctl.StaticPods.Agent.Scraping;
+using Cpctl.Agent.Scraping;
 using Microsoft.Extensions.Time.Testing;
 
 namespace Cpctl.StaticPods.Tests.Agent.Scraping;

@@ -1,8 +1,7 @@
 using System.Net;
+using Cpctl.Agent.Scraping;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Kubernetes;
-using Cpctl.FakeApi;
-using Cpctl.StaticPods.Agent.Scraping;
 using Microsoft.Extensions.Time.Testing;
 
 namespace Cpctl.StaticPods.Tests.Agent.Scraping;

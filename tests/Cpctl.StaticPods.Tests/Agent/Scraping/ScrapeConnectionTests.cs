@@ -3,11 +3,11 @@ using System.Net.Http.Headers;
 using System.Net.Security;
 using System.Net.Sockets;
 using System.Security.Cryptography.X509Certificates;
+using Cpctl.Agent.Scraping;
 using Cpctl.Api.Kubernetes.Access;
 using Cpctl.Api.Kubernetes.Metrics;
 using Cpctl.Pki.Leaves;
 using Cpctl.Pki.Signers;
-using Cpctl.StaticPods.Agent.Scraping;
 using Cpctl.StaticPods.Tests.Agent.Simulated;
 using Cpctl.StaticPods.Tests.Rendering;
 

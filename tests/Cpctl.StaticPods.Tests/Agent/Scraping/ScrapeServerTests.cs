@@ -1,8 +1,8 @@
 using System.Net;
 using System.Net.Http.Headers;
 using System.Net.Sockets;
+using Cpctl.Agent.Scraping;
 using Cpctl.Api.Kubernetes.Access;
-using Cpctl.StaticPods.Agent.Scraping;
 using Cpctl.StaticPods.Tests.Agent.Simulated;
 using Cpctl.StaticPods.Tests.Rendering;
 using Microsoft.Extensions.Logging.Abstractions;

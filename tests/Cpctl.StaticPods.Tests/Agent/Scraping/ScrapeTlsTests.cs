@@ -1,8 +1,8 @@
 using System.Formats.Asn1;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
+using Cpctl.Agent.Scraping;
 using Cpctl.Api.Contract.Resources;
-using Cpctl.StaticPods.Agent.Scraping;
 
 namespace Cpctl.StaticPods.Tests.Agent.Scraping;
 

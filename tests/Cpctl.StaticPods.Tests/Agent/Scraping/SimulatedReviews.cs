@@ -1,5 +1,5 @@
+using Cpctl.Agent.Scraping;
 using Cpctl.Api.Contract.Resources;
-using Cpctl.StaticPods.Agent.Scraping;
 
 namespace Cpctl.StaticPods.Tests.Agent.Scraping;
 

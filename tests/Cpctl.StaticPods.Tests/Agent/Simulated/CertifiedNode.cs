@@ -1,6 +1,6 @@
 using Cpctl.Api.Node;
 using Cpctl.Etcd.Client;
-using Cpctl.Pki;
+using Cpctl.Pki.Credentials;
 using Cpctl.Pki.Signers;
 using Cpctl.StaticPods.Tests.Rendering;
 

@@ -1,8 +1,8 @@
 using System.Text.Json.Nodes;
+using Cpctl.Agent.ClusterApi;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Kubernetes;
-using Cpctl.StaticPods.Agent;
-using Cpctl.StaticPods.Revisions;
+using Cpctl.StaticPods.Rendering;
 
 namespace Cpctl.StaticPods.Tests.Agent.Simulated;
 

@@ -1,8 +1,8 @@
+using Cpctl.Agent.Etcd;
+using Cpctl.Agent.Planning;
+using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Etcd.Membership;
-using Cpctl.StaticPods.Agent.Etcd;
-using Cpctl.StaticPods.Agent.Planning;
-using Cpctl.StaticPods.Rendering;
 
 namespace Cpctl.StaticPods.Tests.Agent.Simulated;
 

@@ -1,4 +1,4 @@
-using Cpctl.StaticPods.Agent.Failover;
+using Cpctl.Agent.Failover;
 
 namespace Cpctl.StaticPods.Tests.Agent.Simulated;
 

@@ -1,5 +1,6 @@
-using Cpctl.StaticPods.Agent.Observing;
-using Cpctl.StaticPods.Agent.Planning;
+using Cpctl.Agent.Observing;
+using Cpctl.Agent.Planning;
+using Cpctl.Agent.State;
 
 namespace Cpctl.StaticPods.Tests.Agent.Simulated;
 

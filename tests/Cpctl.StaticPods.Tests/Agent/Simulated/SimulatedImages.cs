@@ -1,7 +1,7 @@
 using System.Formats.Tar;
 using System.Security.Cryptography;
 using System.Text;
-using Cpctl.Api.Contract.Configuration;
+using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Node.Images;
 
 namespace Cpctl.StaticPods.Tests.Agent.Simulated;

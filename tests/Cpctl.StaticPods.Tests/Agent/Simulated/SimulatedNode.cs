@@ -1,9 +1,8 @@
+using Cpctl.Agent.Execution;
+using Cpctl.Agent.Failover;
+using Cpctl.Agent.Planning;
+using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Node;
-using Cpctl.StaticPods.Agent.Execution;
-using Cpctl.StaticPods.Agent.Failover;
-using Cpctl.StaticPods.Agent.Observing;
-using Cpctl.StaticPods.Agent.Planning;
-using Cpctl.StaticPods.Rendering;
 
 namespace Cpctl.StaticPods.Tests.Agent.Simulated;
 

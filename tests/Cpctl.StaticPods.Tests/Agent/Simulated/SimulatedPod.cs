@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
-using Cpctl.StaticPods.Agent.Planning;
-using Cpctl.StaticPods.Rendering;
+using Cpctl.Agent.Planning;
+using Cpctl.Api.Contract.Configuration;
 
 namespace Cpctl.StaticPods.Tests.Agent.Simulated;
 

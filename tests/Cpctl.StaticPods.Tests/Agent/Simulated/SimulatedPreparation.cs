@@ -1,6 +1,6 @@
+using Cpctl.Agent.Certificates;
+using Cpctl.Agent.State;
 using Cpctl.Api.Contract.Resources;
-using Cpctl.StaticPods.Agent.Certificates;
-using Cpctl.StaticPods.Agent.Planning;
 
 namespace Cpctl.StaticPods.Tests.Agent.Simulated;
 

@@ -1,6 +1,6 @@
-using Cpctl.StaticPods.Agent.Planning;
-using Cpctl.StaticPods.Agent.Slots;
-using Cpctl.StaticPods.Rendering;
+using Cpctl.Agent.Planning;
+using Cpctl.Agent.Slots;
+using Cpctl.Api.Contract.Configuration;
 
 namespace Cpctl.StaticPods.Tests.Agent.Simulated;
 

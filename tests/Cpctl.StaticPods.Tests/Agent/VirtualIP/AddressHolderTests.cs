@@ -1,4 +1,4 @@
-using Cpctl.StaticPods.Events;
+using Cpctl.Api.Contract.Status;
 using Microsoft.Extensions.Time.Testing;
 
 namespace Cpctl.StaticPods.Tests.Agent.VirtualIP;

@@ -1,4 +1,4 @@
-using Cpctl.StaticPods.Agent.VirtualIP;
+using Cpctl.Agent.VirtualIP;
 
 namespace Cpctl.StaticPods.Tests.Agent.VirtualIP;
 

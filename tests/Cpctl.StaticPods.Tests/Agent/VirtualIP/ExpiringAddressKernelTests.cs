@@ -2,6 +2,7 @@ using System.Diagnostics;
 using System.Net;
 using System.Runtime.InteropServices;
 using Cpctl.Api.Node.Links;
+using Cpctl.StaticPods.Tests.Agent.Nftables;
 
 namespace Cpctl.StaticPods.Tests.Agent.VirtualIP;
 

@@ -1,5 +1,5 @@
+using Cpctl.Agent.VirtualIP;
 using Cpctl.Etcd.Client;
-using Cpctl.StaticPods.Agent.VirtualIP;
 
 namespace Cpctl.StaticPods.Tests.Agent.VirtualIP;
 

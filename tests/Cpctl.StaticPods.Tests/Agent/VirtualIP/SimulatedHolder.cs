@@ -1,7 +1,7 @@
+using Cpctl.Agent.VirtualIP;
 using Cpctl.Api.Contract.Resources;
+using Cpctl.Cluster.Events;
 using Cpctl.Etcd.Client;
-using Cpctl.StaticPods.Agent.VirtualIP;
-using Cpctl.StaticPods.Events;
 using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Time.Testing;
 

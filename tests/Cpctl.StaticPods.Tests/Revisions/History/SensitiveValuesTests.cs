@@ -1,6 +1,5 @@
 using Cpctl.Api.Contract.Resources;
 using Cpctl.StaticPods.Rendering;
-using Cpctl.StaticPods.Revisions;
 using Cpctl.StaticPods.Revisions.History;
 using Cpctl.StaticPods.Tests.Rendering;
 

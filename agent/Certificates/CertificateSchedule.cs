@@ -1,0 +1,33 @@
+using Cpctl.Api.Contract.Resources;
+
+namespace Cpctl.Agent.Certificates;
+
+/// <summary>
+/// Schedules certificate checks: every minute, and at once when a certificate becomes due or a renewal is requested. A failed check is
+/// retried after a minute.
+/// </summary>
+internal sealed class CertificateSchedule(TimeProvider time)
+{
+    private static readonly TimeSpan Interval = TimeSpan.FromMinutes(1);
+
+    private DateTimeOffset? _looked;
+    private long _timestamp;
+    private string? _lastAsked;
+
+    /// <summary>Whether a check is due. Returning true records the check as done.</summary>
+    /// <param name="known">The certificates found by the last check.</param>
+    /// <param name="asked">The id of the pending renewal request; null for none.</param>
+    public bool IsTime(IReadOnlyList<CertificateStatus> known, string? asked)
+    {
+        var now = time.GetUtcNow();
+        var isTime =
+            _looked is not { } last
+            || time.GetElapsedTime(_timestamp) >= Interval
+            || (asked is not null && asked != _lastAsked)
+            || known.Any(certificate => certificate.RenewAt > last && certificate.RenewAt <= now);
+        if (isTime)
+            (_looked, _timestamp, _lastAsked) = (now, time.GetTimestamp(), asked);
+
+        return isTime;
+    }
+}

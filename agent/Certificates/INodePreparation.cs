@@ -1,0 +1,29 @@
+using Cpctl.Agent.State;
+using Cpctl.Api.Contract.Resources;
+
+namespace Cpctl.Agent.Certificates;
+
+/// <summary>
+/// Maintains the files that a node's pods need: certificates, trust bundles, encryption configuration and the launcher's programs.
+/// </summary>
+internal interface INodePreparation
+{
+    /// <summary>Updates all these files for <paramref name="target"/>. Idempotent.</summary>
+    /// <exception cref="IOException">A file could not be read or written.</exception>
+    Task PrepareAsync(TargetRevision target, CancellationToken cancellationToken);
+
+    /// <summary>Renews only the certificates, using the settings on disk. Does nothing until those settings exist.</summary>
+    /// <param name="asked">A request to renew early; null for none. Workers renew only on schedule.</param>
+    /// <param name="cancellationToken">Checked between two certificates.</param>
+    /// <exception cref="IOException">A file could not be read or written.</exception>
+    Task RenewCertificatesAsync(CertificateRenewal? asked, CancellationToken cancellationToken);
+
+    /// <summary>The keys with which certificates were last issued; null on a worker, and before the first rotation.</summary>
+    KeysStatus? Keys => null;
+
+    /// <summary>The signers currently on disk; null on a worker, which has none.</summary>
+    NodeSignersStatus? Signers => null;
+
+    /// <summary>The node's certificates as of the last check.</summary>
+    IReadOnlyList<CertificateStatus> Certificates { get; }
+}

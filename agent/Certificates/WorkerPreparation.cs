@@ -1,0 +1,67 @@
+using Cpctl.Agent.Execution;
+using Cpctl.Agent.Logging;
+using Cpctl.Agent.State;
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Kubernetes;
+using Cpctl.Api.Node;
+using Cpctl.Pki.Credentials;
+using Cpctl.Pki.Joining;
+using Cpctl.Pki.Rotation;
+using Cpctl.Pki.Signers;
+using Cpctl.StaticPods.Rendering;
+using Microsoft.Extensions.Logging;
+
+namespace Cpctl.Agent.Certificates;
+
+/// <summary>Prepares a worker's files. A worker has no signers, so it requests its certificates from the operator.</summary>
+/// <param name="committed">The node's committed revision, whose keys it reports; null while there is none.</param>
+internal sealed class WorkerPreparation(
+    IKubernetesClient client,
+    NodePaths paths,
+    NodeIdentity node,
+    Func<TargetRevision?> committed,
+    ExpiredClients expired,
+    TimeProvider time,
+    ILogger logger
+) : INodePreparation
+{
+    private readonly WorkerTrust _trust = new(client, paths);
+    private readonly LaunchPrograms _programs = new(paths);
+
+    /// <summary>The keys with which the components were started, which may differ from those on disk.</summary>
+    public KeysStatus? Keys => committed() is { } revision ? RevisionKeys.Read(revision.Files) : null;
+
+    public IReadOnlyList<CertificateStatus> Certificates { get; private set; } = [];
+
+    public Task PrepareAsync(TargetRevision target, CancellationToken cancellationToken)
+    {
+        SettingsFile.Write(target, paths);
+        _programs.Publish(LaunchPrograms.OfThisProcess());
+        return RenewAsync(RevisionKeys.Read(target.Files)?.KeyRing(RotationName.Cluster), cancellationToken);
+    }
+
+    public Task RenewCertificatesAsync(CertificateRenewal? asked, CancellationToken cancellationToken) =>
+        RenewAsync(wanted: null, cancellationToken);
+
+    private async Task RenewAsync(KeyRingStatus? wanted, CancellationToken cancellationToken)
+    {
+        if (SettingsFile.TryRead(paths) is not { } spec)
+            return;
+
+        var settings = PkiSettings.From(spec, node.Endpoint);
+        var bundle = await _trust.TakeUpAsync(wanted, cancellationToken);
+        var files = NodeCredentials.EnsureWorkerFiles(bundle, settings, node, paths);
+        foreach (var file in files.Written)
+            AgentLog.CredentialWritten(logger, file);
+
+        var leaves = await new WorkerCertificates(client, paths, time).EnsureAllAsync(
+            node,
+            AuthorityBundle.Read(bundle),
+            settings.KeyAlgorithm,
+            settings.RenewBefore,
+            cancellationToken
+        );
+        Certificates = CertificateReport.Of(leaves, files.Authorities, CertificateRenewers.Operator, logger);
+        await expired.RestartAsync(leaves, cancellationToken);
+    }
+}

@@ -1,0 +1,60 @@
+using System.Text.Json.Nodes;
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Kubernetes;
+using Cpctl.Api.Kubernetes.Runtime;
+using Cpctl.Api.Node;
+using Cpctl.Pki.Signers;
+using Cpctl.StaticPods.Rendering;
+using Cpctl.StaticPods.RevisionStorage;
+using Microsoft.Extensions.Logging;
+
+namespace Cpctl.Agent.ClusterApi;
+
+/// <summary>The API access of a control-plane node's agent. Watches the node's ControlPlaneNode and the ControlPlane.</summary>
+internal sealed class AgentApi : IAgentApi
+{
+    private readonly IKubernetesClient _client;
+    private readonly Informer<ControlPlaneNode> _nodes;
+    private readonly Informer<ControlPlane> _controlPlanes;
+    private readonly string _node;
+    private readonly Func<SignerSet?> _signers;
+
+    public AgentApi(IKubernetesClient client, NodeIdentity node, Func<SignerSet?> signers, Wakeup wakeup, TimeProvider time, ILogger logger)
+    {
+        _client = client;
+        _node = node.Name;
+        _signers = signers;
+        _nodes = new Informer<ControlPlaneNode>(client, ResourceTypes.ControlPlaneNodes, WatchedObject.Named(node.Name), time, logger);
+        _controlPlanes = new Informer<ControlPlane>(
+            client,
+            ResourceTypes.ControlPlanes,
+            WatchedObject.Named(ControlPlane.OnlyName),
+            time,
+            logger
+        );
+        _nodes.Subscribe(_ => wakeup.Set());
+        _controlPlanes.Subscribe(change =>
+        {
+            if (!StatusRenewal.IsAll(change))
+                wakeup.Set();
+        });
+    }
+
+    public ControlPlaneNode? Node => _nodes.Get(null, _node);
+
+    public bool IsForgotten => _nodes.HasSynced && Node is null;
+
+    public ControlPlane? ControlPlane => _controlPlanes.Get(null, ControlPlane.OnlyName);
+
+    public Task RunAsync(CancellationToken cancellationToken) =>
+        Task.WhenAll(_nodes.RunAsync(cancellationToken), _controlPlanes.RunAsync(cancellationToken));
+
+    public async Task<Revision> GetRevisionAsync(long number, CancellationToken cancellationToken) =>
+        RevisionSecret.ReadJudged(
+            await _client.GetAsync(ResourceTypes.Secrets, RevisionSecret.Namespace, RevisionSecret.NameOf(number), cancellationToken),
+            _signers()
+        );
+
+    public Task PatchStatusAsync(JsonObject patch, CancellationToken cancellationToken) =>
+        _client.MergePatchStatusAsync(ResourceTypes.ControlPlaneNodes, null, _node, patch, cancellationToken);
+}

@@ -1,0 +1,206 @@
+using System.Collections.Concurrent;
+using System.Net;
+using System.Net.Sockets;
+using Cpctl.Agent.Logging;
+using Microsoft.Extensions.Logging;
+
+namespace Cpctl.Agent.Endpoint;
+
+/// <summary>
+/// A loopback port that forwards connections to a ready API server for the life of the process. Two agents on one node share the port, so a
+/// hand-over leaves no gap.
+/// </summary>
+/// <param name="port">Where to listen; any free one when 0.</param>
+/// <param name="servers">The known API servers, preferred ones first.</param>
+/// <param name="isReady">Probes a server. Must always return within a second.</param>
+/// <param name="logger">Logs servers that are excluded or return.</param>
+internal sealed class LocalEndpoint(
+    int port,
+    Func<IEnumerable<Uri>> servers,
+    Func<Uri, CancellationToken, Task<bool>> isReady,
+    TimeProvider time,
+    ILogger logger
+) : IDisposable
+{
+    /// <summary>Together with <see cref="ProbeTimeout"/>, detects a failure within two seconds of the last successful probe.</summary>
+    internal static readonly TimeSpan BetweenRounds = TimeSpan.FromSeconds(1);
+
+    /// <summary>The timeout for probing or connecting to a server.</summary>
+    public static readonly TimeSpan ProbeTimeout = TimeSpan.FromMilliseconds(800);
+
+    private static readonly TimeSpan AfterFailedAccept = TimeSpan.FromMilliseconds(100);
+
+    // SOL_SOCKET and SO_REUSEPORT of Linux.
+    private const int SocketLevel = 1;
+    private const int ReusePort = 15;
+
+    private readonly CancellationTokenSource _end = new();
+    private readonly ConcurrentDictionary<ServerConnection, byte> _connections = [];
+    private readonly ServerPool _pool = new();
+    private readonly long _start = time.GetTimestamp();
+    private readonly List<Socket> _listeners = [];
+    private string? _lastProblem;
+
+    /// <summary>False while another program has the port.</summary>
+    public bool IsOpen => Port is not null;
+
+    /// <summary>Null while it is not open.</summary>
+    public int? Port { get; private set; }
+
+    /// <summary>Every server, whether it receives new connections, and its number of open connections.</summary>
+    public IReadOnlyList<(Uri Server, bool IsIn, int Connections)> Servers =>
+        [.. _pool.Servers.Select(known => (known.Server, known.IsIn, _connections.Keys.Count(open => open.Server == known.Server)))];
+
+    private TimeSpan Now => time.GetElapsedTime(_start);
+
+    /// <summary>Starts listening. A failure is logged and retried by <see cref="RunAsync"/>.</summary>
+    public void Open()
+    {
+        _pool.Follow(servers());
+        try
+        {
+            Port = Listen(new IPEndPoint(IPAddress.Loopback, port));
+            _lastProblem = null;
+        }
+        catch (SocketException e)
+        {
+            if (_lastProblem != e.Message)
+                AgentLog.EndpointNotOpen(logger, port, e.Message);
+            _lastProblem = e.Message;
+            return;
+        }
+
+        try
+        {
+            Listen(new IPEndPoint(IPAddress.IPv6Loopback, Port.Value));
+        }
+        catch (SocketException)
+        {
+            // The machine has no IPv6. The files that cpctl writes use the IPv4 address.
+        }
+    }
+
+    /// <summary>Probes the servers until cancelled.</summary>
+    public async Task RunAsync(CancellationToken cancellationToken)
+    {
+        using var timer = new PeriodicTimer(BetweenRounds, time);
+        do
+        {
+            if (!IsOpen)
+                Open();
+            await LookAsync(cancellationToken);
+        } while (await timer.WaitForNextTickAsync(cancellationToken));
+    }
+
+    /// <summary>Probes the servers that are due, and closes connections to lost servers.</summary>
+    internal async Task LookAsync(CancellationToken cancellationToken)
+    {
+        _pool.Follow(servers());
+        var used = _connections.Keys.Select(connection => connection.Server).ToHashSet();
+        await Task.WhenAll(_pool.Due(used, Now).Select(async server => Note(server, await isReady(server, cancellationToken))));
+
+        var lost = _pool.Lost(used, Now);
+        foreach (var connection in _connections.Keys.Where(connection => lost.Contains(connection.Server)))
+            connection.Dispose();
+    }
+
+    public void Dispose()
+    {
+        _end.Cancel();
+        foreach (var listener in _listeners)
+            listener.Dispose();
+        foreach (var connection in _connections.Keys)
+            connection.Dispose();
+    }
+
+    private int Listen(IPEndPoint address)
+    {
+        var listener = new Socket(address.AddressFamily, SocketType.Stream, ProtocolType.Tcp);
+        try
+        {
+            listener.SetRawSocketOption(SocketLevel, ReusePort, BitConverter.GetBytes(1));
+            listener.Bind(address);
+            listener.Listen();
+        }
+        catch (SocketException)
+        {
+            listener.Dispose();
+            throw;
+        }
+
+        _listeners.Add(listener);
+        _ = AcceptAsync(listener);
+        return ((IPEndPoint)listener.LocalEndPoint!).Port;
+    }
+
+    private async Task AcceptAsync(Socket listener)
+    {
+        while (!_end.IsCancellationRequested)
+        {
+            try
+            {
+                _ = ServeAsync(await listener.AcceptAsync(_end.Token));
+            }
+            catch (SocketException) when (!_end.IsCancellationRequested)
+            {
+                // Errors such as too many open files are transient. Keep accepting: without this port the node can't reach the API.
+                await Task.Delay(AfterFailedAccept, time, CancellationToken.None);
+            }
+            catch (Exception e) when (e is SocketException or ObjectDisposedException or OperationCanceledException)
+            {
+                return;
+            }
+        }
+    }
+
+    private async Task ServeAsync(Socket client)
+    {
+        // If no server accepts the connection, the client sees it closed and retries.
+        using var accepted = client;
+        client.NoDelay = true;
+        if (await ConnectAsync() is not var (socket, server))
+            return;
+
+        using var connection = new ServerConnection(client, socket, server);
+        _connections.TryAdd(connection, 0);
+        try
+        {
+            await connection.RunAsync(_end.Token);
+        }
+        finally
+        {
+            _connections.TryRemove(connection, out _);
+        }
+    }
+
+    private async Task<(Socket Socket, Uri Server)?> ConnectAsync()
+    {
+        foreach (var server in _pool.Order)
+        {
+            using var timeout = new CancellationTokenSource(ProbeTimeout, time);
+            using var either = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, _end.Token);
+            try
+            {
+                return (await UpstreamSocket.ConnectAsync(server.DnsSafeHost, server.Port, either.Token), server);
+            }
+            catch (Exception e) when (e is SocketException or OperationCanceledException)
+            {
+                if (_end.IsCancellationRequested)
+                    return null;
+                Note(server, isReady: false);
+            }
+        }
+
+        return null;
+    }
+
+    private void Note(Uri server, bool isReady)
+    {
+        if (!_pool.Note(server, isReady, Now))
+            return;
+        if (isReady)
+            AgentLog.ServerReturned(logger, server.Authority);
+        else
+            AgentLog.ServerLeftOut(logger, server.Authority);
+    }
+}

@@ -1,0 +1,84 @@
+namespace Cpctl.Agent.Endpoint;
+
+/// <summary>
+/// Tracks the health of the known API servers. Decides which to probe, in which order to connect, and which connections to close.
+/// </summary>
+internal sealed class ServerPool
+{
+    private readonly Lock _gate = new();
+    private IReadOnlyList<(Uri Server, ServerHealth Health)> _servers = [];
+
+    /// <summary>Every server and whether it receives new connections.</summary>
+    public IReadOnlyList<(Uri Server, bool IsIn)> Servers
+    {
+        get
+        {
+            lock (_gate)
+                return [.. _servers.Select(known => (known.Server, known.Health.IsIn))];
+        }
+    }
+
+    /// <summary>The order in which a new connection tries the servers. Excluded servers come last, as a last resort.</summary>
+    public IReadOnlyList<Uri> Order
+    {
+        get
+        {
+            lock (_gate)
+                return [.. _servers.OrderBy(known => known.Health.IsIn ? 0 : 1).Select(known => known.Server)];
+        }
+    }
+
+    /// <summary>Replaces the list of servers (preferred ones first) and keeps the health of those already known.</summary>
+    public void Follow(IEnumerable<Uri> servers)
+    {
+        lock (_gate)
+            _servers = [.. servers.Select(server => (server, HealthOf(server) ?? ServerHealth.Unknown))];
+    }
+
+    /// <summary>Records the result of a probe or of a failed connection.</summary>
+    /// <returns>Whether the server changed between included and excluded.</returns>
+    public bool Note(Uri server, bool isReady, TimeSpan now)
+    {
+        lock (_gate)
+        {
+            if (HealthOf(server) is not { } before)
+                return false;
+
+            var health = before.After(isReady, now);
+            _servers = [.. _servers.Select(known => known.Server == server ? (server, health) : known)];
+            return before.IsIn != health.IsIn;
+        }
+    }
+
+    /// <summary>
+    /// The servers to probe now. While an excluded server has connections all are probed, because closing those connections depends on the
+    /// health of the others.
+    /// </summary>
+    /// <param name="used">The servers that have open connections.</param>
+    /// <param name="now">As in <see cref="ServerHealth.After"/>.</param>
+    public IReadOnlyList<Uri> Due(IReadOnlySet<Uri> used, TimeSpan now)
+    {
+        lock (_gate)
+        {
+            var isInDoubt = _servers.Any(known => !known.Health.IsIn && used.Contains(known.Server));
+            return
+            [
+                .. _servers.Where(known => isInDoubt || known.Health.IsDue(used.Contains(known.Server), now)).Select(known => known.Server),
+            ];
+        }
+    }
+
+    /// <summary>
+    /// The failed or removed servers whose connections should be closed. Empty while no server is healthy, because the fault may then be
+    /// this node's.
+    /// </summary>
+    /// <param name="used">The servers that have open connections.</param>
+    /// <param name="now">As in <see cref="ServerHealth.After"/>.</param>
+    public IReadOnlyList<Uri> Lost(IReadOnlySet<Uri> used, TimeSpan now)
+    {
+        lock (_gate)
+            return _servers.Any(known => known.Health.IsIn) ? [.. used.Where(server => HealthOf(server)?.IsLost(now) ?? true)] : [];
+    }
+
+    private ServerHealth? HealthOf(Uri server) => _servers.FirstOrDefault(known => known.Server == server).Health;
+}

@@ -1,0 +1,32 @@
+using Cpctl.Api.Node;
+
+namespace Cpctl.Agent.Endpoint;
+
+/// <summary>
+/// The list of API servers on disk. The active agent writes it and every agent's local endpoint reads it, also after a boot without an API.
+/// If the file is damaged or missing, a reader keeps the last valid list.
+/// </summary>
+internal sealed class ServersFile(NodePaths paths)
+{
+    private IReadOnlyList<Uri> _good = [];
+
+    /// <exception cref="IOException">It could not be written; the old one is untouched.</exception>
+    public static void Write(NodePaths paths, IEnumerable<Uri> servers) =>
+        AtomicFile.Write(paths.ApiServersFile, ServerList.Write(servers), FileModes.Public);
+
+    /// <summary>The last valid list; empty if none was ever read.</summary>
+    public IReadOnlyList<Uri> Read()
+    {
+        try
+        {
+            if (File.Exists(paths.ApiServersFile))
+                _good = ServerList.TryRead(File.ReadAllText(paths.ApiServersFile)) ?? _good;
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
+        {
+            // Keep the last valid list.
+        }
+
+        return _good;
+    }
+}

@@ -1,0 +1,62 @@
+using Cpctl.Api.Contract.Configuration;
+using Cpctl.Api.Node.Cri;
+using Cpctl.StaticPods.Rendering.Components;
+
+namespace Cpctl.Agent.Etcd;
+
+/// <summary>
+/// Stops an etcd that has no failover member as soon as its pending writes are done. After SIGTERM etcd accepts no new requests but waits
+/// for watches, which never end, so the cluster would otherwise stall for the whole grace period.
+/// </summary>
+/// <param name="stop">As <see cref="ICri.StopContainerAsync"/>.</param>
+/// <param name="readMetrics">The member's metrics as Prometheus text; null when it does not answer.</param>
+internal sealed class EtcdDrain(
+    Func<string, TimeSpan, CancellationToken, Task> stop,
+    Func<CancellationToken, Task<string?>> readMetrics,
+    TimeProvider time
+)
+{
+    /// <summary>Time for clients to learn that they must stop sending, and for the last responses to reach them.</summary>
+    internal static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(100);
+
+    /// <summary>Writes that take longer than this fail, as they do when the kubelet stops the pod.</summary>
+    private static readonly TimeSpan Grace = TimeSpan.FromSeconds(EtcdManifest.GracePeriodSeconds);
+
+    /// <summary>Creates a drain for this node's member, which serves its metrics until it exits.</summary>
+    public static EtcdDrain OfNode(ICri cri, TimeProvider time) => new(cri.StopContainerAsync, ReadLocalMetricsAsync, time);
+
+    /// <summary>Returns when the container has stopped.</summary>
+    /// <exception cref="CriException">The container runtime does not answer.</exception>
+    public async Task StopAsync(string containerId, CancellationToken cancellationToken)
+    {
+        var stopping = stop(containerId, Grace, cancellationToken);
+
+        // Require two quiet polls in a row: a write that arrived just before the first may not have been counted yet.
+        var quietLooks = 0;
+        while (quietLooks < 2 && await Task.WhenAny(stopping, Task.Delay(Pause, time, cancellationToken)) != stopping)
+        {
+            cancellationToken.ThrowIfCancellationRequested();
+            quietLooks = HasNoPendingWrite(await readMetrics(cancellationToken)) ? quietLooks + 1 : 0;
+        }
+
+        if (!stopping.IsCompleted)
+            await stop(containerId, TimeSpan.Zero, cancellationToken);
+        await stopping;
+    }
+
+    private static async Task<string?> ReadLocalMetricsAsync(CancellationToken cancellationToken)
+    {
+        using var http = new HttpClient(new SocketsHttpHandler { UseProxy = false }) { Timeout = Grace };
+        try
+        {
+            return await http.GetStringAsync(new Uri($"http://127.0.0.1:{ComponentPorts.EtcdMetrics}/metrics"), cancellationToken);
+        }
+        catch (Exception e) when (e is HttpRequestException or TaskCanceledException && !cancellationToken.IsCancellationRequested)
+        {
+            return null;
+        }
+    }
+
+    private static bool HasNoPendingWrite(string? metrics) =>
+        metrics?.Contains("\netcd_server_proposals_pending 0\n", StringComparison.Ordinal) == true;
+}

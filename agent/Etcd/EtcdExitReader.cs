@@ -1,0 +1,47 @@
+using Cpctl.Agent.Planning;
+using Cpctl.Api.Contract.Configuration;
+using Cpctl.Api.Node;
+using Cpctl.Api.Node.Cri;
+using Cpctl.Etcd.Consistency;
+using Cpctl.Etcd.Launch;
+
+namespace Cpctl.Agent.Etcd;
+
+/// <summary>Reads from the exit code and the log of etcd's last container why it ended.</summary>
+internal sealed class EtcdExitReader(NodePaths paths, ICri cri, TimeProvider time)
+{
+    /// <summary>Once etcd has run for this long, the exit of the previous container is ignored.</summary>
+    private static readonly TimeSpan StableAfter = TimeSpan.FromMinutes(1);
+
+    /// <param name="pods">The node's pods.</param>
+    /// <param name="lastHealthy">When the member was last healthy. Containers created before then are ignored.</param>
+    public async Task<EtcdExit> FindAsync(IReadOnlyList<PodRun> pods, DateTimeOffset lastHealthy, CancellationToken cancellationToken)
+    {
+        // Ignore containers that were created before membership.json was last written.
+        var written = File.GetLastWriteTimeUtc(paths.MembershipFile);
+        var run = pods.Where(pod =>
+                ManifestFile.ComponentOf(pod.PodName) == ComponentNames.Etcd
+                && pod.LastExit is { } last
+                && last.CreatedAt.UtcDateTime > written
+            )
+            .MaxBy(pod => pod.LastExit!.CreatedAt);
+        if (run is null || await cri.TryGetContainerAsync(run.LastExit!.ContainerId, cancellationToken) is not { } exit)
+            return EtcdExit.Good;
+
+        return exit.ExitCode switch
+        {
+            (int)LaunchExit.ForeignData => new(EtcdRefusal.ForeignData),
+            (int)LaunchExit.LostData => new(EtcdRefusal.LostData),
+            0 => EtcdExit.Good,
+            _ when lastHealthy > exit.CreatedAt || (run.RunningSince is { } since && time.GetUtcNow() - since > StableAfter) =>
+                EtcdExit.Good,
+            _ => OfLog(ContainerLog.ReadLastLines(paths.At(exit.LogPath), CorruptionMessages.LinesToRead), run.LastExit.ContainerId),
+        };
+    }
+
+    private static EtcdExit OfLog(IReadOnlyList<string> lines, string containerId) =>
+        CorruptionMessages.Find(lines) is { } damage ? new(EtcdRefusal.DamagedData, damage)
+        : InconsistencyMessages.Are(lines)
+            ? new(EtcdRefusal.InconsistentData, ContainerId: containerId, OwnHash: InconsistencyMessages.OwnHash(lines))
+        : EtcdExit.Good;
+}

@@ -1,0 +1,43 @@
+using Cpctl.Agent.Planning;
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Etcd.Client;
+
+namespace Cpctl.Agent.Etcd;
+
+/// <summary>This node's etcd member: its files, its membership, and its view of the cluster.</summary>
+internal interface INodeEtcd
+{
+    /// <summary>Reads the files and queries the members. An unreachable member does not cause an exception.</summary>
+    /// <param name="pods">The node's pods, for the launcher's exit code.</param>
+    /// <param name="hints">Endpoints and cluster state from the API and the state file, in addition to those in the member's files.</param>
+    Task<EtcdFacts> ObserveAsync(IReadOnlyList<PodRun> pods, EtcdHints hints, CancellationToken cancellationToken);
+
+    /// <summary>The cluster as last observed, for reports; null when no member answered.</summary>
+    EtcdClusterStatus? Cluster { get; }
+
+    /// <summary>The status of this node's member; null on a node that never has one.</summary>
+    EtcdNodeStatus? Node { get; }
+
+    /// <summary>The members' client URLs from the last observation; empty when no quorum answered.</summary>
+    IReadOnlyList<string> Endpoints { get; }
+
+    /// <summary>
+    /// Writes membership.json for the member last observed at this node's peer URL, or the one recorded in the data directory.
+    /// </summary>
+    /// <exception cref="InvalidOperationException">There is no such member.</exception>
+    void WriteIdentity();
+
+    void MarkStarted();
+
+    /// <summary>Records in membership.json whether etcd starts without comparing its data with its peers'.</summary>
+    void SkipContentCheck(bool skip);
+
+    /// <summary>Archives the data directory's content, and membership.json when <paramref name="identity"/>.</summary>
+    void Archive(bool identity);
+
+    /// <exception cref="EtcdException">The leader refused or did not answer.</exception>
+    Task MoveLeadershipAsync(CancellationToken cancellationToken);
+
+    /// <inheritdoc cref="EtcdDrain.StopAsync"/>
+    Task DrainAsync(string containerId, CancellationToken cancellationToken);
+}

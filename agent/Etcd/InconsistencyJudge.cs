@@ -1,0 +1,31 @@
+using Cpctl.Etcd.Client;
+using Cpctl.Etcd.Consistency;
+using Cpctl.Etcd.Observation;
+
+namespace Cpctl.Agent.Etcd;
+
+/// <summary>
+/// Compares the members' data hashes to find which side is inconsistent. Hashing reads a whole database, so the verdict is cached briefly,
+/// for one exited container.
+/// </summary>
+internal sealed class InconsistencyJudge(EtcdMemberPool pool, TimeProvider time)
+{
+    private static readonly TimeSpan Fresh = TimeSpan.FromSeconds(30);
+
+    private readonly ContentHasher _hasher = new(pool);
+    private (string? ContainerId, ContentVerdict Verdict, long At)? _last;
+
+    /// <returns>Unknown when no quorum answers.</returns>
+    public async Task<ContentVerdict> JudgeAsync(ClusterView view, ulong own, EtcdExit end, CancellationToken cancellationToken)
+    {
+        if (!view.IsLinearizable)
+            return new ContentVerdict(ContentSide.Unknown, "no quorum answers");
+
+        if (_last is { } last && last.ContainerId == end.ContainerId && time.GetElapsedTime(last.At) < Fresh)
+            return last.Verdict;
+
+        var verdict = await _hasher.JudgeAsync(view, own, end.OwnHash, cancellationToken);
+        _last = (end.ContainerId, verdict, time.GetTimestamp());
+        return verdict;
+    }
+}

@@ -1,0 +1,52 @@
+using Cpctl.Agent.Planning;
+using Cpctl.Etcd.Client;
+using Cpctl.Etcd.Launch;
+using Cpctl.Etcd.Observation;
+
+namespace Cpctl.Agent.Etcd;
+
+/// <summary>Compares a node's stored identity with the member list of a quorum.</summary>
+internal static class MemberStates
+{
+    /// <param name="view">The observed cluster.</param>
+    /// <param name="identity">membership.json, if there is one.</param>
+    /// <param name="peerUrl">This node's peer URL.</param>
+    /// <param name="epoch">The cluster's last known epoch from the API.</param>
+    public static MemberState Of(ClusterView view, MemberIdentity? identity, string peerUrl, long epoch)
+    {
+        if (!view.IsLinearizable)
+            return MemberState.Unknown;
+
+        if (identity is not null && IsOtherCluster(view, identity) && identity.Epoch >= epoch)
+        {
+            // A different cluster answers at one of the known addresses. Act only if it is a newer epoch of this cluster.
+            return MemberState.Unknown;
+        }
+
+        if (identity is not null && !IsOtherCluster(view, identity) && IdOf(identity) is { } id && view.Find(id) is { } own)
+            return own.IsLearner ? MemberState.Learner : MemberState.Voter;
+
+        return view.FindByPeerUrl(peerUrl) switch
+        {
+            null => MemberState.NotListed,
+            { Info.HasStarted: true } => MemberState.Foreign,
+            _ => MemberState.Invited,
+        };
+    }
+
+    /// <summary>
+    /// Whether a node that has lost membership.json may take its identity from its data. It may unless a quorum does not list that member;
+    /// a single-node cluster could not recover otherwise.
+    /// </summary>
+    public static bool Remembers(ClusterView view, DataDirectoryStamp? stamp) =>
+        MemberId.TryParse(stamp?.MemberId, out var id)
+        && (
+            !view.IsLinearizable
+            || (MemberId.TryParse(stamp?.ClusterId, out var cluster) && cluster == view.ClusterId && view.Find(id) is not null)
+        );
+
+    public static ulong? IdOf(MemberIdentity? identity) => MemberId.TryParse(identity?.MemberId, out var id) ? id : null;
+
+    private static bool IsOtherCluster(ClusterView view, MemberIdentity identity) =>
+        MemberId.TryParse(identity.ClusterId, out var cluster) && cluster != view.ClusterId;
+}

@@ -1,0 +1,170 @@
+using Cpctl.Agent.Planning;
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Node;
+using Cpctl.Api.Node.Cri;
+using Cpctl.Etcd.Client;
+using Cpctl.Etcd.Database;
+using Cpctl.Etcd.Launch;
+using Cpctl.Etcd.Membership;
+using Cpctl.Etcd.Observation;
+
+namespace Cpctl.Agent.Etcd;
+
+/// <summary>Implements access to the member with membership.json, the data directory and gRPC.</summary>
+internal sealed class NodeEtcd : INodeEtcd, IDisposable
+{
+    /// <summary>Short timeouts for the epoch probe, which may try an unreachable address every few seconds.</summary>
+    private static readonly EtcdTimeouts EpochProbeTimeouts = new() { Connect = TimeSpan.FromSeconds(1), Read = TimeSpan.FromSeconds(1) };
+
+    private readonly NodePaths _paths;
+    private readonly NodeIdentity _node;
+    private readonly MemberFiles _files;
+    private readonly EtcdMemberPool _pool;
+    private readonly ClusterObserver _observer;
+    private readonly EtcdMemberPool _epochProbePool;
+    private readonly ClusterEpochProbe _epochProbe;
+    private readonly EtcdExitReader _exits;
+    private readonly InconsistencyJudge _judge;
+    private readonly EtcdDrain _drain;
+    private readonly EtcdMetrics _metrics;
+    private readonly TimeProvider _time;
+    private ClusterView _view = ClusterView.Unknown("not asked yet");
+    private EtcdHints _hints = new([], 1, false);
+    private DateTimeOffset _lastHealthy = DateTimeOffset.MinValue;
+
+    public NodeEtcd(NodePaths paths, NodeIdentity node, ICri cri, EtcdMetrics metrics, TimeProvider time)
+    {
+        _paths = paths;
+        _node = node;
+        _time = time;
+        _files = new MemberFiles(paths, node, time);
+        _pool = new EtcdMemberPool(EtcdCredentialFiles.Agent(paths));
+        _observer = new ClusterObserver(_pool);
+        _epochProbePool = new EtcdMemberPool(EtcdCredentialFiles.Agent(paths), EpochProbeTimeouts);
+        _epochProbe = new ClusterEpochProbe(_epochProbePool, time);
+        _exits = new EtcdExitReader(paths, cri, time);
+        _judge = new InconsistencyJudge(_pool, time);
+        _drain = EtcdDrain.OfNode(cri, time);
+        _metrics = metrics;
+    }
+
+    public EtcdClusterStatus? Cluster => _view.Members.Count == 0 ? null : MembershipStatus.Of(_view, [], _hints.Epoch);
+
+    public EtcdNodeStatus? Node => EtcdReport.Node(_view, _files.TryLoad(), _files.PeerUrl, _hints.Epoch, _files.Data.ReceivedBytes);
+
+    public IReadOnlyList<string> Endpoints => _view.IsLinearizable ? [.. _view.Members.SelectMany(member => member.Info.ClientUrls)] : [];
+
+    public async Task<EtcdFacts> ObserveAsync(IReadOnlyList<PodRun> pods, EtcdHints hints, CancellationToken cancellationToken)
+    {
+        var identity = _files.Identity();
+        var id = MemberStates.IdOf(identity);
+        _view = (await ObserveClusterAsync(identity, hints, cancellationToken)).Knowing(hints.Published);
+        hints = _hints;
+        _metrics.Seen(_view);
+        var own = id is { } known ? _view.Find(known) : null;
+        var health = own switch
+        {
+            { IsHealthy: true } => PodHealth.Good,
+            _ => PodHealth.Bad(own?.Problem ?? _view.Problem ?? "it is not a member"),
+        };
+        var data = _files.Data;
+        var remembers = identity is null && data.HasLog && MemberStates.Remembers(_view, data.TryReadStamp());
+        if (health.IsHealthy)
+            _lastHealthy = _time.GetUtcNow();
+
+        var end = health.IsHealthy ? EtcdExit.Good : await _exits.FindAsync(pods, _lastHealthy, cancellationToken);
+        return new EtcdFacts
+        {
+            HasIdentity = identity is not null,
+            Pending = hints.Pending,
+            HasStarted = identity?.HasStarted ?? false,
+            SkipsContentCheck = identity?.SkipsContentCheck ?? false,
+            HasData = data.HasLog,
+            WrittenFor = ClusterVersion.TryRead(_paths.EtcdDataDirectory),
+            State = remembers ? MemberState.Remembered : MemberStates.Of(_view, identity, _files.PeerUrl, hints.Epoch),
+            IdentityIsStale =
+                own is { Info.HasStarted: false } && identity!.InitialCluster != _files.Invitation(_view, _hints.Epoch)?.InitialCluster,
+            Refusal = end.Refusal,
+            Damage = end.Damage,
+            Content =
+                end.Refusal == EtcdRefusal.InconsistentData && id is { } judged
+                    ? await _judge.JudgeAsync(_view, judged, end, cancellationToken)
+                    : null,
+            HasNoMajority = _view.HasNoMajority,
+            Health = health,
+            IsLeader = own is not null && _view.Leader?.Id == own.Id,
+            HasOtherVoters = id is { } self && _view.SuccessorOf(self) is not null,
+            Backends = [.. Backends(id)],
+            Gate = id is { } member ? QuorumGate.MayRestart(_view, member, hints.AllowOutage) : GateDecision.Allow("it is not a member"),
+            BootstrapMemberLeads = _view.Leader?.Info.Name == MembershipRequests.BootstrapName,
+            BootstrapMemberIsGone = BootstrapLeftovers.IsGone(_view, _node),
+        };
+    }
+
+    public void WriteIdentity() => _files.WriteIdentity(_view, _hints.Epoch);
+
+    public void MarkStarted() => _files.MarkStarted();
+
+    public void SkipContentCheck(bool skip) => _files.SkipContentCheck(skip);
+
+    public void Archive(bool identity) => _files.Archive(identity);
+
+    public async Task MoveLeadershipAsync(CancellationToken cancellationToken)
+    {
+        if (MemberStates.IdOf(_files.TryLoad()) is { } id && _view.SuccessorOf(id) is { } successor)
+            await _pool.At(EtcdUrls.Client(_node.Ip)).MoveLeaderAsync(successor.Id, cancellationToken);
+    }
+
+    public Task DrainAsync(string containerId, CancellationToken cancellationToken) => _drain.StopAsync(containerId, cancellationToken);
+
+    public void Dispose()
+    {
+        _pool.Dispose();
+        _epochProbePool.Dispose();
+    }
+
+    private IEnumerable<string> Backends(ulong? own) =>
+        _view
+            .Voters.Where(voter => voter.Id != own && voter.IsHealthy)
+            .OrderByDescending(voter => voter.Id == _view.Leader?.Id)
+            .Select(voter => voter.Info.ClientUrl)
+            .OfType<string>();
+
+    private async Task<ClusterView> ObserveClusterAsync(MemberIdentity? identity, EtcdHints hints, CancellationToken cancellationToken)
+    {
+        _hints = hints;
+        try
+        {
+            // A majority of the nodes from before a recovery can boot and serve again, so the first answer may be from a stale cluster.
+            var (choice, view) = await _epochProbe.ObserveAsync(
+                _observer,
+                EndpointsToAsk(identity, hints),
+                MemberId.TryParse(identity?.ClusterId, out var own) ? own : null,
+                identity?.Epoch ?? hints.Epoch,
+                cancellationToken
+            );
+            _hints = hints with { Epoch = Math.Max(hints.Epoch, choice.Epoch) };
+            return view;
+        }
+        catch (Exception e) when (e is IOException or InvalidDataException or UnauthorizedAccessException)
+        {
+            // Missing or broken certificates are reissued within a minute; until then the cluster's state is unknown.
+            return ClusterView.Unknown(e.Message);
+        }
+    }
+
+    private HashSet<string> EndpointsToAsk(MemberIdentity? identity, EtcdHints hints)
+    {
+        var endpoints = new HashSet<string>(hints.Endpoints, StringComparer.OrdinalIgnoreCase);
+        if (identity is not null)
+        {
+            endpoints.Add(EtcdUrls.Local);
+            endpoints.UnionWith(identity.ClientUrlsOfInitialCluster());
+        }
+
+        if (File.Exists(_paths.BootstrapEtcdEndpointFile))
+            endpoints.Add(File.ReadAllText(_paths.BootstrapEtcdEndpointFile).Trim());
+
+        return endpoints;
+    }
+}

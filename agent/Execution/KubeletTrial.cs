@@ -1,0 +1,78 @@
+using System.Globalization;
+using Cpctl.Agent.State;
+using Cpctl.Api.Node;
+
+namespace Cpctl.Agent.Execution;
+
+/// <summary>
+/// Guards a change of the kubelet's files. If the new files keep the kubelet from starting pods, an agent that exits is not restarted and
+/// can't fall back. So the previous files are saved, and the host's <c>kubelet-guard</c> restores them if the proof is overdue or the
+/// machine reboots first (the trial's marker is in /run).
+/// </summary>
+/// <param name="uptime">The machine's uptime, so that a clock change does not move the deadline.</param>
+internal sealed class KubeletTrial(NodePaths paths, Func<TimeSpan> uptime)
+{
+    /// <summary>Added to the host's deadline, so that a running agent falls back first.</summary>
+    private static readonly TimeSpan Slack = TimeSpan.FromMinutes(2);
+
+    /// <summary>Reads the uptime from the same source as the host's guard.</summary>
+    /// <exception cref="IOException">/proc/uptime can't be read.</exception>
+    public static TimeSpan HostUptime() =>
+        TimeSpan.FromSeconds(double.Parse(File.ReadAllText("/proc/uptime").Split(' ')[0], CultureInfo.InvariantCulture));
+
+    /// <summary>Whether a trial has left saved files or markers, including the marker that the host has restored the files.</summary>
+    public bool IsOpen =>
+        Directory.Exists(paths.KubeletProvedDirectory) || File.Exists(paths.KubeletTrialFile) || File.Exists(paths.KubeletPutBackFile);
+
+    /// <summary>Whether the kubelet's files on disk are unproved, whichever revision wrote them.</summary>
+    public bool HoldsUnprovedFiles => Directory.Exists(paths.KubeletProvedDirectory);
+
+    /// <summary>The revision whose files the host reverted because they were not proved in time; null if it reverted none.</summary>
+    public long? PutBackFor =>
+        File.Exists(paths.KubeletPutBackFile)
+        && File.ReadAllText(paths.KubeletPutBackFile).Split(' ', StringSplitOptions.TrimEntries) is [_, var text]
+        && long.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number)
+            ? number
+            : null;
+
+    /// <summary>
+    /// Starts a trial; call it before writing the new files. An existing saved copy is kept, because the files on disk are then unproved.
+    /// </summary>
+    public void Begin(TargetRevision target, TimeSpan verifyTimeout)
+    {
+        NodeDirectory.Ensure(paths.RunDirectory);
+        File.Delete(paths.KubeletPutBackFile);
+        if (!Directory.Exists(paths.KubeletProvedDirectory))
+        {
+            var partial = paths.KubeletProvedDirectory + ".partial";
+            if (Directory.Exists(partial))
+                Directory.Delete(partial, recursive: true);
+            NodeDirectory.Ensure(partial, FileModes.SecretDirectory);
+            foreach (var file in target.KubeletFiles.Select(file => paths.At(file.Path)).Where(File.Exists))
+                AtomicFile.Write(Path.Combine(partial, Path.GetFileName(file)), File.ReadAllBytes(file), FileModes.Secret);
+
+            Directory.Move(partial, paths.KubeletProvedDirectory);
+        }
+
+        var overdue = (long)Math.Ceiling((uptime() + verifyTimeout + Slack).TotalSeconds);
+        AtomicFile.Write(
+            paths.KubeletTrialFile,
+            string.Create(CultureInfo.InvariantCulture, $"{overdue} {target.Number}\n"),
+            FileModes.Public
+        );
+    }
+
+    /// <summary>
+    /// Ends the trial after the files were proved or reverted. The marker is deleted last: with saved copies and no marker, the next start
+    /// of the kubelet would restore the copies.
+    /// </summary>
+    public void End()
+    {
+        if (Directory.Exists(paths.KubeletProvedDirectory))
+            Directory.Delete(paths.KubeletProvedDirectory, recursive: true);
+        if (!Directory.Exists(paths.RunDirectory))
+            return;
+        File.Delete(paths.KubeletTrialFile);
+        File.Delete(paths.KubeletPutBackFile);
+    }
+}

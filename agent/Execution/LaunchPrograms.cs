@@ -1,0 +1,79 @@
+using System.Security.Cryptography;
+using System.Text.RegularExpressions;
+using Cpctl.Api.Contract;
+using Cpctl.Api.Contract.Text;
+using Cpctl.Api.Node;
+using Cpctl.StaticPods.Rendering.Components;
+
+namespace Cpctl.Agent.Execution;
+
+/// <summary>
+/// Copies this program, its loader and its libraries to the host, for the machine service and for etcd-launch, which runs in etcd's image
+/// without a libc. Every loaded library is copied: the loader would take a missing one from the host, where it may need a different libc.
+/// </summary>
+internal sealed partial class LaunchPrograms(NodePaths paths)
+{
+    /// <summary>Matches ld-linux-x86-64.so.2 and ld-linux-aarch64.so.1.</summary>
+    private const string LoaderPrefix = "ld-linux";
+
+    private readonly Dictionary<(string Source, string Target), FileStamps> _published = [];
+
+    /// <summary>
+    /// Maps each file's name under bin/ to its source. Empty unless this process is cpctl itself, rather than a test host.
+    /// </summary>
+    public static IReadOnlyDictionary<string, string> OfThisProcess()
+    {
+        if (Environment.ProcessPath is not { } program || Path.GetFileName(program) != "cpctl")
+            return new Dictionary<string, string>();
+
+        // .NET loads OpenSSL at its first use.
+        _ = SHA256.HashData([]);
+        return Of(program, File.ReadAllLines("/proc/self/maps"));
+    }
+
+    /// <param name="program">This program's file.</param>
+    /// <param name="maps">The process's memory map, which names every library it has loaded, and its loader.</param>
+    internal static IReadOnlyDictionary<string, string> Of(string program, IEnumerable<string> maps)
+    {
+        // Libraries first and the program last, so that a concurrent start never finds libraries older than the program.
+        var files = new Dictionary<string, string>(StringComparer.Ordinal);
+        foreach (var path in maps.Select(PathOf).OfType<string>())
+        {
+            var name = Path.GetFileName(path);
+            if (name.StartsWith(LoaderPrefix, StringComparison.Ordinal))
+                files[EtcdLoader.Name] = files[EtcdLoader.EarlierName] = path;
+            else if (LibraryName().Match(name) is { Success: true } library)
+                files[$"lib/{library.Value}"] = path;
+        }
+
+        files["cpctl"] = program;
+        return files;
+    }
+
+    /// <summary>
+    /// Replaces each changed file by rename, so a running launcher keeps its own. Files untouched since the last call are not read again,
+    /// which would cost each node half a second per rollout.
+    /// </summary>
+    public void Publish(IReadOnlyDictionary<string, string> files)
+    {
+        foreach (var (name, source) in files)
+        {
+            var target = Path.Combine(paths.BinDirectory, name);
+            if (_published.GetValueOrDefault((source, target)) is { Changed: false })
+                continue;
+
+            AtomicFile.Copy(source, target, FileModes.PublicDirectory);
+            _published[(source, target)] = new FileStamps([source, target]);
+        }
+    }
+
+    /// <summary>The loader asks for libz.so.1, but the memory map names the file behind that link, libz.so.1.2.13.</summary>
+    [GeneratedRegex(@"^lib[\w+-]+\.so\.\d+", RegexOptions.None, RegexTimeout.Milliseconds)]
+    private static partial Regex LibraryName();
+
+    private static string? PathOf(string line)
+    {
+        var start = line.IndexOf('/', StringComparison.Ordinal);
+        return start < 0 ? null : line[start..];
+    }
+}

@@ -1,0 +1,121 @@
+using Cpctl.Agent.Logging;
+using Cpctl.Agent.Nftables;
+using Cpctl.Api.Node;
+using Cpctl.Etcd.Client;
+using Microsoft.Extensions.Logging;
+
+namespace Cpctl.Agent.Failover;
+
+/// <summary>Implements the failover with an nftables rule that redirects loopback traffic to a relay in this process.</summary>
+internal sealed class EtcdFailover : IEtcdFailover, IDisposable
+{
+    private readonly NodePaths _paths;
+    private readonly Nft _nft;
+    private readonly TimeProvider _time;
+    private readonly ILogger _logger;
+    private EtcdRelay? _open;
+    private EtcdRelay? _returning;
+    private CancellationTokenSource? _renewing;
+    private Task _renewal = Task.CompletedTask;
+    private EtcdFailoverState? _found;
+
+    public EtcdFailover(NodePaths paths, TimeProvider time, ILogger logger)
+        : this(paths, ["nft"], time, logger) { }
+
+    internal EtcdFailover(NodePaths paths, IReadOnlyList<string> nft, TimeProvider time, ILogger logger) =>
+        (_paths, _nft, _time, _logger) = (paths, new Nft(nft, time), time, logger);
+
+    public async Task<EtcdFailoverState> StateAsync(CancellationToken cancellationToken)
+    {
+        if (_open is not null)
+            return EtcdFailoverState.Open;
+
+        // Do not cache while a temporary etcd exists: bootstrap may redirect to it again after a reboot.
+        var hasTemporary = File.Exists(_paths.BootstrapEtcdEndpointFile);
+        if (_found is { } found && !hasTemporary)
+            return found;
+
+        var state = EtcdFailoverScript.Read(await _nft.ListAsync(EtcdFailoverScript.Table, cancellationToken), hasTemporary);
+        _found = hasTemporary ? null : state;
+        return state;
+    }
+
+    public async Task OpenAsync(IReadOnlyList<string> backends, CancellationToken cancellationToken)
+    {
+        if (_open is not null)
+            return;
+
+        var relay = EtcdRelay.Start([.. backends.Select(backend => new Uri(backend))], Tls(), _time);
+        try
+        {
+            await _nft.ApplyAsync(EtcdFailoverScript.Open(relay.Port), cancellationToken);
+        }
+        catch
+        {
+            relay.Dispose();
+            throw;
+        }
+
+        _open = relay;
+        _found = null;
+        _renewing = new CancellationTokenSource();
+        _renewal = RenewAsync(relay.Port, _renewing.Token);
+    }
+
+    public async Task CloseAsync(CancellationToken cancellationToken)
+    {
+        var state = await StateAsync(cancellationToken);
+        StopRenewing();
+
+        // A renewal in progress would recreate the rule.
+        await _renewal;
+        if (state == EtcdFailoverState.Temporary)
+            await _nft.ApplyAsync(EtcdFailoverScript.CloseTemporary, cancellationToken);
+        else
+            await _nft.DeleteAsync(EtcdFailoverScript.Table, cancellationToken);
+        _found = null;
+        if (_open is { } relay)
+        {
+            (_open, _returning) = (null, relay);
+            _ = relay.ComeHomeAsync();
+        }
+    }
+
+    /// <summary>Breaks the connections that are still relayed. The next agent removes the rule, or the kernel lets it expire.</summary>
+    public void Dispose()
+    {
+        StopRenewing();
+        _open?.Dispose();
+        _returning?.Dispose();
+    }
+
+    private RelayTls Tls() => new(Load(EtcdCredentialFiles.Member(_paths)), Load(EtcdCredentialFiles.Agent(_paths)));
+
+    private static EtcdCredentials Load(EtcdCredentialFiles files) => EtcdCredentials.Load(files.Authority, files.Certificate, files.Key);
+
+    private async Task RenewAsync(int port, CancellationToken cancellationToken)
+    {
+        using var timer = new PeriodicTimer(EtcdFailoverScript.Lifetime / 4, _time);
+        try
+        {
+            while (await timer.WaitForNextTickAsync(cancellationToken))
+                await _nft.ApplyAsync(EtcdFailoverScript.Open(port), CancellationToken.None);
+        }
+        catch (OperationCanceledException)
+        {
+            // The failover was closed.
+        }
+        catch (SlotException e)
+        {
+            // The rule expires, and the API server returns to its own etcd a little early.
+            AgentLog.FailoverNotRenewed(_logger, e.Message);
+        }
+    }
+
+    private void StopRenewing()
+    {
+        _renewing?.Cancel();
+        _renewing?.Dispose();
+        _renewing = null;
+    }
+}

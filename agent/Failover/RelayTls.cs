@@ -1,0 +1,56 @@
+using System.Net.Security;
+using System.Net.Sockets;
+using Cpctl.Etcd.Client;
+
+namespace Cpctl.Agent.Failover;
+
+/// <summary>
+/// Mutual TLS on both sides of the relay: it acts as the member towards the API server, and as a client towards the other member. Both
+/// sides are verified as strictly as without the relay.
+/// </summary>
+/// <param name="member">The credentials of this node's member.</param>
+/// <param name="client">The credentials of this node's agent.</param>
+internal sealed class RelayTls(EtcdCredentials member, EtcdCredentials client) : IDisposable
+{
+    // Built once: an API server opens about eighty connections at the same time, one per resource, all with the same chain.
+    private readonly SslServerAuthenticationOptions _asMember = AsMember(member);
+    private readonly SslClientAuthenticationOptions _asClient = client.ToClientOptions();
+
+    /// <exception cref="IOException">The client disconnected, or has no certificate of this cluster.</exception>
+    /// <exception cref="System.Security.Authentication.AuthenticationException">The client's certificate is invalid.</exception>
+    public async Task<Stream> AcceptAsync(Socket socket, CancellationToken cancellationToken)
+    {
+        var stream = new SslStream(new NetworkStream(socket, ownsSocket: true));
+        await stream.AuthenticateAsServerAsync(_asMember, cancellationToken);
+        return stream;
+    }
+
+    /// <inheritdoc cref="AcceptAsync"/>
+    public async Task<Stream> ConnectAsync(Socket socket, string host, CancellationToken cancellationToken)
+    {
+        var stream = new SslStream(new NetworkStream(socket, ownsSocket: true));
+        var options = new SslClientAuthenticationOptions
+        {
+            ApplicationProtocols = [SslApplicationProtocol.Http2],
+            CertificateChainPolicy = _asClient.CertificateChainPolicy,
+            RemoteCertificateValidationCallback = _asClient.RemoteCertificateValidationCallback,
+            ClientCertificateContext = _asClient.ClientCertificateContext,
+            TargetHost = host,
+        };
+        await stream.AuthenticateAsClientAsync(options, cancellationToken);
+        return stream;
+    }
+
+    public void Dispose()
+    {
+        member.Dispose();
+        client.Dispose();
+    }
+
+    private static SslServerAuthenticationOptions AsMember(EtcdCredentials member)
+    {
+        var options = member.ToServerOptions();
+        options.ApplicationProtocols = [SslApplicationProtocol.Http2];
+        return options;
+    }
+}

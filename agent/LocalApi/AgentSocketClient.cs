@@ -1,0 +1,138 @@
+using System.Net.Sockets;
+using System.Text.Json;
+using Cpctl.Api.Contract;
+using Cpctl.Api.Kubernetes.Resilience;
+using Cpctl.Api.Node;
+using Cpctl.Cluster.Status;
+
+namespace Cpctl.Agent.LocalApi;
+
+/// <summary>A client of the local agent's root-only socket, which works even when the API is down.</summary>
+public sealed class AgentSocketClient : IDisposable
+{
+    private static readonly TimeSpan Limit = TimeSpan.FromSeconds(10);
+
+    /// <summary>Within the 90 s that systemd gives a unit to stop.</summary>
+    private static readonly TimeSpan ShutdownLimit = TimeSpan.FromSeconds(85);
+
+    private readonly string _socket;
+    private readonly HttpClient _http;
+
+    public AgentSocketClient(NodePaths paths)
+        : this(paths, Limit) { }
+
+    internal AgentSocketClient(NodePaths paths, TimeSpan limit)
+    {
+        _socket = paths.AgentSocket;
+        _http = new HttpClient(UnixSocketHandler.To(_socket)) { BaseAddress = new Uri("http://agent"), Timeout = limit };
+    }
+
+    /// <exception cref="CpctlException">No agent answers (exit code 4), or not as expected (1).</exception>
+    public async Task<NodeReport> StatusAsync(CancellationToken cancellationToken)
+    {
+        var body = await SendAsync(HttpMethod.Get, "/status", cancellationToken);
+        return Parse(body);
+    }
+
+    /// <summary>
+    /// Requests the removal of this node's member from etcd. The agent keeps requesting it from the operator; when it is done,
+    /// <see cref="NodeReport.Node"/>'s <c>status.phase</c> is "Left".
+    /// </summary>
+    /// <exception cref="CpctlException">As <see cref="StatusAsync"/>.</exception>
+    public Task LeaveAsync(CancellationToken cancellationToken) => SendAsync(HttpMethod.Post, "/leave", cancellationToken);
+
+    /// <summary>Requests that this node return to the revision before its committed one.</summary>
+    /// <exception cref="CpctlException">
+    /// As <see cref="StatusAsync"/>; also exit code 1, with the reason, when the agent refuses.
+    /// </exception>
+    public Task UndoAsync(CancellationToken cancellationToken) => SendAsync(HttpMethod.Post, "/undo", cancellationToken);
+
+    /// <summary>
+    /// Requests that the agent hand the node's work over to other nodes, and waits for it. Call it only after the kubelet has stopped.
+    /// </summary>
+    /// <exception cref="CpctlException">As <see cref="StatusAsync"/>; exit code 1 also when it takes too long.</exception>
+    public Task ShutDownAsync(TimeProvider time, CancellationToken cancellationToken) =>
+        new Polling(time).UntilAsync(
+            "the agent to hand the node's work over",
+            ShutdownLimit,
+            RequestShutdownAsync,
+            _ => { },
+            "The machine shuts down all the same.",
+            cancellationToken
+        );
+
+    public void Dispose() => _http.Dispose();
+
+    /// <summary>Retries if the agent is slow or has just started. Fails if the agent is gone, because no kubelet will restart it.</summary>
+    private async Task<string?> RequestShutdownAsync(CancellationToken cancellationToken)
+    {
+        try
+        {
+            return Parse(await SendAsync(HttpMethod.Post, "/shutdown", cancellationToken)).PendingHandOver();
+        }
+        catch (CpctlException e)
+        {
+            if (!await IsListeningAsync(cancellationToken))
+                throw;
+            return $"{e.Message}: {e.Why}";
+        }
+    }
+
+    private async Task<bool> IsListeningAsync(CancellationToken cancellationToken)
+    {
+        using var socket = new Socket(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified);
+        try
+        {
+            await socket.ConnectAsync(new UnixDomainSocketEndPoint(_socket), cancellationToken);
+            return true;
+        }
+        catch (SocketException)
+        {
+            return false;
+        }
+    }
+
+    private async Task<byte[]> SendAsync(HttpMethod method, string path, CancellationToken cancellationToken)
+    {
+        try
+        {
+            using var request = new HttpRequestMessage(method, path);
+            using var answer = await _http.SendAsync(request, cancellationToken);
+            var body = await answer.Content.ReadAsByteArrayAsync(cancellationToken);
+            return answer.IsSuccessStatusCode
+                ? body
+                : throw new CpctlException(
+                    ExitCode.Failed,
+                    $"the agent of this node rejected {path}",
+                    System.Text.Encoding.UTF8.GetString(body).Trim(),
+                    "Check the agent's log."
+                );
+        }
+        catch (Exception e) when (e is HttpRequestException or TaskCanceledException && !cancellationToken.IsCancellationRequested)
+        {
+            throw new CpctlException(
+                ExitCode.Unreachable,
+                "the agent of this node does not answer",
+                $"{_socket}: {(e.InnerException ?? e).Message}",
+                "Run the command as root on a node of the cluster, and check that the static pod cpctl-agent is running (crictl ps)."
+            );
+        }
+    }
+
+    private static NodeReport Parse(byte[] body)
+    {
+        try
+        {
+            return JsonSerializer.Deserialize(body, NodeReportJson.Default.NodeReport) ?? throw new JsonException("the answer is empty");
+        }
+        catch (JsonException e)
+        {
+            throw new CpctlException(
+                ExitCode.Failed,
+                "the agent's answer can't be read",
+                e.Message,
+                "Check that cpctl and the agent have the same version."
+            );
+        }
+    }
+}

@@ -1,0 +1,151 @@
+using System.Net;
+using System.Net.Sockets;
+using System.Text;
+using System.Text.Json;
+using Cpctl.Agent.Logging;
+using Cpctl.Api.Kubernetes.Metrics;
+using Cpctl.Api.Kubernetes.Resilience;
+using Cpctl.Api.Node;
+using Cpctl.StaticPods.Rendering;
+using Microsoft.Extensions.Logging;
+
+namespace Cpctl.Agent.LocalApi;
+
+/// <summary>
+/// Serves the root-only socket (status, leave, undo, shutdown) and a loopback port (health, metrics, the kubelet's preStop hook). Only the
+/// active agent runs it.
+/// </summary>
+internal sealed class LocalApiServer(
+    NodePaths paths,
+    LocalView view,
+    Func<string> metrics,
+    Action leave,
+    Func<string?> undo,
+    Func<CancellationToken, Task> shutDown,
+    Func<CancellationToken, Task> preStop,
+    TimeProvider time,
+    ILogger logger
+)
+{
+    /// <summary>The preStop hook is answered after the hand-over, which includes a shutdown delay of up to five minutes.</summary>
+    private static readonly TimeSpan AnswerLimit = TimeSpan.FromMinutes(6);
+
+    /// <summary>Serves until cancelled. Retries binding, because the previous agent may still hold the addresses.</summary>
+    /// <param name="port">On 127.0.0.1.</param>
+    public Task RunAsync(int port, CancellationToken cancellationToken) =>
+        Task.WhenAll(
+            ServeAsync(paths.AgentSocket, BindSocket, AnswerRoot, cancellationToken),
+            ServeAsync($"127.0.0.1:{port}", () => BindPort(port), AnswerAnybodyAsync, cancellationToken)
+        );
+
+    private Task<HttpReply> AnswerRoot(string method, string path, CancellationToken cancellationToken)
+    {
+        switch (method, path)
+        {
+            case ("GET", "/status"):
+                return Task.FromResult(
+                    view.Report is { } report
+                        ? HttpReply.Json(JsonSerializer.SerializeToUtf8Bytes(report, NodeReportJson.Default.NodeReport))
+                        : HttpReply.Text(503, "the agent has just started and has not checked the node yet")
+                );
+            case ("POST", "/leave"):
+                leave();
+                return Task.FromResult(HttpReply.Text(200, "leaving"));
+            case ("POST", "/undo"):
+                return Task.FromResult(undo() is { } refusal ? HttpReply.Text(409, refusal) : HttpReply.Text(200, "going back"));
+            case ("POST", "/shutdown"):
+                return ShutDownAsync(cancellationToken);
+            default:
+                return AnswerAnybodyAsync(method, path, cancellationToken);
+        }
+    }
+
+    private async Task<HttpReply> ShutDownAsync(CancellationToken cancellationToken)
+    {
+        await shutDown(cancellationToken);
+        return await AnswerRoot("GET", "/status", cancellationToken);
+    }
+
+    private async Task<HttpReply> AnswerAnybodyAsync(string method, string path, CancellationToken cancellationToken)
+    {
+        if ((method, path) is ("GET", GracefulShutdown.HookPath))
+        {
+            await preStop(cancellationToken);
+            return HttpReply.Text(200, "ok");
+        }
+
+        return (method, path) switch
+        {
+            ("GET", "/healthz" or "/livez") => view.IsAlive
+                ? HttpReply.Text(200, "ok")
+                : HttpReply.Text(503, "the agent's control loop is stuck"),
+            ("GET", "/readyz") => view is { IsAlive: true, Report: not null }
+                ? HttpReply.Text(200, "ok")
+                : HttpReply.Text(503, "the agent has not checked the node yet"),
+            ("GET", "/metrics") => new HttpReply(200, MetricExporter.ContentType, Encoding.UTF8.GetBytes(metrics())),
+            _ => HttpReply.NotFound,
+        };
+    }
+
+    private async Task ServeAsync(
+        string address,
+        Func<Socket> bind,
+        Func<string, string, CancellationToken, Task<HttpReply>> answer,
+        CancellationToken cancellationToken
+    )
+    {
+        var server = new MinimalHttpServer(answer, time, logger) { AnswerLimit = AnswerLimit };
+        var told = false;
+        await RetryPipeline.LocalApiListens.RunAsync(
+            async token =>
+            {
+                using var listener = bind();
+                await server.RunAsync(listener, token);
+                return true;
+            },
+            failure => failure is SocketException && !cancellationToken.IsCancellationRequested,
+            time,
+            cancellationToken,
+            onRetry: failure =>
+            {
+                if (!told)
+                    AgentLog.LocalApiFailed(logger, address, failure.Message);
+                told = true;
+            }
+        );
+    }
+
+    private Socket BindSocket()
+    {
+        // Any existing socket is stale, because this agent holds the node's lock.
+        NodeDirectory.Ensure(paths.RunDirectory);
+        File.Delete(paths.AgentSocket);
+        var listener = new Socket(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified);
+        return Listening(listener, new UnixDomainSocketEndPoint(paths.AgentSocket), () =>
+            File.SetUnixFileMode(paths.AgentSocket, FileModes.Secret)
+        );
+    }
+
+    private static Socket BindPort(int port) =>
+        Listening(
+            new Socket(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp),
+            new IPEndPoint(IPAddress.Loopback, port),
+            () => { }
+        );
+
+    private static Socket Listening(Socket listener, EndPoint address, Action bound)
+    {
+        try
+        {
+            listener.Bind(address);
+            bound();
+            listener.Listen();
+            return listener;
+        }
+        catch
+        {
+            listener.Dispose();
+            throw;
+        }
+    }
+}

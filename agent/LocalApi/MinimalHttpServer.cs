@@ -1,0 +1,65 @@
+using System.Net.Sockets;
+using Microsoft.Extensions.Logging;
+
+namespace Cpctl.Agent.LocalApi;
+
+/// <summary>
+/// A minimal HTTP/1.1 server for any stream socket: it ignores headers and bodies and answers one request per connection. HttpListener does
+/// not support Unix sockets; docs/decisions/written-by-hand.md compares this class with ASP.NET.
+/// </summary>
+public sealed partial class MinimalHttpServer(
+    Func<string, string, CancellationToken, Task<HttpReply>> answer,
+    TimeProvider time,
+    ILogger logger
+)
+{
+    /// <summary>A silent client must not hold a connection open.</summary>
+    private static readonly TimeSpan RequestLimit = TimeSpan.FromSeconds(5);
+
+    /// <summary>How long the answer may take once the request is read.</summary>
+    public TimeSpan AnswerLimit { get; init; } = RequestLimit;
+
+    /// <summary>Serves <paramref name="listener"/> (bound and listening).</summary>
+    /// <exception cref="OperationCanceledException">
+    /// On cancellation. The method never returns normally, so a caller that retries can't mistake cancellation for a failure.
+    /// </exception>
+    public async Task RunAsync(Socket listener, CancellationToken cancellationToken)
+    {
+        while (true)
+        {
+            var connection = await listener.AcceptAsync(cancellationToken);
+            _ = ServeAsync(connection, cancellationToken);
+        }
+    }
+
+    private async Task ServeAsync(Socket connection, CancellationToken cancellationToken)
+    {
+        using var limit = new CancellationTokenSource(RequestLimit, time);
+        using var either = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, limit.Token);
+        using (connection)
+        {
+            try
+            {
+                await using var stream = new NetworkStream(connection);
+                var request = await HttpRequest.ReadAsync(stream, either.Token);
+                limit.CancelAfter(AnswerLimit);
+                var reply = request is { } read
+                    ? await answer(read.Method, read.Path, either.Token)
+                    : HttpReply.Text(400, "not an HTTP request this server understands");
+                await reply.WriteAsync(stream, either.Token);
+                connection.Shutdown(SocketShutdown.Both);
+            }
+            catch (Exception e) when (e is SocketException or OperationCanceledException or IOException)
+            {
+                // The client disconnected or timed out.
+            }
+            catch (Exception e)
+            {
+                LogFailed(logger, e);
+            }
+        }
+    }
+
+    [LoggerMessage(4050, LogLevel.Warning, "a local request could not be answered")]
+    private static partial void LogFailed(ILogger logger, Exception error);
+}

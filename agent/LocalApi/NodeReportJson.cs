@@ -1,0 +1,12 @@
+using System.Text.Json.Serialization;
+using Cpctl.Cluster.Status;
+
+namespace Cpctl.Agent.LocalApi;
+
+[JsonSourceGenerationOptions(
+    PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,
+    DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull,
+    RespectNullableAnnotations = true
+)]
+[JsonSerializable(typeof(NodeReport))]
+internal sealed partial class NodeReportJson : JsonSerializerContext;

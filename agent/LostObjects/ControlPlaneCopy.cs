@@ -1,0 +1,65 @@
+using System.Text.Json;
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Node;
+using Cpctl.Etcd.Membership;
+using Cpctl.Pki.Joining;
+
+namespace Cpctl.Agent.LostObjects;
+
+/// <summary>
+/// This node's on-disk copy of the ControlPlane, needed if its CRD is deleted, which deletes the object too. The file's modification time
+/// records when the object was last seen.
+/// </summary>
+public sealed class ControlPlaneCopy(NodePaths paths, TimeProvider time)
+{
+    /// <summary>
+    /// The maximum age of a usable copy. A deleted CRD is restored within a minute, and nodes check every 30 s. An older copy comes from a
+    /// node that was off or without an API, and may be outdated.
+    /// </summary>
+    internal static readonly TimeSpan Fresh = TimeSpan.FromMinutes(3);
+
+    /// <summary>Saves the copy. Call it each time the object is read from the API.</summary>
+    public void Keep(ControlPlane controlPlane)
+    {
+        var copy = new ControlPlane
+        {
+            Metadata = new ObjectMeta
+            {
+                Name = controlPlane.Metadata.Name,
+                CreationTimestamp = controlPlane.Metadata.CreationTimestamp,
+                Labels = controlPlane.Metadata.Labels,
+                Annotations = controlPlane.Metadata.Annotations?.Where(IsKept).ToDictionary(StringComparer.Ordinal),
+            },
+
+            // The status is deleted with the object, so fold the running versions into the spec; otherwise nodes would downgrade.
+            Spec = EffectiveSpec.WithVersions(controlPlane.Spec, controlPlane.Status?.Updates?.Target),
+        };
+        AtomicFile.Write(paths.ControlPlaneFile, JsonSerializer.SerializeToUtf8Bytes(copy, ApiJson.Default.ControlPlane), FileModes.Secret);
+        File.SetLastWriteTimeUtc(paths.ControlPlaneFile, time.GetUtcNow().UtcDateTime);
+    }
+
+    /// <summary>The saved object; null when there is no copy or it is too old.</summary>
+    /// <exception cref="InvalidDataException">The file is damaged.</exception>
+    public ControlPlane? Recent()
+    {
+        if (
+            !File.Exists(paths.ControlPlaneFile)
+            || time.GetUtcNow() - new DateTimeOffset(File.GetLastWriteTimeUtc(paths.ControlPlaneFile)) > Fresh
+        )
+        {
+            return null;
+        }
+        try
+        {
+            return JsonSerializer.Deserialize(File.ReadAllBytes(paths.ControlPlaneFile), ApiJson.Default.ControlPlane);
+        }
+        catch (JsonException e)
+        {
+            throw new InvalidDataException($"{paths.ControlPlaneFile} is damaged: {e.Message}", e);
+        }
+    }
+
+    /// <summary>Drops annotations that carry one-time requests, which must not run again.</summary>
+    private static bool IsKept(KeyValuePair<string, string> annotation) =>
+        annotation.Key is not (ClusterNames.RotateAnnotation or Successor.Annotation);
+}

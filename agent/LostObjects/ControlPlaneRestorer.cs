@@ -1,0 +1,48 @@
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Kubernetes;
+using Microsoft.Extensions.Logging;
+
+namespace Cpctl.Agent.LostObjects;
+
+/// <summary>
+/// Recreates a ControlPlane that was deleted together with its CRD. Does not recreate one that a user deleted directly, and never changes
+/// an existing one.
+/// </summary>
+/// <param name="client">A client with the agent's permissions, used for reads.</param>
+/// <param name="administrate">Runs work with a short-lived administrator client; throws when this node has no signers.</param>
+public sealed partial class ControlPlaneRestorer(
+    IKubernetesClient client,
+    Func<Func<IKubernetesClient, Task>, Task> administrate,
+    ControlPlaneCopy copy,
+    ILogger logger
+) : IObjectRestorer
+{
+    public string Kept => "the ControlPlane";
+
+    public async Task EnsureAsync(CancellationToken cancellationToken)
+    {
+        if (await client.TryGetAsync(ResourceTypes.ControlPlanes, null, ControlPlane.OnlyName, cancellationToken) is { } present)
+            copy.Keep(present);
+        else if (copy.Recent() is { } lost)
+            await administrate(admin => MakeAsync(admin, lost, cancellationToken));
+    }
+
+    private async Task MakeAsync(IKubernetesClient admin, ControlPlane lost, CancellationToken cancellationToken)
+    {
+        var definedAt = await admin.DefinedAtAsync(ResourceTypes.ControlPlanes, cancellationToken);
+        if (definedAt is not { } defined || !WentWithDefinition(lost, defined))
+            return;
+        var again = lost with { Metadata = lost.Metadata with { CreationTimestamp = null } };
+        if (await admin.TryCreateAsync(ResourceTypes.ControlPlanes, again, cancellationToken))
+            LogMade(logger);
+    }
+
+    /// <summary>
+    /// An object can be older than its CRD only if the CRD was deleted and recreated. Both times come from the API server.
+    /// </summary>
+    internal static bool WentWithDefinition(ControlPlane lost, DateTimeOffset defined) =>
+        lost.Metadata.CreationTimestamp is { } made && made < defined;
+
+    [LoggerMessage(6322, LogLevel.Warning, "The ControlPlane was deleted together with its definition; recreated from this node's disk.")]
+    private static partial void LogMade(ILogger logger);
+}

@@ -1,0 +1,11 @@
+namespace Cpctl.Agent.LostObjects;
+
+/// <summary>Recreates deleted API objects from the data on this node's disk.</summary>
+public interface IObjectRestorer
+{
+    /// <summary>A description of the objects that it restores, for log messages.</summary>
+    string Kept { get; }
+
+    /// <summary>Checks and restores once. API and disk errors propagate; the caller retries later.</summary>
+    Task EnsureAsync(CancellationToken cancellationToken);
+}

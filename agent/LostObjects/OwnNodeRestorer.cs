@@ -1,0 +1,73 @@
+using System.Net;
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Kubernetes;
+using Cpctl.Api.Node;
+using Cpctl.Cluster.OwnObjects;
+using Cpctl.Pki.Leaves;
+using Cpctl.Pki.Rbac;
+using Microsoft.Extensions.Logging;
+
+namespace Cpctl.Agent.LostObjects;
+
+/// <summary>
+/// Recreates this node's ControlPlaneNode from its disk. Also records when the administrators' group has its role binding; from then on
+/// admin.conf is issued for that group.
+/// </summary>
+/// <param name="client">A client with the agent's permissions, used for reads.</param>
+/// <param name="administrate">Runs work with a short-lived administrator client; throws when this node has no signers.</param>
+public sealed partial class OwnNodeRestorer(
+    IKubernetesClient client,
+    Func<Func<IKubernetesClient, Task>, Task> administrate,
+    OwnNode node,
+    NodePaths paths,
+    ILogger logger
+) : IObjectRestorer
+{
+    public string Kept => "this node's ControlPlaneNode";
+
+    public async Task EnsureAsync(CancellationToken cancellationToken)
+    {
+        if (!AdministratorsMarker.IsSet(paths))
+            await administrate(admin => MarkAdministratorsAsync(admin, cancellationToken));
+        if (!await IsThereAsync(cancellationToken))
+            await administrate(admin => MakeAsync(admin, cancellationToken));
+    }
+
+    /// <summary>
+    /// Treats Forbidden as missing: the object owns the agent's role, so the garbage collector deletes the role soon after it.
+    /// </summary>
+    private async Task<bool> IsThereAsync(CancellationToken cancellationToken)
+    {
+        try
+        {
+            return await client.TryGetAsync(ResourceTypes.ControlPlaneNodes, null, node.Name, cancellationToken) is not null;
+        }
+        catch (KubernetesApiException e) when (e.Status == HttpStatusCode.Forbidden)
+        {
+            return false;
+        }
+    }
+
+    private async Task MarkAdministratorsAsync(IKubernetesClient admin, CancellationToken cancellationToken)
+    {
+        var binding = ClusterRbac
+            .Manifests()
+            .Where(manifest => OwnObjectsController.NameOf(manifest) == $"ClusterRoleBinding {LeafCatalog.AdministratorsGroup}");
+        if ((await OwnObjectsCheck.MissingAsync(admin, binding, cancellationToken)).Count == 0)
+            AdministratorsMarker.Set(paths);
+    }
+
+    private async Task MakeAsync(IKubernetesClient admin, CancellationToken cancellationToken)
+    {
+        if (
+            await node.LostAsync(admin, cancellationToken) is { } lost
+            && await admin.TryCreateAsync(ResourceTypes.ControlPlaneNodes, lost, cancellationToken)
+        )
+        {
+            LogMade(logger, node.Name);
+        }
+    }
+
+    [LoggerMessage(6320, LogLevel.Warning, "ControlPlaneNode {Node} was deleted although its etcd member votes; recreated.")]
+    private static partial void LogMade(ILogger logger, string node);
+}

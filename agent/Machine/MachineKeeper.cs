@@ -1,0 +1,151 @@
+using Cpctl.Agent.ClusterApi;
+using Cpctl.Agent.LocalApi;
+using Cpctl.Agent.Planning;
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Contract.Status;
+using Cpctl.Api.Kubernetes.Runtime;
+using Cpctl.Api.Node;
+using Cpctl.Machines.Configuration;
+using Cpctl.Pki.Sealing;
+
+namespace Cpctl.Agent.Machine;
+
+/// <summary>
+/// Passes configuration and reboots from the node's object to the machine service on the host, confirms a configuration with which the node
+/// is healthy, and reports back.
+/// </summary>
+internal sealed class MachineKeeper(
+    NodePaths paths,
+    NodeIdentity identity,
+    IAgentApi api,
+    LocalView view,
+    MachineProof proof,
+    Action changed,
+    TimeProvider time
+) : IController
+{
+    private static readonly TimeSpan Interval = TimeSpan.FromSeconds(2);
+
+    private static readonly MachineStatus WithoutService = new()
+    {
+        Id = MachineAssignment.NoneId,
+        Phase = MachinePhases.Unavailable,
+        Message =
+            "the machine has no service of cpctl: it has no systemd, or an earlier release installed it. "
+            + "With systemd, reset it and let it join again",
+    };
+
+    private MachineRequest? _request;
+    private string? _unreadable;
+    private volatile MachineStatus? _status;
+
+    public string Name => "machine";
+
+    /// <summary>Null until the service has answered.</summary>
+    public MachineStatus? Status => _status;
+
+    public async Task RunAsync(CancellationToken cancellationToken)
+    {
+        using var key = SealingKey.LoadOrCreate(paths.MachineSealingKeyFile);
+        Resume();
+        while (true)
+        {
+            await TurnAsync(key, cancellationToken);
+            await Task.Delay(Interval, time, cancellationToken);
+        }
+    }
+
+    /// <summary>Loads the request that an earlier agent wrote.</summary>
+    internal void Resume()
+    {
+        _request = MachineJson.Load(paths.MachineRequestFile, MachineJson.Default.MachineRequest);
+        proof.End();
+    }
+
+    internal async Task TurnAsync(SealingKey key, CancellationToken cancellationToken)
+    {
+        var before = _status;
+        _status =
+            !File.Exists(paths.MachineUnitsMarker) ? WithoutService
+            : await ExchangeAsync(key, cancellationToken) is { } status ? status with { SealingKey = key.PublicKey.Urn }
+            : before;
+        if (before?.Phase != _status?.Phase)
+            changed();
+    }
+
+    private async Task<MachineStatus?> ExchangeAsync(SealingKey key, CancellationToken cancellationToken)
+    {
+        var report = _request is null
+            ? MachineReport.Untouched
+            : MachineJson.Load(paths.MachineReportFile, MachineJson.Default.MachineReport);
+        if (report is null || view.Observation is not { } node)
+            return null;
+
+        var request = (_request ?? new()) with { VerifyTimeout = node.Settings.VerifyTimeout };
+        if (report.Trial is { } trial && trial != request.Confirmed)
+        {
+            var objection =
+                report.Status.Phase == MachinePhases.RebootRequired
+                    ? await proof.ObjectionBeforeRebootAsync(node, trial, cancellationToken)
+                    : await proof.ObjectionAsync(node, trial, cancellationToken);
+            request = request with { Objection = objection, Confirmed = objection is null ? trial : null };
+        }
+        else if (request.Objection is not null || request.Confirmed is not null)
+        {
+            proof.End();
+            request = request with { Objection = null, Confirmed = report.Trial };
+        }
+
+        var spec = api.Assigned;
+        Write(spec is null ? request : Follow(request, spec, node, key), report.Status);
+        var isBack = !MachinePhases.IsChanging(report.Status.Phase) && proof.HealthProblem() is null;
+        var status = report.Status with { Rebooted = isBack ? report.Status.Rebooted : _status?.Rebooted };
+        return _unreadable is { } id && id == spec?.PoolMachine?.Id
+            ? status with
+            {
+                Id = id,
+                Phase = MachinePhases.Failed,
+                Message = "the agent can't read or decrypt the configuration",
+            }
+            : status;
+    }
+
+    private MachineRequest Follow(MachineRequest request, ControlPlaneNodeSpec spec, NodeObservation node, SealingKey key)
+    {
+        // A configuration sealed to another key was for the machine before a restore. The operator will seal it again.
+        if (
+            spec.PoolMachine is { } given
+            && given.Id != request.Configuration.Id
+            && MachineApproval.MayConfigure(spec, node)
+            && (given.SealedTo is null || given.SealedTo == key.PublicKey.Urn)
+        )
+        {
+            var configuration = MachineConfiguration.Open(given, key, identity);
+            _unreadable = configuration is null ? given.Id : null;
+            request = request with { Configuration = configuration ?? request.Configuration };
+        }
+
+        return request with
+        {
+            Reboot = spec.Reboot?.Id == request.Reboot || MachineApproval.MayReboot(spec, node) ? spec.Reboot?.Id : null,
+        };
+    }
+
+    /// <summary>Writes the request. When nothing is requested or left to undo, deletes the file, which ends the service.</summary>
+    private void Write(MachineRequest request, MachineStatus status)
+    {
+        var isIdle =
+            request is { Configuration.Id: MachineAssignment.NoneId, Reboot: null }
+            && status is { Id: MachineAssignment.NoneId, Phase: MachinePhases.Applied }
+            && (_request is null || _request == request);
+        var wanted = isIdle ? null : request;
+        if (wanted == _request)
+            return;
+
+        if (wanted is null)
+            File.Delete(paths.MachineRequestFile);
+        else
+            MachineJson.Save(paths.MachineRequestFile, wanted, MachineJson.Default.MachineRequest);
+        _request = wanted;
+    }
+}

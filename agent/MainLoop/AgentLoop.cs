@@ -1,0 +1,267 @@
+using Cpctl.Agent.Certificates;
+using Cpctl.Agent.ClusterApi;
+using Cpctl.Agent.Etcd;
+using Cpctl.Agent.Logging;
+using Cpctl.Agent.Planning;
+using Cpctl.Agent.State;
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Node.Images;
+using Cpctl.Api.Node.Registries;
+using Cpctl.Etcd.Membership;
+using Microsoft.Extensions.Logging;
+
+namespace Cpctl.Agent.MainLoop;
+
+/// <summary>
+/// The agent's main loop: observes the node, plans one step, reports it and executes it. Ends when another agent or another cluster takes
+/// over.
+/// </summary>
+internal sealed class AgentLoop(
+    NodeParts parts,
+    RevisionSource revisions,
+    NodeObserver observer,
+    StepExecutor executor,
+    IAgentApi api,
+    NodeStatusReporter statusReporter,
+    Wakeup wakeup,
+    TimeProvider time,
+    ILogger logger
+)
+{
+    /// <summary>The poll interval while a step is awaited. No action of the kubelet is faster.</summary>
+    private static readonly TimeSpan BusyPollInterval = TimeSpan.FromMilliseconds(200);
+
+    /// <summary>The poll interval while a committed node is degraded or images are missing.</summary>
+    private static readonly TimeSpan DegradedPollInterval = TimeSpan.FromSeconds(1);
+
+    /// <summary>The poll interval while there is nothing to do.</summary>
+    private static readonly TimeSpan IdlePollInterval = TimeSpan.FromSeconds(5);
+
+    private static readonly TimeSpan FirstRetry = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan LastRetry = TimeSpan.FromSeconds(10);
+
+    /// <summary>The pause after a registry has rate-limited a pull. Rejected requests also count against its limit.</summary>
+    private static readonly TimeSpan RateLimited = TimeSpan.FromMinutes(1);
+
+    private readonly WaitClock _clock = new(time);
+    private readonly CertificateSchedule _certificates = new(time);
+    private TimeSpan _retry = FirstRetry;
+    private ApplyStep? _step;
+
+    /// <summary>Runs until another agent or another cluster takes over, or cancelled.</summary>
+    public async Task RunAsync(CancellationToken cancellationToken)
+    {
+        while (true)
+        {
+            cancellationToken.ThrowIfCancellationRequested();
+            var (outcome, pause) = await TurnAsync(cancellationToken);
+            if (outcome == StepOutcome.HandedOver)
+                return;
+
+            if (pause > TimeSpan.Zero)
+                await wakeup.PauseAsync(pause, cancellationToken);
+        }
+    }
+
+    /// <summary>Runs one iteration.</summary>
+    /// <returns>The outcome, and the pause before the next iteration.</returns>
+    internal async Task<(StepOutcome Outcome, TimeSpan Pause)> TurnAsync(CancellationToken cancellationToken)
+    {
+        _step = null;
+        try
+        {
+            StoreDesiredState();
+            if (DetectSuccessor())
+                return (StepOutcome.HandedOver, TimeSpan.Zero);
+
+            if (api.Node?.Spec.RegisterNode is { } request && request != parts.Memory.State.RegisteredNode)
+                executor.RegisterNode(request);
+
+            if (api.Registries is { } registries && await parts.Registries.KeepAsync(registries, cancellationToken))
+                parts.Memory.ImageProblem = null;
+
+            await RenewCertificatesAsync(cancellationToken);
+            return await ObserveAndActAsync(cancellationToken);
+        }
+        catch (Exception e) when (!cancellationToken.IsCancellationRequested)
+        {
+            // No error may end the agent: report it and retry.
+            return (StepOutcome.Waiting, Failed(e));
+        }
+    }
+
+    private async Task<(StepOutcome Outcome, TimeSpan Pause)> ObserveAndActAsync(CancellationToken cancellationToken)
+    {
+        if (parts.Memory.State.Effective is not { } number)
+        {
+            statusReporter.Seen(null, Waits.ForOthers("the operator has not assigned a revision yet"));
+            return (StepOutcome.Waiting, FirstRetry);
+        }
+
+        if (await revisions.TryGetAsync(number, cancellationToken) is not { } target)
+        {
+            statusReporter.Seen(
+                null,
+                Waits.ForOthers($"revision {number} is not on this node and can't be fetched from the API server: {revisions.Problem}")
+            );
+            return (StepOutcome.Waiting, FirstRetry);
+        }
+
+        statusReporter.Target(number);
+        _clock.Advance(number);
+        var node = await observer.ObserveAsync(
+            target,
+            Hints(target.Rollout),
+            _clock.Waited,
+            ApplySettings.Of(target.Rollout),
+            cancellationToken
+        );
+        var now = time.GetUtcNow();
+        node = node with { ObservedAt = now, IsRegistryLeftAlone = node.ImageProblem?.RetryAt > now };
+        Remember(node);
+        if (IsRemoved(node))
+        {
+            parts.Memory.Update(state => state with { IsLeaving = true, HasLeft = true });
+            node = node with { IsLeaving = true };
+        }
+
+        var step = _step = ApplyPlan.Next(node);
+        statusReporter.Seen(node, step);
+        _clock.WaitFor((step as ApplyStep.Wait)?.Key);
+        var outcome = await executor.ExecuteAsync(step, node, cancellationToken);
+        statusReporter.Done(step, number);
+        _retry = FirstRetry;
+        return (
+            outcome,
+            outcome switch
+            {
+                StepOutcome.Idle => IdlePollInterval,
+                StepOutcome.Waiting => node.IsCommitted || node.MissingImages.Count > 0 ? DegradedPollInterval : BusyPollInterval,
+                _ => TimeSpan.Zero,
+            }
+        );
+    }
+
+    /// <summary>Stores the desired state from the API on disk, so that it is available while the API is not.</summary>
+    private void StoreDesiredState()
+    {
+        var spec = api.Node?.Spec;
+        var cluster = api.ControlPlane?.Status?.Etcd;
+        parts.Memory.Update(state =>
+            state with
+            {
+                Desired = spec is { TargetRevision: > 0 } ? spec.TargetRevision : state.Desired,
+                Highest = new[] { state.Highest, spec?.TargetRevision, state.Desired, state.LastGood, state.Failed }.Max(),
+                Retry = spec is null ? state.Retry : spec.Retry,
+                Pool = spec is null ? state.Pool : spec.Pool,
+                IsLeaving = state.IsLeaving || spec?.Leave == true,
+                Restart = RestartProgress.Follow(
+                    state.Restart,
+                    spec?.Restart is { } restart && restart.Id == spec.AllowedRestart ? restart : null
+                ),
+                Epoch = Math.Max(state.Epoch, cluster?.Epoch ?? 0),
+            }
+        );
+    }
+
+    /// <summary>
+    /// Whether a new successor cluster was announced. The agent must then restart, because its API clients lack that cluster's address.
+    /// </summary>
+    private bool DetectSuccessor()
+    {
+        var before = parts.Memory.State.Successor;
+        parts.Memory.Update(state => state.Hearing(Successor.Of(api.ControlPlane)));
+        if (parts.Memory.State.Successor is not { } successor || successor == before)
+            return false;
+
+        AgentLog.TakenOver(logger, successor.Epoch, successor.EtcdEndpoint);
+        return true;
+    }
+
+    /// <summary>
+    /// Detects a node that was removed while it was off: neither the API nor an etcd quorum lists it. A node that has never committed a
+    /// revision is still being installed and does not count.
+    /// </summary>
+    private bool IsRemoved(NodeObservation node) => api.IsForgotten && node is { LastGood: not null, Etcd.State: MemberState.NotListed };
+
+    private EtcdHints Hints(RolloutSpec rollout)
+    {
+        var published = api.ControlPlane?.Status?.Etcd?.Members.SelectMany(member => member.ClientURLs) ?? [];
+        var successor = parts.Memory.State.Successor is { } other ? [other.EtcdEndpoint] : Array.Empty<string>();
+        return new EtcdHints(
+            [.. parts.Memory.State.EtcdEndpoints.Concat(published).Concat(successor).Distinct(StringComparer.OrdinalIgnoreCase)],
+            parts.Memory.State.Epoch,
+            rollout.AllowOutage,
+            api.ControlPlane?.Status?.Etcd?.Pending,
+            api.ControlPlane?.Status?.Etcd
+        );
+    }
+
+    private void Remember(NodeObservation node)
+    {
+        if (node.Etcd.State == MemberState.Voter && parts.Etcd.Node?.Epoch is { } epoch)
+            parts.Memory.Update(state => state.Arrived(epoch));
+
+        if (
+            parts.Etcd.Endpoints is { Count: > 0 } endpoints
+            && !endpoints.SequenceEqual(parts.Memory.State.EtcdEndpoints, StringComparer.Ordinal)
+        )
+        {
+            parts.Memory.Update(state => state with { EtcdEndpoints = endpoints });
+        }
+    }
+
+    private async Task RenewCertificatesAsync(CancellationToken cancellationToken)
+    {
+        var asked =
+            api.Node?.Spec.RenewCertificates is { } request && request.Id != parts.Memory.State.RenewedCertificates ? request : null;
+        if (!_certificates.IsTime(parts.Preparation.Certificates, asked?.Id ?? PublishedKeys))
+            return;
+
+        try
+        {
+            await parts.Preparation.RenewCertificatesAsync(asked, cancellationToken);
+            if (asked is not null)
+                parts.Memory.Update(state => state with { RenewedCertificates = asked.Id });
+        }
+        catch (Exception e) when (!cancellationToken.IsCancellationRequested)
+        {
+            // The current certificates usually outlast the failure, so the agent continues with its other work.
+            AgentLog.CertificatesFailed(logger, e.Message);
+        }
+    }
+
+    /// <summary>Names the key generation that the operator has published; null if this node already has it.</summary>
+    private string? PublishedKeys =>
+        api.ControlPlane?.Status?.Keys?.Generation is { } published && published > (parts.Preparation.Keys?.Generation ?? 0)
+            ? $"keys of generation {published}"
+            : null;
+
+    /// <returns>How long to wait before the next attempt.</returns>
+    private TimeSpan Failed(Exception error)
+    {
+        try
+        {
+            statusReporter.Failed(_step, error);
+        }
+        catch (Exception e) when (e is not OutOfMemoryException)
+        {
+            // A failed status report must not end the agent, which would restart and fail in the same way.
+            AgentLog.StepFailed(logger, "tell what failed", $"{error.Message}; {e.Message}");
+        }
+
+        var pause = _retry;
+        _retry = TimeSpan.FromTicks(Math.Min(LastRetry.Ticks, _retry.Ticks * 2));
+        if (error is ImagePullException or ImageContentException && parts.Memory.ImageProblem is { } problem)
+        {
+            // The plan waits until RetryAt and keeps track of the time waited.
+            parts.Memory.ImageProblem = problem with { RetryAt = time.GetUtcNow() + (problem.IsRateLimited ? RateLimited : LastRetry) };
+            return BusyPollInterval;
+        }
+
+        if (_step is ApplyStep.PullImage pull)
+            _clock.WaitFor(Waits.Image(pull.Image));
+
+        return pause;
+    }
+}

@@ -1,0 +1,135 @@
+using Cpctl.Agent.Etcd;
+using Cpctl.Agent.Failover;
+using Cpctl.Agent.Observing;
+using Cpctl.Agent.Planning;
+using Cpctl.Agent.State;
+using Cpctl.Api.Contract.Configuration;
+using Cpctl.Api.Node;
+using Cpctl.StaticPods.Rendering;
+
+namespace Cpctl.Agent.MainLoop;
+
+/// <summary>Collects the observation of the node from which the next step is planned.</summary>
+internal sealed class NodeObserver(NodeParts parts, PodObserver pods, IPodHealth health, StandbyMarker standby, string? selfPodName)
+{
+    private readonly ContainerEnds _ends = new(parts.Cri);
+    private readonly HashSet<string> _presentImages = new(StringComparer.Ordinal);
+
+    public async Task<NodeObservation> ObserveAsync(
+        TargetRevision target,
+        EtcdHints hints,
+        IReadOnlyDictionary<string, TimeSpan> waited,
+        ApplySettings settings,
+        CancellationToken cancellationToken
+    )
+    {
+        var files = parts.Manifests.Read();
+        var runs = await pods.ObserveAsync(cancellationToken);
+        var redirect = await parts.Slots.CurrentAsync(cancellationToken);
+        var node = new NodeObservation
+        {
+            Target = target,
+            LastGood = parts.Memory.State.LastGood,
+            IsFallenBack = parts.Memory.State.Desired != target.Number,
+            IsLeaving = parts.Memory.State.IsLeaving,
+            IsShuttingDown = parts.Shutdown.IsActive,
+            HoldsVirtualAddress = parts.Shutdown.HoldsAddress,
+            RestartNext = parts.Memory.State.Restart?.Next,
+            IsPrepared = parts.Memory.PreparedFor == target.Number,
+            KubeletFilesDiffer = target.KubeletFiles.Any(Differs),
+            KubeletIsRewritten = parts.Memory.State.KubeletRewrittenFor == target.Number || parts.KubeletTrial.HoldsUnprovedFiles,
+            KubeletIsProved = parts.Memory.State.KubeletProvedFor == target.Number,
+            KubeletTrialIsOpen = parts.KubeletTrial.IsOpen,
+            KubeletWasPutBack = parts.KubeletTrial.PutBackFor == target.Number,
+            StartedKubelet = parts.KubeletPrograms.Started(),
+            KubeletRestartIsPending = File.Exists(parts.Paths.KubeletRestartFile),
+            Manifests = files,
+            Strays = parts.Manifests.Strays(),
+            Pods = runs,
+            Redirect = redirect,
+            Failover = await parts.Failover.StateAsync(cancellationToken),
+            KmsEncryptionConfigs = KmsEncryptionConfigs(),
+            SelfPodName = selfPodName,
+            StandbyPodName = standby.Read(),
+            HasBootstrapLeftovers = parts.Leftovers.AreAbandoned,
+            HasBootstrapData = parts.Leftovers.HaveData,
+            ImageProblem = parts.Memory.ImageProblem,
+            Waited = waited,
+            Settings = settings,
+        };
+        var kubelet = health.AskKubeletAsync(
+            target.KubeletFiles.FirstOrDefault(file => parts.Paths.At(file.Path) == parts.Paths.KubeletConfigFile)?.Text,
+            cancellationToken
+        );
+        var member = parts.Etcd.ObserveAsync(runs, hints, cancellationToken);
+        var answers = AskAllAsync(node, cancellationToken);
+        var plugins = parts.KmsPlugins.LookAsync(target.KnownKmsEndpoints, target.Kms, cancellationToken);
+        return node with
+        {
+            Kubelet = await kubelet,
+            Etcd = await member,
+            Health = await answers,
+            KmsPlugins = await plugins,
+            Ends = await _ends.ObserveAsync([.. target.Pods.Where(node.IsWritten)], runs, cancellationToken),
+            MissingImages = await MissingImagesAsync(node, cancellationToken),
+        };
+    }
+
+    private IReadOnlyList<string> KmsEncryptionConfigs() =>
+        Directory.Exists(parts.Paths.EncryptionConfigDirectory)
+            ?
+            [
+                .. Directory
+                    .EnumerateDirectories(parts.Paths.EncryptionConfigDirectory, NodePaths.KmsEncryptionConfigPrefix + "*")
+                    .Select(directory => Path.GetFileName(directory))
+                    .Order(StringComparer.Ordinal),
+            ]
+            : [];
+
+    private bool Differs(RevisionFile file)
+    {
+        var path = parts.Paths.At(file.Path);
+        return !File.Exists(path) || File.ReadAllText(path) != file.Text;
+    }
+
+    private async Task<IReadOnlyDictionary<string, PodHealth>> AskAllAsync(NodeObservation node, CancellationToken cancellationToken)
+    {
+        // Skip the probes: a starting API server blocks them for seconds, which would delay the identity of a first install's etcd.
+        if (node.Failover == EtcdFailoverState.Temporary && !File.Exists(parts.Paths.MembershipFile))
+            return new Dictionary<string, PodHealth>(StringComparer.Ordinal);
+
+        var asked = node
+            .Target.Pods.Where(pod => pod.Component != ComponentNames.Etcd && node.RunOf(pod) is not null)
+            .Select(async pod =>
+            {
+                // The server behind the redirect has already passed the proof, unless bootstrap set the redirect. Repeating it is wasteful.
+                var slot = node.Manifest(pod.PodName)?.Slot ?? node.Target.Slot;
+                var isNew = node.Redirect != slot || node.LastGood is null;
+                return (pod.PodName, Health: await health.AskAsync(pod, slot, prove: isNew, node.Redirect, cancellationToken));
+            });
+        return (await Task.WhenAll(asked)).ToDictionary(answer => answer.PodName, answer => answer.Health, StringComparer.Ordinal);
+    }
+
+    /// <summary>The missing images of pods whose manifests are not written yet, and of a kubelet that is not extracted yet.</summary>
+    private async Task<IReadOnlyCollection<string>> MissingImagesAsync(NodeObservation node, CancellationToken cancellationToken)
+    {
+        var missing = new HashSet<string>(StringComparer.Ordinal);
+        foreach (
+            var image in node
+                .Target.Pods.Where(pod => !node.IsWritten(pod))
+                .SelectMany(pod => pod.Images)
+                .Where(image => !_presentImages.Contains(image))
+        )
+        {
+            if (await parts.Cri.TryGetImageAsync(image, cancellationToken) is null)
+                missing.Add(image);
+            else
+                _presentImages.Add(image);
+        }
+
+        if (node.Target.KubeletProgram is { } kubelet && !parts.KubeletPrograms.Has(kubelet))
+            missing.Add(kubelet.Image);
+
+        return missing;
+    }
+}

@@ -1,0 +1,47 @@
+using Cpctl.Agent.Certificates;
+using Cpctl.Agent.Etcd;
+using Cpctl.Agent.Execution;
+using Cpctl.Agent.Failover;
+using Cpctl.Agent.Observing;
+using Cpctl.Agent.Registries;
+using Cpctl.Agent.Shutdown;
+using Cpctl.Agent.Slots;
+using Cpctl.Agent.State;
+using Cpctl.Api.Node;
+using Cpctl.Api.Node.Cri;
+
+namespace Cpctl.Agent.MainLoop;
+
+/// <summary>The parts of a node that the agent's observer, executor and reporter share.</summary>
+internal sealed record NodeParts
+{
+    public required NodePaths Paths { get; init; }
+
+    public required ManifestDirectory Manifests { get; init; }
+
+    public required ICri Cri { get; init; }
+
+    public required INodePreparation Preparation { get; init; }
+
+    public required INodeEtcd Etcd { get; init; }
+
+    public required IApiServerSlots Slots { get; init; }
+
+    public required IEtcdFailover Failover { get; init; }
+
+    public required BootstrapLeftovers Leftovers { get; init; }
+
+    public required KmsPlugins KmsPlugins { get; init; }
+
+    public required KubeletTrial KubeletTrial { get; init; }
+
+    public required KubeletPrograms KubeletPrograms { get; init; }
+
+    public required RegistryHostsKeeper Registries { get; init; }
+
+    public required ShutdownRequest Shutdown { get; init; }
+
+    public required AgentMemory Memory { get; init; }
+
+    public required Journal Journal { get; init; }
+}

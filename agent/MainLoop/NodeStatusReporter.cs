@@ -1,0 +1,168 @@
+using Cpctl.Agent.LocalApi;
+using Cpctl.Agent.Logging;
+using Cpctl.Agent.Planning;
+using Cpctl.Agent.Reporting;
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Node;
+using Cpctl.Cluster.Status;
+using Cpctl.StaticPods.Rendering;
+using Microsoft.Extensions.Logging;
+
+namespace Cpctl.Agent.MainLoop;
+
+/// <summary>Reports the node's state and actions to the API, the local socket and the log. Logs a repeated message only once.</summary>
+internal sealed class NodeStatusReporter(
+    NodeIdentity identity,
+    NodeParts parts,
+    StatusReporter reporter,
+    LocalView view,
+    NodeEvents news,
+    AgentStatusSources agent,
+    TimeProvider time,
+    ILogger logger
+)
+{
+    private string? _lastWait;
+    private string? _lastFailure;
+    private long? _lastTarget;
+
+    /// <param name="node">The observation; null when there is no revision to run yet.</param>
+    /// <param name="step">The step planned from the observation.</param>
+    public void Seen(NodeObservation? node, ApplyStep step)
+    {
+        var status = StatusBuilder.Build(
+            parts.Memory.State,
+            node,
+            step,
+            node is null ? null : parts.Etcd.Node,
+            parts.Preparation.Certificates,
+            parts.Preparation.Keys,
+            identity.Ip,
+            agent.Version
+        ) with
+        {
+            Signers = parts.Preparation.Signers,
+            RegistryProblem = parts.Registries.Problem,
+            Operator = agent.Operator(),
+            VirtualIP = agent.VirtualIP(),
+            Machine = agent.Machine(),
+            CgroupVersion = agent.CgroupVersion,
+            Endpoints = agent.Endpoints(),
+            Capabilities = new CapabilitiesStatus { Names = agent.Capabilities(), AgentVersion = agent.Version },
+        };
+        reporter.Publish(status);
+        var waiting = (step as ApplyStep.Wait)?.Reason;
+        view.Observation = node;
+        view.Update(
+            new NodeReport
+            {
+                Time = time.GetUtcNow(),
+                Node = new ControlPlaneNode
+                {
+                    Metadata = new ObjectMeta { Name = identity.Name },
+                    Spec = new ControlPlaneNodeSpec
+                    {
+                        TargetRevision = parts.Memory.State.Desired ?? 0,
+                        Role = identity.Role == NodeRole.ControlPlane ? NodeRoles.ControlPlane : NodeRoles.Worker,
+                        Ip = identity.Ip,
+                        Retry = parts.Memory.State.Retry,
+                    },
+                    Status = status with { LastHeartbeat = time.GetUtcNow() },
+                },
+                ApiProblem = reporter.Problem,
+                Waiting = waiting,
+                Etcd = parts.Etcd.Cluster,
+                Journal = parts.Journal.Newest(LocalView.JournalLines),
+            }
+        );
+        if (waiting is not null && waiting != _lastWait)
+            AgentLog.Waiting(logger, waiting);
+
+        _lastWait = waiting;
+        news.Waiting(step as ApplyStep.Wait, node);
+    }
+
+    public void Target(long revision)
+    {
+        news.Target(revision);
+        if (_lastTarget != revision)
+        {
+            AgentLog.Target(logger, revision);
+            _lastTarget = revision;
+        }
+    }
+
+    public void Done(ApplyStep step, long revision)
+    {
+        _lastFailure = null;
+        if (step.IsAction)
+            news.Done(step, revision, parts.Memory.State.FailureReason);
+
+        switch (step)
+        {
+            case { IsAction: false }:
+                break;
+            case ApplyStep.Commit:
+                AgentLog.Committed(logger, revision);
+                break;
+            case ApplyStep.FallBack:
+                AgentLog.RevisionFailed(logger, revision, parts.Memory.State.FailureReason ?? "");
+                break;
+            default:
+                AgentLog.Step(logger, step.Text, revision);
+                break;
+        }
+    }
+
+    /// <param name="step">The step that failed; null when the failure came before a step was planned.</param>
+    public void Failed(ApplyStep? step, Exception error)
+    {
+        var text = step?.Text ?? "look at the node";
+        if (step is { IsAction: true })
+            news.Failed(step, error);
+
+        if (_lastFailure == text + error.Message)
+            return;
+
+        _lastFailure = text + error.Message;
+        AgentLog.StepFailed(logger, text, error.Message);
+        if (step is { IsAction: true })
+            Note(step, error.Message);
+    }
+
+    /// <summary>Records the failure in the journal. A full disk is a common cause, and must not also break the report.</summary>
+    private void Note(ApplyStep step, string why)
+    {
+        try
+        {
+            parts.Journal.Append(StepExecutor.Phase, step.Text, JournalState.Failed, why);
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
+        {
+            AgentLog.NotJournaled(logger, e.Message);
+        }
+    }
+}
+
+/// <summary>Sources for the parts of a node's status that describe its agent.</summary>
+/// <param name="Operator">What the node's operator reports; null when it does not answer.</param>
+/// <param name="VirtualIP">Null without a virtual address.</param>
+/// <param name="Endpoints">Whether the node reaches the cluster's endpoint.</param>
+/// <param name="Machine">The machine's status; null while it is unknown.</param>
+/// <param name="Capabilities">As in <see cref="AgentCapabilities"/>.</param>
+/// <param name="Version">The agent's own.</param>
+internal sealed record AgentStatusSources(
+    Func<OperatorStatus?> Operator,
+    Func<VirtualIPStatus?> VirtualIP,
+    Func<IReadOnlyList<EndpointStatus>> Endpoints,
+    Func<MachineStatus?> Machine,
+    Func<IReadOnlyList<string>> Capabilities,
+    string Version
+)
+{
+    /// <summary>The machine's cgroup version, read from the container's cgroup file system; null if there is none.</summary>
+    public int? CgroupVersion { get; } =
+        File.Exists("/sys/fs/cgroup/cgroup.controllers") ? 2
+        : Directory.Exists("/sys/fs/cgroup/memory") ? 1
+        : null;
+}

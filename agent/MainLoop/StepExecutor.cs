@@ -1,0 +1,198 @@
+using Cpctl.Agent.Execution;
+using Cpctl.Agent.Planning;
+using Cpctl.Agent.State;
+using Cpctl.Api.Node;
+using Cpctl.Api.Node.Cri;
+using Cpctl.Api.Node.Images;
+using Cpctl.Api.Node.Registries;
+using Cpctl.StaticPods.Rendering;
+using Cpctl.StaticPods.Rendering.Components;
+
+namespace Cpctl.Agent.MainLoop;
+
+/// <summary>Executes one step and records it in the journal. Every step can be repeated after any interruption.</summary>
+internal sealed class StepExecutor(NodeParts parts, StagedRevisions revisions, ExitedContainers exited, FailureReport failures)
+{
+    /// <summary>The phase of all steps in the journal.</summary>
+    public const string Phase = "apply";
+
+    /// <summary>Long enough for an API server to drain; other components stop within a second.</summary>
+    private static readonly TimeSpan RestartGrace = TimeSpan.FromMinutes(1);
+
+    public async Task<StepOutcome> ExecuteAsync(ApplyStep step, NodeObservation node, CancellationToken cancellationToken)
+    {
+        if (!step.IsAction)
+            return step is ApplyStep.Wait ? StepOutcome.Waiting : StepOutcome.Idle;
+
+        var detail = $"revision {node.Target.Number}";
+        parts.Journal.Append(Phase, step.Text, JournalState.Started, detail);
+        await DoAsync(step, node, cancellationToken);
+        parts.Journal.Append(Phase, step.Text, JournalState.Done, detail);
+        return step is ApplyStep.HandOver ? StepOutcome.HandedOver : StepOutcome.Done;
+    }
+
+    /// <summary>Restarts the kubelet, which registers its Node only at startup. Pods keep running.</summary>
+    public void RegisterNode(string request)
+    {
+        parts.Journal.Append("register", "restart the kubelet, so that it makes its Node again", JournalState.Started, request);
+        KubeletRestart.Ask(parts.Paths);
+        parts.Memory.Update(state => state with { RegisteredNode = request });
+        parts.Journal.Append("register", "restart the kubelet, so that it makes its Node again", JournalState.Done, request);
+    }
+
+    private async Task DoAsync(ApplyStep step, NodeObservation node, CancellationToken cancellationToken)
+    {
+        switch (step)
+        {
+            case ApplyStep.Prepare:
+                await parts.Preparation.PrepareAsync(node.Target, cancellationToken);
+                parts.Memory.PreparedFor = node.Target.Number;
+                break;
+            case ApplyStep.Restage(var slot):
+                revisions.Restage(node.Target.Number, slot);
+                break;
+            case ApplyStep.PullImage(var image):
+                await PullAsync(image, node.Target.KubeletProgram, cancellationToken);
+                break;
+            case ApplyStep.WriteKubeletFiles(var onTrial):
+                if (onTrial)
+                    parts.KubeletTrial.Begin(node.Target, node.Settings.VerifyTimeout);
+                WriteKubeletFiles(node.Target);
+                break;
+            case ApplyStep.EndKubeletTrial:
+                parts.KubeletTrial.End();
+                break;
+            case ApplyStep.StartKubeletProof:
+                await exited.ForgetAsync(KubeletProofManifest.PodName, cancellationToken);
+                parts.Manifests.Write(node.Target.ProofPod(KubeletProofManifest.PodName, node.Target.Number));
+                break;
+            case ApplyStep.NoteKubeletProof:
+                parts.Memory.Update(state => state with { KubeletProvedFor = node.Target.Number });
+                break;
+            case ApplyStep.WriteManifest(var pod):
+                await exited.ForgetAsync(pod.PodName, cancellationToken);
+                Start(pod, node.Target);
+                break;
+            case ApplyStep.RemoveManifest remove:
+                parts.Manifests.Remove(remove.PodName);
+                if (remove.DrainedContainer is { } drained)
+                    await parts.Etcd.DrainAsync(drained, cancellationToken);
+                break;
+            case ApplyStep.ArchiveManifest(var stray):
+                parts.Manifests.Archive(stray);
+                break;
+            case ApplyStep.WriteMemberIdentity:
+                parts.Etcd.WriteIdentity();
+                break;
+            case ApplyStep.MarkMemberStarted:
+                parts.Etcd.MarkStarted();
+                break;
+            case ApplyStep.SkipContentCheck(var skip, _):
+                parts.Etcd.SkipContentCheck(skip);
+                break;
+            case ApplyStep.ArchiveEtcd(var identity, _):
+                parts.Etcd.Archive(identity);
+                break;
+            case ApplyStep.MoveLeadership:
+                await parts.Etcd.MoveLeadershipAsync(cancellationToken);
+                break;
+            case ApplyStep.Redirect(var slot):
+                await parts.Slots.RedirectAsync(slot, cancellationToken);
+                break;
+            case ApplyStep.OpenFailover(var backends):
+                await parts.Failover.OpenAsync(backends, cancellationToken);
+                break;
+            case ApplyStep.CloseFailover:
+                await parts.Failover.CloseAsync(cancellationToken);
+                break;
+            case ApplyStep.ForgetBootstrapEtcd:
+                parts.Leftovers.Forget();
+                break;
+            case ApplyStep.ArchiveBootstrapData:
+                parts.Leftovers.ArchiveData();
+                break;
+            case ApplyStep.RemoveEncryptionConfig(var name):
+                Directory.Delete(Path.Combine(parts.Paths.EncryptionConfigDirectory, name), recursive: true);
+                break;
+            case ApplyStep.Restart restart:
+                await RestartAsync(restart, cancellationToken);
+                break;
+            case ApplyStep.Stop stop:
+                await parts.Cri.StopContainerAsync(stop.ContainerId, stop.Grace, cancellationToken);
+                break;
+            case ApplyStep.EndBackOff(var podName):
+                await exited.ForgetAsync(podName, cancellationToken);
+                break;
+            case ApplyStep.Commit(var revision):
+                parts.Memory.Update(state => state.Committed(revision));
+                parts.KubeletPrograms.Prune(node.Target.KubeletProgram);
+                revisions.Prune([revision, .. parts.Memory.State.Previous is { } previous ? [previous] : Array.Empty<long>()]);
+                break;
+            case ApplyStep.FallBack fallBack:
+                var reason = await failures.DescribeAsync(fallBack, node, cancellationToken);
+                parts.Memory.Update(state => state.FailedWith(fallBack.Revision, reason, fallBack.MissingImage));
+                break;
+        }
+    }
+
+    /// <summary>Pulls an image. For the kubelet's image, also extracts the binary.</summary>
+    private async Task PullAsync(string image, KubeletProgram? kubelet, CancellationToken cancellationToken)
+    {
+        try
+        {
+            if (kubelet is not null && kubelet.Image == image)
+                await parts.KubeletPrograms.TakeAsync(kubelet, cancellationToken);
+            else
+                await new ImagePuller(parts.Cri, parts.Paths.RegistryCredentialsFile).PullAsync(image, cancellationToken);
+            parts.Memory.ImageProblem = null;
+        }
+        catch (ImagePullException e)
+        {
+            parts.Memory.ImageProblem = new ImageProblem(image, e.Message, e.IsRateLimited);
+            throw;
+        }
+        catch (ImageContentException e)
+        {
+            parts.Memory.ImageProblem = new ImageProblem(image, e.Message, IsRateLimited: false);
+            throw;
+        }
+    }
+
+    private async Task RestartAsync(ApplyStep.Restart restart, CancellationToken cancellationToken)
+    {
+        // Record it first: an agent that restarts itself can't record it afterwards, and a user can request a lost restart again.
+        parts.Memory.Update(state => state with { Restart = state.Restart?.Without(restart.Component) });
+        if (restart.ContainerId is not { } container)
+            return;
+
+        if (restart.Drains)
+            await parts.Etcd.DrainAsync(container, cancellationToken);
+        else
+            await parts.Cri.StopContainerAsync(container, RestartGrace, cancellationToken);
+    }
+
+    /// <summary>Writes the configuration first, because the kubelet acts on the manifest as soon as it appears.</summary>
+    private void Start(TargetPod pod, TargetRevision target)
+    {
+        foreach (var file in target.FilesOf(pod.Component))
+        {
+            // The file may contain secrets of admission plugins or webhooks.
+            AtomicFile.Write(parts.Paths.At(file.Path), file.Text, FileModes.Secret);
+            FileOwner.Give(parts.Paths.At(file.Path), pod.User);
+        }
+
+        parts.Manifests.Write(pod);
+    }
+
+    private void WriteKubeletFiles(TargetRevision target)
+    {
+        // Record it first, so that a kubelet that never recovers fails the revision even if the agent is killed here.
+        parts.Memory.Update(state => state with { KubeletRewrittenFor = target.Number, KubeletProvedFor = null });
+        parts.Manifests.Remove(KubeletProofManifest.PodName);
+        parts.KubeletPrograms.Use(target.KubeletProgram);
+        foreach (var file in target.KubeletFiles)
+            AtomicFile.Write(parts.Paths.At(file.Path), file.Text, FileModes.Secret);
+
+        KubeletRestart.Ask(parts.Paths);
+    }
+}

@@ -1,0 +1,17 @@
+namespace Cpctl.Agent.MainLoop;
+
+/// <summary>What the loop does after a step.</summary>
+internal enum StepOutcome
+{
+    /// <summary>Something changed: observe again at once.</summary>
+    Done,
+
+    /// <summary>The node is waiting for something: observe again soon.</summary>
+    Waiting,
+
+    /// <summary>There is nothing to do: observe again later.</summary>
+    Idle,
+
+    /// <summary>Another agent takes over.</summary>
+    HandedOver,
+}

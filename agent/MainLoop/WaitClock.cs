@@ -1,0 +1,44 @@
+using Cpctl.Agent.Planning;
+
+namespace Cpctl.Agent.MainLoop;
+
+/// <summary>
+/// Measures how long each condition has been awaited for one target revision. Only the condition currently awaited accrues time, so that
+/// ten minutes in which the operator admits a member do not count against a component.
+/// </summary>
+internal sealed class WaitClock(TimeProvider time)
+{
+    private readonly Dictionary<string, TimeSpan> _waited = new(StringComparer.Ordinal);
+    private long? _target;
+    private string? _current;
+    private long _since;
+
+    public IReadOnlyDictionary<string, TimeSpan> Waited => _waited;
+
+    /// <summary>Adds the time since the last call to the condition that was being awaited.</summary>
+    public void Advance(long target)
+    {
+        var now = time.GetTimestamp();
+        if (_target != target)
+        {
+            _waited.Clear();
+            _current = null;
+            _target = target;
+        }
+
+        if (_current is { } key)
+            _waited[key] = _waited.GetValueOrDefault(key) + time.GetElapsedTime(_since, now);
+
+        _since = now;
+    }
+
+    /// <summary>Sets the condition that is awaited from now on; null for none.</summary>
+    public void WaitFor(string? key)
+    {
+        _current = key;
+
+        // The node must be healthy without interruption, so any other wait resets this timer.
+        if (key != Waits.Settled)
+            _waited.Remove(Waits.Settled);
+    }
+}

@@ -1,0 +1,126 @@
+using System.ComponentModel;
+using System.Diagnostics;
+using System.Text.RegularExpressions;
+using Cpctl.Api.Contract;
+using Cpctl.Api.Contract.Text;
+
+namespace Cpctl.Agent.Nftables;
+
+/// <summary>
+/// Runs nft so that it reads only the table that it changes. By default nft first parses the sets of every table, and crashes on sets that
+/// a newer nft has made: the host's, a network plugin's. From release 1.0.1 on, it loads only the table that a script's last command lists.
+/// </summary>
+/// <param name="program">The program and the arguments before ours: tests run nft inside a network namespace.</param>
+internal sealed partial class Nft(IReadOnlyList<string> program, TimeProvider time)
+{
+    /// <summary>The exit code of a process that a signal has ended is this plus the signal's number.</summary>
+    private const int Signaled = 128;
+
+    /// <summary>nft answers in milliseconds; a hung one must not hang the agent.</summary>
+    private static readonly TimeSpan Limit = TimeSpan.FromSeconds(10);
+
+    /// <param name="script">Changes one table of the family inet, in one transaction.</param>
+    internal Task ApplyAsync(string script, CancellationToken cancellationToken) =>
+        ChangeAsync($"{script}\nlist {FirstTable().Match(script).Value}\n", script, cancellationToken);
+
+    /// <summary>Deletes the table if it exists.</summary>
+    internal async Task DeleteAsync(string table, CancellationToken cancellationToken)
+    {
+        if (await ListAsync(table, cancellationToken) is not { } listing)
+            return;
+
+        // A script can still list a table that it has deleted by its handle, but not one that it has deleted by its name.
+        await ChangeAsync(
+            $"delete table inet {FirstHandle().Match(listing).Value}\nlist table inet {table}\n",
+            $"table inet {table}\ndelete table inet {table}\n",
+            cancellationToken
+        );
+    }
+
+    /// <summary>The table as nft prints it, or null when there is none.</summary>
+    internal async Task<string?> ListAsync(string table, CancellationToken cancellationToken)
+    {
+        var (exitCode, output, error) = await RunAsync(["-a", "list", "table", "inet", table], input: null, cancellationToken);
+        return exitCode == 0 ? output
+            : error.Contains("No such file or directory", StringComparison.Ordinal) ? null
+            : exitCode > Signaled
+                ? throw new SlotException(
+                    $"nft crashed on table {table} (exit code {exitCode}). A newer nft has probably loaded the table from a saved ruleset. "
+                        + $"Run `nft delete table inet {table}` on the host, and take the table out of the saved ruleset."
+                )
+            : throw new SlotException($"nft could not list table {table} (exit code {exitCode}): {error.Trim()}");
+    }
+
+    [GeneratedRegex(@"table inet [\w-]+", RegexOptions.None, RegexTimeout.Milliseconds)]
+    private static partial Regex FirstTable();
+
+    [GeneratedRegex(@"handle \d+", RegexOptions.None, RegexTimeout.Milliseconds)]
+    private static partial Regex FirstHandle();
+
+    /// <param name="confined">The change, with the listing that confines nft to one table.</param>
+    /// <param name="plain">The same change without it, for an nft before 1.0.1 that fails on the listing.</param>
+    private async Task ChangeAsync(string confined, string plain, CancellationToken cancellationToken)
+    {
+        var first = await RunAsync(["-f", "-"], confined, cancellationToken);
+        if (first.ExitCode == 0)
+            return;
+
+        var second = await RunAsync(["-f", "-"], plain, cancellationToken);
+        if (second.ExitCode == 0)
+            return;
+
+        var (exitCode, _, error) = second.ExitCode > Signaled ? first : second;
+        throw new SlotException($"nft rejected the redirect (exit code {exitCode}): {error.Trim()}");
+    }
+
+    private async Task<(int ExitCode, string Output, string Error)> RunAsync(
+        IReadOnlyList<string> arguments,
+        string? input,
+        CancellationToken cancellationToken
+    )
+    {
+        using var limit = new CancellationTokenSource(Limit, time);
+        using var either = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, limit.Token);
+        using var process = Start([.. program.Skip(1), .. arguments]);
+        try
+        {
+            var output = process.StandardOutput.ReadToEndAsync(either.Token);
+            var error = process.StandardError.ReadToEndAsync(either.Token);
+            if (input is not null)
+                await process.StandardInput.WriteAsync(input.AsMemory(), either.Token);
+
+            process.StandardInput.Close();
+            await process.WaitForExitAsync(either.Token);
+            return (process.ExitCode, await output, await error);
+        }
+        catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
+        {
+            process.Kill(entireProcessTree: true);
+            throw new SlotException($"nft did not answer within {Limit.TotalSeconds:0} s");
+        }
+        catch (IOException e)
+        {
+            throw new SlotException($"nft ended before it read its input: {e.Message}", e);
+        }
+    }
+
+    private Process Start(IReadOnlyList<string> arguments)
+    {
+        try
+        {
+            return Programs.Start(
+                new ProcessStartInfo(Programs.FindSystemTool(program[0]) ?? program[0], arguments)
+                {
+                    UseShellExecute = false,
+                    RedirectStandardInput = true,
+                    RedirectStandardOutput = true,
+                    RedirectStandardError = true,
+                }
+            );
+        }
+        catch (Win32Exception e)
+        {
+            throw new SlotException($"cannot run {program[0]}: {e.Message}. Install nftables.", e);
+        }
+    }
+}

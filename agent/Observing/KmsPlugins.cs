@@ -1,0 +1,41 @@
+using Cpctl.Api.Contract.Resources;
+
+namespace Cpctl.Agent.Observing;
+
+/// <summary>Probes the KMS plugins that this node's API server needs now or will need.</summary>
+/// <param name="ask">
+/// Probes the plugin at an endpoint, with the API server's timeout if known. Also tests the plugin's key, unless that key has worked
+/// before. A plugin that does not answer is reported as a problem.
+/// </param>
+internal sealed class KmsPlugins(Func<string, string?, string?, CancellationToken, Task<KmsPluginStatus>> ask, TimeProvider time)
+{
+    /// <summary>Some plugins call their KMS for each probe, and the KMS may be remote and meter requests.</summary>
+    private static readonly TimeSpan Interval = TimeSpan.FromSeconds(10);
+
+    private readonly Dictionary<string, (KmsPluginStatus Told, long At)> _last = new(StringComparer.Ordinal);
+
+    /// <summary>The status of each plugin, cached for some seconds.</summary>
+    /// <param name="endpoints">The plugins' endpoints.</param>
+    /// <param name="spec">The plugin that the spec names; null for none.</param>
+    public async Task<IReadOnlyList<KmsPluginStatus>> LookAsync(
+        IReadOnlyList<string> endpoints,
+        KmsSpec? spec,
+        CancellationToken cancellationToken
+    )
+    {
+        var plugins = new List<KmsPluginStatus>();
+        foreach (var endpoint in endpoints)
+        {
+            if (!_last.TryGetValue(endpoint, out var last) || time.GetElapsedTime(last.At) >= Interval)
+            {
+                var triedKey = last.Told is { Problem: null } told ? told.KeyId : null;
+                var timeout = spec?.Endpoint == endpoint ? spec.Timeout : null;
+                _last[endpoint] = last = (await ask(endpoint, timeout, triedKey, cancellationToken), time.GetTimestamp());
+            }
+
+            plugins.Add(last.Told);
+        }
+
+        return plugins;
+    }
+}

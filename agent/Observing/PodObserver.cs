@@ -1,0 +1,65 @@
+using System.Globalization;
+using Cpctl.Agent.Machine;
+using Cpctl.Agent.Planning;
+using Cpctl.Api.Node.Cri;
+using Cpctl.Pki.Joining;
+using Cpctl.StaticPods.Rendering;
+using Cpctl.StaticPods.Rendering.Components;
+
+namespace Cpctl.Agent.Observing;
+
+/// <summary>Observes static pods through the container runtime, which is more current than the API and works without it.</summary>
+internal sealed class PodObserver(ICri cri, string nodeName)
+{
+    private static readonly string[] Namespaces = ["kube-system", ClusterNames.SystemNamespace];
+
+    /// <summary>Every pod of cpctl that the runtime has a record of. A static pod's name ends with the node's name.</summary>
+    public async Task<IReadOnlyList<PodRun>> ObserveAsync(CancellationToken cancellationToken)
+    {
+        var sandboxes = await cri.ListSandboxesAsync(null, cancellationToken);
+        var containers = (await cri.ListContainersAsync(null, null, cancellationToken)).ToLookup(
+            container => container.SandboxId,
+            StringComparer.Ordinal
+        );
+        return
+        [
+            .. sandboxes
+                .Where(sandbox => Namespaces.Contains(sandbox.Namespace, StringComparer.Ordinal) && IsOurs(sandbox.Name))
+                .GroupBy(sandbox => (Name: BareName(sandbox.Name), Revision: RevisionOf(sandbox)))
+                .Select(pod => ToRun(pod.Key.Name, pod.Key.Revision, pod.SelectMany(sandbox => containers[sandbox.Id]))),
+        ];
+    }
+
+    private static PodRun ToRun(string name, long? revision, IEnumerable<CriContainer> all)
+    {
+        var containers = all.OrderBy(container => container.CreatedAt).ToList();
+        var running = containers.FindLast(container => container.State == CriContainerState.Running);
+        var live = running ?? containers.FindLast(container => container.State != CriContainerState.Exited);
+        var exited = containers.FindLast(container => container.State == CriContainerState.Exited);
+        return new PodRun(
+            name,
+            revision,
+            running?.CreatedAt,
+            live is not null,
+            live?.Id,
+            containers.Count == 0 ? 0 : containers[^1].Attempt,
+            exited is null ? null : new ContainerExit(exited.Id, exited.CreatedAt)
+        );
+    }
+
+    private static long? RevisionOf(CriSandbox sandbox) =>
+        sandbox.Labels.TryGetValue(PodLabels.Revision, out var text)
+        && long.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var revision)
+            ? revision
+            : null;
+
+    private bool IsOurs(string mirrorName) =>
+        mirrorName.EndsWith("-" + nodeName, StringComparison.Ordinal)
+        && BareName(mirrorName) is var name
+        && (
+            name is ManifestFile.BootstrapEtcd or KubeletProofManifest.PodName or MachineProof.PodName
+            || ManifestFile.ComponentOf(name) is not null
+        );
+
+    private string BareName(string mirrorName) => mirrorName[..^(nodeName.Length + 1)];
+}

@@ -1,0 +1,18 @@
+using Cpctl.Api.Node;
+
+namespace Cpctl.Agent.Observing;
+
+/// <summary>A file in /run with which a newly started agent signals to the active one that it is standing by.</summary>
+internal sealed class StandbyMarker(NodePaths paths)
+{
+    private string Path => System.IO.Path.Combine(paths.RunDirectory, "agent-standby");
+
+    /// <summary>The pod that last stood by; null if none has since the machine booted.</summary>
+    public string? Read() => File.Exists(Path) ? File.ReadAllText(Path).Trim() : null;
+
+    public void Write(string podName)
+    {
+        NodeDirectory.Ensure(paths.RunDirectory);
+        AtomicFile.Write(Path, podName + "\n", FileModes.Secret);
+    }
+}

@@ -1,0 +1,98 @@
+using Cpctl.Agent.Slots;
+using Cpctl.Agent.State;
+using Cpctl.Api.Contract.Configuration;
+using Cpctl.Api.Contract.Resources;
+
+namespace Cpctl.Agent.Planning;
+
+/// <summary>
+/// Replaces the API server side by side: the new one starts on the free slot and passes the proof, port 6443 is redirected to it, and only
+/// then is the old manifest removed. A server that never becomes ready causes no outage. The old one drains by itself, and the next
+/// replacement waits for that.
+/// </summary>
+internal static class ApiServerSteps
+{
+    public static ApplyStep? Next(NodeObservation node)
+    {
+        if (node.Target.Pod(ComponentNames.ApiServer) is not { } pod)
+            return null;
+
+        if (!node.IsWritten(pod))
+            return Starting(node, pod);
+
+        if (InPlaceSteps.Settling(node, pod) is { } waiting)
+            return FailingKms(node) is { } silent ? WithoutKms(node, silent) : waiting;
+
+        if (node.Redirect != SlotOf(node, pod))
+            return new ApplyStep.Redirect(SlotOf(node, pod));
+
+        return node.OldManifestsOf(pod).FirstOrDefault() is { } old ? new ApplyStep.RemoveManifest(old.PodName) : null;
+    }
+
+    /// <summary>A wait step while the target's API server runs but is unhealthy; null when it is healthy or has not started.</summary>
+    public static ApplyStep? Unready(NodeObservation node) =>
+        node.Target.Pod(ComponentNames.ApiServer) is { } pod && node.IsWritten(pod) && node.RunOf(pod) is not null
+            ? InPlaceSteps.Settling(node, pod)
+            : null;
+
+    private static ApplyStep Starting(NodeObservation node, TargetPod pod)
+    {
+        // The manifest was edited. Overwrite it instead of removing it, because this may be the only API server.
+        if (node.Manifest(pod.PodName) is not null)
+            return new ApplyStep.WriteManifest(pod);
+
+        // Keep one server running: the one behind the redirect or, if there is none, a live one.
+        var others = node.OldManifestsOf(pod)
+            .OrderByDescending(manifest => manifest.Slot == node.Redirect)
+            .ThenByDescending(manifest => node.IsAlive(manifest.PodName))
+            .ToList();
+        var serving = others.FirstOrDefault();
+        if (others.Find(manifest => manifest != serving) is { } superfluous)
+            return new ApplyStep.RemoveManifest(superfluous.PodName);
+
+        if (serving?.Slot == node.Target.Slot)
+            return new ApplyStep.Restage(ApiServerSlots.Other(node.Target.Slot));
+
+        return node.StoppingRunOf(ComponentNames.ApiServer) is { } stopping
+                ? Waits.ForOthers($"{stopping.PodName} has to drain and stop", ComponentNames.ApiServer)
+            : FailingKms(node) is { } silent ? WithoutKms(node, silent)
+            : new ApplyStep.WriteManifest(pod);
+    }
+
+    /// <summary>
+    /// Waits for the KMS plugin. After a reboot there is no redirect and no server can become ready, so a running one gets the port anyway:
+    /// it serves everything that the KMS did not encrypt, which the plugin may need to recover and users need to change the spec. The wait
+    /// can fail only a revision that changed the kubelet, which may have stopped the plugin's pod.
+    /// </summary>
+    private static ApplyStep WithoutKms(NodeObservation node, KmsPluginStatus silent)
+    {
+        if (node is { LastGood: not null, Redirect: null } && SlotThatRuns(node) is { } slot)
+            return new ApplyStep.Redirect(slot);
+        var reason = $"the KMS plugin at {silent.Endpoint} can't be used: {silent.Problem}";
+        return node.KubeletIsRewritten
+            ? Waits.ForComponent(ComponentNames.ApiServer, reason)
+            : Waits.ForOthers(reason, ComponentNames.ApiServer);
+    }
+
+    /// <summary>
+    /// The slot of a running server. Prefers one from before the target, which has passed the proof; the target's server is used only if
+    /// the older one does not start within the timeout.
+    /// </summary>
+    private static int? SlotThatRuns(NodeObservation node)
+    {
+        var servers = node.ManifestsOf(ComponentNames.ApiServer).Where(manifest => manifest.Slot is not null).ToList();
+        var proven = servers.Where(manifest => manifest.PodName != node.Target.Pod(ComponentNames.ApiServer)?.PodName).ToList();
+        var isAnyEnough = proven.Count == 0 || Waits.For(node, Waits.Others) >= node.Settings.VerifyTimeout;
+        return (proven.Find(IsAlive) ?? (isAnyEnough ? servers.Find(IsAlive) : null))?.Slot;
+
+        bool IsAlive(ManifestFile manifest) => node.IsAlive(manifest.PodName);
+    }
+
+    /// <summary>A required KMS plugin that is failing. It keeps the API server unready, through no fault of the revision.</summary>
+    private static KmsPluginStatus? FailingKms(NodeObservation node) =>
+        node.KmsPlugins.FirstOrDefault(plugin =>
+            plugin.Problem is not null && node.Target.KmsEndpoints.Contains(plugin.Endpoint, StringComparer.Ordinal)
+        );
+
+    private static int SlotOf(NodeObservation node, TargetPod pod) => node.Manifest(pod.PodName)?.Slot ?? node.Target.Slot;
+}

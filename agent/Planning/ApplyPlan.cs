@@ -1,0 +1,114 @@
+using Cpctl.Api.Contract.Configuration;
+
+namespace Cpctl.Agent.Planning;
+
+/// <summary>
+/// Decides the next step that brings a node to its target revision. Invariants, tested as properties: the API server behind port 6443 is
+/// removed only after another has passed the proof and taken the port, or the node leaves while others serve, or the node's member is gone;
+/// etcd's data directory has one owner and at most one waiting successor; unchanged pods are not touched; the plan converges after an
+/// interruption at any step.
+/// </summary>
+internal static class ApplyPlan
+{
+    public static ApplyStep Next(NodeObservation node)
+    {
+        if (node.IsShuttingDown)
+            return ShutdownSteps.Next(node);
+
+        // Two copies of a component conflict with each other, so remove the stray one before anything else.
+        if (node.Strays.FirstOrDefault(stray => stray.Component is not null) is { } copy)
+            return new ApplyStep.ArchiveManifest(copy);
+
+        if (node.IsLeaving)
+            return FailoverSteps.CloseWhenDone(node) ?? LeavingSteps.Next(node);
+
+        var step = FailoverSteps.CloseWhenDone(node) ?? Preparing(node) ?? StartingSteps.Next(node) ?? Applying(node) ?? Finishing(node);
+        return step is not ApplyStep.Wait wait ? step
+            : FallBackReason(wait, node) is { } reason ? new ApplyStep.FallBack(node.Target.Number, wait.Component, reason)
+            : StartBackOff.End(wait, node) ?? step;
+    }
+
+    private static ApplyStep? Preparing(NodeObservation node)
+    {
+        if (!node.IsPrepared)
+            return new ApplyStep.Prepare();
+
+        if (node.MissingImages.Order(StringComparer.Ordinal).FirstOrDefault() is not { } image)
+            return null;
+
+        // Pull images before changing anything, so that an unavailable image never stops a running pod.
+        if (Waits.IsOver(node, Waits.Image(image)))
+        {
+            return new ApplyStep.FallBack(
+                node.Target.Number,
+                null,
+                $"{Lacks(node, image)}: {node.ImageProblem?.Reason ?? "no reason is known"}"
+            )
+            {
+                MissingImage = image,
+            };
+        }
+
+        return node.IsRegistryLeftAlone && node.ImageProblem is { } problem && problem.Image == image
+            ? new ApplyStep.Wait(problem.IsRateLimited ? Waits.Others : Waits.Image(image), $"{Lacks(node, image)}: {problem.Reason}")
+            : new ApplyStep.PullImage(image);
+    }
+
+    private static string Lacks(NodeObservation node, string image) =>
+        image == node.Target.KubeletProgram?.Image ? $"the kubelet can't be taken out of image {image}" : $"image {image} can't be pulled";
+
+    /// <summary>
+    /// Each component must be healthy before the next is changed. Controller manager and scheduler change together, because they are
+    /// independent and other nodes run both.
+    /// </summary>
+    private static ApplyStep? Applying(NodeObservation node) =>
+        KubeletSteps.Next(node)
+        ?? EtcdSteps.Next(node)
+        ?? ApiServerSteps.Next(node)
+        ?? InPlaceSteps.Next(node, [ComponentNames.ControllerManager, ComponentNames.Scheduler])
+        ?? InPlaceSteps.Next(node, ComponentNames.Operator)
+        ?? AgentSteps.Next(node);
+
+    private static ApplyStep Finishing(NodeObservation node)
+    {
+        if (!node.IsCommitted)
+        {
+            // A first revision has no fallback, so it is committed as soon as everything is healthy.
+            return node.LastGood is null || Waits.For(node, Waits.Settled) >= node.Settings.MinReady
+                ? new ApplyStep.Commit(node.Target.Number)
+                : new ApplyStep.Wait(
+                    Waits.Settled,
+                    $"everything is healthy, and must stay so for {node.Settings.MinReady.TotalSeconds:0} s"
+                );
+        }
+
+        return TidyingUp(node) ?? EncryptionSteps.Next(node) ?? RestartSteps.Next(node) ?? new ApplyStep.Idle();
+    }
+
+    /// <summary>Cleans up after a bootstrap that was killed after the hand-over.</summary>
+    private static ApplyStep? TidyingUp(NodeObservation node)
+    {
+        if (node is not { HasBootstrapLeftovers: true, Etcd.BootstrapMemberIsGone: true })
+            return null;
+
+        return node.Manifest(ManifestFile.BootstrapEtcd) is not null ? new ApplyStep.ForgetBootstrapEtcd()
+            : node.IsAlive(ManifestFile.BootstrapEtcd) ? Waits.ForOthers("the temporary etcd has not stopped yet")
+            : node.HasBootstrapData ? new ApplyStep.ArchiveBootstrapData()
+            : new ApplyStep.ForgetBootstrapEtcd();
+    }
+
+    /// <summary>
+    /// Why the revision must fall back: a component timed out or is crash-looping. Null otherwise, and when there is no good revision to
+    /// return to.
+    /// </summary>
+    private static string? FallBackReason(ApplyStep.Wait wait, NodeObservation node) =>
+        node is not { LastGood: not null, IsCommitted: false } || !Waits.CanFail(wait.Key) ? null
+        : Waits.IsOver(node, wait.Key)
+            ? $"{wait.Component} was not ready after {node.Settings.VerifyTimeout.TotalSeconds:0} s: {wait.Reason}"
+        : EndsOf(wait, node) is { } ends && CrashLoop.Of(ends) is { } loop
+            ? $"{wait.Component} does not become ready, {loop}: {wait.Reason}"
+        : null;
+
+    private static IReadOnlyList<ContainerEnd>? EndsOf(ApplyStep.Wait wait, NodeObservation node) =>
+        wait.Component is { } component && node.Target.Pod(component) is { } pod ? node.Ends.GetValueOrDefault(pod.PodName) : null;
+}

@@ -1,0 +1,39 @@
+namespace Cpctl.Agent.Planning;
+
+/// <summary>
+/// Distinguishes a crash-looping component, which will never become healthy, from a slow one, which must get its full timeout.
+/// </summary>
+internal static class CrashLoop
+{
+    /// <summary>The number of consecutive exits with the same code. Two could be chance.</summary>
+    internal const int Ends = 3;
+
+    /// <summary>
+    /// The minimum time from the first start to the last exit, so that dependencies can come up. The kubelet waits 10 and 20 s between
+    /// three starts.
+    /// </summary>
+    internal static readonly TimeSpan Span = TimeSpan.FromSeconds(30);
+
+    /// <summary>A container that runs for longer than this is assumed to make progress.</summary>
+    internal static readonly TimeSpan LongRun = TimeSpan.FromMinutes(1);
+
+    /// <summary>SIGKILL and SIGTERM have external causes: a probe during a slow start, the memory limit, or a user.</summary>
+    private static readonly int[] FromOutside = [137, 143];
+
+    /// <param name="ends">The exits of one pod of one revision, oldest first.</param>
+    /// <returns>A clause that describes the crash loop; null if there is none.</returns>
+    public static string? Of(IReadOnlyList<ContainerEnd> ends)
+    {
+        if (ends.Count < Ends)
+            return null;
+
+        var last = ends.Skip(ends.Count - Ends).ToList();
+        var span = last[^1].EndedAt - last[0].StartedAt;
+        return
+            last.TrueForAll(end => end.ExitCode == last[0].ExitCode && end.Ran < LongRun)
+            && !FromOutside.Contains(last[0].ExitCode)
+            && span >= Span
+            ? $"it exited {Ends} times in {span.TotalSeconds:0} s, each time with code {last[0].ExitCode}"
+            : null;
+    }
+}

@@ -1,0 +1,28 @@
+using Cpctl.Api.Contract.Configuration;
+
+namespace Cpctl.Agent.Planning;
+
+/// <summary>
+/// Deletes KMS encryption configurations that no API server of this node uses any more, because they contain keys. Runs only after the
+/// target is committed and is therefore the last good revision. The previous revision needs no configuration of its own: a node returns to
+/// it only if both have the same keys and thus the same sockets (<c>UndoRule</c>).
+/// </summary>
+internal static class EncryptionSteps
+{
+    public static ApplyStep? Next(NodeObservation node)
+    {
+        // Keep them while a failed revision may be retried, and while a draining API server may still read its files.
+        if (node.IsFallenBack || node.StoppingRunOf(ComponentNames.ApiServer) is not null)
+            return null;
+
+        return node.KmsEncryptionConfigs.FirstOrDefault(name => !IsSeen(node, name)) is { } unused
+            ? new ApplyStep.RemoveEncryptionConfig(unused)
+            : null;
+    }
+
+    private static bool IsSeen(NodeObservation node, string directory) =>
+        node
+            .Manifests.Select(manifest => manifest.Text)
+            .Concat(node.Target.Pods.Select(pod => pod.Manifest))
+            .Any(manifest => manifest.Contains(directory, StringComparison.Ordinal));
+}

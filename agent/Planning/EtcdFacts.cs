@@ -1,0 +1,114 @@
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Etcd.Consistency;
+using Cpctl.Etcd.Membership;
+
+namespace Cpctl.Agent.Planning;
+
+/// <summary>The state of this node's etcd member, from its files and from the cluster.</summary>
+internal sealed record EtcdFacts
+{
+    /// <summary>membership.json is there.</summary>
+    public bool HasIdentity { get; init; }
+
+    /// <summary>membership.json says that this member has run.</summary>
+    public bool HasStarted { get; init; }
+
+    /// <summary>membership.json says that etcd starts without comparing itself with its peers.</summary>
+    public bool SkipsContentCheck { get; init; }
+
+    /// <summary>The data directory holds a raft log.</summary>
+    public bool HasData { get; init; }
+
+    /// <summary>The etcd release that the database was written for; null if there is no database or it can't be read.</summary>
+    public ReleaseVersion? WrittenFor { get; init; }
+
+    public MemberState State { get; init; }
+
+    /// <summary>The membership change that the operator reports as pending, and what it waits for; null if there is none.</summary>
+    public string? Pending { get; init; }
+
+    /// <summary>The members in membership.json differ from the live list, so etcd would refuse a first start.</summary>
+    public bool IdentityIsStale { get; init; }
+
+    /// <summary>Why etcd or its launcher last refused the data, since membership.json was written.</summary>
+    public EtcdRefusal Refusal { get; init; }
+
+    /// <summary>The log line in which etcd reported damaged data.</summary>
+    public string? Damage { get; init; }
+
+    /// <summary>Whether this member agrees with the majority, after etcd exited because of inconsistent data.</summary>
+    public ContentVerdict? Content { get; init; }
+
+    /// <summary>
+    /// The members' data differs and no majority agrees. Archiving any member's data could discard the only correct copy.
+    /// </summary>
+    public bool HasNoMajority { get; init; }
+
+    /// <summary>The member answers and, as a voter, serves reads through a quorum.</summary>
+    public PodHealth Health { get; init; } = PodHealth.Bad("not asked");
+
+    public bool IsLeader { get; init; }
+
+    /// <summary>Another voter could take over leadership.</summary>
+    public bool HasOtherVoters { get; init; }
+
+    /// <summary>The client URLs of the other healthy voters, leader first. These are the candidates for a failover.</summary>
+    public IReadOnlyList<string> Backends { get; init; } = [];
+
+    public bool IsHealthyVoter => Health.IsHealthy && State == MemberState.Voter;
+
+    /// <summary>The member is healthy and has no failover, so requests wait as soon as it stops.</summary>
+    public bool ServesAlone => IsHealthyVoter && Backends.Count == 0;
+
+    /// <summary>Whether the member may go down now.</summary>
+    public GateDecision Gate { get; init; } = GateDecision.Refuse("not asked");
+
+    /// <summary>The temporary member of a first install is the leader.</summary>
+    public bool BootstrapMemberLeads { get; init; }
+
+    /// <summary>A quorum confirms that the temporary member of a first install has been removed.</summary>
+    public bool BootstrapMemberIsGone { get; init; }
+}
+
+/// <summary>Why etcd or its launcher refused the data directory.</summary>
+internal enum EtcdRefusal
+{
+    None,
+
+    /// <summary>The data belongs to another cluster, member or epoch.</summary>
+    ForeignData,
+
+    /// <summary>The member has run before and its data is absent or damaged: it must not run again under this id.</summary>
+    LostData,
+
+    /// <summary>etcd exited before serving because its WAL or database is damaged. It would do so at every start.</summary>
+    DamagedData,
+
+    /// <summary>etcd exited before serving because its data differs from a peer's. Either of the two may be wrong.</summary>
+    InconsistentData,
+}
+
+/// <summary>The state of this node's etcd member in the cluster's member list.</summary>
+internal enum MemberState
+{
+    /// <summary>No quorum answers: nothing may be concluded.</summary>
+    Unknown,
+
+    /// <summary>A quorum says that neither this node's identity nor its peer URL is in the list.</summary>
+    NotListed,
+
+    /// <summary>This node's peer URL is listed for a member that has never started, so this node may start it.</summary>
+    Invited,
+
+    /// <summary>This node's peer URL is listed for a started member whose identity this node does not have.</summary>
+    Foreign,
+
+    /// <summary>membership.json is missing, but the data identifies its member and no quorum contradicts that.</summary>
+    Remembered,
+
+    /// <summary>Listed under this node's identity, without a vote yet.</summary>
+    Learner,
+
+    /// <summary>Listed under this node's identity, with a vote.</summary>
+    Voter,
+}

@@ -1,0 +1,218 @@
+using Cpctl.Agent.Failover;
+using Cpctl.Agent.State;
+using Cpctl.Api.Contract.Configuration;
+using Cpctl.Etcd.Consistency;
+
+namespace Cpctl.Agent.Planning;
+
+/// <summary>
+/// Plans etcd: first this node's membership, then the pod. A replacement starts beside the old pod and waits in the launcher for the ports
+/// and the data, so removing the old manifest completes the switch.
+/// </summary>
+internal static class EtcdSteps
+{
+    public static ApplyStep? Next(NodeObservation node) =>
+        node.Target.Pod(ComponentNames.Etcd) is { } pod
+            ? Early(node, pod)
+                ?? Membership(node)
+                ?? (EtcdReturn.Problem(node) is { } problem ? Staying(node, problem) : Replacing(node, pod) ?? Settling(node, pod))
+            : null;
+
+    /// <summary>
+    /// Keeps the current etcd, because the target's could not read its data. During a fallback all other components still revert; a new
+    /// target with this problem fails as a whole.
+    /// </summary>
+    private static ApplyStep? Staying(NodeObservation node, string problem) =>
+        !node.IsCommitted && node.LastGood is not null ? new ApplyStep.FallBack(node.Target.Number, ComponentNames.Etcd, problem)
+        : node.Etcd.Health.IsHealthy ? FailoverSteps.Close(node)
+        : Waits.ForOthers(
+            $"etcd is not healthy ({node.Etcd.Health.Message}) and can't return to its previous version: {problem}",
+            ComponentNames.Etcd
+        );
+
+    /// <summary>
+    /// In a first install the container starts at once and its launcher waits for the identity, so that the member catches up while the API
+    /// server starts.
+    /// </summary>
+    private static ApplyStep.WriteManifest? Early(NodeObservation node, TargetPod pod) =>
+        node is { LastGood: null, Failover: EtcdFailoverState.Temporary, Etcd: { HasIdentity: false, HasData: false } }
+        && !node.ManifestsOf(ComponentNames.Etcd).Any()
+        && !node.HasLiveRunOf(ComponentNames.Etcd)
+            ? new ApplyStep.WriteManifest(pod)
+            : null;
+
+    private static ApplyStep? Membership(NodeObservation node) => node.Etcd.HasIdentity ? WithIdentity(node) : WithoutIdentity(node);
+
+    private static ApplyStep WithoutIdentity(NodeObservation node) =>
+        node.Etcd.State switch
+        {
+            MemberState.Invited when node.Etcd.HasData => Archive(node, identity: false, "it belongs to no member of this cluster"),
+            MemberState.Invited or MemberState.Remembered => new ApplyStep.WriteMemberIdentity(),
+            MemberState.NotListed => Waits.ForOthers(
+                node.Etcd.Pending ?? "the operator has not added this node's etcd member yet",
+                ComponentNames.Etcd
+            ),
+            MemberState.Unknown => Waits.ForOthers("no etcd member answers yet", ComponentNames.Etcd),
+            _ => Waits.ForOthers("this node's former etcd member has not been removed from the cluster yet", ComponentNames.Etcd),
+        };
+
+    private static ApplyStep? WithIdentity(NodeObservation node)
+    {
+        var etcd = node.Etcd;
+        switch (etcd.State)
+        {
+            case MemberState.Unknown:
+                // Never archive data unless a quorum answers, whatever the launcher reports.
+                return etcd.Refusal == EtcdRefusal.None
+                    ? null
+                    : Waits.ForOthers(
+                        $"etcd refuses its data ({etcd.Refusal}), and no quorum answers that could confirm this node's membership",
+                        ComponentNames.Etcd
+                    );
+            case MemberState.NotListed or MemberState.Foreign or MemberState.Invited:
+                return Archive(node, identity: true, "this node's member was removed from the cluster");
+        }
+
+        return etcd.Refusal switch
+        {
+            EtcdRefusal.InconsistentData => Inconsistent(node),
+            not EtcdRefusal.None when etcd.HasNoMajority => Waits.ForOthers(
+                $"etcd refuses its data ({etcd.Refusal}), and the other members differ without a majority: "
+                    + "it joins again once `cpctl etcd repair` has repaired them",
+                ComponentNames.Etcd
+            ),
+            EtcdRefusal.ForeignData when !etcd.HasStarted => Archive(node, identity: false, "it belongs to another member"),
+            EtcdRefusal.ForeignData => Archive(node, identity: true, "it belongs to another member"),
+            EtcdRefusal.DamagedData => Archive(node, identity: true, $"it is damaged, and the member joins again: {etcd.Damage}"),
+            EtcdRefusal.LostData => Archive(node, identity: true, "the member's data is lost, and it joins again"),
+            _ when etcd is { SkipsContentCheck: true, Health.IsHealthy: true } => new ApplyStep.SkipContentCheck(
+                Skip: false,
+                "it has started"
+            ),
+            _ when etcd is { HasStarted: false, IdentityIsStale: true } => new ApplyStep.WriteMemberIdentity(),
+            _ when etcd is { HasStarted: false, Health.IsHealthy: true } => new ApplyStep.MarkMemberStarted(),
+            _ => null,
+        };
+    }
+
+    /// <summary>
+    /// Archives the data only if a majority of voters disagrees with it, because the differing peer may be the wrong one.
+    /// </summary>
+    private static ApplyStep Inconsistent(NodeObservation node) =>
+        node.Etcd.Content switch
+        {
+            { Side: ContentSide.Minority, Reason: var reason } => Archive(
+                node,
+                identity: true,
+                $"its content is wrong, and the member joins again: {reason}"
+            ),
+            { Side: ContentSide.Majority, Reason: var reason } when !node.Etcd.SkipsContentCheck => new ApplyStep.SkipContentCheck(
+                Skip: true,
+                reason
+            ),
+            { Side: ContentSide.Majority, Reason: var reason } => Waits.ForOthers(
+                $"etcd starts again without comparing its data: {reason}; "
+                    + "then run `cpctl etcd repair` on a control-plane node to replace the member that is wrong",
+                ComponentNames.Etcd
+            ),
+            var verdict => Waits.ForOthers(
+                "etcd found that its content differs from a peer's, and it is unknown which one is wrong: "
+                    + $"{verdict?.Reason ?? "the others have not been asked yet"}; "
+                    + "its data stays. `cpctl etcd repair` on a control-plane node shows what you can do. "
+                    + "etcd starts here when the machine of the wrong member is shut down",
+                ComponentNames.Etcd
+            ),
+        };
+
+    /// <summary>Never moves the data of a running etcd: removes the manifests, waits for the pods to stop, then archives.</summary>
+    private static ApplyStep Archive(NodeObservation node, bool identity, string reason)
+    {
+        if (identity && WithoutMember(node) is { } stop)
+            return stop;
+
+        if (node.ManifestsOf(ComponentNames.Etcd).FirstOrDefault() is { } manifest)
+            return new ApplyStep.RemoveManifest(manifest.PodName);
+
+        return node.LiveRunsOf(ComponentNames.Etcd).FirstOrDefault() is { } run
+            ? Waits.ForComponent(ComponentNames.Etcd, $"{run.PodName} has not stopped yet")
+            : new ApplyStep.ArchiveEtcd(identity, reason);
+    }
+
+    /// <summary>
+    /// Stops an API server whose member is gone. It can't serve, and it blocks the node's kubelet for 34 s per request, whereas a closed
+    /// port fails at once. It is started again with the new member. In a first install it stays, because it uses the temporary etcd and the
+    /// install depends on it.
+    /// </summary>
+    private static ApplyStep.RemoveManifest? WithoutMember(NodeObservation node) =>
+        node.Failover != EtcdFailoverState.Temporary && node.ManifestsOf(ComponentNames.ApiServer).FirstOrDefault() is { } manifest
+            ? new ApplyStep.RemoveManifest(manifest.PodName)
+            : null;
+
+    private static ApplyStep? Replacing(NodeObservation node, TargetPod pod)
+    {
+        var owner = OwnerOf(node);
+        if (node.Manifest(pod.PodName) is { } present && present.Text != pod.Manifest)
+            return Guarded(node, owner, present.PodName);
+
+        var others = node.OldManifestsOf(pod).ToList();
+        if (!node.IsWritten(pod))
+        {
+            return others.Find(manifest => others.Count > 1 && manifest.PodName != owner) is { } waiting
+                    ? new ApplyStep.RemoveManifest(waiting.PodName)
+                : node.StoppingRunOf(ComponentNames.Etcd) is { } stopping
+                    ? Waits.ForComponent(ComponentNames.Etcd, $"{stopping.PodName} has not stopped yet")
+                : new ApplyStep.WriteManifest(pod);
+        }
+
+        if (others.Count == 0)
+        {
+            return node.StoppingRunOf(ComponentNames.Etcd) is { } old
+                ? Waits.ForComponent(ComponentNames.Etcd, $"{old.PodName} has not stopped yet")
+                : null;
+        }
+
+        return node.RunOf(pod) is null && owner is not null
+            ? Waits.ForComponent(ComponentNames.Etcd, $"{pod.PodName} is not waiting beside {owner} yet")
+            : Guarded(node, owner, (others.Find(manifest => manifest.PodName != owner) ?? others[0]).PodName);
+    }
+
+    /// <summary>Removes a manifest. For the running etcd, the quorum gate must allow it and leadership must move first.</summary>
+    private static ApplyStep Guarded(NodeObservation node, string? owner, string podName)
+    {
+        if (podName != owner)
+            return new ApplyStep.RemoveManifest(podName);
+
+        var container = node.Pods.First(run => run.PodName == owner && run.IsRunning).ContainerId;
+        return GoingDown(node) ?? new ApplyStep.RemoveManifest(podName) { DrainedContainer = node.Etcd.ServesAlone ? container : null };
+    }
+
+    /// <summary>
+    /// The next step before a running etcd may stop: pass the quorum gate, move leadership, open the failover. Null when it may stop.
+    /// </summary>
+    public static ApplyStep? GoingDown(NodeObservation node) =>
+        !node.Etcd.Gate.IsAllowed
+            ? FailoverSteps.Close(node) ?? Waits.ForOthers($"etcd can't be restarted now: {node.Etcd.Gate.Reason}", ComponentNames.Etcd)
+        : node.Etcd is { IsLeader: true, HasOtherVoters: true } ? new ApplyStep.MoveLeadership()
+        : FailoverSteps.Open(node);
+
+    /// <summary>
+    /// The pod that holds the ports and the data. Of two running containers that is the older; the newer waits in the launcher.
+    /// </summary>
+    private static string? OwnerOf(NodeObservation node) =>
+        node.LiveRunsOf(ComponentNames.Etcd).Where(run => run.IsRunning).MinBy(run => run.RunningSince)?.PodName;
+
+    private static ApplyStep? Settling(NodeObservation node, TargetPod pod)
+    {
+        if (node.RunOf(pod) is null)
+            return Waits.ForComponent(ComponentNames.Etcd, $"{pod.PodName} has not started yet");
+
+        return !node.Etcd.Health.IsHealthy
+                ? Waits.ForComponent(ComponentNames.Etcd, $"{pod.PodName} is not healthy: {node.Etcd.Health.Message}")
+            : node.Etcd.State == MemberState.Learner
+                ? Waits.ForOthers("the operator has not promoted this node's learner yet", ComponentNames.Etcd)
+            : node.Failover != EtcdFailoverState.Temporary ? null
+            : node.Etcd.BootstrapMemberLeads
+                ? Waits.ForOthers("the operator has not moved leadership away from the temporary etcd yet", ComponentNames.Etcd)
+            : ApiServerSteps.Unready(node) ?? Waits.ForOthers("the API server still stores in the temporary etcd", ComponentNames.Etcd);
+    }
+}

@@ -1,0 +1,88 @@
+using Cpctl.Api.Contract.Configuration;
+using Cpctl.StaticPods.Rendering.Components;
+
+namespace Cpctl.Agent.Planning;
+
+/// <summary>
+/// Updates the kubelet's files and restarts it. The kubelet goes first, because it starts everything else. A healthy kubelet may still be
+/// unable to start pods (with a missing resolvConf, for example), which would show only at the next boot, when the agent does not start
+/// either. So it must start a test pod.
+/// </summary>
+internal static class KubeletSteps
+{
+    /// <summary>The file that requests the restart is deleted shortly before the old kubelet exits.</summary>
+    private static readonly TimeSpan RestartTakes = TimeSpan.FromSeconds(3);
+
+    public static ApplyStep? Next(NodeObservation node)
+    {
+        var canGoBack = node is { IsCommitted: false, LastGood: not null };
+        if (canGoBack && node.KubeletWasPutBack)
+        {
+            return new ApplyStep.FallBack(
+                node.Target.Number,
+                ComponentNames.Kubelet,
+                "the agent stopped under the kubelet's new configuration and was not restarted in time: "
+                    + "the host restored the previous configuration"
+            );
+        }
+
+        if (canGoBack && ProgramFault(node) is { } fault)
+            return new ApplyStep.FallBack(node.Target.Number, ComponentNames.Kubelet, fault);
+
+        if (node.KubeletFilesDiffer || (IsOtherProgram(node) && !node.KubeletIsRewritten && !node.KubeletRestartIsPending))
+            return new ApplyStep.WriteKubeletFiles(OnTrial: canGoBack);
+
+        if (node.KubeletTrialIsOpen && (node.IsCommitted || node.KubeletIsProved))
+            return new ApplyStep.EndKubeletTrial();
+
+        // An unhealthy kubelet counts against the revision only if its files were rewritten.
+        if (!node.Kubelet.IsHealthy)
+        {
+            return node.KubeletIsRewritten
+                ? Waits.ForComponent(ComponentNames.Kubelet, $"the kubelet is not healthy: {node.Kubelet.Message}")
+                : Waits.ForKubelet($"the kubelet is not healthy, and no pod can be started or stopped without it: {node.Kubelet.Message}");
+        }
+
+        // A committed revision needs no proof: it has passed one, and has no fallback.
+        var isOpen = canGoBack && node is { KubeletIsRewritten: true, KubeletIsProved: false };
+        return isOpen ? Proving(node)
+            : node.Manifest(KubeletProofManifest.PodName) is null ? null
+            : new ApplyStep.RemoveManifest(KubeletProofManifest.PodName);
+    }
+
+    /// <summary>
+    /// Whether the kubelet runs from another binary than the revision's: its restart is pending, or a replaced machine started its own.
+    /// </summary>
+    private static bool IsOtherProgram(NodeObservation node) =>
+        node is { Target.KubeletProgram: { } wanted, StartedKubelet: { } started } && started.Path != wanted.Path;
+
+    /// <summary>Why the revision's kubelet binary can't run on this node, if that is known without waiting.</summary>
+    private static string? ProgramFault(NodeObservation node) =>
+        node.Target.KubeletProgram is not { } wanted ? null
+        : node.StartedKubelet is { } started ? started.Fault(wanted)
+        : "the kubelet's unit on this node can't start a kubelet from an image: "
+            + "an earlier release of cpctl wrote it, or another supervisor "
+            + "starts the kubelet. Reset the node and let it join again, or leave it its own kubelet with source.type None in a NodePool";
+
+    private static ApplyStep Proving(NodeObservation node)
+    {
+        if (node.KubeletRestartIsPending)
+            return Waits.ForComponent(ComponentNames.Kubelet, "the kubelet has not restarted with its new configuration yet");
+
+        if (IsOtherProgram(node))
+            return Waits.ForComponent(ComponentNames.Kubelet, $"the kubelet has not started from {node.Target.KubeletProgram!.Path} yet");
+
+        if (node.Manifest(KubeletProofManifest.PodName) is not null)
+        {
+            return node.HasStarted(KubeletProofManifest.PodName, node.Target.Number)
+                ? new ApplyStep.NoteKubeletProof()
+                : Waits.ForComponent(ComponentNames.Kubelet, "the kubelet does not start a pod with its new configuration (see its log)");
+        }
+
+        return Waits.For(node, Waits.KubeletRestart) < RestartTakes
+                ? new ApplyStep.Wait(Waits.KubeletRestart, "the kubelet restarts with its new configuration", ComponentNames.Kubelet)
+            : node.IsAlive(KubeletProofManifest.PodName)
+                ? Waits.ForOthers($"{KubeletProofManifest.PodName} has not stopped yet", ComponentNames.Kubelet)
+            : new ApplyStep.StartKubeletProof();
+    }
+}

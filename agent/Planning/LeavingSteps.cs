@@ -1,0 +1,43 @@
+using Cpctl.Api.Contract.Configuration;
+using Cpctl.Etcd.Membership;
+
+namespace Cpctl.Agent.Planning;
+
+/// <summary>
+/// Plans a node's departure. The API server stops first, while its etcd still works, so that it drains and withdraws its address. The
+/// operator then removes the member. Finally everything but the agent stops, so that no operator, controller manager or scheduler of a
+/// removed node can lead.
+/// </summary>
+internal static class LeavingSteps
+{
+    public static ApplyStep Next(NodeObservation node) =>
+        node.Etcd.State switch
+        {
+            MemberState.NotListed => Stopping(node),
+            MemberState.Unknown when !node.Etcd.HasIdentity => new ApplyStep.Left(),
+            MemberState.Unknown => Waits.ForOthers("no quorum of etcd answers", ComponentNames.Etcd),
+            _ => StoppingApiServer(node)
+                ?? Waits.ForOthers("the operator has not removed this node's etcd member yet", ComponentNames.Etcd),
+        };
+
+    /// <summary>Whether the member may be removed: the API server has stopped, or has to stay because no other can take over.</summary>
+    public static bool IsReady(NodeObservation node) => StoppingApiServer(node) is null;
+
+    private static ApplyStep? StoppingApiServer(NodeObservation node) =>
+        !OthersGoOn(node) ? null
+        : node.ManifestsOf(ComponentNames.ApiServer).FirstOrDefault() is { } manifest ? new ApplyStep.RemoveManifest(manifest.PodName)
+        : node.HasLiveRunOf(ComponentNames.ApiServer) ? Waits.ForOthers("its API server has to drain and stop", ComponentNames.ApiServer)
+        : null;
+
+    /// <summary>
+    /// Whether other members can take over. If not, the member can't be removed yet and its API server may be the last. One of two voters
+    /// may leave permanently.
+    /// </summary>
+    private static bool OthersGoOn(NodeObservation node) =>
+        node.Etcd.Backends.Count > 0 && (node.Etcd.Gate.IsAllowed || node.Etcd.Gate.Rule == GateRule.NoVoterToSpare);
+
+    private static ApplyStep Stopping(NodeObservation node) =>
+        node.Manifests.FirstOrDefault(manifest => manifest.Component is not (null or ComponentNames.Agent)) is { } manifest
+            ? new ApplyStep.RemoveManifest(manifest.PodName)
+            : new ApplyStep.Left();
+}

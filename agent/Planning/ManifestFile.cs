@@ -1,0 +1,39 @@
+using System.Globalization;
+using System.Text.RegularExpressions;
+using Cpctl.Api.Contract.Text;
+using Cpctl.StaticPods.Rendering;
+
+namespace Cpctl.Agent.Planning;
+
+/// <summary>A manifest in the kubelet's directory.</summary>
+/// <param name="PodName">File name without ".yaml".</param>
+internal sealed partial record ManifestFile(string PodName, string Text)
+{
+    /// <summary>The temporary etcd of a first install. It is a separate member, not an older revision of this node's etcd.</summary>
+    public const string BootstrapEtcd = "bootstrap-etcd";
+
+    /// <summary>The component that the manifest runs; null when it is not one of cpctl's components.</summary>
+    public string? Component { get; } = ComponentOf(PodName);
+
+    /// <summary>The port an API server listens on; null for others.</summary>
+    public int? Slot { get; } =
+        SecurePort().Match(Text) is { Success: true } match
+            ? int.Parse(match.Groups["port"].ValueSpan, NumberStyles.None, CultureInfo.InvariantCulture)
+            : null;
+
+    /// <summary>Whether a manifest of this name is one that cpctl writes.</summary>
+    public static bool IsOurs(string podName) => podName == BootstrapEtcd || ComponentOf(podName) is not null;
+
+    public static string? ComponentOf(string podName) =>
+        StaticPod
+            .All.FirstOrDefault(pod => pod.Component == podName || (pod.SideBySide && IsRevisionOf(podName, pod.Component)))
+            ?.Component;
+
+    private static bool IsRevisionOf(string podName, string component) =>
+        podName.StartsWith(component + "-r", StringComparison.Ordinal)
+        && podName.Length > component.Length + 2
+        && podName.AsSpan(component.Length + 2).IndexOfAnyExceptInRange('0', '9') < 0;
+
+    [GeneratedRegex(@"--secure-port=(?<port>\d{1,5})", RegexOptions.ExplicitCapture, RegexTimeout.Milliseconds)]
+    private static partial Regex SecurePort();
+}

@@ -1,0 +1,151 @@
+using Cpctl.Agent.Failover;
+using Cpctl.Agent.State;
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Node;
+
+namespace Cpctl.Agent.Planning;
+
+/// <summary>The input of <see cref="ApplyPlan"/>, observed afresh before every step.</summary>
+internal sealed record NodeObservation
+{
+    /// <summary>The revision to run: the operator's target, or the last good one if that has failed.</summary>
+    public required TargetRevision Target { get; init; }
+
+    /// <summary>The revision this node committed last; null before the first.</summary>
+    public long? LastGood { get; init; }
+
+    /// <summary>The revision that the operator asked for has failed here, and the target is the last good one in its place.</summary>
+    public bool IsFallenBack { get; init; }
+
+    /// <summary>The node was asked to leave the cluster.</summary>
+    public bool IsLeaving { get; init; }
+
+    /// <summary>The machine shuts down, and waits for the agent.</summary>
+    public bool IsShuttingDown { get; init; }
+
+    public bool HoldsVirtualAddress { get; init; }
+
+    /// <summary>The next component of a requested restart; null if there is none.</summary>
+    public string? RestartNext { get; init; }
+
+    /// <summary>Certificates, encryption configuration and the launcher's files have been brought up to date for this target.</summary>
+    public bool IsPrepared { get; init; }
+
+    /// <summary>Images of the target's pods that the node does not have.</summary>
+    public IReadOnlyCollection<string> MissingImages { get; init; } = [];
+
+    /// <summary>The last failure to pull one of the missing images; null if there was none.</summary>
+    public ImageProblem? ImageProblem { get; init; }
+
+    /// <summary>It is too early to retry the failed pull.</summary>
+    public bool IsRegistryLeftAlone { get; init; }
+
+    /// <summary>The kubelet's files on disk are not the target's.</summary>
+    public bool KubeletFilesDiffer { get; init; }
+
+    /// <summary>This revision has changed the kubelet's files, or another revision has left unproved ones.</summary>
+    public bool KubeletIsRewritten { get; init; }
+
+    /// <summary>The kubelet has started a pod with the files of this revision.</summary>
+    public bool KubeletIsProved { get; init; }
+
+    /// <summary>The kubelet's previous files are saved for a fallback.</summary>
+    public bool KubeletTrialIsOpen { get; init; }
+
+    /// <summary>The host has reverted this revision's kubelet files, because they were not proved in time and no agent fell back.</summary>
+    public bool KubeletWasPutBack { get; init; }
+
+    /// <summary>The binary from which the host last started the kubelet; null if the host has not recorded one.</summary>
+    public StartedKubelet? StartedKubelet { get; init; }
+
+    /// <summary>A restart of the kubelet was requested, and its supervisor has not acted on it yet.</summary>
+    public bool KubeletRestartIsPending { get; init; }
+
+    public PodHealth Kubelet { get; init; } = PodHealth.Good;
+
+    public IReadOnlyList<ManifestFile> Manifests { get; init; } = [];
+
+    /// <summary>Stray files in the manifest directory that the kubelet also runs.</summary>
+    public IReadOnlyList<StrayManifest> Strays { get; init; } = [];
+
+    public IReadOnlyList<PodRun> Pods { get; init; } = [];
+
+    /// <summary>Health by pod name, of the target's pods that run; a missing one counts as not healthy.</summary>
+    public IReadOnlyDictionary<string, PodHealth> Health { get; init; } = new Dictionary<string, PodHealth>(StringComparer.Ordinal);
+
+    /// <summary>How containers of the target's pods have ended so far, by pod name, oldest first.</summary>
+    public IReadOnlyDictionary<string, IReadOnlyList<ContainerEnd>> Ends { get; init; } =
+        new Dictionary<string, IReadOnlyList<ContainerEnd>>(StringComparer.Ordinal);
+
+    /// <summary>The time of the observation by the node's clock, which also dates <see cref="Ends"/>.</summary>
+    public DateTimeOffset ObservedAt { get; init; }
+
+    /// <summary>The slot to which port 6443 is redirected; null if there is no redirect.</summary>
+    public int? Redirect { get; init; }
+
+    public EtcdFacts Etcd { get; init; } = new();
+
+    /// <summary>Where the etcd connections of this node's API server go.</summary>
+    public EtcdFailoverState Failover { get; init; }
+
+    /// <summary>The status of each of <see cref="TargetRevision.KnownKmsEndpoints"/>, in the same order.</summary>
+    public IReadOnlyList<KmsPluginStatus> KmsPlugins { get; init; } = [];
+
+    /// <summary>
+    /// The sorted names of the directories that hold encryption configurations for KMS plugins. See
+    /// <see cref="NodePaths.EncryptionConfigs"/>.
+    /// </summary>
+    public IReadOnlyList<string> KmsEncryptionConfigs { get; init; } = [];
+
+    /// <summary>The pod this agent runs in; null outside a pod.</summary>
+    public string? SelfPodName { get; init; }
+
+    /// <summary>The agent pod that is standing by for this one's lock; null when there is none.</summary>
+    public string? StandbyPodName { get; init; }
+
+    /// <summary>Files of the temporary etcd remain on this node, and no bootstrap process is running to remove them.</summary>
+    public bool HasBootstrapLeftovers { get; init; }
+
+    /// <summary>The temporary etcd's data directory is still there.</summary>
+    public bool HasBootstrapData { get; init; }
+
+    /// <summary>How long each wait has lasted for this target, by its key; time spent on other things does not count.</summary>
+    public IReadOnlyDictionary<string, TimeSpan> Waited { get; init; } = new Dictionary<string, TimeSpan>(StringComparer.Ordinal);
+
+    public ApplySettings Settings { get; init; } = ApplySettings.Default;
+
+    /// <summary>The target has been committed on this node.</summary>
+    public bool IsCommitted => LastGood == Target.Number;
+
+    public ManifestFile? Manifest(string podName) => Manifests.FirstOrDefault(manifest => manifest.PodName == podName);
+
+    public IEnumerable<ManifestFile> ManifestsOf(string component) => Manifests.Where(manifest => manifest.Component == component);
+
+    /// <summary>Manifests of a component other than the target's.</summary>
+    public IEnumerable<ManifestFile> OldManifestsOf(TargetPod pod) =>
+        ManifestsOf(pod.Component).Where(manifest => manifest.PodName != pod.PodName);
+
+    public bool IsWritten(TargetPod pod) => Manifest(pod.PodName)?.Text == pod.Manifest;
+
+    public bool IsAlive(string podName) => Pods.Any(run => run.PodName == podName && run.IsAlive);
+
+    /// <summary>A container of the pod with this revision runs, or has run.</summary>
+    public bool HasStarted(string podName, long revision) =>
+        Pods.Any(run => run.PodName == podName && run.Revision == revision && (run.IsRunning || run.LastExit is not null));
+
+    /// <summary>A pod of the component, whatever its revision, has a live container.</summary>
+    public bool HasLiveRunOf(string component) => LiveRunsOf(component).Any();
+
+    public IEnumerable<PodRun> LiveRunsOf(string component) =>
+        Pods.Where(run => run.IsAlive && ManifestFile.ComponentOf(run.PodName) == component);
+
+    /// <summary>A live pod of the component whose manifest is gone, and which is therefore stopping.</summary>
+    public PodRun? StoppingRunOf(string component) => LiveRunsOf(component).FirstOrDefault(run => Manifest(run.PodName) is null);
+
+    /// <summary>The target's own container, not one of an earlier revision under the same name.</summary>
+    public PodRun? RunOf(TargetPod pod) => Pods.FirstOrDefault(run => run.PodName == pod.PodName && run.IsRunning && !IsOutdated(run, pod));
+
+    public PodHealth HealthOf(TargetPod pod) => Health.GetValueOrDefault(pod.PodName) ?? PodHealth.Bad("it is not running yet");
+
+    private static bool IsOutdated(PodRun run, TargetPod pod) => run.Revision is { } revision && revision != pod.Revision;
+}

@@ -1,0 +1,19 @@
+using Cpctl.Api.Contract.Configuration;
+
+namespace Cpctl.Agent.Planning;
+
+/// <summary>
+/// Performs requested restarts, one component at a time and only when the node is otherwise in the desired state. The kubelet restarts the
+/// stopped container. etcd stops only if the quorum gate allows it, and after leadership has moved.
+/// </summary>
+internal static class RestartSteps
+{
+    public static ApplyStep? Next(NodeObservation node)
+    {
+        if (node.RestartNext is not { } component)
+            return null;
+
+        var restart = new ApplyStep.Restart(component, node.Target.Pod(component) is { } pod ? node.RunOf(pod)?.ContainerId : null);
+        return component == ComponentNames.Etcd ? EtcdSteps.GoingDown(node) ?? restart with { Drains = node.Etcd.ServesAlone } : restart;
+    }
+}

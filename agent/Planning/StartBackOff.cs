@@ -1,0 +1,42 @@
+using Cpctl.Agent.State;
+using Cpctl.Api.Contract.Configuration;
+
+namespace Cpctl.Agent.Planning;
+
+/// <summary>
+/// Cuts the kubelet's restart back-off short, which grows to five minutes. Otherwise an API server that exited because etcd was down would
+/// return minutes after etcd.
+/// </summary>
+internal static class StartBackOff
+{
+    /// <summary>
+    /// The longest back-off allowed. The kubelet's next sync of the pod adds 5 to 15 s; from 1.35 on it comes at most 90 s after the exit
+    /// (https://github.com/kubernetes/kubernetes/pull/133066).
+    /// </summary>
+    internal static readonly TimeSpan Longest = TimeSpan.FromSeconds(30);
+
+    /// <summary>These components exit when no API server answers. One that does not recover must not keep the others down.</summary>
+    private static readonly string[] Clients = [ComponentNames.ControllerManager, ComponentNames.Scheduler, ComponentNames.Operator];
+
+    /// <summary>
+    /// The step that ends a back-off; null while none is too long. Keeps the exited containers of a revision on trial, which reveal a crash
+    /// loop, and those of etcd, which reveal problems with its data. A node's first revision is not on trial, because it has no fallback.
+    /// </summary>
+    public static ApplyStep? End(ApplyStep.Wait wait, NodeObservation node) =>
+        (node.IsCommitted || node.LastGood is null) && Startable(wait, node).FirstOrDefault(pod => IsHeldBack(pod, node)) is { } held
+            ? new ApplyStep.EndBackOff(held.PodName)
+            : null;
+
+    /// <summary>The pods whose dependencies are healthy.</summary>
+    private static IEnumerable<TargetPod> Startable(ApplyStep.Wait wait, NodeObservation node) =>
+        wait.Component == ComponentNames.Etcd ? []
+        : Clients.Contains(wait.Component, StringComparer.Ordinal)
+            ? node.Target.Pods.Where(pod => Clients.Contains(pod.Component, StringComparer.Ordinal))
+        : node.Target.Pods.Where(pod => pod.Component == wait.Component);
+
+    private static bool IsHeldBack(TargetPod pod, NodeObservation node) =>
+        !node.IsAlive(pod.PodName)
+        && node.Pods.Any(run => run.PodName == pod.PodName && run.LastExit is not null)
+        && node.Ends.GetValueOrDefault(pod.PodName) is [.., var last]
+        && node.ObservedAt - last.EndedAt >= Longest;
+}

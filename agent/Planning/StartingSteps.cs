@@ -1,0 +1,55 @@
+using Cpctl.Agent.Failover;
+using Cpctl.Agent.State;
+using Cpctl.Api.Contract.Configuration;
+
+namespace Cpctl.Agent.Planning;
+
+/// <summary>
+/// Starts all components that are not running at once: there is nothing to disrupt, and installs, joins and repairs are faster. etcd is
+/// excluded, because its start depends on membership.
+/// </summary>
+internal static class StartingSteps
+{
+    public static ApplyStep? Next(NodeObservation node)
+    {
+        foreach (var pod in node.Target.Pods)
+        {
+            if (IsMissing(node, pod) && MayStart(node, pod))
+                return new ApplyStep.WriteManifest(pod);
+        }
+
+        return FailoverSteps.OpenForLearner(node);
+    }
+
+    private static bool IsMissing(NodeObservation node, TargetPod pod) =>
+        !node.ManifestsOf(pod.Component).Any() && !node.HasLiveRunOf(pod.Component);
+
+    private static bool MayStart(NodeObservation node, TargetPod pod) =>
+        pod.Component switch
+        {
+            ComponentNames.Etcd => false,
+
+            // An API server exits if its etcd does not answer, and the kubelet then backs off.
+            ComponentNames.ApiServer => node.Failover == EtcdFailoverState.Temporary
+                || node is { LastGood: null, Failover: EtcdFailoverState.Open, Etcd.Refusal: EtcdRefusal.None }
+                || node.Etcd is { State: MemberState.Voter or MemberState.Unknown, Health.IsHealthy: true },
+
+            // A running agent is replaced by a hand-over, not started here.
+            ComponentNames.Agent => node.SelfPodName is not null,
+
+            // A starting controller manager exits at the first failed write, and the next one waits 15 s for the lease. Writes fail when
+            // etcd's leader changes, and when the API server leaves the temporary etcd, which is the step after this one.
+            ComponentNames.ControllerManager when node.Failover == EtcdFailoverState.Temporary => node.Etcd
+                is { IsHealthyVoter: true, BootstrapMemberLeads: false }
+                && ApiServerSteps.Unready(node) is null,
+
+            // They exit when this node's API server does not answer within some seconds.
+            _ => node.Redirect is not null || IsAboutToServe(node),
+        };
+
+    /// <summary>Whether the API server is running and is not waiting for a learner, which can take minutes.</summary>
+    private static bool IsAboutToServe(NodeObservation node) =>
+        (node.LastGood is not null || node.Failover == EtcdFailoverState.Temporary || node.Etcd.State == MemberState.Voter)
+        && node.Target.Pod(ComponentNames.ApiServer) is { } server
+        && node.RunOf(server) is not null;
+}

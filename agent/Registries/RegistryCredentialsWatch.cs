@@ -1,0 +1,64 @@
+using System.Text.Json;
+using Cpctl.Agent.ClusterApi;
+using Cpctl.Agent.Logging;
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Kubernetes;
+using Cpctl.Api.Kubernetes.Runtime;
+using Cpctl.Api.Node.Registries;
+using Cpctl.Cluster.Registries;
+using Cpctl.StaticPods.RevisionStorage;
+using Microsoft.Extensions.Logging;
+
+namespace Cpctl.Agent.Registries;
+
+/// <summary>
+/// Puts the credentials of Secret cpctl-system/registry-credentials onto this node, so that nobody has to log in to change a password.
+/// </summary>
+internal sealed class RegistryCredentialsWatch : IController
+{
+    private readonly Informer<Secret> _secrets;
+    private readonly KubeletCredentials _credentials;
+    private readonly Action _changed;
+    private readonly ILogger _logger;
+
+    /// <param name="client">A client with the agent's identity.</param>
+    /// <param name="changed">Called when the node's credentials have changed.</param>
+    /// <param name="logger">Logs problems with the Secret.</param>
+    public RegistryCredentialsWatch(
+        IKubernetesClient client,
+        KubeletCredentials credentials,
+        Action changed,
+        TimeProvider time,
+        ILogger logger
+    )
+    {
+        (_credentials, _changed, _logger) = (credentials, changed, logger);
+        var watched = WatchedObject.Named(RegistryCredentialsSecret.Name) with { Namespace = RevisionSecret.Namespace };
+        _secrets = new Informer<Secret>(client, ResourceTypes.Secrets, watched, time, logger);
+        _secrets.Subscribe(change =>
+        {
+            if (change.Type != WatchEventType.Deleted)
+                TakeUp(change.Object);
+        });
+    }
+
+    public string Name => RegistryCredentialsSecret.Name;
+
+    public Task RunAsync(CancellationToken cancellationToken) => _secrets.RunAsync(cancellationToken);
+
+    /// <summary>Applies the Secret. An invalid Secret leaves the node's credentials unchanged.</summary>
+    internal void TakeUp(Secret secret)
+    {
+        try
+        {
+            if (!_credentials.Add(RegistryCredentialsSecret.Read(secret)))
+                return;
+            AgentLog.RegistryCredentialsTakenUp(_logger);
+            _changed();
+        }
+        catch (Exception e) when (e is JsonException or InvalidDataException or IOException or UnauthorizedAccessException)
+        {
+            AgentLog.RegistryCredentialsRefused(_logger, e.Message);
+        }
+    }
+}

@@ -1,0 +1,58 @@
+using Cpctl.Agent.Planning;
+using Cpctl.Api.Contract.Configuration;
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Contract.Status;
+using Cpctl.Api.Kubernetes.Runtime;
+using Cpctl.Api.Node;
+using Cpctl.Cluster.Events;
+using Cpctl.Etcd.Membership;
+
+namespace Cpctl.Agent.Reporting;
+
+/// <summary>Records the agent's actions as Events of its ControlPlaneNode and as metrics.</summary>
+/// <param name="look">The node's last observed object; null until one has been read.</param>
+internal sealed class NodeEvents(NodeIdentity identity, Func<ControlPlaneNode?> look, EventQueue events, WorkMetrics metrics)
+{
+    private string? _refusal;
+
+    public void Target(long revision) => metrics.Target(revision);
+
+    /// <param name="wait">The current wait; null when there is none.</param>
+    /// <param name="node">The current observation.</param>
+    public void Waiting(ApplyStep.Wait? wait, NodeObservation? node)
+    {
+        var refusal =
+            wait is { Key: Waits.Others, Component: ComponentNames.Etcd }
+            && node is { Etcd.Gate: { IsAllowed: false } gate }
+            && wait.Reason.EndsWith(gate.Reason, StringComparison.Ordinal)
+                ? gate
+                : null;
+        metrics.Gate(refusal?.Rule ?? GateRule.None);
+        if (refusal is not null && refusal.Reason != _refusal)
+            Tell(EventText.Normal(EventReasons.GateWaits, wait!.Reason));
+
+        _refusal = refusal?.Reason;
+    }
+
+    public void Done(ApplyStep step, long revision, string? failure)
+    {
+        metrics.Done(step);
+        if (StepEvents.Of(step, revision, failure) is { } news)
+            Tell(news);
+    }
+
+    public void Failed(ApplyStep step, Exception error)
+    {
+        metrics.Failed(step);
+        Tell(EventText.Warning(EventReasons.StepFailed, $"{step.Text}: failed and will be retried: {error.Message}"));
+    }
+
+    /// <summary>Queues an Event without blocking.</summary>
+    public void Tell(EventText news) =>
+        events.Tell(
+            look() ?? new ControlPlaneNode { Metadata = new ObjectMeta { Name = identity.Name } },
+            news.Severity,
+            news.Reason,
+            news.Message
+        );
+}

@@ -1,0 +1,31 @@
+using System.Text.Json;
+using Cpctl.Api.Contract.Configuration;
+using Cpctl.Api.Contract.Resources;
+
+namespace Cpctl.Agent.Reporting;
+
+/// <summary>Fetches the status of this node's operator over loopback.</summary>
+internal sealed class OperatorProbe : IDisposable
+{
+    private static readonly string Url = $"http://127.0.0.1:{ComponentPorts.Operator}/standing";
+
+    private readonly HttpClient _http = new(new SocketsHttpHandler { UseProxy = false }) { Timeout = TimeSpan.FromSeconds(3) };
+
+    /// <summary>Throws only on cancellation. An operator that does not answer is reported as a problem.</summary>
+    public async Task<OperatorStatus> AskAsync(CancellationToken cancellationToken)
+    {
+        try
+        {
+            var answer = await _http.GetByteArrayAsync(new Uri(Url), cancellationToken);
+            return JsonSerializer.Deserialize(answer, ApiJson.Default.OperatorStatus)
+                ?? new OperatorStatus { Problem = "its answer is empty" };
+        }
+        catch (Exception e)
+            when (e is HttpRequestException or JsonException or TaskCanceledException && !cancellationToken.IsCancellationRequested)
+        {
+            return new OperatorStatus { Problem = $"it does not answer: {(e.InnerException ?? e).Message}" };
+        }
+    }
+
+    public void Dispose() => _http.Dispose();
+}

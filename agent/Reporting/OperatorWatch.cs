@@ -1,0 +1,119 @@
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Kubernetes;
+using Cpctl.Api.Kubernetes.Metrics;
+using Cpctl.Api.Kubernetes.Runtime;
+using Cpctl.Cluster.Status;
+using Microsoft.Extensions.Logging;
+
+namespace Cpctl.Agent.Reporting;
+
+/// <summary>
+/// Detects that no operator is working, from the renewals of the ControlPlane's status (timed by this node's clock) and the local
+/// operator's own status. If renewals stop while the API answers, updates the conditions in the operators' place, so that readers of the
+/// conditions see it.
+/// </summary>
+/// <param name="client">A client with the agent's identity.</param>
+/// <param name="look">The last observed ControlPlane; null until one has been read.</param>
+/// <param name="ask">Fetches the status of this node's operator.</param>
+public sealed partial class OperatorWatch(
+    IKubernetesClient client,
+    Func<ControlPlane?> look,
+    Func<CancellationToken, Task<OperatorStatus>> ask,
+    TimeProvider time,
+    ILogger logger
+) : IController
+{
+    /// <summary>The metric of the time since the last renewal.</summary>
+    public static readonly MetricDefinition Age = new(
+        "cpctl_agent_status_renewal_age_seconds",
+        MetricKind.Gauge,
+        "Time since this agent last saw a renewal of the ControlPlane's status; a working operator renews it every ten seconds."
+    );
+
+    private static readonly TimeSpan Interval = TimeSpan.FromSeconds(5);
+
+    /// <summary>After this long without a renewal, read from the API directly: this agent's watch may be broken.</summary>
+    private static readonly TimeSpan DirectReadAfter = TimeSpan.FromSeconds(15);
+
+    private (DateTimeOffset? At, string? By) _renewed;
+    private long _since = time.GetTimestamp();
+    private bool _isApiDown;
+
+    public string Name => "operator-watch";
+
+    /// <summary>The status that this node's operator reports; null before the first probe.</summary>
+    public OperatorStatus? Status { get; private set; }
+
+    /// <summary>The time since the last observed renewal.</summary>
+    public TimeSpan Silence => time.GetElapsedTime(Interlocked.Read(ref _since));
+
+    public async Task RunAsync(CancellationToken cancellationToken)
+    {
+        while (true)
+        {
+            await LookAsync(cancellationToken);
+            await Task.Delay(Interval, time, cancellationToken);
+        }
+    }
+
+    /// <summary>Runs one check.</summary>
+    internal async Task LookAsync(CancellationToken cancellationToken)
+    {
+        Status = await ask(cancellationToken);
+        Note(look());
+        if (Silence < DirectReadAfter && !_isApiDown)
+            return;
+
+        try
+        {
+            var current = await client.TryGetAsync(ResourceTypes.ControlPlanes, null, ControlPlane.OnlyName, cancellationToken);
+            _isApiDown = false;
+            if (current is not null && !Note(current) && Silence >= StatusRenewal.Limit)
+                await ReportAsync(current, cancellationToken);
+        }
+        catch (KubernetesTransportException)
+        {
+            // Operators can't be judged while the API is down. Restart the timer, so that they get the full limit when it returns.
+            _isApiDown = true;
+            Begin();
+        }
+        catch (KubernetesApiException e)
+        {
+            LogUntold(logger, RefusalClassifier.Explain(e));
+        }
+    }
+
+    private async Task ReportAsync(ControlPlane current, CancellationToken cancellationToken)
+    {
+        var why = SilentOperator.Why(await client.ListAllAsync(ResourceTypes.ControlPlaneNodes, null, null, cancellationToken));
+        if (SilentOperator.Patch(current, why, time.GetUtcNow()) is { } patch)
+        {
+            await client.MergePatchStatusAsync(ResourceTypes.ControlPlanes, null, ControlPlane.OnlyName, patch, cancellationToken);
+            LogSilent(logger, why);
+        }
+    }
+
+    /// <returns>Whether the status was renewed since the last check.</returns>
+    private bool Note(ControlPlane? seen)
+    {
+        var now = (seen?.Status?.RenewedAt, seen?.Status?.RenewedBy);
+        if (seen is null || now == _renewed)
+            return false;
+
+        _renewed = now;
+        Begin();
+        return true;
+    }
+
+    private void Begin() => Interlocked.Exchange(ref _since, time.GetTimestamp());
+
+    [LoggerMessage(4260, LogLevel.Warning, "No operator renews the ControlPlane's status: {Why}")]
+    private static partial void LogSilent(ILogger logger, string why);
+
+    [LoggerMessage(
+        4261,
+        LogLevel.Warning,
+        "No operator seems to renew the ControlPlane's status, and this could not be reported: {Reason}"
+    )]
+    private static partial void LogUntold(ILogger logger, string reason);
+}

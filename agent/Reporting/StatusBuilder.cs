@@ -1,0 +1,125 @@
+using Cpctl.Agent.Planning;
+using Cpctl.Agent.State;
+using Cpctl.Api.Contract.Configuration;
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Contract.Status;
+
+namespace Cpctl.Agent.Reporting;
+
+/// <summary>Builds the node's API status from an observation and the step planned from it.</summary>
+internal static class StatusBuilder
+{
+    public static ControlPlaneNodeStatus Build(
+        AgentState state,
+        NodeObservation? node,
+        ApplyStep? step,
+        EtcdNodeStatus? etcd,
+        IReadOnlyList<CertificateStatus> certificates,
+        KeysStatus? keys,
+        string address,
+        string version
+    ) =>
+        new()
+        {
+            CurrentRevision = state.LastGood,
+            LastGoodRevision = state.LastGood,
+            HighestRevision = state.Highest,
+            FailedRevision = state.IsRetrying ? null : state.Failed,
+            FailureReason = state.IsRetrying ? null : state.FailureReason,
+            MissingImage = state.IsRetrying ? null : state.MissingImage,
+            Phase = PhaseOf(state, node, step),
+            Components = node is null ? [] : [.. node.Target.Pods.Select(pod => Component(node, pod, step)), Kubelet(node)],
+
+            StrayManifests = node is null ? [] : [.. node.Strays.Select(stray => stray.FileName)],
+
+            // A node without a revision must not ask to join: nothing would start its member, which would block other joins.
+            Etcd = etcd is null
+                ? null
+                : etcd with
+                {
+                    WantsToJoin = etcd.WantsToJoin == true && node is not null && !state.IsLeaving,
+                    WantsToLeave = state.IsLeaving && (node is null || LeavingSteps.IsReady(node)),
+                },
+            Certificates = certificates,
+            Keys = keys,
+            KmsPlugins = node?.KmsPlugins ?? [],
+            Restarted = step is ApplyStep.Idle ? state.Restart?.DoneId : null,
+            RegisteredNode = state.RegisteredNode,
+            RenewedCertificates = state.RenewedCertificates,
+            Kubelet = node?.StartedKubelet is { } started
+                ? new KubeletStatus
+                {
+                    Version = started.Version,
+                    Image = node.Target.KubeletProgram is { } program && program.Path == started.Path ? program.Image : null,
+                }
+                : null,
+            PoolKubeletId = node is { IsCommitted: true } ? node.Target.PoolKubeletId : null,
+            Address = address,
+            AgentVersion = version,
+        };
+
+    internal static string PhaseOf(AgentState state, NodeObservation? node, ApplyStep? step)
+    {
+        if (node is null)
+            return AgentPhases.Waiting;
+
+        if (node.IsShuttingDown)
+            return step is ApplyStep.ShutDown ? AgentPhases.ShutDown : AgentPhases.ShuttingDown;
+
+        if (state.IsLeaving)
+            return step is ApplyStep.Left ? AgentPhases.Left : AgentPhases.Leaving;
+
+        var isFailed = state.Failed is not null && state.Failed == state.Desired && state.Effective != state.Desired;
+        return step switch
+        {
+            ApplyStep.Idle => isFailed ? AgentPhases.Failed : AgentPhases.Ready,
+            _ when isFailed => AgentPhases.FallingBack,
+            ApplyStep.Wait { Key: Waits.Settled } => AgentPhases.Verifying,
+            _ when Waits.IsHeldUp(node, step) && !node.IsCommitted => AgentPhases.Waiting,
+            ApplyStep.Wait when node.IsCommitted => AgentPhases.Degraded,
+            _ => AgentPhases.Applying,
+        };
+    }
+
+    private static ComponentStatus Component(NodeObservation node, TargetPod pod, ApplyStep? step)
+    {
+        var stays = pod.Component == ComponentNames.Etcd ? EtcdReturn.Problem(node) : null;
+        var run = node.RunOf(pod) ?? (stays is null ? null : Old(node, pod));
+        var health = pod.Component == ComponentNames.Etcd ? node.Etcd.Health : node.HealthOf(pod);
+        var waiting =
+            step is ApplyStep.Wait wait && wait.Component == pod.Component ? wait.Reason
+            : run is null && node.ImageProblem is { } problem && node.MissingImages.Contains(problem.Image)
+                ? $"image {problem.Image} can't be pulled: {problem.Reason}"
+            : null;
+        return new ComponentStatus
+        {
+            Name = pod.Component,
+            Revision = run is null || stays is not null ? Old(node, pod)?.Revision : pod.Revision,
+            Ready =
+                run is not null
+                && health.IsHealthy
+                && (pod.Component != ComponentNames.Etcd || node.Etcd.State is MemberState.Voter or MemberState.Unknown),
+            Restarts = run?.Restarts ?? 0,
+            Message = waiting
+                ?? (
+                    run is null ? "it is not running yet"
+                    : stays is null ? health.Message
+                    : $"it stays on a newer version: {stays}"
+                ),
+        };
+    }
+
+    private static PodRun? Old(NodeObservation node, TargetPod pod) => node.LiveRunsOf(pod.Component).FirstOrDefault(run => run.IsRunning);
+
+    private static ComponentStatus Kubelet(NodeObservation node) =>
+        new()
+        {
+            Name = ComponentNames.Kubelet,
+            Revision = node.KubeletFilesDiffer ? null : node.Target.Number,
+            Ready = node.Kubelet.IsHealthy,
+            Message =
+                node.ImageProblem is { } problem && problem.Image == node.Target.KubeletProgram?.Image
+                    ? $"the kubelet can't be taken out of image {problem.Image}: {problem.Reason}"
+                    : node.Kubelet.Message,
+        };
+}

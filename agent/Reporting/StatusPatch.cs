@@ -1,0 +1,68 @@
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using Cpctl.Api.Contract.Resources;
+
+namespace Cpctl.Agent.Reporting;
+
+/// <summary>
+/// Builds the merge patch for a status. Fields without a value are set to null, because they would otherwise keep the old one.
+/// </summary>
+internal static class StatusPatch
+{
+    private static readonly string[] Clearable =
+    [
+        "currentRevision",
+        "lastGoodRevision",
+        "failedRevision",
+        "failureReason",
+        "missingImage",
+        "poolKubeletId",
+        "registryProblem",
+        "virtualIP",
+    ];
+
+    /// <summary>The clearable fields of nested objects, which a merge patch also merges field by field.</summary>
+    private static readonly (string Part, string[] Names)[] ClearableParts =
+    [
+        ("etcd", ["memberId", "clusterId", "epoch", "wantsToJoin", "wantsToLeave", "peerURL", "dbSize", "raftIndex", "receivedBytes"]),
+        ("keys", ["kmsEndpoints"]),
+        ("kubelet", ["version", "image"]),
+        ("machine", ["message", "corrected"]),
+        ("operator", ["problem"]),
+        ("signers", ["generation", "authority", "problem"]),
+        ("virtualIP", ["problem"]),
+    ];
+
+    public static JsonObject Of(ControlPlaneNodeStatus status)
+    {
+        var patch = JsonSerializer.SerializeToNode(status, ApiJson.Default.ControlPlaneNodeStatus)!.AsObject();
+        Clear(patch, Clearable);
+        // A new agent has not probed any endpoint yet. Keep the last report: a worker without one counts as restored from a backup.
+        if (status.Endpoints.Count == 0)
+            patch.Remove("endpoints");
+        foreach (var (name, names) in ClearableParts)
+        {
+            if (patch[name] is JsonObject part)
+                Clear(part, names);
+        }
+
+        return new JsonObject { ["status"] = patch };
+    }
+
+    /// <summary>The fields whose change is reported at once: all but the heartbeat and values that grow continuously.</summary>
+    public static string Essence(ControlPlaneNodeStatus status) =>
+        JsonSerializer.Serialize(
+            status with
+            {
+                LastHeartbeat = null,
+                Etcd = status.Etcd is { } etcd ? etcd with { DbSize = null, RaftIndex = null, ReceivedBytes = null } : null,
+            },
+            ApiJson.Default.ControlPlaneNodeStatus
+        );
+
+    private static void Clear(JsonObject node, IEnumerable<string> names)
+    {
+        foreach (var name in names.Where(name => !node.ContainsKey(name)))
+            node[name] = null;
+    }
+}

@@ -1,0 +1,32 @@
+using Cpctl.Agent.Planning;
+using Cpctl.Api.Contract.Status;
+using Cpctl.Cluster.Events;
+
+namespace Cpctl.Agent.Reporting;
+
+/// <summary>Maps a completed step to an Event. Preparations and removals get none, because other Events cover them.</summary>
+internal static class StepEvents
+{
+    /// <param name="revision">The target.</param>
+    /// <param name="failure">Why the target failed, if it did.</param>
+    public static EventText? Of(ApplyStep step, long revision, string? failure) =>
+        step switch
+        {
+            ApplyStep.PullImage => EventText.Normal(EventReasons.ImagePulled, $"{step.Text} (revision {revision})"),
+            ApplyStep.WriteKubeletFiles => EventText.Normal(EventReasons.KubeletConfigured, $"{step.Text} (revision {revision})"),
+            ApplyStep.WriteManifest => EventText.Normal(EventReasons.ComponentStarted, $"{step.Text} (revision {revision})"),
+            ApplyStep.Redirect => EventText.Normal(EventReasons.ApiServerSwitched, $"{step.Text} (revision {revision})"),
+            ApplyStep.MoveLeadership => EventText.Normal(
+                EventReasons.EtcdLeadershipMoved,
+                $"{step.Text}, because etcd restarts here (revision {revision})"
+            ),
+            ApplyStep.ArchiveEtcd => EventText.Warning(EventReasons.EtcdDataArchived, step.Text),
+            ApplyStep.ArchiveManifest => EventText.Warning(EventReasons.ManifestArchived, step.Text),
+            ApplyStep.Commit commit => EventText.Normal(EventReasons.RevisionCommitted, $"revision {commit.Revision} is committed"),
+            ApplyStep.FallBack back => EventText.Warning(
+                EventReasons.RevisionFailed,
+                $"revision {back.Revision} failed on this node: {failure ?? back.Reason}"
+            ),
+            _ => null,
+        };
+}

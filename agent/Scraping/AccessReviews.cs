@@ -1,0 +1,33 @@
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Kubernetes;
+
+namespace Cpctl.Agent.Scraping;
+
+/// <inheritdoc cref="IAccessReviews"/>
+internal sealed class AccessReviews(IKubernetesClient client) : IAccessReviews
+{
+    public async Task<UserInfo?> IdentifyAsync(string token, CancellationToken cancellationToken)
+    {
+        var review = new TokenReview { Spec = new TokenReviewSpec { Token = token } };
+        var answer = await client.CreateAsync(ResourceTypes.TokenReviews, review, cancellationToken);
+        return answer.Status is { Authenticated: true, User: { } user } ? user : null;
+    }
+
+    public async Task<bool> MayReadMetricsAsync(UserInfo user, CancellationToken cancellationToken)
+    {
+        var review = new SubjectAccessReview
+        {
+            Spec = new SubjectAccessReviewSpec
+            {
+                User = user.Username,
+                Uid = user.Uid,
+                Groups = user.Groups,
+                Extra = user.Extra,
+
+                // Use one path for all components, because that is what the usual roles for Prometheus grant.
+                NonResourceAttributes = new NonResourceAttributes { Path = "/metrics", Verb = "get" },
+            },
+        };
+        return (await client.CreateAsync(ResourceTypes.SubjectAccessReviews, review, cancellationToken)).Status?.Allowed == true;
+    }
+}

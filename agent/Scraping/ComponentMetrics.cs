@@ -1,0 +1,120 @@
+using System.Net.Http.Headers;
+using System.Net.Security;
+using System.Text;
+using Cpctl.Agent.LocalApi;
+using Cpctl.Api.Contract.Configuration;
+
+namespace Cpctl.Agent.Scraping;
+
+/// <summary>Proxies the metrics that the node's components serve on loopback. Streams them, because they can be many megabytes.</summary>
+internal sealed class ComponentMetrics : IDisposable
+{
+    /// <summary>Request headers that are forwarded, so that Prometheus negotiates format and compression with the component.</summary>
+    private static readonly string[] PassedOn = ["Accept", "Accept-Encoding"];
+
+    private static readonly byte[] LineEnd = "\r\n"u8.ToArray();
+    private static readonly byte[] LastChunk = "0\r\n\r\n"u8.ToArray();
+
+    private readonly HttpClient _http;
+
+    /// <param name="tls">Provides the agent's certificate, because controller manager and scheduler require authentication.</param>
+    public ComponentMetrics(ScrapeTls tls) =>
+        _http = new HttpClient(
+            new SocketsHttpHandler
+            {
+                UseProxy = false,
+                AllowAutoRedirect = false,
+
+                // Reconnect periodically: a component keeps validating the certificate with which the connection was opened.
+                PooledConnectionLifetime = TimeSpan.FromMinutes(5),
+                SslOptions = new SslClientAuthenticationOptions
+                {
+                    // The components use self-signed certificates, and no secret is sent to them.
+                    RemoteCertificateValidationCallback = (_, _, _, _) => true,
+                    LocalCertificateSelectionCallback = (_, _, _, _, _) => tls.Own().TargetCertificate,
+                },
+            }
+        )
+        {
+            Timeout = Timeout.InfiniteTimeSpan,
+        };
+
+    /// <summary>A longer response is aborted.</summary>
+    internal long MaxBytes { get; init; } = 64 << 20;
+
+    /// <summary>The URL of each component's metrics, by request path.</summary>
+    public static IReadOnlyDictionary<string, Uri> Sources { get; } =
+        new Dictionary<string, Uri>(StringComparer.Ordinal)
+        {
+            ["/metrics/operator"] = Loopback("http", ComponentPorts.Operator),
+            [$"/metrics/{ComponentNames.Etcd}"] = Loopback("http", ComponentPorts.EtcdMetrics),
+            [$"/metrics/{ComponentNames.ControllerManager}"] = Loopback("https", ComponentPorts.ControllerManager),
+            [$"/metrics/{ComponentNames.Scheduler}"] = Loopback("https", ComponentPorts.Scheduler),
+        };
+
+    /// <param name="source">The URL of the component's metrics.</param>
+    /// <param name="request">The client's request.</param>
+    /// <param name="client">The stream that receives the response.</param>
+    /// <returns>An error reply if the component returned no metrics; null once the response has been sent.</returns>
+    /// <exception cref="IOException">The transfer was aborted. The client detects this from the missing last chunk.</exception>
+    public async Task<HttpReply?> CopyAsync(Uri source, HttpRequest request, Stream client, CancellationToken cancellationToken)
+    {
+        using var question = new HttpRequestMessage(HttpMethod.Get, source);
+        foreach (var name in PassedOn)
+        {
+            if (request.Headers.TryGetValue(name, out var value))
+                question.Headers.TryAddWithoutValidation(name, value);
+        }
+
+        HttpResponseMessage answer;
+        try
+        {
+            answer = await _http.SendAsync(question, HttpCompletionOption.ResponseHeadersRead, cancellationToken);
+        }
+        catch (HttpRequestException e)
+        {
+            return HttpReply.Text(502, $"{source} does not answer: {(e.InnerException ?? e).Message}");
+        }
+
+        using (answer)
+        {
+            if (!answer.IsSuccessStatusCode)
+                return HttpReply.Text(502, $"{source} answers {(int)answer.StatusCode}");
+
+            await using var body = await answer.Content.ReadAsStreamAsync(cancellationToken);
+            await client.WriteAsync(Head(answer.Content.Headers), cancellationToken);
+            await CopyAsync(body, client, cancellationToken);
+            return null;
+        }
+    }
+
+    public void Dispose() => _http.Dispose();
+
+    private async Task CopyAsync(Stream body, Stream client, CancellationToken cancellationToken)
+    {
+        var buffer = new byte[16 * 1024];
+        var total = 0L;
+        while (await body.ReadAsync(buffer, cancellationToken) is > 0 and var read)
+        {
+            total += read;
+            if (total > MaxBytes)
+                throw new IOException($"metrics of more than {MaxBytes} bytes are not passed on");
+
+            await client.WriteAsync(Encoding.ASCII.GetBytes($"{read:x}\r\n"), cancellationToken);
+            await client.WriteAsync(buffer.AsMemory(0, read), cancellationToken);
+            await client.WriteAsync(LineEnd, cancellationToken);
+        }
+
+        await client.WriteAsync(LastChunk, cancellationToken);
+    }
+
+    private static byte[] Head(HttpContentHeaders headers)
+    {
+        var encoding = headers.ContentEncoding.Count > 0 ? $"Content-Encoding: {string.Join(", ", headers.ContentEncoding)}\r\n" : "";
+        return Encoding.ASCII.GetBytes(
+            $"HTTP/1.1 200 OK\r\nContent-Type: {headers.ContentType}\r\n{encoding}Transfer-Encoding: chunked\r\nConnection: close\r\n\r\n"
+        );
+    }
+
+    private static Uri Loopback(string scheme, int port) => new($"{scheme}://127.0.0.1:{port}/metrics");
+}

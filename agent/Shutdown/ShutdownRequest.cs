@@ -1,0 +1,49 @@
+using Cpctl.Agent.ClusterApi;
+using Cpctl.Agent.Nftables;
+using Cpctl.Agent.Slots;
+
+namespace Cpctl.Agent.Shutdown;
+
+/// <summary>
+/// The host's request to stop the control plane gracefully before the machine shuts down. The host repeats it until that is done. The
+/// request expires otherwise, so that a cancelled shutdown leaves nothing stopped.
+/// </summary>
+/// <param name="holdsAddress">Whether the node has the virtual address.</param>
+/// <param name="wakeup">Wakes the agent's loop.</param>
+internal sealed class ShutdownRequest(Func<bool> holdsAddress, Wakeup wakeup, TimeProvider time)
+{
+    /// <summary>Longer than the host's timeout for one request.</summary>
+    private static readonly TimeSpan Lapse = TimeSpan.FromSeconds(15);
+
+    private long _asked;
+    private volatile bool _wasAsked;
+
+    public bool IsActive => _wasAsked && time.GetElapsedTime(Interlocked.Read(ref _asked)) < Lapse;
+
+    public bool HoldsAddress => holdsAddress();
+
+    public async Task RenewAsync(CancellationToken cancellationToken)
+    {
+        if (!IsActive && HoldsAddress)
+            await DelayRefusalsAsync(cancellationToken);
+        Interlocked.Exchange(ref _asked, time.GetTimestamp());
+        _wasAsked = true;
+        wakeup.Set();
+    }
+
+    /// <summary>
+    /// Drops connection attempts instead of refusing them until the address has moved. TCP retransmits after a second and then reaches the
+    /// next holder.
+    /// </summary>
+    private async Task DelayRefusalsAsync(CancellationToken cancellationToken)
+    {
+        try
+        {
+            await new Nft(["nft"], time).ApplyAsync(NftScript.DropRefusals, cancellationToken);
+        }
+        catch (SlotException)
+        {
+            // A few connections will be refused, but the API server still drains.
+        }
+    }
+}

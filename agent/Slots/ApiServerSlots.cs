@@ -1,0 +1,126 @@
+using Cpctl.Agent.Failover;
+using Cpctl.Agent.Nftables;
+using Cpctl.Api.Contract.Configuration;
+using Cpctl.Api.Node;
+
+namespace Cpctl.Agent.Slots;
+
+/// <summary>
+/// Redirects this node's API server port to one of two slots, in cpctl's own nftables table. The kernel's rules are the only state, so the
+/// agent, bootstrap and a user of nft all see the same. They are lost with the network namespace, that is at a reboot.
+/// </summary>
+public sealed class ApiServerSlots : IApiServerSlots
+{
+    public const int First = ComponentPorts.ApiServerFirstSlot;
+    public const int Second = ComponentPorts.ApiServerSecondSlot;
+
+    /// <summary>Serializes reading the slot and writing the rules. Otherwise a renewal could revert a concurrent redirect.</summary>
+    private static readonly SemaphoreSlim Table = new(1, 1);
+
+    /// <summary>
+    /// How long an observed redirect is cached, because each read starts a process. It equals an idle agent's poll interval, so an external
+    /// change is always corrected within this time.
+    /// </summary>
+    private static readonly TimeSpan Remembered = TimeSpan.FromSeconds(5);
+
+    private readonly Nft _nft;
+    private readonly Func<ServiceRoute?> _service;
+    private readonly TimeProvider _time;
+    private Sighting? _last;
+
+    /// <param name="paths">Where the node's settings are.</param>
+    public ApiServerSlots(NodePaths paths, TimeProvider time)
+        : this(["nft"], () => ServiceRoute.TryRead(paths), time) { }
+
+    internal ApiServerSlots(IReadOnlyList<string> nft, Func<ServiceRoute?> service, TimeProvider time) =>
+        (_nft, _service, _time) = (new Nft(nft, time), service, time);
+
+    /// <summary>The other slot than <paramref name="slot"/>.</summary>
+    public static int Other(int slot) => slot == First ? Second : First;
+
+    public async Task<int?> CurrentAsync(CancellationToken cancellationToken) =>
+        _last is { } last && _time.GetElapsedTime(last.At) < Remembered ? last.Slot : await ReadSlotAsync(cancellationToken);
+
+    public async Task<bool> RedirectAsync(int slot, CancellationToken cancellationToken)
+    {
+        if (slot is not (First or Second))
+            throw new ArgumentOutOfRangeException(nameof(slot), slot, $"a slot is {First} or {Second}");
+
+        return await LockedAsync(
+            async () =>
+            {
+                if (await ReadSlotAsync(cancellationToken) == slot)
+                    return false;
+
+                await ApplyAsync(slot, leadsService: true, cancellationToken);
+                return true;
+            },
+            cancellationToken
+        );
+    }
+
+    /// <summary>
+    /// Rewrites the rules for the current slot, which also upgrades a table that an earlier release wrote with fewer rules. Does nothing
+    /// without a redirect.
+    /// </summary>
+    /// <param name="leadsService">
+    /// Also sends the node's clients of the kubernetes Service to the slot; false leaves them to kube-proxy.
+    /// </param>
+    /// <returns>False without a redirect.</returns>
+    /// <exception cref="SlotException">nft could not be run or refused; the old redirect still holds.</exception>
+    public Task<bool> RenewAsync(bool leadsService, CancellationToken cancellationToken) =>
+        LockedAsync(
+            async () =>
+            {
+                if (await ReadSlotAsync(cancellationToken) is not { } slot)
+                    return false;
+
+                await ApplyAsync(slot, leadsService, cancellationToken);
+                return true;
+            },
+            cancellationToken
+        );
+
+    public async Task RemoveAsync(CancellationToken cancellationToken)
+    {
+        await _nft.DeleteAsync(NftScript.Table, cancellationToken);
+        _last = null;
+        await _nft.DeleteAsync(EtcdFailoverScript.Table, cancellationToken);
+    }
+
+    private static async Task<bool> LockedAsync(Func<Task<bool>> changeAsync, CancellationToken cancellationToken)
+    {
+        await Table.WaitAsync(cancellationToken);
+        try
+        {
+            return await changeAsync();
+        }
+        finally
+        {
+            Table.Release();
+        }
+    }
+
+    private async Task<int?> ReadSlotAsync(CancellationToken cancellationToken)
+    {
+        var listing = await _nft.ListAsync(NftScript.Table, cancellationToken);
+        var slot = listing is null ? null : NftScript.ReadSlot(listing, ComponentPorts.ApiServer);
+        _last = slot is { } seen ? new Sighting(seen, _time.GetTimestamp()) : null;
+        return slot;
+    }
+
+    /// <summary>
+    /// Writes the rules and clears the cache. The result must be read back, because an API server may be stopped based on it.
+    /// </summary>
+    private async Task ApplyAsync(int slot, bool leadsService, CancellationToken cancellationToken)
+    {
+        var service = _service();
+        await _nft.ApplyAsync(
+            NftScript.Redirect(ComponentPorts.ApiServer, slot, leadsService || service is null ? service : service with { Service = null }),
+            cancellationToken
+        );
+        _last = null;
+    }
+
+    private sealed record Sighting(int Slot, long At);
+}

@@ -1,0 +1,22 @@
+using Cpctl.Agent.Nftables;
+
+namespace Cpctl.Agent.Slots;
+
+/// <summary>Controls to which of the two API server slots this node's port 6443 is redirected.</summary>
+public interface IApiServerSlots
+{
+    /// <summary>
+    /// The slot both chains redirect to, or null when there is no such redirect (after a reboot, or before the first one).
+    /// </summary>
+    /// <exception cref="SlotException">nft could not be run or refused.</exception>
+    Task<int?> CurrentAsync(CancellationToken cancellationToken);
+
+    /// <summary>Atomically redirects new connections to <paramref name="slot"/>; established ones are not affected. Idempotent.</summary>
+    /// <returns>False if the redirect already pointed to that slot.</returns>
+    /// <exception cref="SlotException">nft could not be run or refused; the old redirect still holds.</exception>
+    Task<bool> RedirectAsync(int slot, CancellationToken cancellationToken);
+
+    /// <summary>Removes the redirects of the API server's and etcd's ports, for a node that leaves its cluster.</summary>
+    /// <exception cref="SlotException">nft could not be run or refused.</exception>
+    Task RemoveAsync(CancellationToken cancellationToken);
+}

@@ -1,0 +1,32 @@
+using System.Net;
+using Cpctl.Agent.Failover;
+using Cpctl.Api.Contract.Configuration;
+
+namespace Cpctl.Agent.Slots;
+
+/// <summary>Every kind of nftables rule that a control-plane node uses, for preflight to try with `nft --check`.</summary>
+public static class NftProbe
+{
+    /// <summary>The kernel modules that the rules need.</summary>
+    public static IReadOnlyList<string> Modules { get; } =
+    ["nf_tables", "nft_chain_nat", "nft_nat", "nft_redir", "nft_fib_inet", "nft_reject_inet"];
+
+    /// <summary>The node's real scripts, each renamed to an unused table. The addresses are reserved for documentation.</summary>
+    public static string Script =>
+        string.Concat(
+            new[]
+            {
+                NftScript.Redirect(
+                    ComponentPorts.ApiServer,
+                    ApiServerSlots.First,
+                    new ServiceRoute(IPAddress.Parse("192.0.2.1"), IPAddress.Parse("192.0.2.2"))
+                ),
+                NftScript.DropRefusals,
+                EtcdFailoverScript.Open(ComponentPorts.TemporaryEtcdClients),
+                EtcdFailoverScript.CloseTemporary,
+            }.Select(
+                (script, index) =>
+                    script.Replace($"table inet {NftScript.Table}", $"table inet cpctl-probe{index}", StringComparison.Ordinal)
+            )
+        );
+}

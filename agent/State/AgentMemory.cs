@@ -1,0 +1,31 @@
+using Cpctl.Api.Node;
+
+namespace Cpctl.Agent.State;
+
+/// <summary>The agent's persistent state, kept identical to the file, and values that are lost when the agent restarts.</summary>
+internal sealed class AgentMemory(NodePaths paths)
+{
+    private readonly Lock _gate = new();
+
+    public AgentState State { get; private set; } = AgentState.Load(paths);
+
+    /// <summary>The revision for which certificates and programs were prepared since this agent started.</summary>
+    public long? PreparedFor { get; set; }
+
+    /// <summary>The last failed image pull; null when there is none.</summary>
+    public ImageProblem? ImageProblem { get; set; }
+
+    /// <summary>Applies and saves a change before it returns. Locks, because the local API also changes the state.</summary>
+    public void Update(Func<AgentState, AgentState> change)
+    {
+        lock (_gate)
+        {
+            var changed = change(State);
+            if (changed != State)
+            {
+                changed.Save(paths);
+                State = changed;
+            }
+        }
+    }
+}

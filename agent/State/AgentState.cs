@@ -1,0 +1,150 @@
+using System.Text.Json;
+using System.Text.Json.Serialization;
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Node;
+using Cpctl.Etcd.Membership;
+
+namespace Cpctl.Agent.State;
+
+/// <summary>
+/// The agent's persistent state in agent-state.json, which lets a node recover without an API. Properties with an initial value have
+/// setters instead of <c>init</c>, so that the value also applies to an older file that lacks them (see <see cref="ApiJson"/>).
+/// </summary>
+internal sealed record AgentState
+{
+    /// <summary>The last observed target revision; null before the first.</summary>
+    public long? Desired { get; init; }
+
+    /// <summary>The highest revision ever observed. Its number must not be reused, even if the API's objects are lost.</summary>
+    public long? Highest { get; init; }
+
+    /// <summary>The last observed spec.retry.</summary>
+    public int? Retry { get; init; }
+
+    /// <summary>The revision committed last.</summary>
+    public long? LastGood { get; init; }
+
+    /// <summary>The revision committed before <see cref="LastGood"/>; null when this node knows of none, or has gone back to it.</summary>
+    public long? Previous { get; init; }
+
+    /// <summary>No operator has been seen leading since <see cref="LastGood"/> was committed.</summary>
+    public bool IsUnconfirmed { get; init; }
+
+    /// <summary>The last failed revision. It is not retried until the target changes or <see cref="Retry"/> increases.</summary>
+    public long? Failed { get; init; }
+
+    /// <summary>Why that revision failed.</summary>
+    public string? FailureReason { get; init; }
+
+    /// <summary>The image that could not be pulled, if that was the cause.</summary>
+    public string? MissingImage { get; init; }
+
+    /// <summary>The value of <see cref="Retry"/> when the revision failed.</summary>
+    public int? FailedAtRetry { get; init; }
+
+    /// <summary>The revision that changed the kubelet's files last; null before the first.</summary>
+    public long? KubeletRewrittenFor { get; init; }
+
+    /// <summary>
+    /// The revision with whose files the kubelet has started a pod; null until one has, and while other files are being written.
+    /// </summary>
+    public long? KubeletProvedFor { get; init; }
+
+    /// <summary>The node was asked to leave the cluster.</summary>
+    public bool IsLeaving { get; init; }
+
+    /// <summary>The cluster has removed the node: neither the API nor etcd lists it. Final until the machine is reset.</summary>
+    public bool HasLeft { get; init; }
+
+    /// <summary>The progress of the last requested restart; null before the first.</summary>
+    public RestartProgress? Restart { get; init; }
+
+    /// <summary>Id of the request to renew certificates that was carried out last; null before the first.</summary>
+    public string? RenewedCertificates { get; init; }
+
+    /// <summary>Id of the last completed request to register the Node again; null before the first.</summary>
+    public string? RegisteredNode { get; init; }
+
+    /// <summary>The last observed spec.pool.</summary>
+    public string? Pool { get; init; }
+
+    /// <summary>The last observed spec.poolKubelet, from which a worker renders its kubelet's files.</summary>
+    public string? PoolKubelet { get; init; }
+
+    /// <summary>The last known client URLs of the etcd members, for finding them while no API is up.</summary>
+    public IReadOnlyList<string> EtcdEndpoints { get; set; } = [];
+
+    /// <summary>The epoch of the etcd cluster.</summary>
+    public long Epoch { get; set; } = 1;
+
+    /// <summary>The cluster that has taken over from this one; null when there is none, or this node has joined it.</summary>
+    public Successor? Successor { get; init; }
+
+    /// <summary>The desired revision failed before and is being retried.</summary>
+    [JsonIgnore]
+    public bool IsRetrying => Failed is not null && Failed == Desired && (Retry ?? 0) > (FailedAtRetry ?? 0);
+
+    /// <summary>The revision to run: the desired one, or the last good one while the desired one counts as failed.</summary>
+    [JsonIgnore]
+    public long? Effective => Desired is { } desired && desired == Failed && !IsRetrying ? LastGood ?? desired : Desired;
+
+    /// <summary>The state after a commit. An earlier failure is cleared if the committed revision is the desired one.</summary>
+    public AgentState Committed(long revision)
+    {
+        var state =
+            revision == LastGood ? this : this with { LastGood = revision, Previous = LastGood, IsUnconfirmed = LastGood is not null };
+        return revision == Desired ? state with { Failed = null, FailureReason = null, MissingImage = null, FailedAtRetry = null } : state;
+    }
+
+    /// <summary>The state after undoing the last commit: that revision counts as failed, and the previous one as the last good.</summary>
+    public AgentState Undone(string reason) =>
+        FailedWith(LastGood!.Value, reason) with
+        {
+            LastGood = Previous,
+            Previous = null,
+            IsUnconfirmed = false,
+        };
+
+    /// <summary>Records the cluster that has taken over, unless its epoch is not newer than the known ones.</summary>
+    public AgentState Hearing(Successor? successor) =>
+        successor is not null && successor.Epoch > Math.Max(Epoch, Successor?.Epoch ?? 0) ? this with { Successor = successor } : this;
+
+    /// <summary>Clears the successor once the node's member is a voter in its epoch or a later one.</summary>
+    public AgentState Arrived(long epoch) =>
+        Successor is { } successor && epoch >= successor.Epoch ? this with { Successor = null, Epoch = Math.Max(Epoch, epoch) } : this;
+
+    public AgentState FailedWith(long revision, string reason, string? missingImage = null) =>
+        this with
+        {
+            Failed = revision,
+            FailureReason = reason,
+            MissingImage = missingImage,
+            FailedAtRetry = Retry ?? 0,
+        };
+
+    /// <summary>Loads the state; returns an empty one when there is no file.</summary>
+    /// <exception cref="InvalidDataException">The file is malformed.</exception>
+    public static AgentState Load(NodePaths paths)
+    {
+        if (!File.Exists(paths.AgentStateFile))
+            return new AgentState();
+
+        try
+        {
+            return JsonSerializer.Deserialize(File.ReadAllBytes(paths.AgentStateFile), AgentStateJson.Default.AgentState)
+                ?? new AgentState();
+        }
+        catch (JsonException e)
+        {
+            throw new InvalidDataException($"{paths.AgentStateFile} is not an agent's state: {e.Message}", e);
+        }
+    }
+
+    /// <returns>False when the same state was there already.</returns>
+    public bool Save(NodePaths paths) =>
+        AtomicFile.Write(
+            paths.AgentStateFile,
+            JsonSerializer.SerializeToUtf8Bytes(this, AgentStateJson.Default.AgentState),
+            FileModes.Secret
+        );
+}

@@ -1,0 +1,14 @@
+using System.Text.Json;
+using System.Text.Json.Serialization;
+
+namespace Cpctl.Agent.State;
+
+[JsonSourceGenerationOptions(
+    JsonSerializerDefaults.Web,
+    DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull,
+    WriteIndented = true,
+    RespectNullableAnnotations = true
+)]
+[JsonSerializable(typeof(AgentState))]
+[JsonSerializable(typeof(StagedIndex))]
+internal sealed partial class AgentStateJson : JsonSerializerContext;

@@ -1,0 +1,11 @@
+using Cpctl.Api.Node;
+
+namespace Cpctl.Agent.State;
+
+/// <summary>Reads a node's last committed revision from its agent's state.</summary>
+public static class AppliedRevision
+{
+    /// <returns>Null before the first.</returns>
+    /// <exception cref="InvalidDataException">The agent's state can't be read.</exception>
+    public static long? Of(NodePaths paths) => AgentState.Load(paths).LastGood;
+}

@@ -1,0 +1,21 @@
+using Cpctl.Api.Node;
+using Cpctl.StaticPods.Rendering;
+
+namespace Cpctl.Agent.State;
+
+/// <summary>
+/// Gives the first node's agent its revision before an API exists, so that its pods start in parallel with the API server.
+/// </summary>
+public static class FirstRevision
+{
+    /// <summary>
+    /// Stages and assigns the revision. Call it before the agent starts, which reads its state only once. Idempotent until then.
+    /// </summary>
+    /// <param name="revision">The same revision that will be stored in the API.</param>
+    /// <param name="slot">The port of its API server.</param>
+    public static void Assign(Revision revision, int slot, NodeIdentity node, NodePaths paths)
+    {
+        new StagedRevisions(paths, node).Stage(revision, slot, previous: null);
+        new AgentMemory(paths).Update(state => state with { Desired = revision.Number });
+    }
+}

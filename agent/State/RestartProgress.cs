@@ -1,0 +1,33 @@
+using System.Text.Json.Serialization;
+using Cpctl.Api.Contract.Resources;
+using Cpctl.StaticPods.Rendering;
+
+namespace Cpctl.Agent.State;
+
+/// <summary>The progress of the latest request to restart components.</summary>
+/// <param name="Id">The request's id.</param>
+/// <param name="Remaining">Components that have yet to be restarted, in order.</param>
+internal sealed record RestartProgress(string Id, IReadOnlyList<string> Remaining)
+{
+    [JsonIgnore]
+    public string? Next => Remaining is [var first, ..] ? first : null;
+
+    /// <summary>The request's id once it is complete; null while it is in progress.</summary>
+    [JsonIgnore]
+    public string? DoneId => Remaining.Count == 0 ? Id : null;
+
+    /// <summary>Starts tracking a new request, or keeps the progress of a known one.</summary>
+    public static RestartProgress? Follow(RestartProgress? known, RestartRequest? request) =>
+        request is null || request.Id == known?.Id
+            ? known
+            : new RestartProgress(
+                request.Id,
+                [
+                    .. StaticPod.RestartOrder.Where(component =>
+                        request.Components.Count == 0 || request.Components.Contains(component, StringComparer.Ordinal)
+                    ),
+                ]
+            );
+
+    public RestartProgress Without(string component) => this with { Remaining = [.. Remaining.Where(other => other != component)] };
+}

@@ -1,0 +1,79 @@
+using Cpctl.Api.Contract.Configuration;
+using Cpctl.Api.Contract.Resources;
+using Cpctl.StaticPods.Rendering;
+using Cpctl.StaticPods.Rendering.Components;
+
+namespace Cpctl.Agent.State;
+
+/// <summary>A revision as staged on this node: placeholders filled, slot chosen.</summary>
+/// <param name="Number">The revision.</param>
+/// <param name="Slot">The port its API server was given when it was staged.</param>
+/// <param name="Pods">Its static pods.</param>
+/// <param name="Files">The other files: configuration that pods mount, and the kubelet's files. Paths are absolute, as on the node.</param>
+internal sealed record TargetRevision(long Number, int Slot, IReadOnlyList<TargetPod> Pods, IReadOnlyList<RevisionFile> Files)
+{
+    private ControlPlaneSpec? Settings { get; } =
+        Files.FirstOrDefault(file => file.Component == ComponentNames.Settings) is { } settings ? NodeSettings.Read(settings.Text) : null;
+
+    /// <summary>Identifies the pool's overrides of the kubelet's settings; null if there are none.</summary>
+    public string? PoolKubeletId { get; } = PoolKubelet.IdIn(Files);
+
+    /// <summary>The kubelet that the node extracts from an image; null for the one installed on the machine.</summary>
+    public KubeletProgram? KubeletProgram { get; } = KubeletProgram.In(Files);
+
+    /// <summary>The endpoints of the KMS plugins that the API server needs to become ready.</summary>
+    public IReadOnlyList<string> KmsEndpoints { get; } = RevisionKeys.KmsEndpoints(Files);
+
+    /// <summary>The KMS plugin that the spec names; null for none.</summary>
+    public KmsSpec? Kms => Settings?.Encryption.Kms;
+
+    /// <summary>The required KMS endpoints plus the spec's, which keys use only once it answers on every node. Empty on a worker.</summary>
+    public IReadOnlyList<string> KnownKmsEndpoints =>
+        Pod(ComponentNames.ApiServer) is null ? []
+        : Kms is { } kms ? [.. KmsEndpoints.Union([kms.Endpoint], StringComparer.Ordinal)]
+        : KmsEndpoints;
+
+    /// <summary>spec.rollout as the revision has it.</summary>
+    public RolloutSpec Rollout => Settings?.Rollout ?? new RolloutSpec();
+
+    /// <summary>How long its API server goes on serving after it was told to stop.</summary>
+    public TimeSpan ShutdownDelay =>
+        Pod(ComponentNames.ApiServer) is { } server ? NodeSettings.ShutdownDelay(server.Manifest) : TimeSpan.Zero;
+
+    /// <summary>The release of Kubernetes; null for a revision without settings.</summary>
+    public ReleaseVersion? Version => Settings is { } settings ? ReleaseVersion.TryParse(settings.Version) : null;
+
+    /// <summary>etcd's release; null for a revision without settings.</summary>
+    public ReleaseVersion? EtcdVersion => ReleaseVersion.TryParse(Settings?.EtcdVersion);
+
+    /// <summary>The pod of a component, or null for one that this revision does not run.</summary>
+    public TargetPod? Pod(string component) => Pods.FirstOrDefault(pod => pod.Component == component);
+
+    /// <summary>A test pod that proves that the kubelet starts pods. It uses the agent's image, which every node has.</summary>
+    /// <param name="revision">Distinguishes the pod from earlier ones of the same name.</param>
+    public TargetPod ProofPod(string podName, long revision)
+    {
+        var image = Pod(ComponentNames.Agent)!.Images[0];
+        return new TargetPod(podName, podName, revision, KubeletProofManifest.Render(image, revision, podName), [image]);
+    }
+
+    public IEnumerable<RevisionFile> FilesOf(string component) => Files.Where(file => file.Component == component);
+
+    public IEnumerable<RevisionFile> KubeletFiles => FilesOf(ComponentNames.Kubelet);
+}
+
+/// <summary>A static pod as a revision wants it on this node.</summary>
+/// <param name="Component">One of <see cref="ComponentNames"/>.</param>
+/// <param name="PodName">The pod's name, which is also its manifest's file name.</param>
+/// <param name="Revision">The revision in which the component last changed: the pod's label cpctl.dev/revision.</param>
+/// <param name="Manifest">The manifest's text.</param>
+/// <param name="Images">Every image it names.</param>
+/// <param name="User">The uid that the container runs as; 0 is root.</param>
+internal sealed record TargetPod(
+    string Component,
+    string PodName,
+    long Revision,
+    string Manifest,
+    IReadOnlyList<string> Images,
+    int User = 0
+);

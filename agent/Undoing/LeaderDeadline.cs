@@ -1,0 +1,31 @@
+namespace Cpctl.Agent.Undoing;
+
+/// <summary>
+/// Decides whether operators can lead since this node committed a revision. Counts only time during which the API works, because an API
+/// that is down or rejects writes is not the revision's fault.
+/// </summary>
+/// <param name="timeout">
+/// How long the cluster may be without a leader. It differs by node, so that nodes revert one at a time; the operator of the first to
+/// revert can then lead.
+/// </param>
+internal sealed class LeaderDeadline(TimeSpan timeout)
+{
+    /// <summary>An operator keeps using the replaced API server while that drains, so renewals before this time prove nothing.</summary>
+    public static readonly TimeSpan Draining = TimeSpan.FromMinutes(2);
+
+    private TimeSpan _counted;
+    private TimeSpan _silent;
+
+    /// <param name="since">The time since the last observation.</param>
+    public LeaderVerdict Look(LeaderObservation sign, TimeSpan since)
+    {
+        if (sign == LeaderObservation.Unknown)
+            return LeaderVerdict.Open;
+
+        _counted += since;
+        _silent = sign == LeaderObservation.Renewed ? TimeSpan.Zero : _silent + since;
+        return sign == LeaderObservation.Renewed && _counted >= Draining ? LeaderVerdict.Leads
+            : _silent >= timeout ? LeaderVerdict.NobodyLeads
+            : LeaderVerdict.Open;
+    }
+}

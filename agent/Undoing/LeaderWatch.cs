@@ -1,0 +1,110 @@
+using Cpctl.Agent.Logging;
+using Cpctl.Agent.State;
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Kubernetes;
+using Cpctl.Pki.Joining;
+using Microsoft.Extensions.Logging;
+
+namespace Cpctl.Agent.Undoing;
+
+/// <summary>
+/// After a commit, watches the operators' lease and reverts the node if no operator leads for several minutes. Otherwise a revision that
+/// prevents leadership would be permanent, because no operator could roll out the fix.
+/// </summary>
+/// <param name="ownRank">This node's zero-based rank among the control-plane nodes.</param>
+/// <param name="canWrite">Whether the agent's own reports succeed. If etcd rejects writes, no operator can lead under any revision.</param>
+internal sealed class LeaderWatch(
+    IKubernetesClient client,
+    AgentMemory memory,
+    RevisionUndo undo,
+    Func<int> ownRank,
+    Func<bool> canWrite,
+    Action wakeUp,
+    TimeProvider time,
+    ILogger logger
+)
+{
+    private static readonly TimeSpan Pause = TimeSpan.FromSeconds(15);
+    private static readonly TimeSpan Limit = TimeSpan.FromMinutes(5);
+
+    /// <summary>The delay between nodes. Reverting and taking over the lease take less than two minutes.</summary>
+    private static readonly TimeSpan Stagger = TimeSpan.FromMinutes(3);
+
+    private LeaderDeadline? _deadline;
+    private long? _revision;
+    private DateTimeOffset? _renewed;
+    private long _looked;
+
+    public async Task RunAsync(CancellationToken cancellationToken)
+    {
+        while (true)
+        {
+            await LookAsync(cancellationToken);
+            await Task.Delay(Pause, time, cancellationToken);
+        }
+    }
+
+    /// <summary>Runs one check.</summary>
+    internal async Task LookAsync(CancellationToken cancellationToken)
+    {
+        if (!memory.State.IsUnconfirmed || memory.State.LastGood is not { } revision)
+        {
+            _deadline = null;
+            return;
+        }
+
+        if (_deadline is null || _revision != revision)
+        {
+            (_deadline, _revision) = (new LeaderDeadline(Limit + (Stagger * ownRank())), revision);
+            await ObserveAsync(cancellationToken);
+            _looked = time.GetTimestamp();
+            return;
+        }
+
+        var sign = await ObserveAsync(cancellationToken);
+        var now = time.GetTimestamp();
+        var verdict = _deadline.Look(sign, time.GetElapsedTime(_looked, now));
+        _looked = now;
+        if (verdict == LeaderVerdict.Leads)
+            memory.Update(state => state.LastGood == revision ? state with { IsUnconfirmed = false } : state);
+        else if (verdict == LeaderVerdict.NobodyLeads)
+            GoBack(revision);
+    }
+
+    private void GoBack(long revision)
+    {
+        const string reason = "no operator has led since it was committed here, although the API answers";
+        if (undo.Undo(reason) is { } refusal)
+        {
+            // Log the refusal once and stop watching: a retry would be refused too.
+            AgentLog.NotUndone(logger, revision, reason, refusal);
+            memory.Update(state => state.LastGood == revision ? state with { IsUnconfirmed = false } : state);
+            return;
+        }
+
+        AgentLog.RevisionFailed(logger, revision, reason);
+        wakeUp();
+    }
+
+    private async Task<LeaderObservation> ObserveAsync(CancellationToken cancellationToken)
+    {
+        try
+        {
+            var lease = await client.TryGetAsync(
+                ResourceTypes.Leases,
+                ClusterNames.SystemNamespace,
+                ClusterNames.OperatorLease,
+                cancellationToken
+            );
+            var before = _renewed;
+            _renewed = lease?.Spec?.RenewTime;
+            return _renewed is not null && _renewed != before ? LeaderObservation.Renewed
+                : canWrite() ? LeaderObservation.Silent
+                : LeaderObservation.Unknown;
+        }
+        catch (Exception e) when (e is KubernetesApiException or KubernetesTransportException)
+        {
+            return LeaderObservation.Unknown;
+        }
+    }
+}

@@ -1,0 +1,40 @@
+using Cpctl.Agent.State;
+
+namespace Cpctl.Agent.Undoing;
+
+/// <summary>
+/// Reverts this node to the revision before its committed one. One node is enough: its operator can then lead and roll out the corrected
+/// spec. The revision is marked as failed here, so that the status shows it and no other node receives it meanwhile.
+/// </summary>
+/// <param name="staged">Must not be shared, because it is not thread-safe.</param>
+internal sealed class RevisionUndo(AgentMemory memory, StagedRevisions staged)
+{
+    private readonly Lock _gate = new();
+
+    /// <param name="reason">A clause that the node reports as the reason of the failure.</param>
+    /// <returns>Null when the node goes back, else why it does not.</returns>
+    public string? Undo(string reason)
+    {
+        lock (_gate)
+        {
+            var state = memory.State;
+            if (UndoRule.Refusal(state, Load(state.LastGood), Load(state.Previous)) is { } refusal)
+                return refusal;
+
+            memory.Update(now => now.LastGood == state.LastGood && now.Desired == state.Desired ? now.Undone(reason) : now);
+            return memory.State.Failed == state.LastGood ? null : "the operator has just assigned another revision to this node";
+        }
+    }
+
+    private TargetRevision? Load(long? number)
+    {
+        try
+        {
+            return number is { } known ? staged.TryLoad(known) : null;
+        }
+        catch (InvalidDataException)
+        {
+            return null;
+        }
+    }
+}

@@ -1,0 +1,337 @@
+using Cpctl.Agent.Logging;
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Contract.Status;
+using Cpctl.Api.Kubernetes.Metrics;
+using Cpctl.Api.Kubernetes.Runtime;
+using Cpctl.Cluster.Events;
+using Cpctl.Etcd.Client;
+using Microsoft.Extensions.Logging;
+
+namespace Cpctl.Agent.VirtualIP;
+
+/// <summary>Takes part in the election for the virtual address, and keeps the address configured while this node is the holder.</summary>
+/// <param name="node">This node's name.</param>
+/// <param name="wanted">spec.virtualIP; null for none.</param>
+/// <param name="open">Creates the handle for the address on this machine.</param>
+/// <param name="lease">The election's record, shared by all control-plane nodes.</param>
+/// <param name="server">The node's own API server.</param>
+/// <param name="isLeaving">Whether the node is leaving its cluster.</param>
+/// <param name="tell">Records an Event for this node.</param>
+/// <param name="logger">Logs each move of the address.</param>
+public sealed class AddressHolder(
+    string node,
+    Func<VirtualIPSpec?> wanted,
+    Func<VirtualIPSpec, IVirtualAddress> open,
+    IHolderLease lease,
+    ServerEligibility server,
+    Func<bool> isLeaving,
+    Action<EventText> tell,
+    TimeProvider time,
+    ILogger logger
+) : IController
+{
+    public static readonly MetricDefinition Held = new(
+        "cpctl_virtual_ip_held",
+        MetricKind.Gauge,
+        "1 if the node has the virtual address of spec.virtualIP, 0 if another node should have it."
+    );
+
+    /// <summary>The time between two iterations.</summary>
+    private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(250);
+
+    /// <summary>Shorter failures, such as an etcd election or the restart of a member, are not reported.</summary>
+    private static readonly TimeSpan FailureTolerance = TimeSpan.FromSeconds(10);
+
+    /// <summary>The poll interval without a virtual address, and after a problem that a user has to fix.</summary>
+    private static readonly TimeSpan Idle = TimeSpan.FromSeconds(5);
+
+    /// <summary>The timeout for releasing the record when the process exits.</summary>
+    private static readonly TimeSpan FreeingLimit = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan BetweenTries = TimeSpan.FromMilliseconds(50);
+
+    /// <summary>
+    /// The first renewals repeat the announcement, because frames can be lost. Later every tenth does, and checks for conflicts.
+    /// </summary>
+    private const int FirstAnnouncements = 5;
+    private const int BetweenAnnouncements = 10;
+
+    private VirtualIPSpec? _spec;
+    private IVirtualAddress? _address;
+    private HolderRecord? _record;
+    private long _recordSince;
+    private (long At, TimeSpan Lifetime)? _renewed;
+    private long? _failingSince;
+    private Task<string?>? _conflictProbe;
+    private int _renewals;
+    private string? _problem;
+
+    public string Name => "virtual-ip";
+
+    /// <summary>For the node's status; null without a virtual address.</summary>
+    public VirtualIPStatus? Status { get; private set; }
+
+    private bool HasAddress => _renewed is var (at, lifetime) && time.GetElapsedTime(at) < lifetime;
+
+    private bool IsRenewalDue => _renewed is not var (at, _) || time.GetElapsedTime(at) > Election.Renewal - (Interval / 2);
+
+    public async Task RunAsync(CancellationToken cancellationToken)
+    {
+        while (true)
+        {
+            var start = time.GetTimestamp();
+            var pause = await TurnAsync(cancellationToken) - time.GetElapsedTime(start);
+            if (pause > TimeSpan.Zero)
+                await Task.Delay(pause, time, cancellationToken);
+        }
+    }
+
+    /// <summary>Runs one iteration.</summary>
+    /// <returns>The time from the start of this iteration to the start of the next.</returns>
+    internal async Task<TimeSpan> TurnAsync(CancellationToken cancellationToken)
+    {
+        try
+        {
+            await FollowAsync(cancellationToken);
+            var pause = _address is null ? Idle : await ActAsync(_address, cancellationToken);
+            _failingSince = null;
+            return pause;
+        }
+        catch (Exception e) when (e is EtcdException or IOException or InvalidDataException or UnauthorizedAccessException)
+        {
+            // Either the failure is transient, or the address expires in the kernel and another node takes it.
+            _failingSince ??= time.GetTimestamp();
+            Report(_problem ?? (time.GetElapsedTime(_failingSince.Value) >= FailureTolerance ? e.Message : null));
+            return Interval;
+        }
+    }
+
+    /// <summary>
+    /// Releases the address, so that another node can take it at once. Call it when the agent stops without a successor on this node.
+    /// </summary>
+    public async Task LetGoAsync()
+    {
+        if (_address is null || !HasAddress)
+            return;
+
+        using var limit = new CancellationTokenSource(FreeingLimit, time);
+        try
+        {
+            GiveUp(_address, "its agent ends");
+
+            // During a shutdown the local etcd stops too, so retry at another member.
+            while (!await TryFreeAsync(limit.Token))
+                await Task.Delay(BetweenTries, time, limit.Token);
+        }
+        catch (Exception e) when (e is IOException or OperationCanceledException)
+        {
+            // The other nodes take over once the record is stale.
+            AgentLog.VirtualIPNotFreed(logger, e.Message);
+        }
+    }
+
+    private async Task<bool> TryFreeAsync(CancellationToken cancellationToken)
+    {
+        try
+        {
+            if (_record is not { } record || record.Holder != node)
+                return true;
+            if (await lease.WriteAsync(record.For(null), cancellationToken) is not null)
+                return true;
+
+            // A renewal that timed out may still have been written.
+            _record = await lease.ReadAsync(cancellationToken);
+            return _record.Holder != node;
+        }
+        catch (EtcdException)
+        {
+            return false;
+        }
+    }
+
+    /// <summary>Applies a changed spec.</summary>
+    private async Task FollowAsync(CancellationToken cancellationToken)
+    {
+        var spec = wanted();
+        if (spec == _spec)
+            return;
+
+        if (_address is not null && HasAddress)
+            await ReleaseAsync(_address, _record!, "spec.virtualIP has changed", cancellationToken);
+        _spec = spec;
+        _address = spec is null ? null : open(spec);
+        Status = spec is null ? null : new VirtualIPStatus();
+        (_problem, _record) = (null, null);
+    }
+
+    private async Task<TimeSpan> ActAsync(IVirtualAddress address, CancellationToken cancellationToken)
+    {
+        var obstacle =
+            isLeaving() ? "the node leaves the cluster"
+            : !await server.PollAsync(cancellationToken) ? "its API server is not ready"
+            : HasAddress && IsRenewalDue && !address.IsConnected ? "its network interface is down"
+            : null;
+        if (obstacle is null && !IsRenewalDue)
+            return Interval;
+
+        var record = await lease.ReadAsync(cancellationToken);
+        var isHandedOver = record.Holder is null && _record?.Holder is not null;
+        Remember(record);
+        switch (Election.Next(node, record, time.GetElapsedTime(_recordSince), obstacle is null, HasAddress))
+        {
+            case ElectionStep.Take:
+                return await TakeAsync(address, record, isHandedOver, cancellationToken);
+            case ElectionStep.Renew:
+                await RenewAsync(address, record, cancellationToken);
+                break;
+            case ElectionStep.Release:
+                await ReleaseAsync(address, record, obstacle ?? "another node has taken it", cancellationToken);
+                break;
+            case ElectionStep.Challenge:
+                return await ChallengeAsync(record, cancellationToken);
+            default:
+                Report(null);
+                break;
+        }
+
+        return Interval;
+    }
+
+    private async Task<TimeSpan> ChallengeAsync(HolderRecord record, CancellationToken cancellationToken)
+    {
+        try
+        {
+            Remember(await lease.WriteAsync(record with { IsChallenged = true }, cancellationToken) ?? record);
+            return Interval;
+        }
+        catch (EtcdException e) when (e.IsNoSpace)
+        {
+            // etcd is full, so the holder can't write either. Back off, so that the holder writes first when there is space, which may not
+            // last.
+            return Idle;
+        }
+    }
+
+    private void Remember(HolderRecord record)
+    {
+        if (record != _record)
+            (_record, _recordSince) = (record, time.GetTimestamp());
+    }
+
+    /// <param name="isHandedOver">
+    /// Another node has just released the address, so the conflict probe is skipped to spare clients the wait.
+    /// </param>
+    private async Task<TimeSpan> TakeAsync(
+        IVirtualAddress address,
+        HolderRecord record,
+        bool isHandedOver,
+        CancellationToken cancellationToken
+    )
+    {
+        if (
+            (address.Locate() ?? (isHandedOver || address.IsPresent ? null : await address.FindConflictAsync(cancellationToken))) is
+            { } problem
+        )
+        {
+            // If the record has changed, another node won the election and the probe found that node.
+            if (await lease.ReadAsync(cancellationToken) != record)
+                return Interval;
+            Report(problem);
+            return Idle;
+        }
+
+        (_renewals, _conflictProbe) = (0, null);
+        if (await RenewAsync(address, record, cancellationToken) && record.Holder != node)
+        {
+            var before = record.Holder is { } other ? $", which {other} had before" : "";
+            AgentLog.VirtualIPTaken(logger, _spec!.Address, before);
+            tell(EventText.Normal(EventReasons.VirtualIPTaken, $"this node has the virtual address {_spec.Address} now{before}"));
+        }
+
+        return Interval;
+    }
+
+    /// <returns>Whether this node has the address now.</returns>
+    private async Task<bool> RenewAsync(IVirtualAddress address, HolderRecord record, CancellationToken cancellationToken)
+    {
+        var start = time.GetTimestamp();
+        var confirmed = await ConfirmAsync(record, cancellationToken);
+        var lifetime = Election.Lifetime(time.GetElapsedTime(start));
+        if (confirmed is null || lifetime <= TimeSpan.Zero)
+            return false;
+
+        address.Renew(lifetime);
+        if (time.GetElapsedTime(start) + lifetime > Election.Term)
+        {
+            // The process was paused before the kernel call, so another node may already hold the address.
+            Drop(address);
+            return false;
+        }
+
+        Remember(confirmed);
+        _renewed = (start, time.GetElapsedTime(start) + lifetime);
+        await DefendAsync(address, cancellationToken);
+        return true;
+    }
+
+    /// <returns>The record, which names this node; null when another node has changed it.</returns>
+    private async Task<HolderRecord?> ConfirmAsync(HolderRecord record, CancellationToken cancellationToken)
+    {
+        try
+        {
+            return await lease.WriteAsync(record.For(node), cancellationToken);
+        }
+        catch (EtcdException e) when (e.IsNoSpace && record == record.For(node))
+        {
+            // Users need the address to free space in etcd. A read is safe, because a later challenger waits for the term to end.
+            return await lease.ReadAsync(cancellationToken) == record ? record : null;
+        }
+    }
+
+    /// <summary>
+    /// Announces the address and probes for conflicts. A conflict is reported, and the cluster keeps the address (RFC 5227, 2.4 c).
+    /// </summary>
+    private async Task DefendAsync(IVirtualAddress address, CancellationToken cancellationToken)
+    {
+        Report(_conflictProbe is { IsCompletedSuccessfully: true } ? await _conflictProbe : null);
+        var isTime = _renewals % BetweenAnnouncements == 0;
+        if (_renewals++ <= FirstAnnouncements || isTime)
+            address.Announce();
+        if (isTime)
+            _conflictProbe = address.FindConflictAsync(cancellationToken);
+    }
+
+    /// <summary>Removes the address before it frees the record, because another node takes a free record at once.</summary>
+    private async Task ReleaseAsync(IVirtualAddress address, HolderRecord record, string why, CancellationToken cancellationToken)
+    {
+        GiveUp(address, why);
+        if (record.Holder == node)
+            await lease.WriteAsync(record.For(null), cancellationToken);
+    }
+
+    private void GiveUp(IVirtualAddress address, string why)
+    {
+        Drop(address);
+        AgentLog.VirtualIPReleased(logger, _spec!.Address, why);
+        tell(EventText.Normal(EventReasons.VirtualIPReleased, $"this node released the virtual address {_spec.Address}: {why}"));
+    }
+
+    private void Drop(IVirtualAddress address)
+    {
+        _renewed = null;
+        address.Remove();
+        Report(null);
+    }
+
+    private void Report(string? problem)
+    {
+        if (_spec is not null)
+            Status = new VirtualIPStatus { Held = HasAddress, Problem = problem };
+        if (problem is not null && problem != _problem)
+        {
+            AgentLog.VirtualIPProblem(logger, problem);
+            tell(EventText.Warning(EventReasons.VirtualIPProblem, problem));
+        }
+
+        _problem = problem;
+    }
+}

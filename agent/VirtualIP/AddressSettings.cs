@@ -1,0 +1,36 @@
+using Cpctl.Agent.State;
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Node;
+using Cpctl.StaticPods.Rendering;
+
+namespace Cpctl.Agent.VirtualIP;
+
+/// <summary>
+/// Reads spec.virtualIP from the revision's settings on disk, because the address must not depend on the API behind it. Reloads the file
+/// when it changes.
+/// </summary>
+internal sealed class AddressSettings(NodePaths paths)
+{
+    private DateTime _written;
+    private VirtualIPSpec? _spec;
+
+    /// <summary>The spec; null for none. If the file can't be read, returns the previous value.</summary>
+    public VirtualIPSpec? Read()
+    {
+        var written = File.GetLastWriteTimeUtc(paths.At(NodeSettings.FilePath));
+        if (written == _written)
+            return _spec;
+
+        try
+        {
+            _spec = SettingsFile.TryRead(paths)?.VirtualIP;
+            _written = written;
+        }
+        catch (Exception e) when (e is InvalidDataException or IOException or UnauthorizedAccessException)
+        {
+            // The file is still being written, or is damaged, which the agent's loop reports.
+        }
+
+        return _spec;
+    }
+}

@@ -1,0 +1,20 @@
+namespace Cpctl.Agent.VirtualIP;
+
+/// <summary>
+/// Debounces the API server's readiness for the virtual address. Moving the address breaks every connection to it, so one failed probe must
+/// not move it, and a recovered server has to wait. Pure.
+/// </summary>
+/// <param name="IsReady">Null before the first probe, whose result counts at once so that a replaced agent keeps the address.</param>
+/// <param name="Contradictions">The number of consecutive probes with the opposite result.</param>
+/// <param name="ContradictedFor">The time that those probes span.</param>
+internal readonly record struct DebouncedReadiness(bool? IsReady, int Contradictions = 0, TimeSpan ContradictedFor = default)
+{
+    private static readonly TimeSpan Delay = TimeSpan.FromSeconds(1);
+
+    /// <param name="answer">The result of the latest probe.</param>
+    /// <param name="elapsed">The time since the previous probe.</param>
+    public DebouncedReadiness After(bool answer, TimeSpan elapsed) =>
+        IsReady is null || answer == IsReady || (Contradictions > 0 && ContradictedFor + elapsed >= Delay)
+            ? new DebouncedReadiness(answer)
+            : new DebouncedReadiness(IsReady, Contradictions + 1, ContradictedFor + elapsed);
+}

@@ -1,0 +1,84 @@
+namespace Cpctl.Agent.VirtualIP;
+
+/// <summary>
+/// Decides which node holds the virtual address. Two never hold it at once: a holder keeps it only for a <see cref="Term"/> after etcd
+/// confirmed its record, and others challenge the record and then wait longer than that. Each node uses its own monotonic clock; clocks of
+/// different machines are never compared. Pure.
+/// </summary>
+internal static class Election
+{
+    /// <summary>How often the holder renews its record.</summary>
+    public static readonly TimeSpan Renewal = TimeSpan.FromSeconds(1);
+
+    /// <summary>The longest time from the start of a renewal until the address's lifetime in the kernel ends.</summary>
+    public static readonly TimeSpan Term = TimeSpan.FromSeconds(4);
+
+    /// <summary>By how much the kernel may be late: it checks lifetimes once a second, and rounds its timers.</summary>
+    public static readonly TimeSpan KernelDelay = TimeSpan.FromSeconds(1.25);
+
+    /// <summary>A record of this age is challenged. That does not harm a live holder, whose next renewal clears the challenge.</summary>
+    public static readonly TimeSpan ChallengeAfter = TimeSpan.FromSeconds(1.5);
+
+    /// <summary>After a challenge has stood for this long, the holder's kernel has removed the address.</summary>
+    public static readonly TimeSpan TakeOverAfter = Term + KernelDelay;
+
+    /// <summary>The part of a term that is reserved for the call to the kernel.</summary>
+    private static readonly TimeSpan KernelCall = TimeSpan.FromMilliseconds(250);
+
+    /// <param name="node">This node's name.</param>
+    /// <param name="record">The record as just read.</param>
+    /// <param name="unchangedFor">How long this node has seen the record unchanged.</param>
+    /// <param name="isEligible">The node can serve clients and is not leaving the cluster.</param>
+    /// <param name="hasAddress">The node currently holds the address.</param>
+    public static ElectionStep Next(string node, HolderRecord record, TimeSpan unchangedFor, bool isEligible, bool hasAddress)
+    {
+        var isHolder = record.Holder == node;
+        if (!isEligible || (hasAddress && !isHolder))
+        {
+            // A new agent does not know whether the kernel still has the address, so it lets the record expire instead of freeing it.
+            return hasAddress ? ElectionStep.Release : ElectionStep.Wait;
+        }
+
+        if (isHolder || record.Holder is null)
+            return hasAddress ? ElectionStep.Renew : ElectionStep.Take;
+        if (record.IsChallenged)
+            return unchangedFor >= TakeOverAfter ? ElectionStep.Take : ElectionStep.Wait;
+        return unchangedFor >= ChallengeAfter ? ElectionStep.Challenge : ElectionStep.Wait;
+    }
+
+    /// <summary>
+    /// What is left of the term, in the whole seconds that the kernel takes; zero or less when the renewal came too late.
+    /// </summary>
+    /// <param name="elapsed">Since the renewal began.</param>
+    public static TimeSpan Lifetime(TimeSpan elapsed) => TimeSpan.FromSeconds(Math.Floor((Term - KernelCall - elapsed).TotalSeconds));
+}
+
+/// <summary>The record in etcd that names the holder.</summary>
+/// <param name="Holder">The node's name; null when nobody has the address.</param>
+/// <param name="Revision">The etcd revision of the last write, which changes with each renewal; 0 before the first.</param>
+/// <param name="IsChallenged">Another node takes the address unless the holder renews the record.</param>
+public sealed record HolderRecord(string? Holder, long Revision, bool IsChallenged = false)
+{
+    /// <summary>The record that replaces this one.</summary>
+    /// <param name="holder">The new holder; null frees the address.</param>
+    public HolderRecord For(string? holder) => new(holder, Revision);
+}
+
+/// <summary>What a node does about the virtual address.</summary>
+internal enum ElectionStep
+{
+    /// <summary>Another node has it, or this one can't serve it.</summary>
+    Wait,
+
+    /// <summary>Mark the record: from now on its holder keeps the address only if it writes the record again.</summary>
+    Challenge,
+
+    /// <summary>Make sure that no other machine has it, write the record, and add the address.</summary>
+    Take,
+
+    /// <summary>Write the record again, then extend the address's lifetime.</summary>
+    Renew,
+
+    /// <summary>Remove the address, and only then free the record if it is this node's: the next holder takes it at once.</summary>
+    Release,
+}

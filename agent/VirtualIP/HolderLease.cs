@@ -1,0 +1,62 @@
+using System.Text;
+using Cpctl.Etcd.Client;
+
+namespace Cpctl.Agent.VirtualIP;
+
+/// <summary>Stores the holder's record in an etcd key, so that access needs a quorum but no API server.</summary>
+/// <param name="pool">Connections that use <see cref="Deadlines"/>.</param>
+/// <param name="others">The client URLs of other members, used while this node's member restarts.</param>
+internal sealed class HolderLease(EtcdMemberPool pool, Func<IEnumerable<string>> others) : IHolderLease
+{
+    /// <summary>Outside the API server's prefix.</summary>
+    private const string Key = "cpctl.dev/virtual-ip";
+
+    /// <summary>A suffix of the holder's name, which can't contain a space.</summary>
+    private const string Challenged = " challenged";
+
+    private int _failures;
+
+    /// <summary>A renewal that takes longer comes too late.</summary>
+    public static EtcdTimeouts Deadlines { get; } =
+        new()
+        {
+            Connect = TimeSpan.FromSeconds(1),
+            Read = TimeSpan.FromSeconds(1),
+            Change = TimeSpan.FromSeconds(1.5),
+        };
+
+    public Task<HolderRecord> ReadAsync(CancellationToken cancellationToken)
+    {
+        pool.Refresh();
+        return AskAsync(async member =>
+            await member.GetAsync(Key, cancellationToken) is { } value
+                ? Parse(Encoding.UTF8.GetString(value.Value.Span), value.ModRevision)
+                : new HolderRecord(null, 0)
+        );
+    }
+
+    public Task<HolderRecord?> WriteAsync(HolderRecord record, CancellationToken cancellationToken) =>
+        AskAsync(async member =>
+        {
+            var value = Encoding.UTF8.GetBytes(record.Holder + (record.IsChallenged ? Challenged : ""));
+            var write = await member.PutIfUnchangedAsync(Key, value, record.Revision, cancellationToken);
+            return write.Succeeded ? record with { Revision = write.Revision } : null;
+        });
+
+    private static HolderRecord Parse(string value, long revision) =>
+        new(value.Length == 0 ? null : value.Split(' ')[0], revision, value.EndsWith(Challenged, StringComparison.Ordinal));
+
+    private async Task<T> AskAsync<T>(Func<EtcdMember, Task<T>> ask)
+    {
+        string[] endpoints = [EtcdUrls.Local, .. others()];
+        try
+        {
+            return await ask(pool.At(endpoints[_failures % endpoints.Length]));
+        }
+        catch (EtcdException e) when (!e.IsNoSpace)
+        {
+            _failures++;
+            throw;
+        }
+    }
+}

@@ -1,0 +1,104 @@
+using System.Globalization;
+using System.Net;
+using System.Net.NetworkInformation;
+using System.Net.Sockets;
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Node.Links;
+
+namespace Cpctl.Agent.VirtualIP;
+
+/// <inheritdoc cref="IVirtualAddress"/>
+/// <param name="spec">One address, or one of each family: both move together.</param>
+/// <param name="node">The node's own addresses, which must never get a lifetime.</param>
+public sealed class VirtualAddress(VirtualIPSpec spec, IReadOnlyCollection<string> node, TimeProvider time) : IVirtualAddress
+{
+    private IReadOnlyList<ExpiringAddress> _addresses = [];
+
+    public bool IsConnected
+    {
+        get
+        {
+            var links = NetworkLink.All.Select(link => link.Index).ToHashSet();
+            return _addresses.All(address => links.Contains(address.Link.Index));
+        }
+    }
+
+    public bool IsPresent => _addresses.All(address => address.Link.Addresses.Any(own => own.Address.Equals(address.Address)));
+
+    /// <summary>Why this machine may not take the address; null when it may.</summary>
+    public async Task<string?> FindProblemAsync(CancellationToken cancellationToken) =>
+        Locate() ?? await FindConflictAsync(cancellationToken);
+
+    public string? Locate()
+    {
+        var links = NetworkLink.All;
+        var addresses = new List<ExpiringAddress>();
+        foreach (var address in spec.Address.Split(',').Select(IPAddress.Parse))
+        {
+            if (node.Contains(address.ToString(), StringComparer.Ordinal))
+                return $"{address} is this node's own address";
+            var (link, problem) = NetworkLink.Choose(address, spec.Interface, links);
+            if (link is null)
+                return problem;
+            addresses.Add(new ExpiringAddress(address, link, time));
+        }
+
+        _addresses = addresses;
+        return null;
+    }
+
+    public async Task<string?> FindConflictAsync(CancellationToken cancellationToken)
+    {
+        var own = NetworkLink.All.Select(link => link.Mac).ToList();
+        var problems = await Task.WhenAll(_addresses.Select(address => FindOwnerAsync(address, own, cancellationToken)));
+        return problems.FirstOrDefault(problem => problem is not null);
+    }
+
+    public void Renew(TimeSpan lifetime)
+    {
+        foreach (var address in _addresses)
+            address.Renew(lifetime);
+    }
+
+    public void Announce()
+    {
+        foreach (var address in _addresses)
+        {
+            try
+            {
+                address.Announce();
+            }
+            catch (SocketException)
+            {
+                // The interface is temporarily down.
+            }
+        }
+    }
+
+    public void Remove()
+    {
+        foreach (var address in _addresses)
+            address.Remove();
+    }
+
+    private static async Task<string?> FindOwnerAsync(
+        ExpiringAddress address,
+        IReadOnlyCollection<PhysicalAddress> own,
+        CancellationToken cancellationToken
+    )
+    {
+        try
+        {
+            return await address.FindOwnerAsync(own, cancellationToken) is { } other
+                ? $"another machine has {address.Address}: its MAC address is {Text(other)}"
+                : null;
+        }
+        catch (SocketException e)
+        {
+            return $"the network of {address.Link.Name} can't be asked whether another machine has {address.Address}: {e.Message}";
+        }
+    }
+
+    private static string Text(PhysicalAddress mac) =>
+        string.Join(':', mac.GetAddressBytes().Select(part => part.ToString("x2", CultureInfo.InvariantCulture)));
+}

@@ -1,0 +1,41 @@
+namespace Cpctl.Api.Contract.Status;
+
+/// <summary>The values of status.phase.</summary>
+public static class AgentPhases
+{
+    /// <summary>The operator has not assigned a revision yet, the revision can't be fetched, or the kubelet is down.</summary>
+    public const string Waiting = "Waiting";
+
+    /// <summary>The node is being brought to its target.</summary>
+    public const string Applying = "Applying";
+
+    /// <summary>Everything is healthy and has to stay so for a while.</summary>
+    public const string Verifying = "Verifying";
+
+    /// <summary>The node runs its target.</summary>
+    public const string Ready = "Ready";
+
+    /// <summary>The node has committed its target, but a component is unhealthy or the agent is waiting for something.</summary>
+    public const string Degraded = "Degraded";
+
+    /// <summary>The target failed: the node goes back to its last good revision.</summary>
+    public const string FallingBack = "FallingBack";
+
+    /// <summary>The target failed: the node runs its last good revision.</summary>
+    public const string Failed = "Failed";
+
+    /// <summary>The machine shuts down: the node hands its work to the others.</summary>
+    public const string ShuttingDown = "ShuttingDown";
+
+    /// <summary>The node has handed its work over, and the machine goes down.</summary>
+    public const string ShutDown = "ShutDown";
+
+    /// <summary>The node leaves the cluster and waits for the operator to take its etcd member out.</summary>
+    public const string Leaving = "Leaving";
+
+    /// <summary>The node's etcd member has been removed, and the node may be reset.</summary>
+    public const string Left = "Left";
+
+    /// <summary>Whether the machine goes down, before or after the node has handed its work over.</summary>
+    public static bool IsShuttingDown(string? phase) => phase is ShuttingDown or ShutDown;
+}

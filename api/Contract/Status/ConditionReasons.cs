@@ -1,0 +1,80 @@
+namespace Cpctl.Api.Contract.Status;
+
+/// <summary>The reasons of a ControlPlane's conditions. They are public: scripts and documentation use them.</summary>
+public static class ConditionReasons
+{
+    public const string AsExpected = "AsExpected";
+
+    // Progressing
+    public const string RevisionPending = "RevisionPending";
+    public const string Starting = "Starting";
+    public const string RollingOut = "RollingOut";
+    public const string Paused = "Paused";
+    public const string EndpointPending = "EndpointPending";
+
+    // Available
+    public const string EtcdWithoutQuorum = "EtcdWithoutQuorum";
+    public const string NoApiServerReady = "NoApiServerReady";
+
+    // Degraded
+    public const string OperatorSilent = "OperatorSilent";
+    public const string RevisionFailed = "RevisionFailed";
+    public const string NodeSilent = "NodeSilent";
+    public const string SignersMissing = "SignersMissing";
+    public const string KmsPluginNotReady = "KmsPluginNotReady";
+    public const string VirtualIPProblem = "VirtualIPProblem";
+    public const string StrayManifest = "StrayManifest";
+    public const string ClockDiffers = "ClockDiffers";
+    public const string ComponentNotReady = "ComponentNotReady";
+    public const string EtcdMemberUnhealthy = "EtcdMemberUnhealthy";
+    public const string EtcdMemberWithoutNode = "EtcdMemberWithoutNode";
+    public const string NodeDeleted = "NodeDeleted";
+    public const string EtcdSetByHand = "EtcdSetByHand";
+    public const string EtcdAlarm = "EtcdAlarm";
+    public const string EtcdContentDiffers = "EtcdContentDiffers";
+    public const string CertificateExpired = "CertificateExpired";
+    public const string CertificateNotYetValid = "CertificateNotYetValid";
+    public const string CertificateOverdue = "CertificateOverdue";
+    public const string AuthorityExpiresSoon = "AuthorityExpiresSoon";
+
+    // EtcdConsistent (which also uses EtcdContentDiffers)
+    public const string NotCompared = "NotCompared";
+    public const string CorruptAlarm = "CorruptAlarm";
+
+    // EndpointReachable (which also uses Starting)
+    public const string Unreachable = "Unreachable";
+    public const string PartlyUnreachable = "PartlyUnreachable";
+
+    // ManifestsApplied (which also uses Starting)
+    public const string ManifestsRefused = "ManifestsRefused";
+    public const string ObjectsKept = "ObjectsKept";
+    public const string NoPods = "NoPods";
+
+    // NodePoolsApplied
+    public const string PoolMissing = "PoolMissing";
+    public const string PoolNotApplied = "PoolNotApplied";
+
+    public const string DrainBlocked = "DrainBlocked";
+
+    // UpdateAvailable (which also uses Starting and IndexUnusable)
+    public const string ReleaseAvailable = "ReleaseAvailable";
+    public const string ReleaseInstalling = "ReleaseInstalling";
+
+    // UpdateBlocked
+    public const string IndexUnusable = "IndexUnusable";
+    public const string ReleaseFailed = "ReleaseFailed";
+    public const string UpdatesHeld = "UpdatesHeld";
+    public const string ReleaseTooNew = "ReleaseTooNew";
+    public const string UpgradeRefused = "UpgradeRefused";
+    public const string NotUpgradeable = "NotUpgradeable";
+    public const string NoRecentBackup = "NoRecentBackup";
+    public const string OutsideWindow = "OutsideWindow";
+    public const string RemovedApiInUse = "RemovedApiInUse";
+    public const string KubeletsBehind = "KubeletsBehind";
+
+    // SpecValid
+    public const string Invalid = "Invalid";
+
+    // Upgradeable (which also uses the reason of any condition above that blocks it)
+    public const string SpecInvalid = "SpecInvalid";
+}

@@ -1,0 +1,49 @@
+namespace Cpctl.Api.Contract.Status;
+
+/// <summary>The conditions of a ControlPlane, beside those that other features add (<c>IConditionRule</c>).</summary>
+public static class ConditionTypes
+{
+    /// <summary>Clients can use the API and etcd accepts writes.</summary>
+    public const string Available = "Available";
+
+    /// <summary>Nodes are moving to another revision.</summary>
+    public const string Progressing = "Progressing";
+
+    /// <summary>There is a problem that will not resolve itself.</summary>
+    public const string Degraded = "Degraded";
+
+    /// <summary>A version change may be requested now.</summary>
+    public const string Upgradeable = "Upgradeable";
+
+    /// <summary>All etcd members hold the same data, according to a comparison of hashes.</summary>
+    public const string EtcdConsistent = "EtcdConsistent";
+
+    /// <summary>Every node that reports reaches the API at the cluster's endpoint.</summary>
+    public const string EndpointReachable = "EndpointReachable";
+
+    /// <summary>Every manifest of spec.manifests is applied; only with manifests. The control plane does not depend on it.</summary>
+    public const string ManifestsApplied = "ManifestsApplied";
+
+    /// <summary>
+    /// Every node pool can be applied, and every node's pool exists; only with pools. The control plane does not depend on it.
+    /// </summary>
+    public const string NodePoolsApplied = "NodePoolsApplied";
+
+    /// <summary>There is a newer patch release; only with spec.updates.</summary>
+    public const string UpdateAvailable = "UpdateAvailable";
+
+    /// <summary>Something keeps the operator from installing the newer release; only with spec.updates.</summary>
+    public const string UpdateBlocked = "UpdateBlocked";
+
+    /// <summary>The spec is valid, so a revision can be created from it.</summary>
+    public const string SpecValid = "SpecValid";
+
+    /// <summary>Every node runs the present spec, and clients can use the API: for programs, as kstatus defines it.</summary>
+    public const string Ready = "Ready";
+
+    /// <summary>The last change can't proceed until a user fixes something: for programs, as kstatus defines it.</summary>
+    public const string Stalled = "Stalled";
+
+    /// <summary>The conditions that summarize the others for programs.</summary>
+    public static IReadOnlyList<string> ForPrograms { get; } = [Ready, Stalled];
+}

@@ -1,0 +1,20 @@
+namespace Cpctl.Api.Contract.Status;
+
+/// <summary>The values of ControlPlaneNode.status.machine.phase.</summary>
+public static class MachinePhases
+{
+    public const string Applying = "Applying";
+    public const string RebootRequired = "RebootRequired";
+    public const string Verifying = "Verifying";
+    public const string Applied = "Applied";
+    public const string FallingBack = "FallingBack";
+
+    /// <summary>The machine has its previous configuration again.</summary>
+    public const string Failed = "Failed";
+
+    /// <summary>The machine has no service that could configure or reboot it.</summary>
+    public const string Unavailable = "Unavailable";
+
+    /// <summary>Whether the machine is being changed, and may therefore become unhealthy at any moment.</summary>
+    public static bool IsChanging(string phase) => phase is Applying or Verifying or FallingBack;
+}

@@ -1,0 +1,53 @@
+using Cpctl.Api.Contract.Configuration;
+using Cpctl.Api.Kubernetes;
+using Cpctl.Api.Kubernetes.Http;
+using Cpctl.Api.Node;
+using Microsoft.Extensions.Logging.Abstractions;
+
+namespace Cpctl.Bootstrap.Nodes;
+
+/// <summary>Administrator access to this node's API server through the port redirect, whichever slot is active.</summary>
+public static class LocalApi
+{
+    public static Uri Url { get; } = new($"https://127.0.0.1:{ComponentPorts.ApiServer}");
+
+    /// <summary>The timeout of one /readyz request. A starting server may accept the connection and then not respond.</summary>
+    private static readonly TimeSpan ProbeTimeout = TimeSpan.FromSeconds(2);
+
+    public static KubernetesClient Connect(NodePaths paths, TimeProvider time) =>
+        new(NodeAdministrator.Access(paths, time).WithEndpoints([Url]), time, NullLogger.Instance);
+
+    /// <summary>Null when the server is ready, else why not.</summary>
+    public static Task<string?> FaultAsync(IKubernetesClient api, CancellationToken cancellationToken) =>
+        FaultAsync(api, "/readyz", cancellationToken);
+
+    /// <summary>
+    /// Null when the server is ready, or lacks only Kubernetes' default roles: a new cluster's takes seconds to create them one by one, and
+    /// its first administrator needs none.
+    /// </summary>
+    internal static Task<string?> FaultForAdministratorAsync(IKubernetesClient api, CancellationToken cancellationToken) =>
+        FaultAsync(api, "/readyz?exclude=poststarthook/rbac/bootstrap-roles", cancellationToken);
+
+    private static async Task<string?> FaultAsync(IKubernetesClient api, string path, CancellationToken cancellationToken)
+    {
+        using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+        limit.CancelAfter(ProbeTimeout);
+        try
+        {
+            await api.GetRawAsync(path, limit.Token);
+            return null;
+        }
+        catch (KubernetesApiException e)
+        {
+            return $"the API server is not ready: {e.Message}";
+        }
+        catch (KubernetesTransportException e)
+        {
+            return $"the API server does not answer: {e.Message}";
+        }
+        catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
+        {
+            return "the API server does not answer in time";
+        }
+    }
+}

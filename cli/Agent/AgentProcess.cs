@@ -1,0 +1,98 @@
+using Cpctl.Agent;
+using Cpctl.Agent.LostObjects;
+using Cpctl.Api.Contract;
+using Cpctl.Api.Kubernetes;
+using Cpctl.Api.Kubernetes.Access;
+using Cpctl.Api.Kubernetes.Runtime;
+using Cpctl.Api.Node;
+using Cpctl.Api.Node.Cri;
+using Cpctl.Bootstrap;
+using Cpctl.Bootstrap.Install;
+using Cpctl.Cli.Services;
+using Cpctl.Cluster.OwnObjects;
+using Cpctl.Etcd.Client;
+using Cpctl.Etcd.Observation;
+using Cpctl.Pki.Joining;
+using Cpctl.Recovery.Agents;
+using Cpctl.Recovery.Destinations;
+using Microsoft.Extensions.Logging;
+
+namespace Cpctl.Cli.Agent;
+
+/// <summary><c>cpctl agent</c>: the process that runs on every node.</summary>
+internal static class AgentProcess
+{
+    public static async Task<int> RunAsync(CliServices services, CancellationToken cancellationToken)
+    {
+        using var loggers = new LineLoggerFactory(services.Console.Error, services.Time);
+        using var trim = new MemoryTrim(services.Time);
+        using var cri = new CriClient(services.Paths.RuntimeSocket, services.Time);
+        using var members = new EtcdMemberPool(EtcdCredentialFiles.Agent(services.Paths));
+        var podName = Environment.GetEnvironmentVariable("CPCTL_POD_NAME");
+        var options = new AgentOptions
+        {
+            Paths = services.Paths,
+            Time = services.Time,
+            Loggers = loggers,
+            Version = BuildInfo.Version,
+            PodName = podName,
+            Duties = context =>
+                [new BackupAgent(context, Reaches, services.Paths, services.Time, loggers, BuildInfo.Version, cri), .. OwnNode(context)],
+        };
+        try
+        {
+            await NodeAgent.RunAsync(options, cancellationToken);
+        }
+        catch (OperationCanceledException) when (cancellationToken.IsCancellationRequested)
+        {
+            // The kubelet is stopping the pod, which is no error. The journal records any unfinished work.
+        }
+
+        return (int)ExitCode.Done;
+
+        IEnumerable<IController> OwnNode(AgentDutyContext context) =>
+            context.Node.Role == NodeRole.ControlPlane ? [KeepingOf(context.Client, context.Node, members, services, loggers)] : [];
+
+        // Outside a pod, every directory of the host is reachable.
+        bool Reaches(string directory) => podName is null || HostMounts.Reach(directory);
+    }
+
+    private static ObjectRestoration KeepingOf(
+        IKubernetesClient client,
+        NodeIdentity node,
+        EtcdMemberPool members,
+        CliServices services,
+        ILoggerFactory loggers
+    )
+    {
+        var own = new OwnNode(services.Paths, node, token =>
+            new ClusterObserver(members).ObserveAsync([EtcdConnection.LocalUrl.GetLeftPart(UriPartial.Authority)], token)
+        );
+        IObjectRestorer[] restorers =
+        [
+            new OwnNodeRestorer(client, AdministrateAsync, own, services.Paths, loggers.CreateLogger<OwnNodeRestorer>()),
+            new ControlPlaneRestorer(
+                client,
+                AdministrateAsync,
+                new ControlPlaneCopy(services.Paths, services.Time),
+                loggers.CreateLogger<ControlPlaneRestorer>()
+            ),
+            new EvictedNodesRestorer(
+                client,
+                AdministrateAsync,
+                new EvictedNodesFile(services.Paths),
+                loggers.CreateLogger<EvictedNodesRestorer>()
+            ),
+        ];
+        return new ObjectRestoration(restorers, services.Time, loggers.CreateLogger<ObjectRestoration>());
+
+        Task AdministrateAsync(Func<IKubernetesClient, Task> work) =>
+            new ClusterOfNode(services.Paths, node).AdministrateAsync(
+                ClusterAccess.FromKubeconfig(services.Paths.AgentKubeconfig),
+                "agent",
+                work,
+                services.Time,
+                loggers
+            );
+    }
+}

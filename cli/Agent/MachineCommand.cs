@@ -1,0 +1,41 @@
+using System.CommandLine;
+using Cpctl.Agent.LocalApi;
+using Cpctl.Cli.Services;
+using Cpctl.Machines.Service;
+
+namespace Cpctl.Cli.Agent;
+
+/// <summary><c>cpctl machine</c>: hidden commands that systemd runs on the host on behalf of the node's agent.</summary>
+internal static class MachineCommand
+{
+    public static Command Create(CliServices services)
+    {
+        var serve = new Command("serve", "Configures and reboots the machine as the agent asks.") { Hidden = true };
+        serve.SetAction((_, cancellationToken) => ServeAsync(services, cancellationToken));
+        var shutdown = new Command("shutdown", "Waits until the agent has handed the node's work to other nodes.") { Hidden = true };
+        shutdown.SetAction((_, cancellationToken) => ShutDownAsync(services, cancellationToken));
+        return new Command("machine", "Runs in units of systemd; not for interactive use.")
+        {
+            Hidden = true,
+            Subcommands = { serve, shutdown },
+        };
+    }
+
+    private static async Task ServeAsync(CliServices services, CancellationToken cancellationToken)
+    {
+        try
+        {
+            await MachineService.RunAsync(services.Paths, services.Console.Error, services.Time, cancellationToken);
+        }
+        catch (OperationCanceledException) when (cancellationToken.IsCancellationRequested)
+        {
+            // systemd is stopping the unit, which is no failure.
+        }
+    }
+
+    private static async Task ShutDownAsync(CliServices services, CancellationToken cancellationToken)
+    {
+        using var agent = new AgentSocketClient(services.Paths);
+        await agent.ShutDownAsync(services.Time, cancellationToken);
+    }
+}

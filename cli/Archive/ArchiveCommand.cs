@@ -1,0 +1,101 @@
+using System.CommandLine;
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Node;
+using Cpctl.Cli.Help;
+using Cpctl.Cli.Options;
+using Cpctl.Cli.Services;
+
+namespace Cpctl.Cli.Archive;
+
+internal static class ArchiveCommand
+{
+    public static Command Create(CliServices services) =>
+        new("archive", "List and prune the archive of this node.") { CreateList(services), CreatePrune(services) };
+
+    private static DetailedCommand CreateList(CliServices services)
+    {
+        var output = CommonOptions.Output();
+        var command = new DetailedCommand(
+            "list",
+            "List the archive of this node.",
+            """
+            cpctl archives everything that it replaces: etcd data, node identities and the files of a reset. The archive is in
+            /var/lib/cpctl/archive. If that is on another file system or mount than /var/lib/etcd, etcd data is in
+            /var/lib/etcd/archive instead. `cpctl etcd inspect PATH` reads archived etcd data.
+            Exit codes: 0 listed, 1 not root, or the archive is unreadable.
+
+            Examples:
+              cpctl archive list
+              cpctl archive list -o json | jq '[.items[].bytes] | add'
+            """
+        )
+        {
+            output,
+        };
+        command.SetAction(parsed => new ArchiveHandler(services).List(output.Of(parsed)));
+        return command;
+    }
+
+    private static DetailedCommand CreatePrune(CliServices services)
+    {
+        var last = new Option<int>("--last")
+        {
+            Description = "Number of newest entries of each kind to keep, whatever their age.",
+            HelpName = "N",
+            DefaultValueFactory = _ => 3,
+        };
+        last.Validators.Add(result =>
+        {
+            if (result.GetValueOrDefault<int>() < 1)
+                result.AddError("--last must be 1 or more: the newest entry of each kind is always kept.");
+        });
+        var age = new Option<string>("--older-than")
+        {
+            Description = "Keep entries that are younger than this, unless the total size is exceeded.",
+            HelpName = "DURATION",
+            DefaultValueFactory = _ => "720h",
+        };
+        age.Validators.Add(result =>
+        {
+            if (!GoDuration.TryParse(result.GetValueOrDefault<string>(), out var value) || value < TimeSpan.Zero)
+                result.AddError("--older-than must be a duration such as 720h.");
+        });
+        var size = new Option<long>("--max-total-bytes")
+        {
+            Description = "Remove the oldest entries above this total size, except the newest of each kind.",
+            HelpName = "BYTES",
+        };
+        var dryRun = CommonOptions.DryRun("Show what would be removed. Changes nothing.");
+        var command = new DetailedCommand(
+            "prune",
+            "Remove old archive entries.",
+            """
+            Removed entries cannot be restored. The newest entry of each kind always stays. While this node's etcd has no data,
+            every entry that may hold etcd data stays as well.
+
+            The agent also prunes the archive, as spec.archives says. It never removes the newest copy of an etcd cluster or epoch
+            that the node does not serve, because writes that a restore or recovery discarded may exist only there. Only this
+            command removes such copies.
+            Exit codes: 0 done, 1 not root, or an entry cannot be removed, 2 invalid rule, 3 another cpctl command is running on
+            this node.
+
+            Examples:
+              cpctl archive prune --dry-run
+              cpctl archive prune --last 1 --older-than 168h
+            """
+        )
+        {
+            last,
+            age,
+            size,
+            dryRun,
+        };
+        command.SetAction(parsed =>
+            new ArchiveHandler(services).Prune(
+                new ArchiveRule(parsed.GetValue(last), GoDuration.Parse(parsed.GetValue(age)!), parsed.GetValue(size)),
+                parsed.GetValue(dryRun)
+            )
+        );
+        return command;
+    }
+}

@@ -1,0 +1,190 @@
+using System.CommandLine;
+using Cpctl.Cli.Help;
+using Cpctl.Cli.Options;
+using Cpctl.Cli.Services;
+
+namespace Cpctl.Cli.Backup;
+
+internal static class BackupCommand
+{
+    public static Command Create(CliServices services) =>
+        new("backup", "Create, check and manage backups of the cluster.")
+        {
+            CreateCreate(services),
+            CreateInspect(services),
+            CreateVerify(services),
+            CreateKeygen(services),
+            BackupStoreCommands.CreateList(services),
+            BackupStoreCommands.CreatePrune(services),
+            BackupStoreCommands.CreateCopy(services),
+            BackupScheduleCommands.CreatePause(services),
+            BackupScheduleCommands.CreateResume(services),
+        };
+
+    private static DetailedCommand CreateCreate(CliServices services)
+    {
+        var recipients = new Option<string[]>("--recipient", "-r")
+        {
+            Description = "Recipient (age1…) whose key can open the backup. Repeatable.",
+            HelpName = "RECIPIENT",
+            DefaultValueFactory = _ => [],
+        };
+        var output = new Option<string?>("--output", "-o")
+        {
+            Description = "File to write. [default: cpctl-<time>.tar.age in the current directory]",
+            HelpName = "FILE",
+        };
+        var plaintext = new Option<bool>("--plaintext")
+        {
+            Description = "Do not encrypt the backup. Whoever reads the file controls the cluster.",
+        };
+        var dryRun = CommonOptions.DryRun("Show which member would be read and what would be written. Changes nothing.");
+        var command = new DetailedCommand(
+            "create",
+            "Create an encrypted backup of the cluster. Run on a control-plane node; works without the API server.",
+            """
+            The file contains etcd's data, the private keys of all CAs, the service-account keys, the encryption keys and the
+            node's revision. The data is read from a follower if possible, to spare the leader. It is checked before it is
+            encrypted, and the file is read back before it gets its final name. Each recipient can open the file, with cpctl or
+            with age and tar.
+            Exit codes: 0 created and verified, 1 verification failed and the file was removed, 2 not on a control-plane node, 3
+            no recipient, no space, or the file exists, 4 etcd does not answer.
+
+            Examples:
+              cpctl backup create --recipient age1… -o /mnt/backups/today.tar.age
+              cpctl backup create -r age1… -r age1… --dry-run
+            """
+        )
+        {
+            recipients,
+            output,
+            plaintext,
+            dryRun,
+        };
+        command.SetAction(
+            (parsed, cancellationToken) =>
+                new CreateHandler(services).RunAsync(
+                    parsed.GetValue(output),
+                    parsed.GetValue(recipients) ?? [],
+                    parsed.GetValue(plaintext),
+                    parsed.GetValue(dryRun),
+                    cancellationToken
+                )
+        );
+        return command;
+    }
+
+    private static DetailedCommand CreateInspect(CliServices services)
+    {
+        var (file, identity) = (File(), Identity());
+        var output = CommonOptions.Output();
+        var command = new DetailedCommand(
+            "inspect",
+            "Check a backup and summarise its contents. Needs neither a cluster nor etcd.",
+            """
+            The command reads cpctl's bundles and plain etcd snapshots completely: it checks every file against the manifest, the
+            SHA-256 that etcd appends, every page and every key. It writes no decrypted data to disk. HASH and TOTAL KEYS are the
+            values that `etcdutl snapshot status` prints.
+            Exit codes: 0 good, 1 damaged or encrypted for other keys, 2 unreadable or no key given.
+
+            Examples:
+              cpctl backup inspect today.tar.age --identity recovery.key
+              cpctl backup inspect snapshot.db -o json | jq '.types[0]'
+            """
+        )
+        {
+            file,
+            identity,
+            output,
+        };
+        command.SetAction(
+            (parsed, cancellationToken) =>
+                new InspectHandler(services).BackupAsync(
+                    parsed.GetValue(file)!,
+                    parsed.GetValue(identity) ?? [],
+                    output.Of(parsed),
+                    cancellationToken
+                )
+        );
+        return command;
+    }
+
+    private static DetailedCommand CreateVerify(CliServices services)
+    {
+        var (file, identity) = (File(), Identity());
+        var drill = new Option<bool>("--drill")
+        {
+            Description = "Also restore the backup beside the running cluster and compare the result. Run as root on a control-plane node.",
+        };
+        var command = new DetailedCommand(
+            "verify",
+            "Check a backup and print the result in one line; optionally test its restore.",
+            """
+            The command makes the same checks as `cpctl backup inspect`. With --drill it also restores the bundle: it starts an
+            etcd and an API server from the bundle's data and keys, on loopback only, and compares their answers with what the
+            bundle contains. This needs memory for an API server, and space for the data in /var/lib/cpctl. It does not touch the
+            running cluster, and it removes everything afterwards. If the cluster has an EtcdBackup for the bundle, the result is
+            recorded there.
+            Exit codes: 0 good, 1 damaged, encrypted for other keys or restored with a wrong result, 2 unreadable or no key given,
+            3 no space or another drill is running.
+
+            Examples:
+              cpctl backup verify today.tar.age --identity recovery.key
+              cpctl backup verify /srv/backups/cpctl-20261123T101509Z-cp1.tar.age --identity recovery.key --drill
+            """
+        )
+        {
+            file,
+            identity,
+            drill,
+        };
+        command.SetAction(
+            (parsed, cancellationToken) =>
+                parsed.GetValue(drill)
+                    ? new DrillHandler(services).RunAsync(parsed.GetValue(file)!, parsed.GetValue(identity) ?? [], cancellationToken)
+                    : new InspectHandler(services).VerifyAsync(parsed.GetValue(file)!, parsed.GetValue(identity) ?? [], cancellationToken)
+        );
+        return command;
+    }
+
+    private static DetailedCommand CreateKeygen(CliServices services)
+    {
+        var output = new Option<string>("--output", "-o")
+        {
+            Description = "File to write the key to. It must not exist.",
+            HelpName = "FILE",
+            Required = true,
+        };
+        var command = new DetailedCommand(
+            "keygen",
+            "Create a recovery key.",
+            """
+            The command writes a key file in age's format that only its owner can read (mode 0600), and prints the recipient for
+            which to encrypt backups.
+
+            Examples:
+              cpctl backup keygen -o recovery.key
+            """
+        )
+        {
+            output,
+        };
+        command.SetAction((parsed, _) => new KeygenHandler(services).RunAsync(parsed.GetValue(output)!));
+        return command;
+    }
+
+    private static Argument<string> File() =>
+        new("file")
+        {
+            Description =
+                "Bundle, or etcd snapshot (also compressed with gzip or zstd); - reads standard input. For a bundle also s3://BUCKET/NAME.",
+        };
+
+    private static Option<string[]> Identity() =>
+        new("--identity", "-i")
+        {
+            Description = "File with a key that opens the backup. Repeatable.",
+            HelpName = "KEYFILE",
+            DefaultValueFactory = _ => [],
+        };
+}

@@ -1,0 +1,30 @@
+using Cpctl.Api.Contract;
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Kubernetes;
+using Cpctl.Cli.Services;
+using Cpctl.Cli.Terminal;
+using Cpctl.Recovery.Destinations;
+
+namespace Cpctl.Cli.Backup;
+
+/// <summary><c>cpctl backup list</c>: lists the cluster's EtcdBackup objects, or the bundles in a directory or bucket.</summary>
+internal sealed class BackupListHandler(CliServices services)
+{
+    /// <summary>Lists the EtcdBackup objects in order of creation, newest last.</summary>
+    public async Task<int> ObjectsAsync(string? kubeconfig, OutputFormat format, CancellationToken cancellationToken)
+    {
+        using var client = ClusterConnection.Open(services, kubeconfig);
+        var backups = await ClusterErrors.ExplainAsync(() => client.ListAllAsync(ResourceTypes.EtcdBackups, null, null, cancellationToken));
+        BackupListText.Write(services.Console.Out, format, backups);
+        return (int)ExitCode.Done;
+    }
+
+    /// <summary>Lists bundles from the records stored beside them, newest first. Needs neither a key nor a cluster.</summary>
+    public async Task<int> PlaceAsync(string place, OutputFormat format, CancellationToken cancellationToken)
+    {
+        using var store = await new BundlePlaces(services.Backups).OpenAsync(place, cancellationToken);
+        var bundles = await BackupErrors.ExplainAsync(place, () => store.ListAsync(cancellationToken));
+        BackupListText.Write(services.Console.Out, format, bundles);
+        return (int)ExitCode.Done;
+    }
+}

@@ -1,0 +1,25 @@
+using Cpctl.Api.Contract;
+using Cpctl.Cli.Services;
+using Cpctl.Recovery.Creation;
+
+namespace Cpctl.Cli.Backup;
+
+/// <summary><c>cpctl backup create</c>.</summary>
+internal sealed class CreateHandler(CliServices services)
+{
+    /// <param name="output">The bundle's path; null generates a name in the current directory.</param>
+    public async Task<int> RunAsync(
+        string? output,
+        IReadOnlyList<string> recipients,
+        bool plaintext,
+        bool dryRun,
+        CancellationToken cancellationToken
+    )
+    {
+        var backup = new RequestedBackup(services, services.Console.Error);
+        var file = await backup.RunAsync(output, recipients, plaintext, dryRun, cancellationToken);
+        if (!dryRun)
+            await services.Console.Out.WriteLineAsync(file);
+        return (int)ExitCode.Done;
+    }
+}

@@ -1,0 +1,104 @@
+using System.CommandLine;
+using Cpctl.Bootstrap.Install;
+using Cpctl.Cli.Help;
+using Cpctl.Cli.Options;
+using Cpctl.Cli.Services;
+
+namespace Cpctl.Cli.Bootstrap;
+
+internal static class BootstrapCommand
+{
+    public static Command Create(CliServices services)
+    {
+        var config = new Option<string?>("--config", "-c")
+        {
+            Description = "File with a ControlPlane object. [default: default settings, in the version of the installed kubelet]",
+            HelpName = "FILE",
+        };
+        var name = CommonOptions.NodeName();
+        var ip = CommonOptions.NodeIp();
+        var image = CommonOptions.Image();
+        var authorities = new Option<string?>("--authorities")
+        {
+            Description =
+                "Directory with your own CAs in kubeadm's layout: ca.crt and ca.key, etcd/ca.*, front-proxy-ca.*. "
+                + "[default: missing CAs are generated]",
+            HelpName = "DIRECTORY",
+        };
+        var socket = CommonOptions.CriSocket();
+        var ignore = CommonOptions.Ignore();
+        var credentials = CommonOptions.RegistryCredentials("Other nodes get them when they join.");
+        var manifest = new Option<string[]>("--manifest")
+        {
+            Description =
+                "File with manifests that the cluster needs from the start, such as a network plugin; "
+                + "adds them to spec.manifests. Repeatable.",
+            HelpName = "FILE",
+            DefaultValueFactory = _ => [],
+        };
+        var objects = new Option<string[]>("--objects")
+        {
+            Description =
+                "File with the Secrets and ConfigMaps that extraFilesFrom names in the configuration; "
+                + "creates them in the cluster. Repeatable.",
+            HelpName = "FILE",
+            DefaultValueFactory = _ => [],
+        };
+        var dryRun = CommonOptions.DryRun("Check this machine and the configuration, and show what would be done. Changes nothing.");
+        var command = new DetailedCommand(
+            "bootstrap",
+            "Create a control plane with this machine as its first node.",
+            """
+            A temporary etcd starts the cluster. The node's own etcd member, managed like everything else by cpctl's agent and
+            operator, then replaces it. If the command is interrupted, run it again: it continues where it stopped. When the node
+            is complete, it says so and exits with 0.
+
+            Phases: preflight, certificates, kubelet, etcd, api-server, objects, agent, revision, hand-over, done.
+            Exit codes: 0 done, 1 failed, 2 invalid configuration or usage, 3 refused as unsafe.
+
+            Examples:
+              cpctl bootstrap --config cluster.yaml
+              cpctl bootstrap --config cluster.yaml --authorities ./pki
+              cpctl bootstrap --config cluster.yaml --registry-credentials ~/.docker/config.json
+              cpctl bootstrap --config cluster.yaml --manifest network.yaml --manifest storage.yaml
+              cpctl bootstrap --config cluster.yaml --objects webhook-secret.yaml
+              cpctl bootstrap --image registry.example.org/fork/cpctl:0.1.0
+              cpctl bootstrap --config cluster.yaml --dry-run
+            """
+        )
+        {
+            config,
+            name,
+            ip,
+            image,
+            authorities,
+            socket,
+            credentials,
+            manifest,
+            objects,
+            ignore,
+            dryRun,
+        };
+        command.SetAction(
+            (parsed, cancellationToken) =>
+                new BootstrapHandler(services.WithRuntime(parsed.GetValue(socket))).RunAsync(
+                    new BootstrapArguments(
+                        parsed.GetValue(config),
+                        parsed.GetValue(name),
+                        parsed.GetValue(ip),
+                        parsed.GetValue(dryRun),
+                        parsed.GetValue(authorities)
+                    )
+                    {
+                        Image = parsed.GetValue(image),
+                        Ignored = parsed.GetValue(ignore) ?? [],
+                        RegistryCredentials = parsed.GetValue(credentials),
+                        Manifests = parsed.GetValue(manifest) ?? [],
+                        Objects = parsed.GetValue(objects) ?? [],
+                    },
+                    cancellationToken
+                )
+        );
+        return command;
+    }
+}

@@ -1,0 +1,54 @@
+using Cpctl.Api.Contract;
+using Cpctl.Api.Contract.Text;
+using Cpctl.Api.Node;
+using Cpctl.Api.Node.Cri;
+using Cpctl.Bootstrap.Install;
+using Cpctl.Cli.Progress;
+using Cpctl.Cli.Services;
+
+namespace Cpctl.Cli.Bootstrap;
+
+/// <summary><c>cpctl bootstrap</c>.</summary>
+internal sealed class BootstrapHandler(CliServices services)
+{
+    public async Task<int> RunAsync(BootstrapArguments arguments, CancellationToken cancellationToken)
+    {
+        var paths = services.Paths;
+        using var cri = new CriClient(paths.RuntimeSocket, services.Time);
+        var request = await new BootstrapRequest(services.Host, cri, paths, services.Time).ResolveAsync(arguments, cancellationToken) with
+        {
+            Ignored = arguments.Ignored,
+        };
+        if (request.AlreadyDone is { } done)
+        {
+            if (services.Host.IsRoot)
+                BootstrapRecord.Retire(paths, services.Time);
+            await services.Console.Out.WriteAsync(done);
+            return (int)ExitCode.Done;
+        }
+
+        using var only = services.Host.IsRoot ? NodeWorkLock.Take(paths) : null;
+        if (arguments.DryRun)
+            return await DryRunAsync(request, cri, cancellationToken);
+        string? result = null;
+        await ProgressDisplay.RunAsync(
+            services.Console,
+            services.Time,
+            PhaseNames.All,
+            async progress => result = await new BootstrapSequence(services, cri).RunAsync(request, progress, cancellationToken),
+            cancellationToken
+        );
+        await services.Console.Out.WriteAsync(result);
+        return (int)ExitCode.Done;
+    }
+
+    private async Task<int> DryRunAsync(BootstrapRequest.Resolved request, ICri cri, CancellationToken cancellationToken)
+    {
+        var report = await new BootstrapSequence(services, cri).PreflightAsync(request, cancellationToken);
+        foreach (var warning in report.Warnings)
+            await services.Console.Error.WriteLineAsync($"warning: {warning.What}\n  do: {new IndentedText(warning.Remedy, 4)}");
+        report.ThrowIfBlocked();
+        await DryRunText.WriteAsync(services.Console.Out, request);
+        return (int)ExitCode.Done;
+    }
+}

@@ -1,0 +1,249 @@
+using System.CommandLine;
+using Cpctl.Cli.Help;
+using Cpctl.Cli.Options;
+using Cpctl.Cli.Services;
+using Cpctl.Pki.Rotation;
+
+namespace Cpctl.Cli.Certs;
+
+internal static class CertsCommand
+{
+    public static Command Create(CliServices services) =>
+        new("certs", "List, renew, rotate and inspect certificates.")
+        {
+            CreateList(services),
+            CreateRenew(services),
+            CreateRotate(services),
+            CreateInspect(services),
+            CreateBreakGlass(services),
+        };
+
+    private static DetailedCommand CreateList(CliServices services)
+    {
+        var node = new Option<string?>("--node") { Description = "Show only the certificates of this node.", HelpName = "NAME" };
+        var output = CommonOptions.Output();
+        var kubeconfig = CommonOptions.Kubeconfig();
+        var command = new DetailedCommand(
+            "list",
+            "List the certificates of all nodes, including workers.",
+            """
+            The list contains the certificates that the agents report: those of components, kubeconfigs and kubelets, and the CAs
+            that each node trusts. If the API server does not answer, the agent of this node lists the certificates of this node.
+            Exit codes: 0 all certificates are valid, 1 one has expired or its renewal is overdue, 4 neither the API server nor
+            the agent answers.
+
+            Examples:
+              cpctl certs list
+              cpctl certs list -o json | jq -r '.items[] | select(.secondsLeft < 30*86400) | "\(.node) \(.name)"'
+            """
+        )
+        {
+            node,
+            output,
+            kubeconfig,
+        };
+        command.SetAction(
+            (parsed, cancellationToken) =>
+                new CertificateListHandler(services, parsed.GetValue(kubeconfig)).RunAsync(
+                    parsed.GetValue(node),
+                    output.Of(parsed),
+                    cancellationToken
+                )
+        );
+        return command;
+    }
+
+    private static DetailedCommand CreateBreakGlass(CliServices services)
+    {
+        var output = new Option<string?>("--output", "-o")
+        {
+            Description = "File to write the kubeconfig to, with mode 0600. [default: standard output]",
+            HelpName = "FILE",
+        };
+        var validFor = new Option<string>("--valid-for")
+        {
+            Description = "Lifetime of the certificate, at most 24h.",
+            HelpName = "DURATION",
+            DefaultValueFactory = _ => "1h",
+        };
+        var server = new Option<string?>("--server")
+        {
+            Description = "API server URL in the kubeconfig. [default: the cluster's endpoint]",
+            HelpName = "URL",
+        };
+        var command = new DetailedCommand(
+            "break-glass",
+            "Issue a short-lived kubeconfig with group system:masters, for use when RBAC is broken.",
+            """
+            The admin kubeconfig gets its permissions from the ClusterRoleBinding cpctl:cluster-admins. If that binding or its
+            role is damaged, only system:masters can repair it. The CA on this node's disk signs the certificate, so that this
+            works even if no API server answers. cpctl records every certificate in /var/lib/cpctl/journal/break-glass.jsonl and,
+            if the API server answers, in an Event of the ControlPlane object. The certificate cannot be revoked: keep its
+            lifetime short.
+            Exit codes: 0 issued, 1 the CA cannot sign, 2 not root, not a control-plane node, or the file exists.
+
+            Examples:
+              cpctl certs break-glass -o /root/masters.conf
+              cpctl certs break-glass --valid-for 10m --server https://127.0.0.1:6443 > /run/masters.conf
+            """
+        )
+        {
+            output,
+            validFor,
+            server,
+        };
+        command.SetAction(
+            (parsed, cancellationToken) =>
+                new BreakGlassHandler(services).RunAsync(
+                    parsed.GetValue(output),
+                    parsed.GetValue(validFor)!,
+                    parsed.GetValue(server),
+                    cancellationToken
+                )
+        );
+        return command;
+    }
+
+    private static DetailedCommand CreateRenew(CliServices services)
+    {
+        var node = new Option<string?>("--node")
+        {
+            Description = "Renew only on this node. [default: all nodes at the same time]",
+            HelpName = "NAME",
+        };
+        var name = new Option<string?>("--name")
+        {
+            Description = "Renew only this certificate, by its name in `cpctl certs list`. [default: all that agents renew]",
+            HelpName = "NAME",
+        };
+        var dryRun = CommonOptions.DryRun("Show what would be renewed. Changes nothing.");
+        var noWait = new Option<bool>("--no-wait") { Description = "Return at once instead of waiting for completion." };
+        var kubeconfig = CommonOptions.Kubeconfig();
+        var command = new DetailedCommand(
+            "renew",
+            "Renew certificates now, with new keys.",
+            """
+            The agent of each node issues the new certificates from the CAs on the node. The old certificates remain valid until
+            they expire: if a key may be compromised, also rotate the CA. Servers load the new certificates within one minute,
+            clients within five. A kubelet older than 1.31 is restarted to load its serving certificate. The admin kubeconfig is
+            renewed too, but copies of it are not.
+
+            Examples:
+              cpctl certs renew --dry-run
+              cpctl certs renew --node cp2 --name apiserver
+            """
+        )
+        {
+            node,
+            name,
+            dryRun,
+            noWait,
+            kubeconfig,
+        };
+        command.SetAction(
+            (parsed, cancellationToken) =>
+                new CertificateRenewHandler(services, parsed.GetValue(kubeconfig)).RunAsync(
+                    parsed.GetValue(node),
+                    parsed.GetValue(name),
+                    parsed.GetValue(dryRun),
+                    wait: !parsed.GetValue(noWait),
+                    cancellationToken
+                )
+        );
+        return command;
+    }
+
+    private static DetailedCommand CreateRotate(CliServices services)
+    {
+        var name = new Argument<string>("name") { Description = $"What to rotate: {string.Join(", ", RotationName.All)}." };
+        var authorities = new Option<string?>("--authorities")
+        {
+            Description =
+                "Directory with your own CA in kubeadm's layout, for example etcd/ca.crt and etcd/ca.key; "
+                + "an intermediate is followed by its issuers. [default: a new CA is generated]",
+            HelpName = "DIRECTORY",
+        };
+        var dryRun = CommonOptions.DryRun("Show what would be rotated. Changes nothing.");
+        var noWait = new Option<bool>("--no-wait") { Description = "Return at once instead of waiting for completion." };
+        var output = CommonOptions.Output();
+        var kubeconfig = CommonOptions.Kubeconfig();
+        var command = new DetailedCommand(
+            "rotate",
+            "Replace a CA or key, and everything that depends on it.",
+            """
+            A rotation has three steps. Each completes on all nodes before the next begins: nodes accept the new CA or key beside
+            the old one, then use it instead of the old one, then stop accepting the old one. Components that read a CA or key
+            only at startup restart, one node at a time.
+
+            For a CA, all its certificates are issued again. For the encryption key, Secrets and spec.encryption.resources are encrypted again, and the
+            values in etcd are checked. For the service-account key, the rotation waits until tokens signed by the old key have
+            expired (spec.certificates.tokenRetirement), and signs the tokens in Secrets again.
+
+            The operator performs the rotation, even if this command ends, and continues after any interruption. If a node is
+            away, the rotation waits until the node returns or is removed, and names it. The private key of your own CA leaves
+            this machine only sealed to the keys of the control-plane nodes.
+            Exit codes: 0 done, 2 unknown name or unsuitable CA, 3 a rotation is already running (its progress is shown) or your
+            CA is already in use, 4 the API server does not answer.
+
+            Examples:
+              cpctl certs rotate etcd --dry-run
+              cpctl certs rotate etcd --authorities /root/pki
+              cpctl certs rotate encryption
+              cpctl certs rotate service-account --no-wait
+            """
+        )
+        {
+            name,
+            authorities,
+            dryRun,
+            noWait,
+            output,
+            kubeconfig,
+        };
+        command.SetAction(
+            (parsed, cancellationToken) =>
+                new CertificateRotateHandler(services, parsed.GetValue(kubeconfig)).RunAsync(
+                    parsed.GetRequiredValue(name),
+                    parsed.GetValue(authorities),
+                    parsed.GetValue(dryRun),
+                    wait: !parsed.GetValue(noWait),
+                    output.Of(parsed),
+                    cancellationToken
+                )
+        );
+        return command;
+    }
+
+    private static DetailedCommand CreateInspect(CliServices services)
+    {
+        var files = new Argument<string[]>("files") { Description = "PEM files or kubeconfig files.", Arity = ArgumentArity.OneOrMore };
+        var authority = new Option<string?>("--ca")
+        {
+            Description = "PEM file with the CAs, one of which must have signed the certificate.",
+            HelpName = "FILE",
+        };
+        var output = CommonOptions.Output();
+        var command = new DetailedCommand(
+            "inspect",
+            "Describe certificates, keys and kubeconfigs, and check them for problems.",
+            """
+            The command needs no cluster. It looks for the key of a certificate beside it (apiserver.crt, apiserver.key). It shows
+            no secrets.
+            Exit codes: 0 no problems, 1 problems found, 2 a file is unreadable.
+
+            Examples:
+              cpctl certs inspect /etc/kubernetes/pki/apiserver.crt --ca /etc/kubernetes/pki/ca.crt
+              cpctl certs inspect ~/.kube/config
+            """
+        )
+        {
+            files,
+            authority,
+            output,
+        };
+        command.SetAction(parsed =>
+            new CertificateInspectHandler(services).Run(parsed.GetRequiredValue(files), parsed.GetValue(authority), output.Of(parsed))
+        );
+        return command;
+    }
+}

@@ -1,0 +1,107 @@
+using System.CommandLine;
+using System.CommandLine.Help;
+using Cpctl.Cli.Agent;
+using Cpctl.Cli.Archive;
+using Cpctl.Cli.Backup;
+using Cpctl.Cli.Bootstrap;
+using Cpctl.Cli.Certs;
+using Cpctl.Cli.Completion;
+using Cpctl.Cli.Config;
+using Cpctl.Cli.Diff;
+using Cpctl.Cli.Endpoint;
+using Cpctl.Cli.Etcd;
+using Cpctl.Cli.Help;
+using Cpctl.Cli.Images;
+using Cpctl.Cli.Join;
+using Cpctl.Cli.Kubeconfig;
+using Cpctl.Cli.Node;
+using Cpctl.Cli.Operator;
+using Cpctl.Cli.Preflight;
+using Cpctl.Cli.Recover;
+using Cpctl.Cli.Release;
+using Cpctl.Cli.Render;
+using Cpctl.Cli.Reset;
+using Cpctl.Cli.Restore;
+using Cpctl.Cli.Rollout;
+using Cpctl.Cli.Services;
+using Cpctl.Cli.Status;
+using Cpctl.Cli.Support;
+using Cpctl.Cli.Token;
+using Cpctl.Cli.Upgrade;
+using Cpctl.Cli.Verify;
+
+namespace Cpctl.Cli;
+
+/// <summary>Every command of the program.</summary>
+internal static class CommandTree
+{
+    public const string ProgramName = "cpctl";
+
+    public static RootCommand Build(CliServices services)
+    {
+        var root = new RootCommand(
+            "A self-hosted Kubernetes control plane: "
+                + "bootstrap the first node, join others, then change the ControlPlane object with kubectl."
+        )
+        {
+            PreflightCommand.Create(services),
+            BootstrapCommand.Create(services),
+            JoinCommand.Create(services),
+            TokenCommand.Create(services),
+            StatusCommand.Create(services),
+            VerifyCommand.Create(services),
+            ConfigCommand.Create(services),
+            DiffCommand.Create(services),
+            RolloutCommand.Create(services),
+            UpgradeCommand.Create(services),
+            ReleaseCommand.Create(services),
+            NodeCommand.Create(services),
+            EndpointCommand.Create(services),
+            ImagesCommand.Create(services),
+            EtcdCommand.Create(services),
+            BackupCommand.Create(services),
+            RestoreCommand.Create(services),
+            RecoverCommand.Create(services),
+            ArchiveCommand.Create(services),
+            CertsCommand.Create(services),
+            KubeconfigCommand.Create(services),
+            SupportCommand.Create(services),
+            RenderCommand.Create(services),
+            ResetCommand.Create(services),
+            VersionCommand.Create(services),
+            CompletionCommand.Create(services),
+            AgentCommand.Create(services),
+            MachineCommand.Create(services),
+            OperatorCommand.Create(services),
+            EtcdLaunchCommand.Create(),
+            VerifyPodCommand.Create(),
+        };
+
+        // Remove the built-in --version: `cpctl version` reports more and supports the usual output formats.
+        if (root.Options.FirstOrDefault(option => option.Name == "--version") is { } builtIn)
+            root.Options.Remove(builtIn);
+        RefuseUnknownOptions(root);
+        if (root.Options.OfType<HelpOption>().FirstOrDefault() is { Action: HelpAction standard } help)
+            help.Action = new DetailedHelp(standard);
+        return root;
+    }
+
+    /// <summary>
+    /// Rejects arguments that start with a dash. The parser treats an unknown option as an argument, so `etcd repair --yes` would otherwise
+    /// search for a member named "--yes".
+    /// </summary>
+    private static void RefuseUnknownOptions(Command command)
+    {
+        foreach (var argument in command.Arguments)
+        {
+            argument.Validators.Add(result =>
+            {
+                foreach (var token in result.Tokens.Where(token => token.Value.Length > 1 && token.Value[0] == '-'))
+                    result.AddError($"{token.Value} is not an option of this command.");
+            });
+        }
+
+        foreach (var subcommand in command.Subcommands)
+            RefuseUnknownOptions(subcommand);
+    }
+}

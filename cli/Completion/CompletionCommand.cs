@@ -1,0 +1,28 @@
+using System.CommandLine;
+using Cpctl.Cli.Help;
+using Cpctl.Cli.Services;
+
+namespace Cpctl.Cli.Completion;
+
+internal static class CompletionCommand
+{
+    public static Command Create(CliServices services)
+    {
+        var shell = new Argument<string>("shell") { Description = "Shell: bash, zsh or fish." };
+        shell.AcceptOnlyFromAmong("bash", "zsh", "fish");
+        var command = new DetailedCommand(
+            "completion",
+            "Print a shell completion script.",
+            """
+            bash:  source <(cpctl completion bash)
+            zsh:   source <(cpctl completion zsh)
+            fish:  cpctl completion fish | source
+            """
+        )
+        {
+            shell,
+        };
+        command.SetAction(parsed => services.Console.Out.Write(CompletionScripts.For(parsed.GetRequiredValue(shell))));
+        return command;
+    }
+}

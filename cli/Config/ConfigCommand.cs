@@ -1,0 +1,102 @@
+using System.CommandLine;
+using Cpctl.Cli.Help;
+using Cpctl.Cli.Services;
+
+namespace Cpctl.Cli.Config;
+
+internal static class ConfigCommand
+{
+    public static Command Create(CliServices services) =>
+        new("config", "Start a configuration, validate it, print it with all defaults, or migrate it.")
+        {
+            ConfigInitCommand.Create(services),
+            CreateValidate(services),
+            CreatePrint(services),
+            CreateMigrate(services),
+        };
+
+    private static DetailedCommand CreateValidate(CliServices services)
+    {
+        var file = File();
+        var command = new DetailedCommand(
+            "validate",
+            "Check a configuration for a new cluster.",
+            """
+            The command applies the same rules as `cpctl bootstrap --config` and reports all problems at once, each with its line.
+            For a valid file, it prints the next three times of each schedule: backups, drills and update windows.
+            It needs no cluster and runs on any machine. To check a change of a running cluster, use `cpctl diff`.
+            Exit codes: 0 valid, 2 the file has problems.
+
+            Examples:
+              cpctl config validate cluster.yaml
+              helm template . | cpctl config validate -
+            """
+        )
+        {
+            file,
+        };
+        command.SetAction(
+            (parsed, cancellationToken) => new ConfigHandler(services).ValidateAsync(parsed.GetRequiredValue(file), cancellationToken)
+        );
+        return command;
+    }
+
+    private static DetailedCommand CreatePrint(CliServices services)
+    {
+        var file = File();
+        var ip = new Option<string?>("--node-ip")
+        {
+            Description = "Address of the first node, for spec.controlPlaneEndpoint. [default: this machine's]",
+            HelpName = "IP",
+        };
+        var command = new DetailedCommand(
+            "print",
+            "Print a configuration with every default, as bootstrap would create it.",
+            """
+            The output is a complete ControlPlane object in YAML. If the file does not set spec.controlPlaneEndpoint or
+            spec.images.cpctl, their values come from this machine, as with bootstrap, and the command says so.
+            Exit codes: 0 done, 2 the file has problems.
+
+            Examples:
+              cpctl config print cluster.yaml
+              cpctl config print cluster.yaml --node-ip 10.0.0.1 > complete.yaml
+            """
+        )
+        {
+            file,
+            ip,
+        };
+        command.SetAction(
+            (parsed, cancellationToken) =>
+                new ConfigHandler(services).PrintAsync(parsed.GetRequiredValue(file), parsed.GetValue(ip), cancellationToken)
+        );
+        return command;
+    }
+
+    private static DetailedCommand CreateMigrate(CliServices services)
+    {
+        var file = new Argument<string>("file") { Description = "File with objects of cpctl; - for standard input." };
+        var command = new DetailedCommand(
+            "migrate",
+            "Print a file with cpctl's objects in the current API version.",
+            """
+            The command replaces the apiVersion of each ControlPlane, NodePool and EtcdBackup. Comments, order and all other
+            objects stay as they are. It needs no cluster and does not check the objects: use `cpctl config validate`.
+            Exit codes: 0 done, 2 the file is not YAML.
+
+            Examples:
+              cpctl config migrate cluster.yaml > migrated.yaml
+              cpctl config migrate cluster.yaml | kubectl diff -f -
+            """
+        )
+        {
+            file,
+        };
+        command.SetAction(
+            (parsed, cancellationToken) => new ConfigHandler(services).MigrateAsync(parsed.GetRequiredValue(file), cancellationToken)
+        );
+        return command;
+    }
+
+    private static Argument<string> File() => new("file") { Description = "File with a ControlPlane object; - for standard input." };
+}

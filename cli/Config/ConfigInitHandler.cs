@@ -1,0 +1,106 @@
+using Cpctl.Api.Contract;
+using Cpctl.Api.Node;
+using Cpctl.Bootstrap.Host;
+using Cpctl.Bootstrap.Install;
+using Cpctl.Cli.Backup;
+using Cpctl.Cli.Services;
+using Cpctl.Cli.Terminal;
+using Cpctl.Recovery.Age;
+
+namespace Cpctl.Cli.Config;
+
+/// <summary><c>cpctl config init</c>: creates the configuration and its recovery key, or neither.</summary>
+internal sealed class ConfigInitHandler(CliServices services)
+{
+    private const string StandardOutput = "-";
+
+    /// <summary>Replaces the recipient in a dry run: nobody has that key, so the output must not be a valid file.</summary>
+    private const string Placeholder = "RECIPIENT-OF-THE-NEW-KEY";
+
+    public async Task<int> RunAsync(ConfigInitRequest request, CancellationToken cancellationToken)
+    {
+        var (file, isPrinted) = (request.File, request.File == StandardOutput);
+        var identity = AgeIdentity.Create();
+        var recipient = identity.Recipient.ToString();
+        var text = (await CompleteAsync(request, recipient, cancellationToken)).Render();
+
+        // No key is needed if the options or the patch set other recipients or disable backups.
+        var key = text.Contains(recipient, StringComparison.Ordinal)
+            ? request.KeyFile ?? Path.Combine(Path.GetDirectoryName(file) ?? "", "recovery.key")
+            : null;
+        Check(request, key);
+        if (request.IsDryRun)
+        {
+            await services.Console.Out.WriteAsync(text.Replace(recipient, Placeholder, StringComparison.Ordinal));
+            await services.Console.Error.WriteLineAsync("Nothing was written.");
+            return (int)ExitCode.Done;
+        }
+
+        if (key is not null)
+            NewFile.Write(key, identity.ToKeyFile(services.Time.GetUtcNow()), FileModes.Secret);
+        try
+        {
+            if (isPrinted)
+                await services.Console.Out.WriteAsync(text);
+            else
+                NewFile.Write(file, text, request.PatchFile is null ? FileModes.Public : FileModes.Secret); // A patch may hold passwords.
+        }
+        catch (CpctlException) when (key is not null)
+        {
+            // Nothing is encrypted to the key yet, and a leftover key file would block the next attempt.
+            File.Delete(key);
+            throw;
+        }
+
+        if (!isPrinted)
+            await services.Console.Out.WriteLineAsync($"{file} is written. Read it, then run: cpctl bootstrap --config {file}");
+        if (key is not null)
+        {
+            await services.Console.Error.WriteLineAsync(
+                $"The recovery key is in {key}. Store it outside the cluster: without it, nobody can open the backups."
+            );
+        }
+
+        return (int)ExitCode.Done;
+    }
+
+    private static void Check(ConfigInitRequest request, string? key)
+    {
+        if (key is null && request.KeyFile is not null)
+            throw Bad("--recovery-key has no effect", "the configuration has other recipients, or no backups", "Omit it.");
+        if (request.File.Length == 0 || key is "" or StandardOutput || (key is not null && IsSameFile(key, request.File)))
+            throw Bad("the files can't be created", "configuration and key need a file name each", "Give two different names.");
+        if (request.File != StandardOutput)
+            NewFile.RequireAbsent(request.File, "the file exists and may describe a running cluster", "Edit it, or give another name.");
+        if (key is not null)
+        {
+            NewFile.RequireAbsent(
+                key,
+                KeygenHandler.MayBeTheOnlyKey,
+                "To use that key, pass its line \"public key\" to --recipient. For a new key, give another name with --recovery-key."
+            );
+        }
+    }
+
+    private async Task<StartingConfig> CompleteAsync(ConfigInitRequest request, string recipient, CancellationToken cancellationToken)
+    {
+        var given = request.Settings;
+        var patch = request.PatchFile is null ? null : await ConfigFile.ReadPatchAsync(request.PatchFile, cancellationToken);
+        var version = given.Version
+            ?? patch?.Fields["version"]?.ToString()
+            ?? await KubeletVersion.ReadAsync(services.Host, cancellationToken)
+            ?? throw Bad(
+                "the version of Kubernetes is not known",
+                "this machine has no kubelet that tells it",
+                "Give it with --kubernetes vX.Y.Z."
+            );
+        return given with { Version = version, Patch = patch, Recipients = given.Recipients.Count > 0 ? given.Recipients : [recipient] };
+    }
+
+    private static bool IsSameFile(string one, string other) => Path.GetFullPath(one) == Path.GetFullPath(other);
+
+    private static CpctlException Bad(string what, string why, string remedy) => new(ExitCode.BadInput, what, why, remedy);
+}
+
+/// <summary>The command line of <c>cpctl config init</c>.</summary>
+internal sealed record ConfigInitRequest(string File, StartingConfig Settings, string? KeyFile, string? PatchFile, bool IsDryRun);

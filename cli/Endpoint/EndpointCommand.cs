@@ -1,0 +1,66 @@
+using System.CommandLine;
+using Cpctl.Api.Contract;
+using Cpctl.Api.Kubernetes;
+using Cpctl.Bootstrap.Nodes;
+using Cpctl.Cli.Help;
+using Cpctl.Cli.Options;
+using Cpctl.Cli.Services;
+using Cpctl.Cluster.Endpoint;
+
+namespace Cpctl.Cli.Endpoint;
+
+internal static class EndpointCommand
+{
+    private static readonly TimeSpan Limit = TimeSpan.FromMinutes(10);
+
+    public static Command Create(CliServices services) =>
+        new("endpoint", "Change the address at which people and new nodes reach the API.") { CreateMove(services) };
+
+    private static DetailedCommand CreateMove(CliServices services)
+    {
+        var endpoint = new Argument<string>("endpoint") { Description = "The new endpoint, HOST:PORT. Without a port, 6443." };
+        var partial = new Option<bool>("--partial")
+        {
+            Description = "Move although this machine or some nodes can't reach the endpoint. At least one node must.",
+        };
+        var dryRun = CommonOptions.DryRun("Check the endpoint from this machine and show what would be set. Changes nothing.");
+        var limit = DurationOption.Create("--timeout", "Stop waiting after this time. [default: 10m]");
+        var kubeconfig = CommonOptions.Kubeconfig();
+        var command = new DetailedCommand(
+            "move",
+            "Move the cluster to another endpoint without downtime.",
+            """
+            Set up the name, the load balancer or spec.virtualIP first. The command sets spec.controlPlaneEndpoint and keeps the old
+            host in the API servers' certificates. The cluster uses the old endpoint until every node reaches it through the new one.
+            To cancel a move that waits, move to the old endpoint.
+
+            Exit codes: 0 moved, 1 the timeout expired, 2 bad input, 3 the endpoint does not lead to this cluster.
+
+            Examples:
+              cpctl endpoint move api.example.org:6443 --dry-run
+              cpctl endpoint move 10.0.0.10
+            """
+        )
+        {
+            endpoint,
+            partial,
+            dryRun,
+            limit,
+            kubeconfig,
+        };
+        command.SetAction(
+            async (parsed, cancellationToken) =>
+            {
+                var to = EndpointText.Complete(parsed.GetRequiredValue(endpoint));
+                using var api = ClusterConnection.Open(services, parsed.GetValue(kubeconfig));
+                var move = new RequestedMove(api, services.Time, services.Console.Error);
+                var result = await ClusterErrors.ExplainAsync(() =>
+                    move.RunAsync(to, parsed.GetValue(partial), parsed.GetValue(dryRun), parsed.GetValue(limit) ?? Limit, cancellationToken)
+                );
+                await services.Console.Out.WriteLineAsync(result);
+                return (int)ExitCode.Done;
+            }
+        );
+        return command;
+    }
+}

@@ -1,0 +1,191 @@
+using System.CommandLine;
+using Cpctl.Cli.Help;
+using Cpctl.Cli.Options;
+using Cpctl.Cli.Services;
+
+namespace Cpctl.Cli.Images;
+
+internal static class ImagesCommand
+{
+    public static Command Create(CliServices services) =>
+        new("images", "List, pull, save, load and make the images that a node needs.")
+        {
+            CreateList(services),
+            CreatePull(services),
+            CreateSave(services),
+            CreateLoad(services),
+            CreateBuildKubelet(services),
+        };
+
+    private static DetailedCommand CreateList(CliServices services)
+    {
+        var selection = new SelectionOptions();
+        var output = CommonOptions.Output();
+        var socket = CommonOptions.CriSocket();
+        var command = new DetailedCommand(
+            "list",
+            "Show every image that a configuration needs, and whether this machine has it.",
+            """
+            The images of etcd, the Kubernetes components, and cpctl's agent and operator; and the one that containerd makes every pod's
+            sandbox of (pause). containerd 2 does not name the last one: set spec.images.pause, or add it with --also, like those of your
+            network plugin.
+            A digest is known when the configuration names it, or when this machine pulled the image.
+            Exit codes: 0 shown, 2 bad configuration or usage, 4 the cluster does not answer.
+
+            Examples:
+              cpctl images list --config cluster.yaml
+              cpctl images list --config cluster.yaml -o json | jq -r '.items[].image'
+            """
+        );
+        selection.AddTo(command);
+        command.Add(output);
+        command.Add(socket);
+        command.SetAction(
+            (parsed, cancellationToken) =>
+                new ImagesHandler(services.WithRuntime(parsed.GetValue(socket))).ListAsync(
+                    selection.Of(parsed),
+                    output.Of(parsed),
+                    cancellationToken
+                )
+        );
+        return command;
+    }
+
+    private static DetailedCommand CreatePull(CliServices services)
+    {
+        var selection = new SelectionOptions();
+        var credentials = new Option<string?>("--credentials")
+        {
+            Description =
+                "Credentials for registries, in the format of Docker's config.json. "
+                + "[default: /var/lib/kubelet/config.json, when it is there]",
+            HelpName = "FILE",
+        };
+        var socket = CommonOptions.CriSocket();
+        var command = new DetailedCommand(
+            "pull",
+            "Have this machine's container runtime pull the images that it lacks.",
+            """
+            The kubelet takes credentials for static pods from /var/lib/kubelet/config.json: a file there serves both. On a machine that
+            is not a node yet, --config also writes the mirrors and CAs of spec.registries to /etc/containerd/certs.d, as bootstrap does.
+            Exit codes: 0 all are there, 1 one can't be pulled, 2 bad configuration or usage, 4 the runtime or the cluster does not answer.
+
+            Examples:
+              cpctl images pull --config cluster.yaml
+              cpctl images pull --config cluster.yaml --credentials ~/.docker/config.json
+            """
+        );
+        selection.AddTo(command);
+        command.Add(credentials);
+        command.Add(socket);
+        command.SetAction(
+            (parsed, cancellationToken) =>
+                new ImagesHandler(services.WithRuntime(parsed.GetValue(socket))).PullAsync(
+                    selection.Of(parsed),
+                    parsed.GetValue(credentials),
+                    cancellationToken
+                )
+        );
+        return command;
+    }
+
+    private static DetailedCommand CreateSave(CliServices services)
+    {
+        var file = new Argument<string>("file") { Description = "The archive to write." };
+        var selection = new SelectionOptions();
+        var socket = CommonOptions.CriSocket();
+        var command = new DetailedCommand(
+            "save",
+            "Write the images into one archive, for machines without a registry.",
+            """
+            An OCI layout in a tar, with the images for this machine's architecture. All of them must be here: run `cpctl images pull`
+            first.
+            Exit codes: 0 written, 1 an image is missing or it can't be written, 2 bad configuration or usage, 4 the runtime or the cluster
+            does not answer.
+
+            Example:
+              cpctl images save --config cluster.yaml images.tar
+            """
+        )
+        {
+            file,
+        };
+        selection.AddTo(command);
+        command.Add(socket);
+        command.SetAction(
+            (parsed, cancellationToken) =>
+                new ImagesHandler(services.WithRuntime(parsed.GetValue(socket))).SaveAsync(
+                    selection.Of(parsed),
+                    parsed.GetRequiredValue(file),
+                    cancellationToken
+                )
+        );
+        return command;
+    }
+
+    private static DetailedCommand CreateLoad(CliServices services)
+    {
+        var file = new Argument<string>("file") { Description = "An archive that `cpctl images save` wrote, or the image of a release." };
+        var socket = CommonOptions.CriSocket();
+        var command = new DetailedCommand(
+            "load",
+            "Bring the images of an archive into this machine's container runtime.",
+            """
+            Afterwards `cpctl bootstrap`, `cpctl join` and rollouts need no registry for them.
+            Exit codes: 0 loaded, 1 it can't be loaded, 2 it is no archive of images, 4 the runtime does not answer.
+
+            Examples:
+              cpctl images load images.tar
+              cpctl images load cpctl-0.1.0-image.tar
+            """
+        )
+        {
+            file,
+        };
+        command.Add(socket);
+        command.SetAction(
+            (parsed, cancellationToken) =>
+                new ImagesHandler(services.WithRuntime(parsed.GetValue(socket))).LoadAsync(parsed.GetRequiredValue(file), cancellationToken)
+        );
+        return command;
+    }
+
+    private static DetailedCommand CreateBuildKubelet(CliServices services)
+    {
+        var program = new Argument<string>("program") { Description = "The kubelet, as Kubernetes publishes it." };
+        var file = new Argument<string>("file") { Description = "The archive to write." };
+        var image = new Option<string?>("--image")
+        {
+            Description = "Name of the image; its tag is the kubelet's version. [default: registry.k8s.io/kubelet:VERSION]",
+            HelpName = "NAME",
+        };
+        var command = new DetailedCommand(
+            "build-kubelet",
+            "Make an image of a kubelet, from which nodes take it.",
+            """
+            For `spec.kubelet.source` of the ControlPlane with type Image: Kubernetes publishes no image of the kubelet. The archive is an
+            OCI layout in a tar. Bring it to your registry, or to every node with `cpctl images load`.
+            Exit codes: 0 written, 1 it can't be written, 2 the program is no kubelet, or bad usage.
+
+            Examples:
+              cpctl images build-kubelet ./kubelet kubelet.tar
+              cpctl images build-kubelet --image registry.example.org/kubelet:v1.36.2 ./kubelet kubelet.tar
+            """
+        )
+        {
+            program,
+            file,
+            image,
+        };
+        command.SetAction(
+            (parsed, cancellationToken) =>
+                new ImagesHandler(services).BuildKubeletAsync(
+                    parsed.GetRequiredValue(program),
+                    parsed.GetValue(image),
+                    parsed.GetRequiredValue(file),
+                    cancellationToken
+                )
+        );
+        return command;
+    }
+}

@@ -1,0 +1,123 @@
+using Cpctl.Api.Contract;
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Kubernetes;
+using Cpctl.Api.Node.Cri;
+using Cpctl.Api.Node.Registries;
+using Cpctl.Bootstrap.Install;
+using Cpctl.Bootstrap.NodeImages;
+using Cpctl.Cli.Services;
+using Cpctl.Cli.Terminal;
+
+namespace Cpctl.Cli.Images;
+
+/// <summary><c>cpctl images</c>: lists, pulls, saves and loads the images that a control-plane node needs.</summary>
+internal sealed class ImagesHandler(CliServices services)
+{
+    public async Task<int> ListAsync(ImageSelection selection, OutputFormat format, CancellationToken cancellationToken)
+    {
+        using var cri = Runtime();
+        var images = await NeededAsync(selection, cri, cancellationToken);
+        if (format == OutputFormat.Table)
+            ImagesText.Write(services.Console.Out, images);
+        else
+            ResultWriter.Write(services.Console.Out, format, ImagesText.ToJson(images));
+        return (int)ExitCode.Done;
+    }
+
+    public async Task<int> PullAsync(ImageSelection selection, string? credentials, CancellationToken cancellationToken)
+    {
+        if (credentials is not null)
+            CredentialsFile.Read(credentials);
+        using var cri = await RunningRuntimeAsync(cancellationToken);
+        if (selection.Config is { } file && !File.Exists(services.Paths.NodeIdentityFile))
+            await PutRegistriesInPlaceAsync(file, cancellationToken);
+        var puller = new ImagePuller(cri, credentials ?? services.Paths.RegistryCredentialsFile);
+        await new ImagePull(puller).PullAsync(
+            await NeededAsync(selection, cri, cancellationToken),
+            services.Console.Out.WriteLine,
+            cancellationToken
+        );
+        return (int)ExitCode.Done;
+    }
+
+    public async Task<int> SaveAsync(ImageSelection selection, string file, CancellationToken cancellationToken)
+    {
+        using var cri = await RunningRuntimeAsync(cancellationToken);
+        var images = await NeededAsync(selection, cri, cancellationToken);
+        await new ImageArchive(services.Host, cri, services.Paths).SaveAsync(images, file, cancellationToken);
+        await services.Console.Out.WriteLineAsync($"{images.Count} images are in {file}, {new FileInfo(file).Length / 1_000_000} MB");
+        return (int)ExitCode.Done;
+    }
+
+    public async Task<int> LoadAsync(string file, CancellationToken cancellationToken)
+    {
+        using var cri = await RunningRuntimeAsync(cancellationToken);
+        var loaded = await new ImageArchive(services.Host, cri, services.Paths).LoadAsync(file, cancellationToken);
+        foreach (var image in loaded)
+            await services.Console.Out.WriteLineAsync($"loaded  {image}");
+        return (int)ExitCode.Done;
+    }
+
+    /// <param name="program">The path of the kubelet binary.</param>
+    /// <param name="image">The image's name; null for the default.</param>
+    /// <param name="file">The image archive to write.</param>
+    public async Task<int> BuildKubeletAsync(string program, string? image, string file, CancellationToken cancellationToken)
+    {
+        var (name, digest) = await KubeletImage.BuildAsync(program, image, file, cancellationToken);
+        await services.Console.Out.WriteLineAsync($"{file} has {name}@{digest}");
+        return (int)ExitCode.Done;
+    }
+
+    /// <summary>Writes the runtime's registry configuration, as bootstrap does. On an installed node, the agent owns those files.</summary>
+    private async Task PutRegistriesInPlaceAsync(string file, CancellationToken cancellationToken)
+    {
+        var registries = (await ConfigFile.ReadAsync(file, cancellationToken)).Spec.Registries;
+        if (new RegistryHosts(services.Paths, services.Time).Apply(registries).Problem is { } problem)
+            await services.Console.Error.WriteLineAsync($"warning: {problem}");
+    }
+
+    private async Task<IReadOnlyList<NeededImage>> NeededAsync(ImageSelection selection, ICri cri, CancellationToken cancellationToken) =>
+        await new NeededImages(services.Host, cri, services.Paths).ListAsync(
+            await ConfigurationAsync(selection, cancellationToken),
+            selection.Further,
+            cancellationToken
+        );
+
+    private async Task<ControlPlane> ConfigurationAsync(ImageSelection selection, CancellationToken cancellationToken)
+    {
+        if (selection.Config is { } file)
+            return await ConfigFile.ReadAsync(file, cancellationToken);
+        try
+        {
+            using var api = ClusterConnection.Open(services, selection.Kubeconfig);
+            return await ClusterErrors.ExplainAsync(() => RunningConfiguration.ReadAsync(api, cancellationToken));
+        }
+        catch (CpctlException e)
+        {
+            throw new CpctlException(e.Code, e.What, e.Why, $"{e.Remedy} Without a cluster, name a configuration with --config.", e);
+        }
+    }
+
+    private CriClient Runtime() => new(services.Paths.RuntimeSocket, services.Time);
+
+    private async Task<CriClient> RunningRuntimeAsync(CancellationToken cancellationToken)
+    {
+        var cri = Runtime();
+        try
+        {
+            await cri.VersionAsync(cancellationToken);
+            return cri;
+        }
+        catch (CriException e)
+        {
+            cri.Dispose();
+            throw new CpctlException(
+                ExitCode.Unreachable,
+                "this machine's container runtime does not answer",
+                e.Message,
+                "Run this as root where the runtime runs; `systemctl status containerd` tells whether containerd does.",
+                e
+            );
+        }
+    }
+}

@@ -1,0 +1,52 @@
+using Cpctl.Api.Contract;
+using Cpctl.Api.Contract.Text;
+using Cpctl.Api.Node;
+using Cpctl.Api.Node.Cri;
+using Cpctl.Bootstrap.Join;
+using Cpctl.Bootstrap.Nodes;
+using Cpctl.Cli.Progress;
+using Cpctl.Cli.Services;
+
+namespace Cpctl.Cli.Join;
+
+/// <summary><c>cpctl join</c>.</summary>
+internal sealed class JoinHandler(CliServices services)
+{
+    public async Task<int> RunAsync(JoinArguments arguments, CancellationToken cancellationToken)
+    {
+        var input = JoinInput.Parse(arguments, NodeNaming.From(arguments.NodeName, arguments.NodeIp, services.Host));
+        if (
+            JoinJournal.Finished(services.Paths) is { } finished
+            && NodeIdentity.TryLoad(services.Paths) is { } identity
+            && IsSame(identity, input)
+        )
+        {
+            if (services.Host.IsRoot)
+                new JoinStaging(services.Paths).Remove();
+            await services.Console.Out.WriteLineAsync(
+                $"This node ({identity.Name}) is already part of cluster {identity.ClusterId} at "
+                    + $"{identity.Endpoint} since {ReadableTime.Minutes(finished.Time)}. Nothing to do."
+            );
+            return (int)ExitCode.Done;
+        }
+
+        using var only = services.Host.IsRoot ? NodeWorkLock.Take(services.Paths) : null;
+        using var cri = new CriClient(services.Paths.RuntimeSocket, services.Time);
+        using var joining = new Joining(input, services.Paths, services.Host, cri, services.Time);
+        await ProgressDisplay.RunAsync(
+            services.Console,
+            services.Time,
+            JoinPhaseNames.All,
+            progress => new JoinSequence(joining).RunAsync(progress, cancellationToken),
+            cancellationToken
+        );
+        await services.Console.Out.WriteLineAsync(
+            $"This machine is now {(joining.IsWorker ? "a worker" : "a control-plane node")} of cluster "
+                + $"{joining.Identity.ClusterId} at {joining.Identity.Endpoint}: {input.Node.Name} ({input.Node.Ip})."
+        );
+        return (int)ExitCode.Done;
+    }
+
+    private static bool IsSame(NodeIdentity identity, JoinInput input) =>
+        identity.Name == input.Node.Name && identity.Ip == input.Node.Ip && identity.Role == input.Role;
+}

@@ -1,0 +1,171 @@
+using System.CommandLine;
+using Cpctl.Api.Kubernetes;
+using Cpctl.Cli.Help;
+using Cpctl.Cli.Options;
+using Cpctl.Cli.Services;
+using Cpctl.Pki.Users;
+
+namespace Cpctl.Cli.Kubeconfig;
+
+internal static class KubeconfigCommand
+{
+    private static readonly TimeSpan DefaultLife = TimeSpan.FromHours(720);
+
+    public static Command Create(CliServices services) =>
+        new("kubeconfig", "Issue, list and revoke kubeconfigs for people.")
+        {
+            CreateUser(services),
+            CreateList(services),
+            CreateRevoke(services),
+        };
+
+    private static DetailedCommand CreateUser(CliServices services)
+    {
+        var name = new Argument<string>("name") { Description = "Name of the user, such as jane or jane@example.org." };
+        var groups = new Option<string[]>("--group")
+        {
+            Description = "Group of the user. Repeatable.",
+            HelpName = "GROUP",
+            DefaultValueFactory = _ => [],
+        };
+        var ttl = DurationOption.Create("--ttl", "Lifetime of the certificate, at least 10m. [default: 720h]");
+        var role = new Option<string?>("--cluster-role")
+        {
+            Description = "Also give the user this ClusterRole in all namespaces, for example view.",
+            HelpName = "ROLE",
+        };
+        var output = new Option<string?>("--output", "-o")
+        {
+            Description = "File to write the kubeconfig to, with mode 0600. [default: standard output]",
+            HelpName = "FILE",
+        };
+        var server = new Option<string?>("--server")
+        {
+            Description = "API server URL in the kubeconfig. [default: the one in your kubeconfig]",
+            HelpName = "URL",
+        };
+        var kubeconfig = CommonOptions.Kubeconfig();
+        var command = new DetailedCommand(
+            "user",
+            "Issue a kubeconfig for a person.",
+            """
+            The private key is created on this machine and is written only to the kubeconfig. The cluster signs the certificate
+            through a CertificateSigningRequest, which the command creates and approves with your permissions. It runs on any
+            machine with a cluster administrator's kubeconfig.
+
+            The user has no permissions until a role is bound to it or to one of its groups. A certificate cannot be revoked:
+            `cpctl kubeconfig revoke` removes the roles instead. Groups that begin with system: or cpctl: are refused. Kubernetes
+            before 1.22 ignores --ttl; the command shows the lifetime that the cluster gave.
+            Exit codes: 0 issued, 1 the cluster did not sign, 2 unsuitable name or role, or the file exists, 3 refused, 4 the API
+            server does not answer.
+
+            Examples:
+              cpctl kubeconfig user jane --group developers -o jane.conf
+              cpctl kubeconfig user jane@example.org --ttl 8h --cluster-role view > jane.conf
+            """
+        )
+        {
+            name,
+            groups,
+            ttl,
+            role,
+            output,
+            server,
+            kubeconfig,
+        };
+        command.SetAction(
+            async (parsed, cancellationToken) =>
+            {
+                var user = new UserRequest(
+                    parsed.GetRequiredValue(name),
+                    parsed.GetValue(groups) ?? [],
+                    parsed.GetValue(ttl) ?? DefaultLife
+                )
+                {
+                    ClusterRole = parsed.GetValue(role),
+                };
+                var own = ClusterConnection.AccessOf(services, parsed.GetValue(kubeconfig));
+                using var api = ClusterConnection.OpenWith(services, parsed.GetValue(kubeconfig), own);
+                return await ClusterErrors.ExplainAsync(() =>
+                    new UserHandler(api, own, services.Console, services.Time).RunAsync(
+                        user,
+                        parsed.GetValue(server),
+                        parsed.GetValue(output),
+                        cancellationToken
+                    )
+                );
+            }
+        );
+        return command;
+    }
+
+    private static DetailedCommand CreateList(CliServices services)
+    {
+        var output = CommonOptions.Output();
+        var kubeconfig = CommonOptions.Kubeconfig();
+        var command = new DetailedCommand(
+            "list",
+            "List the users with a kubeconfig that is still valid.",
+            """
+            The list contains what `cpctl kubeconfig user` issued, from ConfigMap cpctl-system/issued-kubeconfigs.
+
+            Example:
+              cpctl kubeconfig list
+            """
+        )
+        {
+            output,
+            kubeconfig,
+        };
+        command.SetAction(
+            async (parsed, cancellationToken) =>
+            {
+                using var api = ClusterConnection.Open(services, parsed.GetValue(kubeconfig));
+                return await ClusterErrors.ExplainAsync(() =>
+                    new UserListHandler(api, services.Console, services.Time).RunAsync(output.Of(parsed), cancellationToken)
+                );
+            }
+        );
+        return command;
+    }
+
+    private static DetailedCommand CreateRevoke(CliServices services)
+    {
+        var name = new Argument<string>("name") { Description = "Name of the user." };
+        var dryRun = CommonOptions.DryRun("Show what would be removed. Changes nothing.");
+        var kubeconfig = CommonOptions.Kubeconfig();
+        var command = new DetailedCommand(
+            "revoke",
+            "Remove the roles that a user received with a kubeconfig.",
+            """
+            Kubernetes cannot revoke a certificate. The command removes the bindings that --cluster-role created, lists all other
+            bindings that name the user or its groups, and shows until when the certificate is valid. Only a rotation of the
+            cluster CA invalidates it earlier.
+            Exit codes: 0 done, 2 the user is unknown, 3 not permitted, 4 the API server does not answer.
+
+            Examples:
+              cpctl kubeconfig revoke jane --dry-run
+              cpctl kubeconfig revoke jane
+            """
+        )
+        {
+            name,
+            dryRun,
+            kubeconfig,
+        };
+        command.SetAction(
+            async (parsed, cancellationToken) =>
+            {
+                using var api = ClusterConnection.Open(services, parsed.GetValue(kubeconfig));
+                return await ClusterErrors.ExplainAsync(() =>
+                    new UserRevokeHandler(api, services.Console, services.Time).RunAsync(
+                        parsed.GetRequiredValue(name),
+                        parsed.GetValue(dryRun),
+                        cancellationToken
+                    )
+                );
+            }
+        );
+        return command;
+    }
+}

@@ -1,0 +1,31 @@
+using Cpctl.Agent.Archiving;
+using Cpctl.Agent.Endpoint;
+using Cpctl.Agent.Reporting;
+using Cpctl.Agent.VirtualIP;
+using Cpctl.Api.Kubernetes.Metrics;
+using Cpctl.Cluster.Monitoring;
+using Cpctl.Etcd.Membership;
+using Cpctl.Updates.Automatic;
+
+namespace Cpctl.Cli.Monitoring;
+
+/// <summary>All metrics of this feature and its dependencies, grouped by the process that serves them.</summary>
+internal static class MetricReference
+{
+    public static IReadOnlyList<MetricDefinition> Agent { get; } =
+    [
+        .. ProcessMetrics.All,
+        .. RuntimeMetrics.All,
+        .. AgentMetrics.All,
+        OperatorWatch.Age,
+        ArchiveKeeper.Removed,
+        ArchiveKeeper.Bytes,
+        .. EndpointMetrics.All,
+        AddressHolder.Held,
+        .. WorkMetrics.All,
+        .. EtcdMetrics.All,
+    ];
+
+    public static IReadOnlyList<MetricDefinition> Operator { get; } =
+    [.. ProcessMetrics.All, .. RuntimeMetrics.All, .. ClusterMetrics.All, .. RolloutMetrics.All, .. UpdateMetrics.All];
+}

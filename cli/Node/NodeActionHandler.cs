@@ -1,0 +1,48 @@
+using Cpctl.Api.Contract;
+using Cpctl.Api.Kubernetes.Http;
+using Cpctl.Cli.Services;
+using Cpctl.Cluster.Nodes.Requests;
+
+namespace Cpctl.Cli.Node;
+
+/// <summary><c>cpctl node remove</c>, <c>replace</c>, <c>restart</c> and <c>reboot</c>.</summary>
+internal sealed class NodeActionHandler(CliServices services, string? kubeconfig, bool dryRun, bool wait)
+{
+    /// <returns>1 when an evicted node's keys can't be rotated now.</returns>
+    public async Task<int> RemoveAsync(string name, bool evict, CancellationToken cancellationToken)
+    {
+        using var api = ClusterConnection.Open(services, kubeconfig);
+        return (int)await Removal(api).RemoveAsync(name, evict, dryRun, wait, cancellationToken);
+    }
+
+    public async Task<int> ReplaceAsync(string old, string next, CancellationToken cancellationToken)
+    {
+        using var api = ClusterConnection.Open(services, kubeconfig);
+        return (int)await Removal(api).ReplaceAsync(old, next, dryRun, wait, cancellationToken);
+    }
+
+    /// <param name="component">Null restarts all components.</param>
+    public async Task<int> RestartAsync(string name, string? component, CancellationToken cancellationToken)
+    {
+        using var api = ClusterConnection.Open(services, kubeconfig);
+        var restart = new NodeRestart(api, services.Time, services.Console.Error);
+        await services.Console.Out.WriteLineAsync(await restart.RunAsync(name, component, dryRun, wait, cancellationToken));
+        return (int)ExitCode.Done;
+    }
+
+    public async Task<int> RebootAsync(string[] names, bool skipDrain, bool cancel, CancellationToken cancellationToken)
+    {
+        using var api = ClusterConnection.Open(services, kubeconfig);
+        var reboot = new NodeReboot(api, services.Time, services.Console.Error);
+        await services.Console.Out.WriteLineAsync(
+            await (
+                cancel
+                    ? reboot.CancelAsync(names, dryRun, cancellationToken)
+                    : reboot.RunAsync(names, skipDrain, dryRun, wait, cancellationToken)
+            )
+        );
+        return (int)ExitCode.Done;
+    }
+
+    private NodeRemoval Removal(KubernetesClient api) => new(api, services.Time, services.Console.Out, services.Console.Error);
+}

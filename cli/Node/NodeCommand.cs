@@ -1,0 +1,268 @@
+using System.CommandLine;
+using Cpctl.Cli.Help;
+using Cpctl.Cli.Options;
+using Cpctl.Cli.Services;
+using Cpctl.StaticPods.Rendering;
+
+namespace Cpctl.Cli.Node;
+
+internal static class NodeCommand
+{
+    public static Command Create(CliServices services) =>
+        new("node", "Remove, evict, replace, restart, reboot or describe nodes through the API, and assign them to pools.")
+        {
+            CreateRemove(services),
+            CreateReplace(services),
+            CreateRestart(services),
+            CreateReboot(services),
+            CreatePool(services),
+            CreateDescribe(services),
+        };
+
+    private static DetailedCommand CreateRemove(CliServices services)
+    {
+        var name = Name("Node to remove; it may be down.");
+        var evict = new Option<bool>("--evict")
+        {
+            Description = "The machine may be stolen or compromised: bar it from the cluster and rotate every key that it held.",
+        };
+        var (dryRun, noWait, kubeconfig) = Options();
+        var command = new DetailedCommand(
+            "remove",
+            "Remove a node from the cluster.",
+            """
+            The operator first removes the node's etcd member, then its objects. On the machine, everything except the agent
+            stops; run `cpctl reset` there to archive its files. A removed control-plane machine still holds the cluster's private
+            keys: protect its disk, or destroy it. The command refuses (exit code 3) to remove the last control-plane node, or a
+            node without which etcd would lose its quorum.
+
+            With --evict, the cluster records the name, uid and keys of the node, and no longer signs or seals anything for it.
+            Existing bootstrap tokens are deleted. The operator then rotates what the node held, even if this command ends: for a
+            worker the cluster CA; for a control-plane node also the CAs of etcd and the front proxy, the service-account keys and
+            the encryption keys. Older kubeconfigs and join commands stop working. Exit code 1 means that a rotation is blocked;
+            the message names the cause.
+
+            Examples:
+              cpctl node remove cp3 --dry-run
+              cpctl node remove cp3
+              cpctl node remove cp3 --evict
+            """
+        )
+        {
+            name,
+            evict,
+            dryRun,
+            noWait,
+            kubeconfig,
+        };
+        command.SetAction(
+            (parsed, cancellationToken) =>
+                Handler(services, parsed, dryRun, noWait, kubeconfig)
+                    .RemoveAsync(parsed.GetRequiredValue(name), parsed.GetValue(evict), cancellationToken)
+        );
+        return command;
+    }
+
+    private static DetailedCommand CreateReplace(CliServices services)
+    {
+        var old = Name("Node to remove.", "old");
+        var next = Name("Node that replaces it; it has joined, or waits to become an etcd member.", "new");
+        var (dryRun, noWait, kubeconfig) = Options();
+        var command = new DetailedCommand(
+            "replace",
+            "Replace a control-plane node by another one.",
+            """
+            If the old node is up, it is removed once the new one votes in etcd. If the old node is down, it is removed at once,
+            because etcd accepts no new member while one is missing.
+
+            Example:
+              cpctl node replace cp3 cp4
+            """
+        )
+        {
+            old,
+            next,
+            dryRun,
+            noWait,
+            kubeconfig,
+        };
+        command.SetAction(
+            (parsed, cancellationToken) =>
+                Handler(services, parsed, dryRun, noWait, kubeconfig)
+                    .ReplaceAsync(parsed.GetRequiredValue(old), parsed.GetRequiredValue(next), cancellationToken)
+        );
+        return command;
+    }
+
+    private static DetailedCommand CreateRestart(CliServices services)
+    {
+        var name = Name("Node whose components to restart.");
+        var component = new Argument<string?>("component")
+        {
+            Description = "Component to restart: etcd, kube-apiserver, … [default: all, one after the other]",
+            Arity = ArgumentArity.ZeroOrOne,
+        };
+        component.CompletionSources.Add(_ =>
+            StaticPod.RestartOrder.Select(known => new System.CommandLine.Completions.CompletionItem(known))
+        );
+        var (dryRun, noWait, kubeconfig) = Options();
+        var command = new DetailedCommand(
+            "restart",
+            "Restart components of a control-plane node.",
+            """
+            The operator restarts one node at a time. The agent of the node restarts one component at a time and waits until it is
+            healthy. It restarts etcd only while the other members have a quorum, and moves leadership to another member first.
+
+            Examples:
+              cpctl node restart cp2 kube-scheduler
+              cpctl node restart cp2
+            """
+        )
+        {
+            name,
+            component,
+            dryRun,
+            noWait,
+            kubeconfig,
+        };
+        command.SetAction(
+            (parsed, cancellationToken) =>
+                Handler(services, parsed, dryRun, noWait, kubeconfig)
+                    .RestartAsync(parsed.GetRequiredValue(name), parsed.GetValue(component), cancellationToken)
+        );
+        return command;
+    }
+
+    private static DetailedCommand CreateReboot(CliServices services)
+    {
+        var names = new Argument<string[]>("name") { Description = "Nodes to reboot.", Arity = ArgumentArity.OneOrMore };
+        var skipDrain = new Option<bool>("--skip-drain") { Description = "Evict no pod, whatever PodDisruptionBudgets say." };
+        var cancel = new Option<bool>("--cancel") { Description = "Withdraw the request, and uncordon the nodes." };
+        var (dryRun, noWait, kubeconfig) = Options();
+        var command = new DetailedCommand(
+            "reboot",
+            "Drain and reboot machines.",
+            """
+            The operator cordons each node, evicts its pods as their PodDisruptionBudgets allow, reboots the machine, and uncordons
+            the node when it is healthy again. Control-plane nodes go one at a time, and only while etcd keeps its quorum without
+            them; workers as maxUnavailable of their NodePool allows. The operator continues if this command ends.
+
+            Examples:
+              cpctl node reboot w1
+              cpctl node reboot cp1 cp2 cp3
+              cpctl node reboot w1 --cancel
+            """
+        )
+        {
+            names,
+            skipDrain,
+            cancel,
+            dryRun,
+            noWait,
+            kubeconfig,
+        };
+        command.SetAction(
+            (parsed, cancellationToken) =>
+                Handler(services, parsed, dryRun, noWait, kubeconfig)
+                    .RebootAsync(parsed.GetRequiredValue(names), parsed.GetValue(skipDrain), parsed.GetValue(cancel), cancellationToken)
+        );
+        return command;
+    }
+
+    private static DetailedCommand CreatePool(CliServices services)
+    {
+        var name = Name("Node to assign.");
+        var pool = new Argument<string?>("pool")
+        {
+            Description = "NodePool to which the node shall belong.",
+            Arity = ArgumentArity.ZeroOrOne,
+        };
+        var none = new Option<bool>("--none") { Description = "Take the node out of its pool." };
+        var dryRun = CommonOptions.DryRun("Show what would be done and whether it would be refused. Changes nothing.");
+        var kubeconfig = CommonOptions.Kubeconfig();
+        var command = new DetailedCommand(
+            "pool",
+            "Assign a node to a NodePool.",
+            """
+            The operator gives the node the settings, labels and taints of the pool, and removes those of its former pool.
+            Pods keep running, unless a setting needs a reboot or another minor version of the kubelet.
+            A node belongs to at most one pool.
+
+            Examples:
+              cpctl node pool w1 gpu
+              cpctl node pool w1 --none
+            """
+        )
+        {
+            name,
+            pool,
+            none,
+            dryRun,
+            kubeconfig,
+        };
+        command.Validators.Add(result =>
+        {
+            if ((result.GetValue(pool) is null) != result.GetValue(none))
+                result.AddError("Specify either a pool or --none.");
+        });
+        command.SetAction(
+            (parsed, cancellationToken) =>
+                new NodePoolHandler(services, parsed.GetValue(kubeconfig)).AssignAsync(
+                    parsed.GetRequiredValue(name),
+                    parsed.GetValue(pool),
+                    parsed.GetValue(dryRun),
+                    cancellationToken
+                )
+        );
+        return command;
+    }
+
+    private static DetailedCommand CreateDescribe(CliServices services)
+    {
+        var name = Name("Node to describe.");
+        var output = CommonOptions.Output();
+        var kubeconfig = CommonOptions.Kubeconfig();
+        var command = new DetailedCommand(
+            "describe",
+            "Show the pool of a node, and which settings of kubelet, registries and machine it has from where.",
+            """
+            Lists the fields and flags that the ControlPlane and the node's NodePool add to those that cpctl gives every kubelet, the
+            mirrors and CAs of registries, and the configuration of the machine with any drift.
+
+            Example:
+              cpctl node describe w1
+            """
+        )
+        {
+            name,
+            output,
+            kubeconfig,
+        };
+        command.SetAction(
+            (parsed, cancellationToken) =>
+                new NodePoolHandler(services, parsed.GetValue(kubeconfig)).DescribeAsync(
+                    parsed.GetRequiredValue(name),
+                    output.Of(parsed),
+                    cancellationToken
+                )
+        );
+        return command;
+    }
+
+    private static Argument<string> Name(string description, string name = "name") => new(name) { Description = description };
+
+    private static (Option<bool> DryRun, Option<bool> NoWait, Option<string?> Kubeconfig) Options() =>
+        (
+            CommonOptions.DryRun("Show what would be done and whether it would be refused. Changes nothing."),
+            new Option<bool>("--no-wait") { Description = "Return at once instead of waiting for completion." },
+            CommonOptions.Kubeconfig()
+        );
+
+    private static NodeActionHandler Handler(
+        CliServices services,
+        ParseResult parsed,
+        Option<bool> dryRun,
+        Option<bool> noWait,
+        Option<string?> kubeconfig
+    ) => new(services, parsed.GetValue(kubeconfig), parsed.GetValue(dryRun), wait: !parsed.GetValue(noWait));
+}

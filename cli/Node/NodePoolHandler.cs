@@ -1,0 +1,35 @@
+using Cpctl.Api.Contract;
+using Cpctl.Cli.Services;
+using Cpctl.Cli.Terminal;
+using Cpctl.Machines.Pools;
+
+namespace Cpctl.Cli.Node;
+
+/// <summary><c>cpctl node pool</c> and <c>describe</c>: assign a node to a NodePool, and show its effective settings.</summary>
+internal sealed class NodePoolHandler(CliServices services, string? kubeconfig)
+{
+    /// <param name="pool">Null removes the node from its pool.</param>
+    public async Task<int> AssignAsync(string name, string? pool, bool dryRun, CancellationToken cancellationToken)
+    {
+        using var api = ClusterConnection.Open(services, kubeconfig);
+        await new PoolAssignment(api).ChangeAsync(name, pool, dryRun, cancellationToken);
+        var verb = dryRun ? "would belong" : "belongs";
+        await services.Console.Out.WriteLineAsync(
+            pool is null
+                ? $"{name} {verb} to no NodePool, and returns to the settings of the cluster"
+                : $"{name} {verb} to NodePool {pool}; `kubectl get nodepool {pool}` shows when it has the pool's settings"
+        );
+        return (int)ExitCode.Done;
+    }
+
+    public async Task<int> DescribeAsync(string name, OutputFormat format, CancellationToken cancellationToken)
+    {
+        using var api = ClusterConnection.Open(services, kubeconfig);
+        var description = await NodeDescription.ReadAsync(api, name, cancellationToken);
+        if (format == OutputFormat.Table)
+            NodeDescriptionText.Write(services.Console.Out, description);
+        else
+            ResultWriter.Write(services.Console.Out, format, NodeDescriptionText.ToJson(description));
+        return (int)ExitCode.Done;
+    }
+}

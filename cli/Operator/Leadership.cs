@@ -1,0 +1,121 @@
+using Cpctl.Api.Contract.Configuration;
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Kubernetes;
+using Cpctl.Api.Kubernetes.Runtime;
+using Cpctl.Api.Node;
+using Cpctl.Cli.Services;
+using Cpctl.Cluster.Status;
+using Cpctl.Etcd.Client;
+using Cpctl.Etcd.Maintenance;
+using Cpctl.Pki.Signers;
+using Cpctl.StaticPods.Caches;
+using Microsoft.Extensions.Logging;
+
+namespace Cpctl.Cli.Operator;
+
+/// <summary>Keeps the caches current, competes for the lease, and runs the controllers while it is held.</summary>
+internal sealed class Leadership(
+    IKubernetesClient client,
+    LeaderElector elector,
+    OperatorMetrics metrics,
+    OperatorState state,
+    CliServices services,
+    NodeIdentity identity,
+    ILoggerFactory loggers
+) : IController
+{
+    /// <summary>
+    /// The initial interval of polling for the ControlPlane object. It is short because bootstrap waits for the first operator; polling
+    /// slows down after two minutes.
+    /// </summary>
+    private static readonly TimeSpan FirstInterval = TimeSpan.FromMilliseconds(200);
+    private static readonly TimeSpan LaterInterval = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan FirstPeriod = TimeSpan.FromMinutes(2);
+
+    public string Name => "leadership";
+
+    public async Task RunAsync(CancellationToken cancellationToken)
+    {
+        await WaitForControlPlaneAsync(cancellationToken);
+        var own = new OwnSigners(services.Paths);
+        var caches = new ClusterCaches(client, new NodeClocks(services.Time), own.Current, services.Time, loggers);
+
+        // Create the controllers once and reuse them in every term: they stay subscribed to the caches, so a second set would duplicate the
+        // subscriptions.
+        using var controllers = new LeaderControllers(client, caches, metrics, state, services, identity, loggers);
+        using var together = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+
+        // etcd maintenance follows etcd's leader, not the lease: a full database rejects all writes, including lease renewals.
+        var caching = new ControllerHost(
+            [.. caches.All, Maintenance(caches)],
+            services.Time,
+            loggers.CreateLogger<ControllerHost>()
+        ).RunAsync(together.Token);
+        try
+        {
+            await new UsableSigners(own, state, services.Time).WhileThereAsync(
+                competing => elector.RunAsync(LeadAsync, competing),
+                cancellationToken
+            );
+        }
+        finally
+        {
+            await together.CancelAsync();
+            await caching;
+        }
+
+        Task LeadAsync(CancellationToken leading)
+        {
+            state.Begins();
+            return new ControllerHost(controllers.All, services.Time, loggers.CreateLogger<ControllerHost>()).RunAsync(leading);
+        }
+    }
+
+    private MaintenanceController Maintenance(ClusterCaches caches)
+    {
+        var events = new EventRecorder(
+            client,
+            ComponentNames.Operator,
+            identity.Name,
+            services.Time,
+            loggers.CreateLogger<EventRecorder>()
+        );
+        return new MaintenanceController(
+            caches.ControlPlanes,
+            caches.Nodes,
+            identity,
+            EtcdCredentialFiles.Operator(services.Paths),
+            new MaintenanceReporter(client, events, loggers.CreateLogger<MaintenanceReporter>()),
+            services.Time
+        );
+    }
+
+    /// <summary>
+    /// Waits until the ControlPlane object is readable. If the caches and the elector started earlier, they would be in back-off when a new
+    /// cluster's API comes up.
+    /// </summary>
+    private async Task WaitForControlPlaneAsync(CancellationToken cancellationToken)
+    {
+        var started = services.Time.GetTimestamp();
+        while (!await IsThereAsync(cancellationToken))
+        {
+            var interval = services.Time.GetElapsedTime(started) < FirstPeriod ? FirstInterval : LaterInterval;
+            await Task.Delay(interval, services.Time, cancellationToken);
+        }
+    }
+
+    private async Task<bool> IsThereAsync(CancellationToken cancellationToken)
+    {
+        try
+        {
+            var isThere = await client.TryGetAsync(ResourceTypes.ControlPlanes, null, ControlPlane.OnlyName, cancellationToken) is not null;
+            state.StartProblem = isThere ? null : "the ControlPlane object does not exist";
+            return isThere;
+        }
+        catch (Exception e) when (e is KubernetesApiException or KubernetesTransportException)
+        {
+            state.StartProblem = $"the ControlPlane object cannot be read: {RefusalClassifier.Explain(e)}";
+            return false;
+        }
+    }
+}

@@ -1,0 +1,82 @@
+using System.Text.Json;
+using Cpctl.Api.Contract;
+using Cpctl.Api.Contract.Configuration;
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Kubernetes.Http;
+using Cpctl.Api.Kubernetes.Runtime;
+using Cpctl.Api.Node;
+using Cpctl.Bootstrap;
+using Cpctl.Cli.Agent;
+using Cpctl.Cli.Services;
+using Cpctl.Cluster.OwnObjects;
+using Cpctl.Cluster.Status;
+using Cpctl.Pki.Joining;
+using Microsoft.Extensions.Logging;
+
+namespace Cpctl.Cli.Operator;
+
+/// <summary><c>cpctl operator</c>: one on every control-plane node; the one that holds the lease runs the controllers.</summary>
+internal static partial class OperatorProcess
+{
+    public static async Task<int> RunAsync(CliServices services, CancellationToken cancellationToken)
+    {
+        using var loggers = new LineLoggerFactory(services.Console.Error, services.Time);
+        using var trim = new MemoryTrim(services.Time);
+        var logger = loggers.CreateLogger("operator");
+        var identity = NodeIdentity.TryLoad(services.Paths)
+            ?? throw new CpctlException(
+                ExitCode.Failed,
+                "this machine is not a control-plane node",
+                $"{services.Paths.NodeIdentityFile} is missing",
+                "Run `cpctl bootstrap` or `cpctl join`."
+            );
+        LogStarting(logger, BuildInfo.Version, identity.Name);
+        using var client = new KubernetesClient(
+            OperatorAccess.Of(services.Paths, identity),
+            services.Time,
+            loggers.CreateLogger<KubernetesClient>()
+        );
+        var elector = new LeaderElector(client, LeaseOf(identity), services.Time, loggers.CreateLogger<LeaderElector>());
+        using var metrics = new OperatorMetrics(() => elector.IsLeader, services.Time);
+        var state = new OperatorState(identity.Name, services.Time);
+        var health = new ProcessHealth(
+            ComponentPorts.Operator,
+            metrics.Write,
+            () => JsonSerializer.SerializeToUtf8Bytes(state.Now(elector.IsLeader, elector.Problem), ApiJson.Default.OperatorStatus),
+            services.Time,
+            loggers
+        );
+        var cluster = new ClusterOfNode(services.Paths, identity);
+        var own = new OwnObjectsController(
+            client,
+            work => cluster.AdministrateAsync(OperatorAccess.Of(services.Paths, identity), "operator", work, services.Time, loggers),
+            cluster,
+            () => state.Now(elector.IsLeader, elector.Problem),
+            BuildInfo.Version,
+            services.Time,
+            loggers.CreateLogger<OwnObjectsController>()
+        );
+        var host = new ControllerHost(
+            [health, own, new Leadership(client, elector, metrics, state, services, identity, loggers)],
+            services.Time,
+            loggers.CreateLogger<ControllerHost>()
+        );
+        await IdentityWatch.RunAsync(host.RunAsync, identity, services.Paths, services.Time, cancellationToken);
+        return (int)ExitCode.Done;
+    }
+
+    private static LeaderElectorOptions LeaseOf(NodeIdentity identity) =>
+        new()
+        {
+            Namespace = ClusterNames.SystemNamespace,
+            Name = ClusterNames.OperatorLease,
+            Identity = $"{identity.Name}_{Guid.NewGuid():N}",
+            Release = BuildInfo.Version,
+            LeaseDuration = TimeSpan.FromSeconds(15),
+            RenewDeadline = TimeSpan.FromSeconds(10),
+            RetryPeriod = TimeSpan.FromSeconds(2),
+        };
+
+    [LoggerMessage(6300, LogLevel.Information, "cpctl {Version} operator on {Node}")]
+    private static partial void LogStarting(ILogger logger, string version, string node);
+}

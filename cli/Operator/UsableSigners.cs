@@ -1,0 +1,53 @@
+using Cpctl.Cluster.Status;
+using Cpctl.Pki.Signers;
+
+namespace Cpctl.Cli.Operator;
+
+/// <summary>
+/// Lets the operator compete for the lease only while this node's signers are usable. Without them it could sign nothing, would create
+/// revisions that no node can run, and would keep the lease from a working operator.
+/// </summary>
+internal sealed class UsableSigners(OwnSigners signers, OperatorState state, TimeProvider time)
+{
+    /// <summary>The poll interval. The agent restores lost signers within one or two passes of its loop.</summary>
+    private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(2);
+
+    /// <summary>
+    /// Runs <paramref name="compete"/> while the signers are usable: cancels it when they are lost, and restarts it when they return.
+    /// </summary>
+    public async Task WhileThereAsync(Func<CancellationToken, Task> compete, CancellationToken cancellationToken)
+    {
+        while (true)
+        {
+            await UntilAsync(usable: true, cancellationToken);
+            using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+            var competing = compete(stop.Token);
+            var ended = await Task.WhenAny(competing, UntilAsync(usable: false, stop.Token));
+            await stop.CancelAsync();
+            try
+            {
+                await competing;
+            }
+            catch (OperationCanceledException) when (ended != competing && !cancellationToken.IsCancellationRequested)
+            {
+                continue;
+            }
+
+            return;
+        }
+    }
+
+    private async Task UntilAsync(bool usable, CancellationToken cancellationToken)
+    {
+        while (true)
+        {
+            var problem = signers.Describe().Problem;
+            state.StartProblem = problem is null
+                ? null
+                : $"it does not lead because the cluster's keys on its node can't be used: {problem}";
+            if (problem is null == usable)
+                return;
+            await Task.Delay(PollInterval, time, cancellationToken);
+        }
+    }
+}

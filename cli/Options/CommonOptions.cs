@@ -1,0 +1,76 @@
+using System.CommandLine;
+using System.CommandLine.Completions;
+using Cpctl.Bootstrap.Preflight;
+
+namespace Cpctl.Cli.Options;
+
+/// <summary>Options that several commands share, with one wording.</summary>
+internal static class CommonOptions
+{
+    public static OutputOption Output() => new();
+
+    public static Option<string?> Kubeconfig() =>
+        new("--kubeconfig")
+        {
+            Description = "Kubeconfig file for the cluster. [default: $KUBECONFIG, then /etc/kubernetes/admin.conf]",
+            HelpName = "FILE",
+        };
+
+    public static Option<string?> NodeName() =>
+        new("--node-name") { Description = "Name of the node in the cluster. [default: the host name]", HelpName = "NAME" };
+
+    public static Option<string?> NodeIp() =>
+        new("--node-ip")
+        {
+            Description =
+                "Address at which other nodes reach this one. "
+                + "With dual stack, one of each family: A,B. [default: the address of the default route]",
+            HelpName = "IP",
+        };
+
+    public static Option<string?> Image() =>
+        new("--image")
+        {
+            Description =
+                "Image of the agent and the operator; sets spec.images.cpctl. "
+                + "[default: the image of this version, from the node or its registry]",
+            HelpName = "IMAGE",
+        };
+
+    public static Option<string?> CriSocket() =>
+        new("--cri-socket")
+        {
+            Description = "Socket of the container runtime. [default: the node's own, else the one that is there]",
+            HelpName = "SOCKET",
+        };
+
+    /// <summary>The --ignore option. Rejects unknown check names and checks that can't be ignored.</summary>
+    public static Option<string[]> Ignore()
+    {
+        var option = new Option<string[]>("--ignore")
+        {
+            Description = "Treat the errors of this preflight check as warnings. Repeatable.",
+            HelpName = "CHECK",
+            DefaultValueFactory = _ => [],
+        };
+        option.CompletionSources.Add(_ =>
+            PreflightCatalog.All.Where(check => check.CanBeIgnored).Select(check => new CompletionItem(check.Name))
+        );
+        option.Validators.Add(result =>
+        {
+            foreach (var objection in result.Tokens.Select(token => PreflightCatalog.Objection(token.Value)).OfType<string>())
+                result.AddError(objection);
+        });
+        return option;
+    }
+
+    public static Option<string?> RegistryCredentials(string otherwise) =>
+        new("--registry-credentials")
+        {
+            Description =
+                $"Credentials for registries, in the format of Docker's config.json; added to /var/lib/kubelet/config.json. {otherwise}",
+            HelpName = "FILE",
+        };
+
+    public static Option<bool> DryRun(string what) => new("--dry-run") { Description = what };
+}

@@ -1,0 +1,68 @@
+using System.CommandLine;
+using Cpctl.Cli.Help;
+using Cpctl.Cli.Options;
+using Cpctl.Cli.Services;
+using Cpctl.Recovery.Quorum;
+
+namespace Cpctl.Cli.Recover;
+
+internal static class RecoverCommand
+{
+    public static Command Create(CliServices services) =>
+        new("recover", "Recover the control plane from the surviving nodes.") { CreateQuorum(services) };
+
+    private static DetailedCommand CreateQuorum(CliServices services)
+    {
+        var yes = new Option<bool>("--yes", "-y") { Description = "Start the recovery. Without it, the command only shows the plan." };
+        var off = new Option<string[]>("--absent-are-off")
+        {
+            Description = "Names of all voters that do not answer. You confirm that they are switched off.",
+            HelpName = "NODE,NODE",
+            DefaultValueFactory = _ => [],
+        };
+        var abort = new Option<bool>("--abort")
+        {
+            Description = "Abort an unfinished recovery and restart what it stopped. Refused once the old data is archived.",
+        };
+        var dryRun = CommonOptions.DryRun("Show the situation and what would be done. Changes nothing. [default without --yes]");
+        var command = new DetailedCommand(
+            "quorum",
+            "Recover from a lost etcd quorum: make this node the only member.",
+            """
+            Run the command as root on the surviving node with the newest data. It keeps every entry in the etcd log of that node,
+            including entries that the member did not yet know to be committed, and archives the old data. The API server then
+            serves from this node alone. Other nodes join again; old ones do so by themselves.
+
+            Before it starts, the command contacts every address that the node knows, even if the node's own etcd is down. It
+            refuses (exit code 3) while a majority is present, when another survivor has newer data, or when the nodes named with
+            --absent-are-off are not exactly the absent ones. A voter that accepts connections but cannot be queried counts as
+            present.
+
+            If the command is interrupted, run it again: it continues where it stopped. If voters that you declared off have come
+            back in the meantime, switch them off first, or abort the recovery with --abort.
+
+            Phases: preflight, stop, copy, replay, data, start, done.
+            Exit codes: 0 done, 1 failed, 2 invalid input, 3 refused as unsafe.
+
+            Examples:
+              cpctl recover quorum
+              cpctl recover quorum --yes --absent-are-off cp2,cp3
+              cpctl recover quorum --abort
+            """
+        )
+        {
+            yes,
+            off,
+            abort,
+            dryRun,
+        };
+        command.SetAction(
+            (parsed, cancellationToken) =>
+                new RecoverHandler(services).RunAsync(
+                    new RecoverArguments(parsed.GetValue(yes), parsed.GetValue(off) ?? [], parsed.GetValue(dryRun), parsed.GetValue(abort)),
+                    cancellationToken
+                )
+        );
+        return command;
+    }
+}

@@ -1,0 +1,18 @@
+using Cpctl.Api.Contract;
+using Cpctl.Cli.Progress;
+using Cpctl.Cli.Services;
+using Cpctl.Recovery.InPlace;
+
+namespace Cpctl.Cli.Restore;
+
+/// <summary><c>cpctl restore --in-place</c>.</summary>
+internal sealed class InPlaceHandler(CliServices services)
+{
+    public async Task<int> RunAsync(InPlaceArguments arguments, CancellationToken cancellationToken)
+    {
+        await services.Console.Out.WriteAsync(
+            await new InPlaceRestore(services.Backups, new ConsoleDialog(services, "restore")).RunAsync(arguments, cancellationToken)
+        );
+        return (int)ExitCode.Done;
+    }
+}

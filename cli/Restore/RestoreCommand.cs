@@ -1,0 +1,221 @@
+using System.CommandLine;
+using Cpctl.Cli.Help;
+using Cpctl.Cli.Options;
+using Cpctl.Cli.Services;
+using Cpctl.Pki.Signers;
+using Cpctl.Recovery.InPlace;
+using Cpctl.Recovery.Restore;
+
+namespace Cpctl.Cli.Restore;
+
+internal static class RestoreCommand
+{
+    public static Command Create(CliServices services)
+    {
+        var file = new Argument<string>("file")
+        {
+            Description = "Bundle from `cpctl backup create`; also s3://BUCKET/NAME. With --pki: an etcd snapshot.",
+            Arity = ArgumentArity.ZeroOrOne,
+        };
+        var identity = new Option<string[]>("--identity", "-i")
+        {
+            Description = "File with a key that opens the bundle. Repeatable.",
+            HelpName = "KEYFILE",
+            DefaultValueFactory = _ => [],
+        };
+        var (name, ip) = (CommonOptions.NodeName(), CommonOptions.NodeIp());
+        var socket = CommonOptions.CriSocket();
+        var yes = new Option<bool>("--yes", "-y") { Description = "Do not ask for confirmation." };
+        var inPlace = new Option<bool>("--in-place")
+        {
+            Description = "Restore the running cluster of this node from one of its own backups.",
+        };
+        var takeOver = new Option<bool>("--take-over")
+        {
+            Description = "If the old cluster still runs: its control-plane nodes yield to the restored cluster and join it.",
+        };
+        var abort = new Option<bool>("--abort")
+        {
+            Description = "Abort an unfinished restore in place. Refused once the backup's data is in place.",
+        };
+        var pin = new Option<string?>("--authority-pin")
+        {
+            Description =
+                "Accept only a bundle of the cluster CA with this pin. "
+                + "With --in-place: the pin of a former CA, for a bundle from before a rotation.",
+            HelpName = "sha256:HEX",
+        };
+        var unsigned = new Option<bool>("--allow-unsigned")
+        {
+            Description = "With --in-place: accept an unsigned bundle, such as those of earlier releases.",
+        };
+        var patch = new Option<string?>("--patch")
+        {
+            Description = "Change the restored spec: a merge patch of the ControlPlane in YAML or JSON, in which null removes a field.",
+            HelpName = "FILE",
+        };
+        var plain = new ForeignOptions();
+        var ignore = CommonOptions.Ignore();
+        var dryRun = CommonOptions.DryRun("Check this machine and the backup, and show what would be done. Changes nothing.");
+        var command = new DetailedCommand(
+            "restore",
+            "Restore a cluster from a backup, on a new machine or in place.",
+            """
+            The machine may have a new name and address. It becomes the only control-plane node of the same cluster, with the same
+            CAs, tokens, Secrets and objects. Other machines then join as usual. The command refuses (exit code 3) on a machine
+            that is already a node and, without --take-over, while the etcd of the old cluster answers. If the command is
+            interrupted, run it again: it continues where it stopped.
+
+            If this machine needs other settings than the bundle has, such as those of the kubelet, images, registries or the
+            endpoint, write them into a file under spec and pass it as --patch. --dry-run shows what differs from the backup.
+
+            With --take-over, the old cluster may still run if its etcd has a quorum. It serves until the restored cluster does.
+            Its control-plane nodes then archive their etcd data and join by themselves. Writes since the backup exist only in
+            these archives.
+
+            To bring a cluster under cpctl that was created without it, restore a snapshot of its etcd (`etcdctl snapshot save`)
+            with its PKI directory and a matching configuration.
+
+            With --in-place, run the command on one control-plane node of a working cluster. It returns every object to its state
+            at the time of the backup, and archives the current etcd data. Nodes, certificates, keys and versions stay as they
+            are. The other nodes join again by themselves.
+
+            Bundles are signed by the cluster CA. A restore in place verifies the signature. A new machine does not know the CA:
+            compare the pin that --dry-run shows with the --ca-cert-hash of your join commands, or pass it as --authority-pin.
+
+            Phases: preflight, data, certificates, kubelet, etcd, api-server, objects, operator, agent, revision, hand-over, done;
+            with --take-over also take-over and rejoin before done.
+            Phases in place: preflight, data, fence, swap, objects, start, rejoin, done.
+            Exit codes: 0 done, 1 failed or the backup is damaged, 2 the backup is unreadable, a key is missing or the input does
+            not match, 3 refused as unsafe, 4 the store does not answer.
+
+            For a bundle in a bucket, cpctl finds endpoint, region and credentials as the AWS SDK does: in AWS_* variables,
+            a profile, or the machine's role.
+
+            Examples:
+              cpctl restore today.tar.age --identity recovery.key --dry-run
+              cpctl restore today.tar.age --identity recovery.key --yes
+              cpctl restore today.tar.age --identity recovery.key --patch changes.yaml --dry-run
+              cpctl restore today.tar.age --identity recovery.key --take-over --yes
+              cpctl restore yesterday.tar.age --identity recovery.key --in-place --dry-run
+              cpctl restore yesterday.tar.age --identity recovery.key --in-place --yes
+              cpctl restore --in-place --abort
+              cpctl restore s3://backups/blue/cpctl-20261123T070000Z-cp2.tar.age --identity recovery.key --yes
+              cpctl restore snapshot.db --pki ./pki --config cluster.yaml --dry-run
+              cpctl restore snapshot.db --pki ./pki --config cluster.yaml --encryption-config encryption.yaml --yes
+            """
+        )
+        {
+            file,
+            identity,
+            name,
+            ip,
+            socket,
+            patch,
+            takeOver,
+            inPlace,
+            abort,
+            pin,
+            unsigned,
+            ignore,
+            yes,
+            dryRun,
+        };
+        plain.AddTo(command);
+        command.Validators.Add(parsed =>
+        {
+            var (isInPlace, isAbort) = (parsed.GetValue(inPlace), parsed.GetValue(abort));
+            if (isAbort && !isInPlace)
+            {
+                parsed.AddError("--abort works only for a restore in place: add --in-place.");
+            }
+            else if (!isAbort && parsed.GetValue(file) is null)
+            {
+                parsed.AddError("No backup given: specify a file or s3://BUCKET/NAME.");
+            }
+            else if (isInPlace && (parsed.GetValue(name) ?? parsed.GetValue(ip) ?? parsed.GetValue(socket)) is not null)
+            {
+                parsed.AddError("With --in-place the node keeps its name, address and runtime.");
+            }
+            else if (isInPlace && parsed.GetValue(takeOver))
+            {
+                parsed.AddError("--take-over does not work with --in-place: it is for a restore on another machine.");
+            }
+            else if (parsed.GetValue(takeOver) && plain.AreGiven(parsed))
+            {
+                parsed.AddError("--take-over works only with a bundle: nodes without cpctl cannot yield.");
+            }
+            else if (parsed.GetValue(pin) is { } text && !AuthorityPin.TryParse(text, out _))
+            {
+                parsed.AddError("--authority-pin must be sha256: followed by 64 hexadecimal digits.");
+            }
+            else if (parsed.GetValue(pin) is not null && plain.AreGiven(parsed))
+            {
+                parsed.AddError("--authority-pin works only with a bundle: with --pki you supply the CA yourself.");
+            }
+            else if (parsed.GetValue(unsigned) && !isInPlace)
+            {
+                parsed.AddError(
+                    "--allow-unsigned works only with --in-place: on a new machine --dry-run shows whether the bundle is signed."
+                );
+            }
+            else if (isInPlace && parsed.GetValue(ignore) is { Length: > 0 })
+            {
+                parsed.AddError("--ignore does not work with --in-place, which checks the cluster and not the machine.");
+            }
+            else if (parsed.GetValue(patch) is { } changes && PatchProblem(changes, isInPlace, plain.AreGiven(parsed)) is { } problem)
+            {
+                parsed.AddError(problem);
+            }
+            else if (isInPlace && plain.AreGiven(parsed))
+            {
+                parsed.AddError("--pki does not work with --in-place, which restores a bundle of this cluster.");
+            }
+        });
+        command.SetAction(
+            (parsed, cancellationToken) =>
+                parsed.GetValue(inPlace)
+                    ? new InPlaceHandler(services).RunAsync(
+                        new InPlaceArguments(
+                            parsed.GetValue(file),
+                            parsed.GetValue(identity) ?? [],
+                            parsed.GetValue(yes),
+                            parsed.GetValue(dryRun),
+                            parsed.GetValue(abort)
+                        )
+                        {
+                            AuthorityPin = Pin(parsed.GetValue(pin)),
+                            AllowUnsigned = parsed.GetValue(unsigned),
+                        },
+                        cancellationToken
+                    )
+                    : new RestoreHandler(services.WithRuntime(parsed.GetValue(socket))).RunAsync(
+                        new RestoreArguments(
+                            parsed.GetValue(file)!,
+                            parsed.GetValue(identity) ?? [],
+                            parsed.GetValue(name),
+                            parsed.GetValue(ip),
+                            parsed.GetValue(yes),
+                            parsed.GetValue(dryRun),
+                            plain.Read(parsed)
+                        )
+                        {
+                            Patch = parsed.GetValue(patch),
+                            TakeOver = parsed.GetValue(takeOver),
+                            AuthorityPin = Pin(parsed.GetValue(pin)),
+                            Ignored = parsed.GetValue(ignore) ?? [],
+                        },
+                        cancellationToken
+                    )
+        );
+        return command;
+    }
+
+    private static string? PatchProblem(string file, bool isInPlace, bool isPlain) =>
+        isInPlace ? "--patch does not work with --in-place: the cluster runs, so change its spec with kubectl afterwards."
+        : isPlain ? "--patch works only with a bundle: with --pki, change the file that you pass as --config."
+        : file is "" or "-" ? "--patch needs the name of a file."
+        : null;
+
+    private static AuthorityPin? Pin(string? text) => text is not null && AuthorityPin.TryParse(text, out var pin) ? pin : null;
+}

@@ -1,0 +1,189 @@
+using System.CommandLine;
+using Cpctl.Api.Kubernetes;
+using Cpctl.Cli.Help;
+using Cpctl.Cli.Options;
+using Cpctl.Cli.Services;
+
+namespace Cpctl.Cli.Rollout;
+
+internal static class RolloutCommand
+{
+    public static Command Create(CliServices services) =>
+        new("rollout", "Follow, pause, compare, retry and undo changes of the control plane.")
+        {
+            CreateStatus(services),
+            CreateHistory(services),
+            CreateDiff(services),
+            CreatePause(services),
+            CreateResume(services),
+            CreateRetry(services),
+            CreateUndo(services),
+        };
+
+    private static DetailedCommand CreateStatus(CliServices services)
+    {
+        var watch = new Option<bool>("--watch", "-w") { Description = "Follow the rollout until it ends." };
+        var limit = DurationOption.Create("--timeout", "With --watch: stop after this time. [default: no limit]");
+        var output = CommonOptions.Output();
+        var kubeconfig = CommonOptions.Kubeconfig();
+        var command = new DetailedCommand(
+            "status",
+            "Show the revision of each node, and what a waiting node waits for.",
+            """
+            Exit codes: 0 nothing failed, 1 the latest revision failed. With --watch: 0 every node runs the latest revision, 1 the
+            revision failed, the rollout is paused or the timeout expired.
+
+            Examples:
+              cpctl rollout status
+              kubectl apply -f cluster.yaml && cpctl rollout status --watch --timeout 10m
+            """
+        )
+        {
+            watch,
+            limit,
+            output,
+            kubeconfig,
+        };
+        command.SetAction((parsed, cancellationToken) => WithApiAsync(services, parsed.GetValue(kubeconfig), api =>
+                {
+                    var handler = new RolloutStatusHandler(api, services.Console, services.Time);
+                    return parsed.GetValue(watch)
+                        ? handler.WatchAsync(output.Of(parsed), parsed.GetValue(limit), cancellationToken)
+                        : handler.ShowAsync(output.Of(parsed), cancellationToken);
+                }));
+        return command;
+    }
+
+    private static Command CreateHistory(CliServices services)
+    {
+        var output = CommonOptions.Output();
+        var kubeconfig = CommonOptions.Kubeconfig();
+        var command = new Command("history", "List the stored revisions with their changes and the nodes on which they run or failed.")
+        {
+            output,
+            kubeconfig,
+        };
+        command.SetAction(
+            (parsed, cancellationToken) =>
+                WithApiAsync(services, parsed.GetValue(kubeconfig), api =>
+                    new RolloutHistoryHandler(api, services.Console).ShowAsync(output.Of(parsed), cancellationToken)
+                )
+        );
+        return command;
+    }
+
+    private static DetailedCommand CreateDiff(CliServices services)
+    {
+        var from = new Argument<long>("from") { Description = "Number of a revision." };
+        var to = new Argument<long?>("to")
+        {
+            Description = "Number of the revision to compare with. [default: the latest]",
+            Arity = ArgumentArity.ZeroOrOne,
+        };
+        var output = CommonOptions.Output();
+        var kubeconfig = CommonOptions.Kubeconfig();
+        var command = new DetailedCommand(
+            "diff",
+            "Show the differences between the files of two revisions as a unified diff.",
+            """
+            The files are templates: {{…}} stands for values that each node fills in, such as its name and addresses. Values of
+            arguments that may be confidential are hidden.
+
+            Examples:
+              cpctl rollout diff 4 5
+              cpctl rollout diff 4    # against the latest
+            """
+        )
+        {
+            from,
+            to,
+            output,
+            kubeconfig,
+        };
+        command.SetAction(
+            (parsed, cancellationToken) =>
+                WithApiAsync(services, parsed.GetValue(kubeconfig), api =>
+                    new RolloutHistoryHandler(api, services.Console).DiffAsync(
+                        parsed.GetRequiredValue(from),
+                        parsed.GetValue(to),
+                        output.Of(parsed),
+                        cancellationToken
+                    )
+                )
+        );
+        return command;
+    }
+
+    private static Command CreatePause(CliServices services) =>
+        CreatePausing(services, "pause", "Pause the rollout. A node that has started finishes.", paused: true);
+
+    private static Command CreateResume(CliServices services) =>
+        CreatePausing(services, "resume", "Resume a paused rollout.", paused: false);
+
+    private static Command CreatePausing(CliServices services, string name, string description, bool paused)
+    {
+        var dryRun = CommonOptions.DryRun("Show what would change. Changes nothing.");
+        var kubeconfig = CommonOptions.Kubeconfig();
+        var command = new Command(name, description) { dryRun, kubeconfig };
+        command.SetAction(
+            (parsed, cancellationToken) =>
+                WithApiAsync(services, parsed.GetValue(kubeconfig), api =>
+                    Change(services, api).PauseAsync(paused, parsed.GetValue(dryRun), cancellationToken)
+                )
+        );
+        return command;
+    }
+
+    private static DetailedCommand CreateRetry(CliServices services)
+    {
+        var dryRun = CommonOptions.DryRun("Show which nodes would retry which revision. Changes nothing.");
+        var kubeconfig = CommonOptions.Kubeconfig();
+        var command = new DetailedCommand(
+            "retry",
+            "Make nodes retry the revision that failed on them.",
+            """
+            Use this when a revision failed for a reason outside of it, for example because an image could not be pulled at that
+            time. If the spec is wrong, correct it instead: the new revision supersedes the failed one.
+            """
+        )
+        {
+            dryRun,
+            kubeconfig,
+        };
+        command.SetAction(
+            (parsed, cancellationToken) =>
+                WithApiAsync(services, parsed.GetValue(kubeconfig), api =>
+                    Change(services, api).RetryAsync(parsed.GetValue(dryRun), cancellationToken)
+                )
+        );
+        return command;
+    }
+
+    private static DetailedCommand CreateUndo(CliServices services)
+    {
+        var command = new DetailedCommand(
+            "undo",
+            "Return this node to its previous revision, without the API server and the operator.",
+            """
+            Use this when the API server answers but no operator can lead with the current revision, so that no operator applies a
+            correction of the spec. Run the command as root on one control-plane node. With the previous revision, the operator of
+            that node can lead, and it applies the correction to all nodes. You can correct the spec before or afterwards. The
+            current revision counts as failed on this node.
+
+            The command refuses if the previous revision has another etcd version, other keys or another minor version of
+            Kubernetes, because these cannot be rolled back. When no operator has led for five minutes after a revision was
+            committed, the nodes return to the previous revision by themselves, one by one.
+            """
+        );
+        command.SetAction((_, cancellationToken) => new RolloutUndoHandler(services.Paths, services.Console).UndoAsync(cancellationToken));
+        return command;
+    }
+
+    private static RolloutChangeHandler Change(CliServices services, IKubernetesClient api) => new(api, services.Console, services.Time);
+
+    private static async Task<int> WithApiAsync(CliServices services, string? kubeconfig, Func<IKubernetesClient, Task<int>> work)
+    {
+        using var api = ClusterConnection.Open(services, kubeconfig);
+        return await ClusterErrors.ExplainAsync(() => work(api));
+    }
+}

@@ -1,0 +1,24 @@
+using Cpctl.Agent.LocalApi;
+using Cpctl.Api.Contract;
+using Cpctl.Api.Node;
+using Cpctl.Cli.Terminal;
+
+namespace Cpctl.Cli.Rollout;
+
+/// <summary>
+/// <c>cpctl rollout undo</c>: sends the request to this node's agent, because a request through the API needs a working operator.
+/// </summary>
+internal sealed class RolloutUndoHandler(NodePaths paths, CliConsole console)
+{
+    public async Task<int> UndoAsync(CancellationToken cancellationToken)
+    {
+        using var agent = new AgentSocketClient(paths);
+        var before = await agent.StatusAsync(cancellationToken);
+        await agent.UndoAsync(cancellationToken);
+        await console.Out.WriteLineAsync(
+            $"{before.Node.Metadata.Name} returns from revision {before.Node.Status?.CurrentRevision} to the previous one; "
+                + $"`cpctl status` shows the progress. Its operator then leads and applies the current spec"
+        );
+        return (int)ExitCode.Done;
+    }
+}

@@ -1,0 +1,30 @@
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Contract.Text;
+
+namespace Cpctl.Cli.Services;
+
+/// <summary>The latest renewal of the ControlPlane status or of the lease, which shows that an operator is alive.</summary>
+/// <param name="Subject">What the operator renews, for messages.</param>
+/// <param name="At">The renewal time by the operator's clock; null when there has been no renewal.</param>
+/// <param name="By">The operator's node.</param>
+internal sealed record Renewal(string Subject, DateTimeOffset? At, string? By)
+{
+    /// <summary>A renewal younger than this by the local clock is accepted without waiting for another.</summary>
+    private static readonly TimeSpan Fresh = TimeSpan.FromSeconds(17);
+
+    public string Text =>
+        At is { } at
+            ? $"{Subject} was last renewed at {ReadableTime.Seconds(at)} by the operator on {By}"
+            : $"{Subject} has no renewal time";
+
+    public static Renewal OfStatus(ControlPlane controlPlane) =>
+        new("the status", controlPlane.Status?.RenewedAt, controlPlane.Status?.RenewedBy);
+
+    /// <summary>The holder's identity is NODE_RANDOM; it is empty in a lease that the holder has released.</summary>
+    public static Renewal OfLease(LeaseSpec? lease) =>
+        lease is { HolderIdentity: { Length: > 0 } holder }
+            ? new("the operators' lease", lease.RenewTime, holder.Split('_')[0])
+            : new("the operators' lease", null, null);
+
+    public bool IsFresh(DateTimeOffset now) => At is { } at && (now - at).Duration() < Fresh;
+}

@@ -1,0 +1,63 @@
+using System.Text.Json;
+using Cpctl.Agent.LocalApi;
+using Cpctl.Api.Contract;
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Kubernetes;
+using Cpctl.Api.Kubernetes.Http;
+using Cpctl.Cli.Services;
+using Cpctl.Cli.Terminal;
+using Cpctl.Cluster.Status;
+using Cpctl.StaticPods.Rollouts;
+
+namespace Cpctl.Cli.Status;
+
+/// <summary><c>cpctl status</c>: reads the status from the API, or from this node's agent when the API does not answer.</summary>
+internal sealed class StatusHandler(CliServices services, string? kubeconfig)
+{
+    public async Task<int> RunAsync(OutputFormat format, CancellationToken cancellationToken)
+    {
+        // Most of the time is spent initializing TLS and JSON for each kind of request, so run the requests in parallel.
+        var local = Task.Run(() => LocalAsync(cancellationToken), cancellationToken);
+        var report = await new ApiOrAgent(services, kubeconfig).AskAsync(
+            api => FromApiAsync(api, local, cancellationToken),
+            StatusAssessment.OfNode,
+            cancellationToken
+        );
+        if (format == OutputFormat.Table)
+            StatusTable.Write(services.Console.Out, report);
+        else
+            ResultWriter.Write(services.Console.Out, format, JsonSerializer.SerializeToNode(report, StatusJson.Default.StatusReport)!);
+        return (int)(report.Health == Health.Healthy ? ExitCode.Done : ExitCode.Failed);
+    }
+
+    private async Task<StatusReport> FromApiAsync(KubernetesClient api, Task<NodeReport?> local, CancellationToken cancellationToken)
+    {
+        var nodes = Task.Run(() => api.ListAllAsync(ResourceTypes.ControlPlaneNodes, null, null, cancellationToken), cancellationToken);
+        var controlPlane = await new RolloutObjects(api).ControlPlaneAsync(cancellationToken);
+        var isFresh = Renewal.OfStatus(controlPlane).IsFresh(services.Time.GetUtcNow());
+        var silence = await new RenewalCheck(api, services.Console, services.Time).ProblemAsync(controlPlane, cancellationToken);
+
+        // Waiting for a renewal takes seconds, so fetch the agent's report again in that case.
+        var own = isFresh ? await local : await LocalAsync(cancellationToken);
+        return StatusAssessment.OfCluster(controlPlane, await nodes, services.Time.GetUtcNow(), silence, own);
+    }
+
+    /// <summary>
+    /// Fetches the local agent's report, which may hold state that the agent could not write to the API. Null when the agent does not
+    /// answer or the command uses another kubeconfig than this node's.
+    /// </summary>
+    private async Task<NodeReport?> LocalAsync(CancellationToken cancellationToken)
+    {
+        if (!ClusterConnection.IsOwn(services, kubeconfig) || !Path.Exists(services.Paths.AgentSocket))
+            return null;
+        try
+        {
+            using var agent = new AgentSocketClient(services.Paths);
+            return await agent.StatusAsync(cancellationToken);
+        }
+        catch (CpctlException)
+        {
+            return null;
+        }
+    }
+}

@@ -1,0 +1,83 @@
+using System.CommandLine;
+using Cpctl.Cli.Help;
+using Cpctl.Cli.Options;
+using Cpctl.Cli.Services;
+
+namespace Cpctl.Cli.Token;
+
+internal static class TokenCommand
+{
+    public static Command Create(CliServices services) =>
+        new("token", "Create, list and delete join tokens.") { CreateCreate(services), CreateList(services), CreateDelete(services) };
+
+    private static DetailedCommand CreateCreate(CliServices services)
+    {
+        var worker = new Option<bool>("--worker") { Description = "Create a token for workers instead of one for a control-plane node." };
+        var ttl = DurationOption.Create("--ttl", "Lifetime of the token. [default: 1h; for workers 24h]");
+        var description = new Option<string?>("--description")
+        {
+            Description = "Purpose of the token, shown by `cpctl token list`.",
+            HelpName = "TEXT",
+        };
+        var pool = new Option<string?>("--pool") { Description = "NodePool of the nodes that join with the token.", HelpName = "NAME" };
+        var output = CommonOptions.Output();
+        var kubeconfig = CommonOptions.Kubeconfig();
+        var command = new DetailedCommand(
+            "create",
+            "Create a join token and print the complete join command.",
+            """
+            A control-plane token admits one node. Whoever holds it can become root of the cluster: keep it secret. A worker token
+            admits any number of workers until it expires.
+
+            Examples:
+              cpctl token create
+              cpctl token create --worker --ttl 8h --description "rack 4"
+              cpctl token create --worker --pool gpu
+            """
+        )
+        {
+            worker,
+            ttl,
+            description,
+            pool,
+            output,
+            kubeconfig,
+        };
+        command.SetAction(
+            (parsed, cancellationToken) =>
+                new TokenHandler(services, parsed.GetValue(kubeconfig)).CreateAsync(
+                    parsed.GetValue(worker),
+                    parsed.GetValue(ttl),
+                    parsed.GetValue(description),
+                    parsed.GetValue(pool),
+                    output.Of(parsed),
+                    cancellationToken
+                )
+        );
+        return command;
+    }
+
+    private static Command CreateList(CliServices services)
+    {
+        var output = CommonOptions.Output();
+        var kubeconfig = CommonOptions.Kubeconfig();
+        var command = new Command("list", "List join tokens with their purpose and expiry. Secrets are not shown.") { output, kubeconfig };
+        command.SetAction(
+            (parsed, cancellationToken) =>
+                new TokenHandler(services, parsed.GetValue(kubeconfig)).ListAsync(output.Of(parsed), cancellationToken)
+        );
+        return command;
+    }
+
+    private static Command CreateDelete(CliServices services)
+    {
+        var id = new Argument<string>("id") { Description = "Id of the token (the part before the dot), or the complete token." };
+        var kubeconfig = CommonOptions.Kubeconfig();
+        var command = new Command("delete", "Delete a join token, so that no machine can join with it.") { id, kubeconfig };
+        command.SetAction(
+            (parsed, cancellationToken) =>
+                new TokenHandler(services, parsed.GetValue(kubeconfig)).DeleteAsync(parsed.GetRequiredValue(id), cancellationToken)
+        );
+        return command;
+    }
+}

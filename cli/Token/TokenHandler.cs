@@ -1,0 +1,122 @@
+using System.Text.Json.Nodes;
+using Cpctl.Api.Contract;
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Contract.Text;
+using Cpctl.Api.Kubernetes;
+using Cpctl.Api.Node;
+using Cpctl.Bootstrap.Join;
+using Cpctl.Cli.Services;
+using Cpctl.Cli.Terminal;
+using Cpctl.Pki.Joining;
+
+namespace Cpctl.Cli.Token;
+
+/// <summary><c>cpctl token</c>.</summary>
+internal sealed class TokenHandler(CliServices services, string? kubeconfig)
+{
+    public async Task<int> CreateAsync(
+        bool isWorker,
+        TimeSpan? ttl,
+        string? description,
+        string? pool,
+        OutputFormat format,
+        CancellationToken cancellationToken
+    )
+    {
+        using var api = ClusterConnection.Open(services, kubeconfig);
+        var role = isWorker ? NodeRole.Worker : NodeRole.ControlPlane;
+        var (token, command) = await new RequestedToken(api, services.Time).CreateAsync(role, ttl, description, pool, cancellationToken);
+        if (format == OutputFormat.Table)
+        {
+            if (!isWorker)
+            {
+                await services.Console.Error.WriteLineAsync(
+                    "The token admits one node. Whoever holds it can become root of the cluster: keep it secret."
+                );
+            }
+            await services.Console.Out.WriteLineAsync(command);
+            return (int)ExitCode.Done;
+        }
+
+        ResultWriter.Write(
+            services.Console.Out,
+            format,
+            new JsonObject
+            {
+                ["token"] = token,
+                ["role"] = RoleText(role),
+                ["command"] = command,
+            }
+        );
+        return (int)ExitCode.Done;
+    }
+
+    public async Task<int> ListAsync(OutputFormat format, CancellationToken cancellationToken)
+    {
+        using var api = ClusterConnection.Open(services, kubeconfig);
+        var tokens = await ClusterErrors.ExplainAsync(() => new BootstrapTokens(api, services.Time).ListAsync(cancellationToken));
+        if (format == OutputFormat.Table)
+        {
+            var table = new TextTable("ID", "FOR", "EXPIRES", "USES", "DESCRIPTION");
+            foreach (var token in tokens)
+                table.Add(token.Id, RoleText(token.Role), ExpiryText(token), Uses(token), token.Description);
+            table.Write(services.Console.Out);
+            return (int)ExitCode.Done;
+        }
+
+        ResultWriter.Write(services.Console.Out, format, new JsonObject { ["items"] = new JsonArray([.. tokens.Select(ToJson)]) });
+        return (int)ExitCode.Done;
+    }
+
+    public async Task<int> DeleteAsync(string idOrToken, CancellationToken cancellationToken)
+    {
+        using var api = ClusterConnection.Open(services, kubeconfig);
+        var id = idOrToken.Split('.')[0];
+        if (!await ClusterErrors.ExplainAsync(() => new BootstrapTokens(api, services.Time).DeleteAsync(id, cancellationToken)))
+        {
+            throw new CpctlException(
+                ExitCode.BadInput,
+                $"there is no token {id}",
+                "it was deleted, used or has expired",
+                "`cpctl token list` lists the existing tokens."
+            );
+        }
+        await services.Console.Out.WriteLineAsync($"token {id} deleted");
+        return (int)ExitCode.Done;
+    }
+
+    private static JsonNode ToJson(BootstrapTokenInfo token) =>
+        new JsonObject
+        {
+            ["id"] = token.Id,
+            ["role"] = RoleText(token.Role),
+            ["expiresAt"] = token.ExpiresAt is { } expires ? Rfc3339.Seconds(expires) : null,
+            ["singleUse"] = token.SingleUse,
+            ["used"] = token.UsedBy is not null,
+            ["description"] = token.Description,
+        };
+
+    private static string? RoleText(NodeRole? role) =>
+        role switch
+        {
+            NodeRole.ControlPlane => NodeRoles.ControlPlane,
+            NodeRole.Worker => NodeRoles.Worker,
+            _ => null,
+        };
+
+    private static string Uses(BootstrapTokenInfo token) =>
+        token switch
+        {
+            { UsedBy: not null } => "used",
+            { SingleUse: true } => "one node",
+            _ => "any number",
+        };
+
+    private string ExpiryText(BootstrapTokenInfo token) =>
+        token.ExpiresAt switch
+        {
+            null => "never",
+            { } end when end <= services.Time.GetUtcNow() => "expired",
+            { } end => ReadableTime.Minutes(end),
+        };
+}

@@ -1,0 +1,58 @@
+using Cpctl.Api.Contract.Configuration;
+using Cpctl.Api.Contract.Resources;
+
+namespace Cpctl.Cluster.Dns;
+
+/// <summary>The configuration of CoreDNS. It uses only what every release since 1.7.0 understands.</summary>
+internal static class Corefile
+{
+    /// <param name="dns">A validated DNS spec.</param>
+    /// <param name="clusterDomain">The domain of Services and pods.</param>
+    public static string Render(DnsSpec dns, string clusterDomain)
+    {
+        string[] zones = [clusterDomain, "in-addr.arpa", "ip6.arpa"];
+        string[] cluster =
+        [
+            "ready :8181",
+            $"kubernetes {string.Join(' ', zones)} {{",
+            "    pods insecure",
+            "    fallthrough in-addr.arpa ip6.arpa",
+            "    ttl 30",
+            "}",
+        ];
+
+        // A terminating pod keeps answering until kube-proxy has removed it from the Service.
+        string[] health = ["health :8080 {", "    lameduck 5s", "}"];
+
+        // The most specific block gets a query. A stub domain that overlaps the cluster's zones must therefore answer for them, too.
+        bool Overlaps(string domain) =>
+            HostNames.IsWithin(clusterDomain, domain)
+            || zones[1..].Any(zone => HostNames.IsWithin(domain, zone) || HostNames.IsWithin(zone, domain));
+
+        return Block(".", [.. health, .. cluster], dns.Upstreams)
+            + string.Concat(dns.StubDomains.Select(stub => Block(stub.Domain, Overlaps(stub.Domain) ? cluster : [], stub.Servers)));
+    }
+
+    /// <summary>
+    /// Renders one server block. If the node's resolver is on loopback, CoreDNS forwards to itself inside the pod. The <c>loop</c> plugin
+    /// would then exit the process and break Service names too; refusing loopback clients fails only the looping query.
+    /// </summary>
+    private static string Block(string zone, string[] plugins, IReadOnlyList<string> servers)
+    {
+        string[] lines =
+        [
+            "errors",
+            "acl {",
+            "    block net 127.0.0.0/8 ::1/128",
+            "}",
+            .. plugins,
+            "prometheus :9153",
+            $"forward . {(servers.Count == 0 ? "/etc/resolv.conf" : string.Join(' ', servers.Select(DnsAddresses.ParseServer)))} {{",
+            "    max_concurrent 1000",
+            "}",
+            "cache 30",
+            "loadbalance",
+        ];
+        return $"{zone}:{DnsAddresses.Port} {{\n{string.Concat(lines.Select(line => $"    {line}\n"))}}}\n";
+    }
+}

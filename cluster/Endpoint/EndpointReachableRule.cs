@@ -1,0 +1,29 @@
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Contract.Status;
+using Cpctl.Cluster.Status;
+using Cpctl.StaticPods.NodeObjects;
+
+namespace Cpctl.Cluster.Endpoint;
+
+/// <summary>Decides whether nodes reach the API at the current endpoint, on which users and joining nodes depend.</summary>
+/// <param name="listNodes">Lists all nodes, including workers.</param>
+public sealed class EndpointReachableRule(Func<IReadOnlyList<ControlPlaneNode>> listNodes) : IConditionRule
+{
+    public Verdict? Decide(ControlPlane controlPlane, DateTimeOffset now)
+    {
+        const string type = ConditionTypes.EndpointReachable;
+        var endpoint = controlPlane.Endpoint ?? "";
+        var nodes = listNodes();
+        var tried = EndpointReports.Reporting(nodes, now).Where(node => EndpointReports.Of(node, endpoint) is not null).ToList();
+        if (tried.Count == 0)
+            return new Verdict(type, ConditionStatus.Unknown, ConditionReasons.Starting, "no node has tried the endpoint yet");
+        if (EndpointReports.Failures(tried, endpoint) is not { } failures)
+            return Verdict.True(type, ConditionReasons.AsExpected, $"{tried.Count} of {nodes.Count} nodes reach the API at {endpoint}");
+
+        var isPartial = tried.Exists(node => EndpointReports.Of(node, endpoint)!.Problem is null);
+        return Verdict.False(type, isPartial ? ConditionReasons.PartlyUnreachable : ConditionReasons.Unreachable, failures);
+    }
+
+    /// <summary>Reports no problems: nodes use their local endpoints, so upgrades and rotations can continue.</summary>
+    public IEnumerable<(string Reason, string Message)> Problems(ControlPlane controlPlane, DateTimeOffset now) => [];
+}

@@ -1,0 +1,71 @@
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Kubernetes.Runtime;
+
+namespace Cpctl.Cluster.Endpoint;
+
+/// <summary>Runs in every agent and probes the current endpoint and the one that the spec requests.</summary>
+/// <param name="controlPlane">Returns the last observed ControlPlane; null until one is observed.</param>
+/// <param name="ask">Probes a host:port.</param>
+public sealed class ReachabilityWatch(
+    Func<ControlPlane?> controlPlane,
+    Func<string, CancellationToken, Task<EndpointStatus>> ask,
+    TimeProvider time
+) : IController
+{
+    /// <summary>Consecutive failures before one is reported; a virtual address has failed over by then.</summary>
+    private const int Failures = 3;
+
+    private static readonly TimeSpan Interval = TimeSpan.FromSeconds(5);
+
+    /// <summary>The pause after a successful probe, so that an idle node opens only one TLS connection in this time.</summary>
+    private static readonly TimeSpan AfterSuccess = TimeSpan.FromMinutes(1);
+
+    private volatile IReadOnlyList<EndpointStatus> _status = [];
+    private EndpointStatus? _inUse;
+    private long _asked;
+    private int _failures;
+
+    public string Name => "endpoint-reachability";
+
+    /// <summary>The latest results, for the node's status.</summary>
+    public IReadOnlyList<EndpointStatus> Status => _status;
+
+    /// <param name="authorityFile">The PEM file of the cluster's CAs; read for every request, because they can be rotated.</param>
+    public static ReachabilityWatch Of(Func<ControlPlane?> controlPlane, string authorityFile, TimeProvider time) =>
+        new(
+            controlPlane,
+            async (address, token) => await ReachabilityProbe.AskAsync(address, await File.ReadAllTextAsync(authorityFile, token), token),
+            time
+        );
+
+    public async Task RunAsync(CancellationToken cancellationToken)
+    {
+        while (true)
+        {
+            await LookAsync(cancellationToken);
+            await Task.Delay(Interval, time, cancellationToken);
+        }
+    }
+
+    internal async Task LookAsync(CancellationToken cancellationToken)
+    {
+        if (controlPlane() is not { } cluster || cluster.Endpoint is not { } endpoint)
+            return;
+
+        if (_inUse?.Endpoint != endpoint || _failures > 0 || time.GetElapsedTime(_asked) >= AfterSuccess)
+        {
+            var result = await ask(endpoint, cancellationToken);
+            _asked = time.GetTimestamp();
+            _failures = result.Problem is null ? 0 : _failures + 1;
+
+            // Drop the fingerprint: behind a load balancer it differs between probes, and each change would cause a status write.
+            if (_failures is 0 or >= Failures)
+                _inUse = result with { Fingerprint = null };
+        }
+
+        List<EndpointStatus> status = _inUse?.Endpoint == endpoint ? [_inUse] : [];
+        if (cluster.Spec.ControlPlaneEndpoint is { } requested && requested != endpoint)
+            status.Add(await ask(requested, cancellationToken));
+        _status = status;
+    }
+}

@@ -1,0 +1,39 @@
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Contract.Status;
+
+namespace Cpctl.Cluster.Events;
+
+/// <summary>
+/// Derives Events from condition transitions. Progressing is covered by rollout Events, and Upgradeable only summarizes the others.
+/// </summary>
+internal static class ConditionEvents
+{
+    public static IEnumerable<EventText> Of(IReadOnlyList<Condition> before, IReadOnlyList<Condition> after) =>
+        from condition in after
+        let previous = before.FirstOrDefault(other => other.Type == condition.Type)
+        where previous is not null && previous.Status != condition.Status && previous.Status != ConditionStatus.Unknown
+        let news = Of(condition)
+        where news is not null
+        select news;
+
+    private static EventText? Of(Condition condition)
+    {
+        var message = condition.Message ?? "";
+        return (condition.Type, condition.Status) switch
+        {
+            (ConditionTypes.Available, ConditionStatus.True) => EventText.Normal(EventReasons.Available, message),
+            (ConditionTypes.Available, ConditionStatus.False) => EventText.Warning(EventReasons.Unavailable, message),
+            (ConditionTypes.Degraded, ConditionStatus.True) => EventText.Warning(EventReasons.Degraded, message),
+            (ConditionTypes.Degraded, ConditionStatus.False) => EventText.Normal(EventReasons.Recovered, message),
+            (ConditionTypes.SpecValid, ConditionStatus.True) => EventText.Normal(EventReasons.SpecAccepted, message),
+            (ConditionTypes.SpecValid, ConditionStatus.False) => EventText.Warning(EventReasons.SpecInvalid, message),
+            (ConditionTypes.ManifestsApplied, ConditionStatus.True) => EventText.Normal(EventReasons.ManifestsApplied, message),
+            (ConditionTypes.ManifestsApplied, ConditionStatus.False) => EventText.Warning(EventReasons.ManifestsRefused, message),
+            (ConditionTypes.NodePoolsApplied, ConditionStatus.True) => EventText.Normal(EventReasons.NodePoolsApplied, message),
+            (ConditionTypes.NodePoolsApplied, ConditionStatus.False) => EventText.Warning(EventReasons.NodePoolsNotApplied, message),
+            (ConditionTypes.EndpointReachable, ConditionStatus.True) => EventText.Normal(EventReasons.EndpointReachable, message),
+            (ConditionTypes.EndpointReachable, ConditionStatus.False) => EventText.Warning(EventReasons.EndpointUnreachable, message),
+            _ => null,
+        };
+    }
+}

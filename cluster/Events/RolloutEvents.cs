@@ -1,0 +1,34 @@
+using Cpctl.Api.Contract.Status;
+using Cpctl.Etcd.Membership;
+using Cpctl.StaticPods.Rollouts;
+
+namespace Cpctl.Cluster.Events;
+
+/// <summary>Derives Events from changes of the rollout decision. Each agent reports its own node's steps.</summary>
+internal static class RolloutEvents
+{
+    /// <param name="before">The previous decision; null for the first one after this operator became leader.</param>
+    /// <param name="after">The current decision.</param>
+    public static IEnumerable<EventText> Of(RolloutStep? before, RolloutStep after)
+    {
+        if (before is RolloutStep.Paused && after is not RolloutStep.Paused)
+            yield return EventText.Normal(EventReasons.RolloutResumed, "the rollout is no longer paused");
+
+        var news = after switch
+        {
+            RolloutStep.SetTarget => EventText.Normal(EventReasons.NodeTold, after.Reason),
+            RolloutStep.Paused => EventText.Normal(EventReasons.RolloutPaused, after.Reason),
+            RolloutStep.Stopped => EventText.Warning(EventReasons.RolloutStopped, after.Reason),
+            RolloutStep.Wait { Refusal: not GateRule.None } => EventText.Normal(EventReasons.GateWaits, after.Reason),
+
+            // A new leader that finds the cluster already settled reports no completed rollout.
+            RolloutStep.Settled when before is not (null or RolloutStep.Settled) => EventText.Normal(
+                EventReasons.RolloutComplete,
+                after.Reason
+            ),
+            _ => null,
+        };
+        if (news is not null)
+            yield return news;
+    }
+}

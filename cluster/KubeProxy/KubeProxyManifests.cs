@@ -1,0 +1,197 @@
+using System.Text.Json.Nodes;
+using Cpctl.Api.Contract.Configuration;
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Cluster.Manifests;
+using Cpctl.StaticPods.Rendering;
+
+namespace Cpctl.Cluster.KubeProxy;
+
+/// <summary>
+/// Renders kube-proxy as a DaemonSet. Names, labels and volumes match kubeadm's, so it replaces an existing kubeadm DaemonSet and no node
+/// ever runs two proxies.
+/// </summary>
+internal static class KubeProxyManifests
+{
+    public const string Name = ManifestsReference.KubeProxy;
+    public const string Namespace = "kube-system";
+
+    /// <summary>A hash of the configuration, so that a change restarts every pod. It also marks the DaemonSet as cpctl's.</summary>
+    public const string ConfigAnnotation = "cpctl.dev/config";
+
+    /// <summary>
+    /// Repeats the endpoint from the ConfigMap, which the operator may not read. It is set on the DaemonSet instead of the pod template, so
+    /// it restarts no pod.
+    /// </summary>
+    public const string EndpointAnnotation = "cpctl.dev/endpoint";
+
+    /// <param name="spec">A validated spec with defaults applied, including <see cref="KubeProxyDefault"/>.</param>
+    /// <param name="facts">The observed state of the cluster.</param>
+    /// <returns>
+    /// An empty set if cpctl runs no kube-proxy; null if the applied objects must stay unchanged because the API servers' versions are
+    /// unknown.
+    /// </returns>
+    public static ManifestSet? Render(ControlPlaneSpec spec, KubeProxyFacts facts)
+    {
+        if (spec.KubeProxy.Enabled != true)
+            return new ManifestSet(Name, []);
+
+        return KubeProxyVersion.Choose(spec.Version, facts) is { } version ? new ManifestSet(Name, Objects(spec, facts, version)) : null;
+    }
+
+    private static JsonObject[] Objects(ControlPlaneSpec spec, KubeProxyFacts facts, string version)
+    {
+        var files = KubeProxyConfiguration.Files(spec, facts, ReleaseVersion.Parse(version));
+        var hash = OwnSets.Hash(files.ToJsonString());
+        return
+        [
+            new()
+            {
+                ["apiVersion"] = "v1",
+                ["kind"] = "ServiceAccount",
+                ["metadata"] = Metadata(),
+            },
+            RoleBinding(),
+            new()
+            {
+                ["apiVersion"] = "v1",
+                ["kind"] = "ConfigMap",
+                ["metadata"] = Metadata(),
+                ["data"] = files,
+            },
+            DaemonSet(Image(spec, facts, version), hash, facts.Endpoint),
+        ];
+    }
+
+    /// <summary>
+    /// A kube-proxy that lags behind spec.version keeps its current image, because the spec names only the new version's image.
+    /// </summary>
+    private static string Image(ControlPlaneSpec spec, KubeProxyFacts facts, string version) =>
+        version != spec.Version && version == facts.Running && facts.RunningImage is { } running
+            ? running
+            : Images.KubeProxy(spec, version);
+
+    private static JsonObject RoleBinding() =>
+        new()
+        {
+            ["apiVersion"] = "rbac.authorization.k8s.io/v1",
+            ["kind"] = "ClusterRoleBinding",
+            ["metadata"] = new JsonObject { ["name"] = "cpctl:kube-proxy" },
+            ["roleRef"] = new JsonObject
+            {
+                ["apiGroup"] = "rbac.authorization.k8s.io",
+                ["kind"] = "ClusterRole",
+                ["name"] = "system:node-proxier",
+            },
+            ["subjects"] = new JsonArray(
+                (JsonNode)
+                    new JsonObject
+                    {
+                        ["kind"] = "ServiceAccount",
+                        ["name"] = Name,
+                        ["namespace"] = Namespace,
+                    }
+            ),
+        };
+
+    private static JsonObject DaemonSet(string image, string hash, string endpoint) =>
+        new()
+        {
+            ["apiVersion"] = "apps/v1",
+            ["kind"] = "DaemonSet",
+            ["metadata"] = new JsonObject
+            {
+                ["name"] = Name,
+                ["namespace"] = Namespace,
+                ["labels"] = Labels(),
+                ["annotations"] = new JsonObject { [EndpointAnnotation] = endpoint },
+            },
+            ["spec"] = new JsonObject
+            {
+                ["selector"] = new JsonObject { ["matchLabels"] = Labels() },
+
+                // Services keep working while kube-proxy restarts, because its rules stay in the kernel.
+                ["updateStrategy"] = new JsonObject
+                {
+                    ["type"] = "RollingUpdate",
+                    ["rollingUpdate"] = new JsonObject { ["maxUnavailable"] = "10%" },
+                },
+                ["template"] = new JsonObject
+                {
+                    ["metadata"] = new JsonObject
+                    {
+                        ["labels"] = Labels(),
+                        ["annotations"] = new JsonObject { [ConfigAnnotation] = hash },
+                    },
+                    ["spec"] = new JsonObject
+                    {
+                        ["containers"] = new JsonArray((JsonNode)Container(image)),
+                        ["hostNetwork"] = true,
+                        ["nodeSelector"] = new JsonObject { ["kubernetes.io/os"] = "linux" },
+                        ["priorityClassName"] = "system-node-critical",
+                        ["serviceAccountName"] = Name,
+                        ["tolerations"] = new JsonArray((JsonNode)new JsonObject { ["operator"] = "Exists" }),
+                        ["volumes"] = new JsonArray(
+                            new JsonObject
+                            {
+                                ["name"] = Name,
+                                ["configMap"] = new JsonObject { ["name"] = Name },
+                            },
+                            HostPath("xtables-lock", "/run/xtables.lock", "FileOrCreate"),
+                            HostPath("lib-modules", "/lib/modules", "")
+                        ),
+                    },
+                },
+            },
+        };
+
+    private static JsonObject HostPath(string name, string path, string type) =>
+        new()
+        {
+            ["name"] = name,
+            ["hostPath"] = new JsonObject { ["path"] = path, ["type"] = type },
+        };
+
+    private static JsonObject Container(string image) =>
+        new()
+        {
+            ["name"] = Name,
+            ["image"] = image,
+            ["imagePullPolicy"] = "IfNotPresent",
+            ["command"] = JsonTree.Strings([
+                $"/usr/local/bin/{Name}",
+                $"--config={KubeProxyConfiguration.Directory}/{KubeProxyConfiguration.ConfigFile}",
+                "--hostname-override=$(NODE_NAME)",
+            ]),
+            ["env"] = new JsonArray(
+                (JsonNode)
+                    new JsonObject
+                    {
+                        ["name"] = "NODE_NAME",
+                        ["valueFrom"] = new JsonObject { ["fieldRef"] = new JsonObject { ["fieldPath"] = "spec.nodeName" } },
+                    }
+            ),
+
+            // kube-proxy sets kernel parameters, for which capabilities do not suffice.
+            ["securityContext"] = new JsonObject { ["privileged"] = true },
+            ["volumeMounts"] = new JsonArray(
+                new JsonObject { ["name"] = Name, ["mountPath"] = KubeProxyConfiguration.Directory },
+                new JsonObject { ["name"] = "xtables-lock", ["mountPath"] = "/run/xtables.lock" },
+                new JsonObject
+                {
+                    ["name"] = "lib-modules",
+                    ["mountPath"] = "/lib/modules",
+                    ["readOnly"] = true,
+                }
+            ),
+        };
+
+    private static JsonObject Metadata() =>
+        new()
+        {
+            ["name"] = Name,
+            ["namespace"] = Namespace,
+            ["labels"] = Labels(),
+        };
+
+    private static JsonObject Labels() => new() { ["k8s-app"] = Name };
+}

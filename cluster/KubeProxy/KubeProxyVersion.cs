@@ -1,0 +1,34 @@
+using Cpctl.Api.Contract.Resources;
+using Cpctl.StaticPods.Validation;
+
+namespace Cpctl.Cluster.KubeProxy;
+
+/// <summary>
+/// Chooses kube-proxy's version: it follows the API servers, and never has a newer minor than any of them. Kubernetes' "Version Skew
+/// Policy" allows kube-proxy the same skew as a kubelet. Not overtaking the kubelets is cpctl's own, stricter rule.
+/// </summary>
+internal static class KubeProxyVersion
+{
+    /// <param name="wanted">spec.version.</param>
+    /// <param name="facts">The observed state of the cluster.</param>
+    /// <returns>A version such as v1.20.2; null while the API servers' versions are unknown.</returns>
+    public static string? Choose(string wanted, KubeProxyFacts facts)
+    {
+        ReleaseVersion[] servers = [.. facts.ApiServers.Select(ReleaseVersion.Parse).Order()];
+        if (servers.Length == 0)
+            return null;
+
+        ReleaseVersion[] kubelets = [.. facts.Kubelets.Select(ReleaseVersion.TryParse).OfType<ReleaseVersion>()];
+        var next = ReleaseVersion.Parse(wanted);
+        if (Array.TrueForAll(servers, server => server == next) && !Array.Exists(kubelets, next.IsNewerMinorThan))
+            return wanted;
+
+        // During an upgrade, or while kubelets await theirs, the running version stays as long as its skew is supported.
+        return
+            ReleaseVersion.TryParse(facts.Running) is { } running
+            && !running.IsNewerMinorThan(servers[0])
+            && KubeletSkew.TooOld(running, servers[^1]) is null
+            ? facts.Running
+            : $"v{servers.Concat(kubelets).Min()}";
+    }
+}

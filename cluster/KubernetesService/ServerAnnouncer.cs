@@ -1,0 +1,51 @@
+using System.Net;
+using System.Net.Sockets;
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Kubernetes.Runtime;
+using Cpctl.StaticPods.NodeObjects;
+
+namespace Cpctl.Cluster.KubernetesService;
+
+/// <summary>
+/// Announces an API server's address to silent workers, which may have been off while every control-plane node was replaced. The
+/// announcement is an empty datagram whose source address is the message. Runs in the leading operator.
+/// </summary>
+/// <param name="nodes">Lists all nodes of the cluster.</param>
+/// <param name="port">The port on which <c>ServerDiscovery</c> listens.</param>
+public sealed class ServerAnnouncer(Func<IEnumerable<ControlPlaneNode>> nodes, int port, TimeProvider time) : IController
+{
+    private static readonly TimeSpan Interval = TimeSpan.FromSeconds(10);
+
+    public string Name => "server-announcements";
+
+    public async Task RunAsync(CancellationToken cancellationToken)
+    {
+        using var timer = new PeriodicTimer(Interval, time);
+        while (await timer.WaitForNextTickAsync(cancellationToken))
+            await AnnounceAsync(cancellationToken);
+    }
+
+    /// <summary>
+    /// Whether a worker needs an announcement. It must have probed this cluster's endpoint before: a worker restored from a backup may
+    /// still belong to the original cluster.
+    /// </summary>
+    internal static bool IsLost(ControlPlaneNode node, DateTimeOffset now) =>
+        node is { Spec.Role: NodeRoles.Worker, Status.Endpoints.Count: > 0 } && AgentLiveness.IsSilent(node, now);
+
+    internal async Task AnnounceAsync(CancellationToken cancellationToken)
+    {
+        foreach (var worker in nodes().Where(node => IsLost(node, time.GetUtcNow())))
+        {
+            try
+            {
+                var target = new IPEndPoint(IPAddress.Parse(worker.Spec.Ip), port);
+                using var socket = new Socket(target.AddressFamily, SocketType.Dgram, ProtocolType.Udp);
+                await socket.SendToAsync(ReadOnlyMemory<byte>.Empty, target, cancellationToken);
+            }
+            catch (Exception e) when (e is SocketException or FormatException)
+            {
+                // There is no route or no valid address. The worker is already reported as silent.
+            }
+        }
+    }
+}

@@ -1,0 +1,118 @@
+using Cpctl.Api.Contract.Configuration;
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Kubernetes;
+using Cpctl.Api.Kubernetes.Runtime;
+using Microsoft.Extensions.Logging;
+
+namespace Cpctl.Cluster.KubernetesService;
+
+/// <summary>
+/// Publishes the ready API servers as endpoints of the Service default/kubernetes. API servers create the Service, but their endpoint
+/// reconcilers are disabled: they would publish slot ports, and empty the list while two servers overlap. Runs in the leading operator.
+/// </summary>
+public sealed partial class ServiceEndpointsController : IController
+{
+    private const string FieldManager = ComponentNames.Operator;
+    private static readonly TimeSpan ProbeInterval = TimeSpan.FromSeconds(3);
+
+    /// <summary>The objects are rewritten at this interval, in case another client has changed them.</summary>
+    private static readonly TimeSpan RewriteInterval = TimeSpan.FromMinutes(1);
+
+    private readonly IKubernetesClient _client;
+    private readonly Informer<ControlPlane> _controlPlanes;
+    private readonly Informer<ControlPlaneNode> _nodes;
+    private readonly Func<string, CancellationToken, Task<bool>> _isReady;
+    private readonly TimeProvider _time;
+    private readonly ILogger _logger;
+    private readonly ReadyServers _servers = new();
+
+    /// <summary>The caller runs the informers.</summary>
+    /// <param name="client">Writes Endpoints and EndpointSlice.</param>
+    /// <param name="controlPlanes">Supplies the Kubernetes version.</param>
+    /// <param name="nodes">Supplies the addresses.</param>
+    /// <param name="isReady">
+    /// Probes the API server at an address; see <see cref="ApiServerProbe.IsReadyAsync(string, CancellationToken)"/>.
+    /// </param>
+    public ServiceEndpointsController(
+        IKubernetesClient client,
+        Informer<ControlPlane> controlPlanes,
+        Informer<ControlPlaneNode> nodes,
+        Func<string, CancellationToken, Task<bool>> isReady,
+        TimeProvider time,
+        ILogger<ServiceEndpointsController> logger
+    )
+    {
+        _client = client;
+        _controlPlanes = controlPlanes;
+        _nodes = nodes;
+        _isReady = isReady;
+        _time = time;
+        _logger = logger;
+    }
+
+    public string Name => "service-endpoints";
+
+    public async Task RunAsync(CancellationToken cancellationToken)
+    {
+        await _controlPlanes.WaitForSyncAsync(cancellationToken);
+        await _nodes.WaitForSyncAsync(cancellationToken);
+        IReadOnlyList<string> written = [];
+        long? writtenAt = null;
+        while (true)
+        {
+            await ObserveAsync(cancellationToken);
+            var due = writtenAt is not { } at || _time.GetElapsedTime(at) >= RewriteInterval;
+            if (
+                _servers.Published.Count > 0
+                && (due || !_servers.Published.SequenceEqual(written))
+                && await PublishAsync(cancellationToken)
+            )
+            {
+                written = _servers.Published;
+                writtenAt = _time.GetTimestamp();
+            }
+
+            await Task.Delay(ProbeInterval, _time, cancellationToken);
+        }
+    }
+
+    internal async Task ObserveAsync(CancellationToken cancellationToken)
+    {
+        var addresses = _nodes
+            .List()
+            .Where(node => node.Spec.Role == NodeRoles.ControlPlane && node.Spec.Ip.Length > 0)
+            .Select(node => node.Spec.Ip)
+            .Distinct(StringComparer.Ordinal)
+            .ToArray();
+        var answers = await Task.WhenAll(addresses.Select(async address => (address, await _isReady(address, cancellationToken))));
+        _servers.Observe(answers.ToDictionary(answer => answer.address, answer => answer.Item2, StringComparer.Ordinal));
+    }
+
+    internal async Task<bool> PublishAsync(CancellationToken cancellationToken)
+    {
+        if (_controlPlanes.List() is not [var controlPlane, ..])
+            return false;
+
+        // The running version determines which APIs are served; the spec may be ahead of it.
+        var version = ReleaseVersion.Parse(controlPlane.Status?.Version ?? controlPlane.Spec.Version);
+        try
+        {
+            foreach (var manifest in ServiceEndpoints.For(_servers.Published, version))
+                await _client.ApplyAsync(manifest, FieldManager, cancellationToken);
+
+            LogPublished(_logger, string.Join(", ", _servers.Published));
+            return true;
+        }
+        catch (Exception e) when (e is KubernetesApiException or KubernetesTransportException)
+        {
+            LogNotPublished(_logger, e.Message);
+            return false;
+        }
+    }
+
+    [LoggerMessage(4130, LogLevel.Debug, "The service default/kubernetes leads to {Addresses}.")]
+    private static partial void LogPublished(ILogger logger, string addresses);
+
+    [LoggerMessage(4131, LogLevel.Warning, "The endpoints of default/kubernetes could not be written: {Reason}")]
+    private static partial void LogNotPublished(ILogger logger, string reason);
+}

@@ -1,0 +1,45 @@
+using System.Text.Json.Nodes;
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Pki.Joining;
+
+namespace Cpctl.Cluster.Manifests;
+
+/// <summary>
+/// The objects that the operator has applied or is about to apply, stored in a ConfigMap. A listed object that is no longer in any manifest
+/// may be deleted. The inventory is written before an object is applied, so that none is forgotten.
+/// </summary>
+/// <param name="Objects">Each object with the name of its set.</param>
+internal sealed record ManifestInventory(IReadOnlyList<(string Set, ManifestObjectReference Object)> Objects)
+{
+    public const string Name = "manifests-inventory";
+    private const string Key = "objects";
+
+    /// <summary>Parses the inventory. Unreadable lines are skipped: at worst, an obsolete object is not deleted.</summary>
+    public static ManifestInventory Of(ConfigMap? map) =>
+        new([.. (map?.Data?.GetValueOrDefault(Key) ?? "").Split('\n').Select(Parse).OfType<(string, ManifestObjectReference)>()]);
+
+    /// <summary>The ConfigMap, to be applied.</summary>
+    public JsonObject ToManifest() =>
+        new()
+        {
+            ["apiVersion"] = "v1",
+            ["kind"] = "ConfigMap",
+            ["metadata"] = new JsonObject { ["name"] = Name, ["namespace"] = ClusterNames.SystemNamespace },
+            ["data"] = new JsonObject { [Key] = ToString() },
+        };
+
+    /// <summary>One line per object: set, API version, kind, namespace and name.</summary>
+    public override string ToString() =>
+        string.Join(
+            '\n',
+            Objects.Select(one => $"{one.Set} {one.Object.ApiVersion} {one.Object.Kind} {one.Object.Namespace}/{one.Object.Name}")
+        );
+
+    private static (string Set, ManifestObjectReference Object)? Parse(string line) =>
+        line.Split(' ') is [{ Length: > 0 } set, var version, var kind, var place]
+        && place.Split('/') is [var ns, var name]
+        && new ManifestObjectReference(version, kind, ns.Length == 0 ? null : ns, name)
+            is { IsAddressable: true, BelongsToCpctl: false } reference
+            ? (set, reference)
+            : null;
+}

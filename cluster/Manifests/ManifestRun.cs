@@ -1,0 +1,157 @@
+using System.Text.Json.Nodes;
+using Cpctl.Api.Kubernetes;
+using Cpctl.Pki.Joining;
+
+namespace Cpctl.Cluster.Manifests;
+
+/// <summary>
+/// Applies all sets once, and deletes objects that have left them. A rejected object does not block the others. The run is safe to repeat
+/// after an interruption at any point.
+/// </summary>
+/// <param name="client">The operator's own client, which writes the inventory.</param>
+/// <param name="admin">A client that may apply any object.</param>
+internal sealed class ManifestRun(IKubernetesClient client, IObjectClient admin)
+{
+    private readonly ServedKinds _kinds = new(admin);
+    private readonly HashSet<string> _applied = new(StringComparer.Ordinal);
+    private readonly HashSet<(string Kind, string Name)> _refused = [];
+    private readonly List<string> _problems = [];
+    private readonly List<string> _kept = [];
+    private bool _isSilent;
+
+    /// <summary>What was deleted.</summary>
+    public List<string> Deleted { get; } = [];
+
+    /// <summary>The applied workloads and their pod counts.</summary>
+    public Dictionary<ManifestObjectReference, WorkloadPods> Workloads { get; } = [];
+
+    /// <exception cref="KubernetesTransportException">The API server does not answer.</exception>
+    public async Task<ManifestsReport> RunAsync(
+        IReadOnlyList<LoadedManifestSet> sets,
+        ManifestInventory stored,
+        CancellationToken cancellationToken
+    )
+    {
+        var plan = ManifestPlan.Of(sets, stored);
+        _problems.AddRange(plan.Problems);
+        try
+        {
+            await WriteAsync(plan.Inventory, stored, cancellationToken);
+        }
+        catch (KubernetesApiException e)
+        {
+            var place = $"{ClusterNames.SystemNamespace}/{ManifestInventory.Name}";
+            _problems.Insert(0, $"nothing is applied, because ConfigMap {place} can't be written: {RefusalClassifier.Explain(e)}");
+            return new ManifestsReport(sets.Count, 0, _problems, []);
+        }
+
+        foreach (var (set, manifest) in plan.ToApply)
+            await ApplyAsync(set, manifest, cancellationToken);
+        var gone = new HashSet<ManifestObjectReference>();
+        foreach (var (_, reference) in plan.Leaving)
+        {
+            if (await IsGoneAsync(reference, cancellationToken))
+                gone.Add(reference);
+        }
+
+        await WriteAsync(
+            new ManifestInventory([.. plan.Inventory.Objects.Where(one => !gone.Contains(one.Object))]),
+            plan.Inventory,
+            cancellationToken
+        );
+        return new ManifestsReport(sets.Count, _applied.Count, _problems, _kept);
+    }
+
+    private async Task WriteAsync(ManifestInventory inventory, ManifestInventory stored, CancellationToken cancellationToken)
+    {
+        if (inventory.ToString() != stored.ToString())
+            await client.ApplyAsync(inventory.ToManifest(), AppliedObject.FieldManager, cancellationToken);
+    }
+
+    private async Task ApplyAsync(string set, JsonObject manifest, CancellationToken cancellationToken)
+    {
+        var reference = ManifestObjectReference.Of(manifest);
+        try
+        {
+            if (await _kinds.FindAsync(reference, cancellationToken) is { } place)
+            {
+                var stored = await SendAsync(
+                    place.Path,
+                    AppliedObject.Of(set, manifest, place.IsNamespaced),
+                    isOwn: OwnSets.Contains(set),
+                    cancellationToken
+                );
+                _applied.Add(stored["metadata"]!["uid"]!.ToString());
+                if (WorkloadPods.Of(stored) is { } pods)
+                    Workloads[reference] = pods;
+                _isSilent = false;
+                return;
+            }
+
+            var kind = $"{reference.Kind} in {reference.ApiVersion}";
+            Refused($"the API server does not know kind {kind}; add its CustomResourceDefinition to a set, or correct the apiVersion");
+        }
+        catch (KubernetesApiException e)
+        {
+            Refused(ApplyRefusal.Explain(e));
+        }
+        catch (KubernetesTransportException e) when (!_isSilent)
+        {
+            // A webhook may block a single object forever. If the next object gets no answer either, the API server is at fault.
+            _isSilent = true;
+            Refused($"the API server did not answer in time: {e.Message}");
+        }
+
+        void Refused(string why)
+        {
+            _refused.Add((reference.Kind, reference.Name));
+            _problems.Add($"{reference} of set {set}: {why}");
+        }
+    }
+
+    private async Task<JsonObject> SendAsync(string path, JsonObject obj, bool isOwn, CancellationToken cancellationToken)
+    {
+        try
+        {
+            return await admin.ApplyAsync(path, obj, AppliedObject.FieldManager, force: false, cancellationToken);
+        }
+        catch (KubernetesApiException e) when (e.IsConflict)
+        {
+            // Always force cpctl's own sets: nobody else should write them, so a changed version is corrected.
+            if (!isOwn && !AppliedObject.TakesOver(await admin.TryGetAsync(path, cancellationToken), obj))
+                throw;
+            return await admin.ApplyAsync(path, obj, AppliedObject.FieldManager, force: true, cancellationToken);
+        }
+    }
+
+    /// <summary>Prunes an object that has left the sets, and returns whether it may leave the inventory too.</summary>
+    private async Task<bool> IsGoneAsync(ManifestObjectReference reference, CancellationToken cancellationToken)
+    {
+        // The rejected object may be this same object under another API group.
+        if (_refused.Contains((reference.Kind, reference.Name)))
+            return false;
+        try
+        {
+            if (await _kinds.FindAsync(reference, cancellationToken) is not { } place)
+                return true;
+            var stored = await admin.TryGetAsync(place.Path, cancellationToken);
+            switch (PruneRule.Decide(stored, _applied))
+            {
+                case Pruning.Keep:
+                    _kept.Add(reference.ToString());
+                    return false;
+                case Pruning.Delete:
+                    await admin.DeleteAsync(place.Path, stored!["metadata"]!["uid"]!.ToString(), cancellationToken);
+                    Deleted.Add(reference.ToString());
+                    return true;
+                default:
+                    return true;
+            }
+        }
+        catch (KubernetesApiException e)
+        {
+            _problems.Add($"{reference}, which is in no set any more, can't be deleted: {RefusalClassifier.Explain(e)}");
+            return false;
+        }
+    }
+}

@@ -1,0 +1,129 @@
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Kubernetes;
+using Cpctl.Api.Kubernetes.Runtime;
+using Cpctl.Pki.Joining;
+using Cpctl.StaticPods.Caches;
+using Microsoft.Extensions.Logging;
+
+namespace Cpctl.Cluster.Manifests;
+
+/// <summary>Keeps manifests applied. Runs in the leading operator; revisions and rollouts never wait for it.</summary>
+public sealed partial class ManifestsController : ControlPlaneController
+{
+    private static readonly TimeSpan Debounce = TimeSpan.FromMilliseconds(250);
+
+    /// <summary>The resync interval, within which deleted objects are recreated.</summary>
+    private static readonly TimeSpan ResyncInterval = TimeSpan.FromMinutes(5);
+
+    /// <summary>The shorter resync interval while pods are missing or being replaced.</summary>
+    private static readonly TimeSpan PodPollInterval = TimeSpan.FromMinutes(1);
+
+    private readonly IKubernetesClient _client;
+    private readonly Func<Func<IObjectClient, Task>, Task> _administrate;
+    private readonly Func<ControlPlane, CancellationToken, Task<IReadOnlyList<LoadedManifestSet>>> _ownSets;
+    private readonly StoppedWorkloads _stopped;
+    private readonly ILogger _logger;
+    private volatile ManifestsReport? _report;
+    private int _failures;
+
+    /// <param name="client">The operator's own client.</param>
+    /// <param name="caches">The caller runs these. cpctl's own sets depend on the versions that nodes run.</param>
+    /// <param name="administrate">Runs work with a short-lived client that may apply any object.</param>
+    /// <param name="ownSets">Returns the sets that cpctl renders from the spec; they are applied before the user's.</param>
+    /// <param name="logger">Receives every problem; the status names only the first few.</param>
+    public ManifestsController(
+        IKubernetesClient client,
+        ClusterCaches caches,
+        Func<Func<IObjectClient, Task>, Task> administrate,
+        Func<ControlPlane, CancellationToken, Task<IReadOnlyList<LoadedManifestSet>>> ownSets,
+        TimeProvider time,
+        ILogger<ManifestsController> logger
+    )
+        : base("manifests", caches.ControlPlanes, Debounce, time, logger)
+    {
+        _client = client;
+        _administrate = administrate;
+        _ownSets = ownSets;
+        _stopped = new StoppedWorkloads(time);
+        _logger = logger;
+        Follow(caches.ControlPlanes, change => ResetBackoffIf(change.Previous?.Metadata.Generation != change.Object.Metadata.Generation));
+        Follow(caches.Nodes, change => change.Previous?.Status?.LastGoodRevision != change.Object.Status?.LastGoodRevision);
+        Follow(caches.KubeNodes, change =>
+            change.Type == WatchEventType.Deleted
+            || change.Previous?.Spec?.Taints?.Count != change.Object.Spec?.Taints?.Count
+            || change.Previous?.Status?.NodeInfo?.KubeletVersion != change.Object.Status?.NodeInfo?.KubeletVersion
+        );
+        Follow(caches.ConfigMaps, change =>
+            ResetBackoffIf(
+                caches.ControlPlanes.List().Any(one => one.Spec.Manifests.Any(entry => entry.ConfigMap == change.Object.Metadata.Name))
+            )
+        );
+    }
+
+    /// <summary>The result of the last reconciliation; null before the first.</summary>
+    public ManifestsReport? Report => _report;
+
+    protected override async Task<ReconcileResult> ReconcileAsync(ControlPlane controlPlane, CancellationToken cancellationToken)
+    {
+        try
+        {
+            // Bypass the cache: after a leader change it may lack a set whose objects are already in the inventory, and those would be
+            // deleted.
+            return await _client.TryGetAsync(ResourceTypes.ControlPlanes, null, ControlPlane.OnlyName, cancellationToken) is { } present
+                ? await ApplyAsync(EffectiveSpec.Of(present), cancellationToken)
+                : ReconcileResult.Done;
+        }
+        catch (Exception e) when (e is not OperationCanceledException)
+        {
+            _report = new ManifestsReport(0, 0, [$"manifests can't be applied: {e.Message}"], _report?.Kept ?? []);
+            throw;
+        }
+    }
+
+    private async Task<ReconcileResult> ApplyAsync(ControlPlane controlPlane, CancellationToken cancellationToken)
+    {
+        LoadedManifestSet[] sets =
+        [
+            .. await _ownSets(controlPlane, cancellationToken),
+            .. await ConfiguredSets.ReadAsync(_client, controlPlane.Spec, cancellationToken),
+        ];
+        var inventory = ManifestInventory.Of(
+            await _client.TryGetAsync(ResourceTypes.ConfigMaps, ClusterNames.SystemNamespace, ManifestInventory.Name, cancellationToken)
+        );
+        var (report, waits) = (new ManifestsReport(0, 0, [], []), false);
+        if (sets.Length > 0 || inventory.Objects.Count > 0)
+        {
+            await _administrate(async admin =>
+            {
+                var run = new ManifestRun(_client, admin);
+                report = await run.RunAsync(sets, inventory, cancellationToken);
+                report = report with { Stopped = _stopped.Tell(run.Workloads) };
+                waits = run.Workloads.Values.Any(pods => !pods.AreComplete);
+                if (run.Deleted.Count > 0)
+                    LogDeleted(_logger, string.Join(", ", run.Deleted));
+            });
+        }
+
+        foreach (var problem in report.Problems.Except(_report?.Problems ?? [], StringComparer.Ordinal))
+            LogProblem(_logger, problem);
+        _report = report;
+        if (report.Problems.Count > 0)
+            return ReconcileResult.After(TimeSpan.FromSeconds(Math.Min(60, 1 << Math.Min(_failures++, 6))));
+        _failures = 0;
+        return ReconcileResult.After(waits ? PodPollInterval : ResyncInterval);
+    }
+
+    /// <summary>Resets the back-off on a relevant change, so that a user's fix is not delayed by earlier failures.</summary>
+    private bool ResetBackoffIf(bool isIt)
+    {
+        if (isIt)
+            _failures = 0;
+        return isIt;
+    }
+
+    [LoggerMessage(4160, LogLevel.Warning, "Manifests: {Problem}")]
+    private static partial void LogProblem(ILogger logger, string problem);
+
+    [LoggerMessage(4161, LogLevel.Information, "Deleted objects that are in no manifest any more: {Names}")]
+    private static partial void LogDeleted(ILogger logger, string names);
+}

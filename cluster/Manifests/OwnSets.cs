@@ -1,0 +1,45 @@
+using System.Security.Cryptography;
+using System.Text;
+using Cpctl.Api.Contract.Configuration;
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Pki.Signers;
+using Cpctl.StaticPods.Rendering;
+using Cpctl.StaticPods.RevisionStorage;
+
+namespace Cpctl.Cluster.Manifests;
+
+/// <summary>Helpers for the sets that cpctl renders from the spec: kube-proxy and DNS.</summary>
+internal static class OwnSets
+{
+    public static bool Contains(string set) => set is ManifestsReference.KubeProxy or ManifestsReference.Dns;
+
+    /// <summary>
+    /// The versions of the running API servers. Empty while signers are missing or the spec is invalid, so that no set changes.
+    /// </summary>
+    public static IReadOnlyList<string> ApiServerVersions(
+        ControlPlaneSpec spec,
+        SignerSet? signers,
+        RevisionStore revisions,
+        IReadOnlyList<ControlPlaneNode> nodes
+    ) =>
+        signers is null || ControlPlaneRules.Check(spec).Count > 0
+            ? []
+            : [.. revisions.Running(nodes).Select(revision => NodeSettings.Of(revision).Version)];
+
+    /// <param name="name">The name of the set.</param>
+    /// <param name="set">Null keeps what is applied; a set without objects deletes it.</param>
+    public static IReadOnlyList<LoadedManifestSet> Loaded(string name, ManifestSet? set) =>
+        set switch
+        {
+            null =>
+            [
+                new(name, null, $"{name} stays as it is until the spec is valid and a revision shows which version the API servers run"),
+            ],
+            { Objects.Count: 0 } => [],
+            _ => [new(name, set, null)],
+        };
+
+    /// <summary>A short digest for a pod template, so that a change of the configuration replaces the pods.</summary>
+    public static string Hash(string configuration) =>
+        Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(configuration)))[..16];
+}

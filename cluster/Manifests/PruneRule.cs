@@ -1,0 +1,44 @@
+using System.Text.Json.Nodes;
+
+namespace Cpctl.Cluster.Manifests;
+
+/// <summary>Decides which objects to prune: only those that the operator applied itself and whose deletion loses no data.</summary>
+internal static class PruneRule
+{
+    /// <param name="stored">The live object; null if it does not exist.</param>
+    /// <param name="applied">The UIDs of the objects just applied, because one object may be served under two API groups.</param>
+    public static Pruning Decide(JsonObject? stored, IReadOnlySet<string> applied)
+    {
+        if (stored?["metadata"] is not JsonObject metadata || metadata["deletionTimestamp"] is not null || !IsOwn(metadata))
+            return Pruning.Forget;
+        if (metadata["uid"]?.ToString() is not { Length: > 0 } uid || applied.Contains(uid))
+            return Pruning.Forget;
+        return stored["kind"]?.ToString() is "Namespace" or "CustomResourceDefinition" or "PersistentVolumeClaim" or "PersistentVolume"
+            ? Pruning.Keep
+            : Pruning.Delete;
+    }
+
+    /// <summary>
+    /// Whether the operator owns the object. A user removes the label to keep it. The field manager proves that the operator applied this
+    /// very object, not one that another client recreated with the same labels.
+    /// </summary>
+    private static bool IsOwn(JsonObject metadata) =>
+        metadata["labels"]?[AppliedObject.Label] is not null
+        && metadata["managedFields"] is JsonArray managers
+        && managers.Any(manager =>
+            manager?["manager"]?.ToString() == AppliedObject.FieldManager && manager?["operation"]?.ToString() == "Apply"
+        );
+}
+
+/// <summary>What becomes of an object that is in no manifest any more.</summary>
+internal enum Pruning
+{
+    /// <summary>The object is already gone, or is not cpctl's to delete; it only leaves the inventory.</summary>
+    Forget,
+
+    /// <summary>Deleting it would also delete data or other objects, so a user must decide.</summary>
+    Keep,
+
+    /// <summary>It is deleted.</summary>
+    Delete,
+}

@@ -1,0 +1,40 @@
+using System.Text.Json.Nodes;
+using Cpctl.Api.Kubernetes;
+
+namespace Cpctl.Cluster.Manifests;
+
+/// <summary>Resolves kinds to API paths through discovery, with one request per group version.</summary>
+internal sealed class ServedKinds(IObjectClient client)
+{
+    private readonly Dictionary<string, JsonObject?> _versions = new(StringComparer.Ordinal);
+
+    /// <returns>Null while the API server does not know the kind.</returns>
+    public async Task<ObjectPlace?> FindAsync(ManifestObjectReference reference, CancellationToken cancellationToken)
+    {
+        var root = reference.ApiVersion.Contains('/', StringComparison.Ordinal)
+            ? $"/apis/{reference.ApiVersion}"
+            : $"/api/{reference.ApiVersion}";
+        if (!_versions.TryGetValue(root, out var version))
+            _versions[root] = version = await client.TryGetAsync(root, cancellationToken);
+        return Place(version, root, reference);
+    }
+
+    /// <param name="version">An APIResourceList; null when there is no such version.</param>
+    /// <param name="root">The API path of the group version.</param>
+    internal static ObjectPlace? Place(JsonObject? version, string root, ManifestObjectReference reference)
+    {
+        // Subresources are listed as well, as in deployments/status, some with the kind of their object.
+        var resource = (version?["resources"] as JsonArray)?.FirstOrDefault(one =>
+            one?["kind"]?.ToString() == reference.Kind && one?["name"]?.ToString().Contains('/', StringComparison.Ordinal) == false
+        );
+        if (resource is null)
+            return null;
+        var isNamespaced = resource["namespaced"]?.ToString() == "true";
+        var scope = isNamespaced ? $"/namespaces/{Uri.EscapeDataString(reference.Namespace ?? "default")}" : "";
+        return new ObjectPlace($"{root}{scope}/{resource["name"]}/{Uri.EscapeDataString(reference.Name)}", isNamespaced);
+    }
+}
+
+/// <param name="Path">The object's API path.</param>
+/// <param name="IsNamespaced">Whether the object's kind is namespaced.</param>
+internal sealed record ObjectPlace(string Path, bool IsNamespaced);

@@ -1,0 +1,28 @@
+namespace Cpctl.Cluster.Manifests;
+
+/// <summary>
+/// Reports workloads that have no available pod after a start-up period. A pod missing on one node is that node's problem; no pods at all
+/// point to a wrong manifest or image.
+/// </summary>
+internal sealed class StoppedWorkloads(TimeProvider time)
+{
+    private static readonly TimeSpan Start = TimeSpan.FromMinutes(2);
+
+    private Dictionary<ManifestObjectReference, long> _since = [];
+
+    /// <param name="workloads">The current pod counts.</param>
+    /// <returns>One clause for each workload that has had no pod for the whole period.</returns>
+    public IReadOnlyList<string> Tell(IReadOnlyDictionary<ManifestObjectReference, WorkloadPods> workloads)
+    {
+        var now = time.GetTimestamp();
+        _since = workloads
+            .Where(pair => pair.Value.AreMissing)
+            .ToDictionary(pair => pair.Key, pair => _since.GetValueOrDefault(pair.Key, now));
+        return
+        [
+            .. _since
+                .Where(pair => time.GetElapsedTime(pair.Value, now) >= Start)
+                .Select(pair => $"{pair.Key} has 0 of {workloads[pair.Key].Desired} pods available"),
+        ];
+    }
+}

@@ -1,0 +1,42 @@
+using System.Text.Json.Nodes;
+
+namespace Cpctl.Cluster.Manifests;
+
+/// <summary>The pods of a Deployment, DaemonSet or StatefulSet.</summary>
+/// <param name="Desired">How many there should be.</param>
+/// <param name="Available">How many serve.</param>
+/// <param name="IsUpdated">Whether the workload's controller reports that all pods match the last applied manifest.</param>
+internal sealed record WorkloadPods(int Desired, int Available, bool IsUpdated)
+{
+    public bool AreComplete => IsUpdated && Available >= Desired;
+
+    public bool AreMissing => Desired > 0 && Available == 0;
+
+    /// <param name="stored">The live object, with its status.</param>
+    /// <returns>Null for an object that runs no pods.</returns>
+    public static WorkloadPods? Of(JsonObject stored)
+    {
+        if (((string?)stored["apiVersion"])?.StartsWith("apps/", StringComparison.Ordinal) != true)
+            return null;
+        var (spec, status) = (stored["spec"], stored["status"]);
+        return (string?)stored["kind"] switch
+        {
+            "DaemonSet" => Count("desiredNumberScheduled", "numberAvailable", "updatedNumberScheduled", status),
+            "Deployment" => Count("replicas", "availableReplicas", "updatedReplicas", spec),
+            "StatefulSet" => Count("replicas", "readyReplicas", "updatedReplicas", spec),
+            _ => null,
+        };
+
+        WorkloadPods Count(string desired, string available, string updated, JsonNode? owner)
+        {
+            var pods = Number(owner, desired);
+            return new WorkloadPods(
+                pods,
+                Number(status, available),
+                Number(status, updated) >= pods && Number(status, "observedGeneration") >= Number(stored["metadata"], "generation")
+            );
+        }
+    }
+
+    private static int Number(JsonNode? owner, string field) => (int?)owner?[field] ?? 0;
+}

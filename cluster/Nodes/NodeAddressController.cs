@@ -1,0 +1,92 @@
+using System.Text.Json.Nodes;
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Contract.Status;
+using Cpctl.Api.Kubernetes;
+using Cpctl.Api.Kubernetes.Runtime;
+using Microsoft.Extensions.Logging;
+
+namespace Cpctl.Cluster.Nodes;
+
+/// <summary>
+/// Copies a control-plane node's changed address into its spec, so that clients and members find it there. Runs in the leading operator.
+/// </summary>
+public sealed partial class NodeAddressController : IController, IDisposable
+{
+    private readonly IKubernetesClient _client;
+    private readonly EventRecorder _events;
+    private readonly Informer<ControlPlaneNode> _nodes;
+    private readonly ILogger _logger;
+    private readonly WorkQueue<string> _queue;
+
+    /// <summary>The refusals already reported, because every heartbeat reconciles the node again.</summary>
+    private readonly Dictionary<string, string> _refused = new(StringComparer.Ordinal);
+
+    /// <summary>Creates the controller. The caller runs the informer.</summary>
+    public NodeAddressController(
+        IKubernetesClient client,
+        EventRecorder events,
+        Informer<ControlPlaneNode> nodes,
+        TimeProvider time,
+        ILogger<NodeAddressController> logger
+    )
+    {
+        _client = client;
+        _events = events;
+        _nodes = nodes;
+        _logger = logger;
+        _queue = new WorkQueue<string>(time);
+        nodes.Subscribe(change => _queue.Add(change.Object.Metadata.Name!));
+    }
+
+    public string Name => "node-addresses";
+
+    public void Dispose() => _queue.Dispose();
+
+    public async Task RunAsync(CancellationToken cancellationToken)
+    {
+        await _nodes.WaitForSyncAsync(cancellationToken);
+        foreach (var node in _nodes.List())
+            _queue.Add(node.Metadata.Name!);
+
+        await new ReconcileLoop<string>(Name, _queue, ReconcileAsync, _logger).RunAsync(cancellationToken);
+    }
+
+    internal async Task<ReconcileResult> ReconcileAsync(string name, CancellationToken cancellationToken)
+    {
+        if (_nodes.Get(null, name) is not { } node)
+            return ReconcileResult.Done;
+
+        var (address, refusal) = AddressPlan.For(node, _nodes.List());
+        if (address is not null)
+        {
+            var patch = new JsonObject { ["spec"] = new JsonObject { ["ip"] = address } };
+            await _client.MergePatchAsync(ResourceTypes.ControlPlaneNodes, null, name, patch, cancellationToken);
+            LogChanged(_logger, name, node.Spec.Ip, address);
+            await _events.RecordAsync(
+                node,
+                EventSeverity.Normal,
+                EventReasons.AddressChanged,
+                $"from {node.Spec.Ip} to {address}",
+                cancellationToken
+            );
+        }
+        else if (refusal is null)
+        {
+            _refused.Remove(name);
+        }
+        else if (_refused.GetValueOrDefault(name) != refusal)
+        {
+            _refused[name] = refusal;
+            LogRefused(_logger, name, refusal);
+            await _events.RecordAsync(node, EventSeverity.Warning, EventReasons.AddressRefused, refusal, cancellationToken);
+        }
+
+        return ReconcileResult.Done;
+    }
+
+    [LoggerMessage(4121, LogLevel.Information, "The address of node {Name} changed from {Old} to {Address}.")]
+    private static partial void LogChanged(ILogger logger, string name, string old, string address);
+
+    [LoggerMessage(4122, LogLevel.Warning, "The address that node {Name} reports is rejected: {Reason}.")]
+    private static partial void LogRefused(ILogger logger, string name, string reason);
+}

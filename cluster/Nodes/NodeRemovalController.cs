@@ -1,0 +1,190 @@
+using System.Text.Json.Nodes;
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Contract.Status;
+using Cpctl.Api.Kubernetes;
+using Cpctl.Api.Kubernetes.Runtime;
+using Cpctl.Etcd.Membership;
+using Cpctl.Pki.Joining;
+using Cpctl.Pki.Signers;
+using Cpctl.StaticPods.Caches;
+using Cpctl.StaticPods.Rollouts;
+using Microsoft.Extensions.Logging;
+
+namespace Cpctl.Cluster.Nodes;
+
+/// <summary>
+/// Removes control-plane nodes that a user removes or replaces, and dead ones whose Node was deleted. The membership controller removes the
+/// etcd member first; this controller then deletes the node's objects. Also removes workers that leave or whose Node was deleted. Runs in
+/// the leading operator.
+/// </summary>
+public sealed partial class NodeRemovalController : IController, IDisposable
+{
+    /// <summary>The poll interval while a node leaves, because the removal of its etcd member causes no event for the node.</summary>
+    private static readonly TimeSpan Soon = TimeSpan.FromSeconds(1);
+
+    /// <summary>The poll interval for detecting a silent agent, which causes no event.</summary>
+    private static readonly TimeSpan Later = TimeSpan.FromSeconds(5);
+
+    private readonly IKubernetesClient _client;
+    private readonly EventRecorder _events;
+    private readonly Informer<ControlPlane> _controlPlanes;
+    private readonly Informer<ControlPlaneNode> _nodes;
+    private readonly Informer<KubeNode> _kubeNodes;
+    private readonly ObserveEtcd _observe;
+    private readonly Func<SignerSet> _signers;
+    private readonly NodeEviction _eviction;
+    private readonly TimeProvider _time;
+    private readonly ILogger _logger;
+    private readonly WorkQueue<string> _queue;
+
+    /// <summary>Creates the controller. The caller runs the caches.</summary>
+    public NodeRemovalController(
+        IKubernetesClient client,
+        EventRecorder events,
+        ClusterCaches caches,
+        ObserveEtcd observe,
+        Func<SignerSet> signers,
+        TimeProvider time,
+        ILogger<NodeRemovalController> logger
+    )
+    {
+        _client = client;
+        _events = events;
+        _controlPlanes = caches.ControlPlanes;
+        _nodes = caches.Nodes;
+        _kubeNodes = caches.KubeNodes;
+        _observe = observe;
+        _signers = signers;
+        _eviction = new NodeEviction(client, signers, time);
+        _time = time;
+        _logger = logger;
+        _queue = new WorkQueue<string>(time);
+        caches.Nodes.Subscribe(change => _queue.Add(change.Object.Metadata.Name!));
+        caches.KubeNodes.Subscribe(change => _queue.Add(change.Object.Metadata.Name!));
+    }
+
+    public string Name => "node-removal";
+
+    public void Dispose() => _queue.Dispose();
+
+    public async Task RunAsync(CancellationToken cancellationToken)
+    {
+        await _controlPlanes.WaitForSyncAsync(cancellationToken);
+        await _nodes.WaitForSyncAsync(cancellationToken);
+        await _kubeNodes.WaitForSyncAsync(cancellationToken);
+        foreach (var node in _nodes.List())
+            _queue.Add(node.Metadata.Name!);
+
+        await new ReconcileLoop<string>(Name, _queue, ReconcileAsync, _logger).RunAsync(cancellationToken);
+    }
+
+    internal async Task<ReconcileResult> ReconcileAsync(string name, CancellationToken cancellationToken)
+    {
+        if (_nodes.Get(null, name) is { Spec.Evict: true } evicted && await _eviction.RecordAsync(evicted, cancellationToken))
+        {
+            await ReportAsync(
+                evicted,
+                EventReasons.NodeEvicted,
+                $"{name} is evicted: the keys that it held are rotated once it has left",
+                cancellationToken
+            );
+        }
+
+        if (
+            _nodes.Get(null, name) is null
+            && _kubeNodes.Get(null, name) is not null
+            && await _eviction.IsEvictedAsync(name, cancellationToken)
+        )
+        {
+            // The evicted kubelet has registered the Node again, which it can do until its certificates are no longer accepted.
+            await _client.DeleteAsync(ResourceTypes.Nodes, null, name, cancellationToken);
+            return ReconcileResult.Done;
+        }
+
+        if (_nodes.Get(null, name) is { Spec.Role: NodeRoles.Worker } worker)
+            return await ForgetWorkerAsync(worker, name, cancellationToken);
+
+        if (_nodes.Get(null, name) is not { } node || !NodeRemovalPlan.Concerns(node, _kubeNodes.Get(null, name) is not null))
+            return ReconcileResult.Done;
+
+        var all = _nodes.List();
+        var view = await _observe(KnownEndpoints.Of(all, _controlPlanes.Get(null, ControlPlane.OnlyName)), cancellationToken);
+        switch (NodeRemovalPlan.Next(node, _kubeNodes.Get(null, name) is not null, all, view, _time.GetUtcNow()))
+        {
+            case NodeRemovalStep.Leave leave:
+                await PatchSpecAsync(name, new JsonObject { ["leave"] = true }, cancellationToken);
+                await ReportAsync(node, EventReasons.NodeLeaves, $"{name} leaves the control plane: {leave.Reason}", cancellationToken);
+                return ReconcileResult.After(Soon);
+            case NodeRemovalStep.Register register:
+                await PatchSpecAsync(name, new JsonObject { ["registerNode"] = register.Request }, cancellationToken);
+                await ReportAsync(
+                    node,
+                    EventReasons.NodeDeleted,
+                    $"the Node of {name} was deleted while its agent reports: its kubelet restarts and recreates it",
+                    cancellationToken
+                );
+                return ReconcileResult.After(Soon);
+            case NodeRemovalStep.Registered:
+                await PatchSpecAsync(name, new JsonObject { ["registerNode"] = null }, cancellationToken);
+                return ReconcileResult.Done;
+            case NodeRemovalStep.Forget forget:
+                await ForgetAsync(name, cancellationToken);
+                await ReportAsync(
+                    node,
+                    EventReasons.NodeRemoved,
+                    $"{name} is no longer a control-plane node: {forget.Reason}",
+                    cancellationToken
+                );
+                return ReconcileResult.Done;
+            case NodeRemovalStep.Wait:
+                return ReconcileResult.After(Soon);
+            default:
+                return ReconcileResult.After(Later);
+        }
+    }
+
+    private Task<ControlPlaneNode> PatchSpecAsync(string name, JsonObject spec, CancellationToken cancellationToken) =>
+        _client.MergePatchAsync(ResourceTypes.ControlPlaneNodes, null, name, new JsonObject { ["spec"] = spec }, cancellationToken);
+
+    private async Task<ReconcileResult> ForgetWorkerAsync(ControlPlaneNode worker, string name, CancellationToken cancellationToken)
+    {
+        var isRegistered = _kubeNodes.Get(null, name) is not null;
+        if (worker.Spec.Leave == true)
+        {
+            // Delete the ControlPlaneNode last: while it exists, an interrupted removal is resumed.
+            await _client.DeleteAsync(ResourceTypes.Nodes, null, name, cancellationToken);
+            await _client.DeleteAsync(ResourceTypes.ControlPlaneNodes, null, name, cancellationToken);
+            await ReportAsync(worker, EventReasons.NodeRemoved, $"{name} is no longer a worker: it was removed", cancellationToken);
+            return ReconcileResult.Done;
+        }
+
+        if (!WorkerRemovalPlan.IsGone(worker, isRegistered, _time.GetUtcNow()))
+            return isRegistered ? ReconcileResult.Done : ReconcileResult.After(Later);
+
+        await _client.DeleteAsync(ResourceTypes.ControlPlaneNodes, null, name, cancellationToken);
+        await ReportAsync(
+            worker,
+            EventReasons.NodeRemoved,
+            $"{name} is no longer a worker: its Node was deleted, and its agent does not report",
+            cancellationToken
+        );
+        return ReconcileResult.Done;
+    }
+
+    /// <summary>Deletes the node's objects, the ControlPlaneNode last: while that exists, an interrupted removal is resumed.</summary>
+    private async Task ForgetAsync(string name, CancellationToken cancellationToken)
+    {
+        await new SealedSigners(_client).RemoveAsync(name, _signers(), cancellationToken);
+        await _client.DeleteAsync(ResourceTypes.Nodes, null, name, cancellationToken);
+        await _client.DeleteAsync(ResourceTypes.ControlPlaneNodes, null, name, cancellationToken);
+    }
+
+    private async Task ReportAsync(ControlPlaneNode node, string reason, string message, CancellationToken cancellationToken)
+    {
+        LogStep(_logger, message);
+        await _events.RecordAsync(node, EventSeverity.Normal, reason, message, cancellationToken);
+    }
+
+    [LoggerMessage(4135, LogLevel.Information, "{Message}")]
+    private static partial void LogStep(ILogger logger, string message);
+}

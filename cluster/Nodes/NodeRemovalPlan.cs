@@ -1,0 +1,119 @@
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Contract.Text;
+using Cpctl.Etcd.Client;
+using Cpctl.Etcd.Observation;
+
+namespace Cpctl.Cluster.Nodes;
+
+/// <summary>
+/// Decides when a control-plane node leaves and when its objects are deleted. Invariants: nothing is decided without an etcd quorum; the
+/// objects are deleted only after the etcd member is removed; a replaced node leaves only when its successor is a voter, or when it is
+/// dead.
+/// </summary>
+internal static class NodeRemovalPlan
+{
+    /// <summary>
+    /// One and a half heartbeats. Shorter than usual, because the deleted Node and the dead member already indicate a dead machine.
+    /// </summary>
+    private static readonly TimeSpan Silence = TimeSpan.FromSeconds(45);
+
+    /// <param name="isRegistered">Its Kubernetes Node exists.</param>
+    /// <param name="others">All control-plane nodes.</param>
+    /// <param name="view">The observed etcd cluster.</param>
+    /// <param name="now">The time of the view.</param>
+    public static NodeRemovalStep Next(
+        ControlPlaneNode node,
+        bool isRegistered,
+        IReadOnlyCollection<ControlPlaneNode> others,
+        ClusterView view,
+        DateTimeOffset now
+    )
+    {
+        if (!view.IsLinearizable)
+            return new NodeRemovalStep.Wait($"no quorum of etcd answers: {view.Problem}");
+
+        var member = view.FindByPeerUrl(PeerUrl(node));
+        if (node.Spec.Leave == true)
+        {
+            return member is null
+                ? new NodeRemovalStep.Forget("its etcd member has been removed")
+                : new NodeRemovalStep.Wait("its etcd member has not been removed yet");
+        }
+
+        return node.Spec.ReplacedBy is { } successor ? Replaced(successor, member, others, view)
+            : isRegistered
+                ? node.Spec.RegisterNode is null ? new NodeRemovalStep.Stays()
+                    : new NodeRemovalStep.Registered()
+            : Unregistered(node, member, now);
+    }
+
+    /// <summary>
+    /// Handles a missing Node. A machine whose Node was deleted by mistake looks dead during a later reboot. So once its agent has answered
+    /// after the deletion, only a user can remove the node.
+    /// </summary>
+    private static NodeRemovalStep Unregistered(ControlPlaneNode node, ObservedMember? member, DateTimeOffset now) =>
+        node.Spec.RegisterNode is { } asked && node.Status?.RegisteredNode == asked ? new NodeRemovalStep.Stays()
+        : IsGone(node, member, now) ? new NodeRemovalStep.Leave("its Node was deleted, and neither its agent nor its etcd member answers")
+        : node.Spec.RegisterNode is null && IsHeard(node, now) ? new NodeRemovalStep.Register(CompactTime.Milliseconds(now))
+        : new NodeRemovalStep.Stays();
+
+    /// <summary>Whether the node needs a decision at all; avoids needless queries to etcd.</summary>
+    public static bool Concerns(ControlPlaneNode node, bool isRegistered) =>
+        node.Spec.Role == NodeRoles.ControlPlane
+        && (node.Spec.Leave == true || node.Spec.ReplacedBy is not null || node.Spec.RegisterNode is not null || !isRegistered);
+
+    private static NodeRemovalStep Replaced(
+        string successor,
+        ObservedMember? member,
+        IReadOnlyCollection<ControlPlaneNode> others,
+        ClusterView view
+    )
+    {
+        if (member is null or { IsHealthy: false })
+            return new NodeRemovalStep.Leave($"{successor} replaces it, and its own etcd member does not answer");
+
+        return
+            others.FirstOrDefault(other => other.Metadata.Name == successor) is { } node
+            && view.FindByPeerUrl(PeerUrl(node)) is { IsVoter: true, IsHealthy: true }
+            ? new NodeRemovalStep.Leave($"{successor} has replaced it and votes")
+            : new NodeRemovalStep.Wait($"{successor} must join and vote first");
+    }
+
+    /// <summary>
+    /// Whether the machine is dead. A missing Node is not enough: a node being installed has none yet, and a running machine's may have
+    /// been deleted by mistake.
+    /// </summary>
+    private static bool IsGone(ControlPlaneNode node, ObservedMember? member, DateTimeOffset now) =>
+        member is null or { IsHealthy: false }
+        && node.Status is { CurrentRevision: not null, LastHeartbeat: { } heartbeat }
+        && now - heartbeat >= Silence;
+
+    private static bool IsHeard(ControlPlaneNode node, DateTimeOffset now) =>
+        node.Status is { CurrentRevision: not null, LastHeartbeat: { } heartbeat } && now - heartbeat < Silence;
+
+    private static string PeerUrl(ControlPlaneNode node) => node.Status?.Etcd?.PeerURL ?? EtcdUrls.Peer(node.Spec.Ip);
+}
+
+/// <summary>The next step for a control-plane node that is leaving or appears to be gone.</summary>
+internal abstract record NodeRemovalStep
+{
+    private NodeRemovalStep() { }
+
+    /// <summary>The node stays.</summary>
+    public sealed record Stays : NodeRemovalStep;
+
+    /// <summary>Its Node was deleted while its agent still reports, so the kubelet must register it again.</summary>
+    public sealed record Register(string Request) : NodeRemovalStep;
+
+    /// <summary>Its Node has been registered again.</summary>
+    public sealed record Registered : NodeRemovalStep;
+
+    /// <summary>The removal has to wait.</summary>
+    public sealed record Wait(string Reason) : NodeRemovalStep;
+
+    /// <summary>Mark the node as leaving; its etcd member is removed next.</summary>
+    public sealed record Leave(string Reason) : NodeRemovalStep;
+
+    /// <summary>The cluster no longer depends on the node; delete its objects.</summary>
+    public sealed record Forget(string Reason) : NodeRemovalStep;
+}

@@ -1,0 +1,123 @@
+using Cpctl.Api.Contract;
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Contract.Status;
+using Cpctl.Api.Contract.Text;
+using Cpctl.Api.Kubernetes;
+using Cpctl.Api.Kubernetes.Resilience;
+using Cpctl.Machines.Drains;
+using Cpctl.Machines.Pools;
+using Cpctl.StaticPods.NodeObjects;
+using Cpctl.StaticPods.Rollouts;
+
+namespace Cpctl.Cluster.Nodes.Requests;
+
+/// <summary><c>cpctl node reboot</c>: requests reboots through each ControlPlaneNode's spec, and waits until the nodes are back.</summary>
+/// <param name="news">Receives warnings and progress messages.</param>
+public sealed class NodeReboot(IKubernetesClient api, TimeProvider time, TextWriter news)
+{
+    /// <summary>A drain's default timeout, plus as long again for a server's firmware to boot.</summary>
+    private static readonly TimeSpan LimitForEach = TimeSpan.FromMinutes(30);
+
+    private static readonly TimeSpan Interval = TimeSpan.FromSeconds(1);
+
+    /// <returns>The message for the user.</returns>
+    /// <exception cref="CpctlException">Bad input (2), refused (3), or it takes too long (1).</exception>
+    public async Task<string> RunAsync(
+        IReadOnlyList<string> names,
+        bool skipDrain,
+        bool dryRun,
+        bool wait,
+        CancellationToken cancellationToken
+    )
+    {
+        var nodes = await FindAsync(names, cancellationToken);
+        var cluster = await ClusterErrors.ExplainAsync(() => new RolloutObjects(api).ControlPlaneAsync(cancellationToken));
+        foreach (var warning in nodes.Select(node => NodeRequest.ToReboot(node, cluster)).OfType<string>().ToArray())
+            await news.WriteLineAsync($"warning: {warning}");
+        if (dryRun)
+            return $"{Names(nodes)} would be {(skipDrain ? "" : "drained and ")}rebooted";
+
+        var ids = new Dictionary<string, string>(StringComparer.Ordinal);
+        foreach (var node in nodes)
+        {
+            // Reuse a pending request, so that repeating the command resumes the wait.
+            var request = (node.Spec.Reboot ?? new() { Id = CompactTime.Milliseconds(time.GetUtcNow()) }) with { SkipDrain = skipDrain };
+            await SetAsync(node, request, cancellationToken);
+            ids[node.Metadata.Name!] = request.Id;
+        }
+
+        if (!wait)
+            return $"the operator reboots {Names(nodes)}; `cpctl node describe` shows the progress";
+
+        await new ClusterWait(time, news, Interval).UntilAsync(
+            $"{Names(nodes)} to reboot",
+            LimitForEach * nodes.Count,
+            token => ProgressAsync(ids, token),
+            "The operator continues without this command. To withdraw the request, add --cancel.",
+            cancellationToken
+        );
+        return $"{Names(nodes)} rebooted";
+    }
+
+    /// <summary>Withdraws requests; the operator then uncordons the nodes.</summary>
+    /// <inheritdoc cref="RunAsync"/>
+    public async Task<string> CancelAsync(IReadOnlyList<string> names, bool dryRun, CancellationToken cancellationToken)
+    {
+        var nodes = (await FindAsync(names, cancellationToken)).FindAll(node => node.Spec.Reboot is not null);
+        if (nodes.Find(node => MachineProgress.Phase(node) == MachinePhases.RebootRequired) is { } needs)
+        {
+            throw new CpctlException(
+                ExitCode.Refused,
+                $"the reboot of {needs.Metadata.Name} can't be cancelled",
+                "the configuration of its machine needs it",
+                "Take the change of its NodePool back."
+            );
+        }
+
+        if (nodes.Count == 0)
+            return "no reboot was requested";
+        if (dryRun)
+            return $"the reboot of {Names(nodes)} would be cancelled";
+
+        foreach (var node in nodes)
+            await SetAsync(node, null, cancellationToken);
+        return $"the reboot of {Names(nodes)} is cancelled, unless it has begun";
+    }
+
+    private static string Names(IEnumerable<ControlPlaneNode> nodes) => string.Join(", ", nodes.Select(node => node.Metadata.Name));
+
+    private async Task<List<ControlPlaneNode>> FindAsync(IEnumerable<string> names, CancellationToken cancellationToken)
+    {
+        var nodes = new List<ControlPlaneNode>();
+        foreach (var name in names.Distinct(StringComparer.Ordinal))
+            nodes.Add(await new PoolAssignment(api).NodeAsync(name, cancellationToken));
+        return nodes;
+    }
+
+    private Task<ControlPlaneNode> SetAsync(ControlPlaneNode node, RebootRequest? request, CancellationToken cancellationToken) =>
+        ClusterErrors.ExplainAsync(() =>
+            api.MergePatchAsync(
+                ResourceTypes.ControlPlaneNodes,
+                null,
+                node.Metadata.Name!,
+                NodePatch.Of("reboot", request, ApiJson.Default.RebootRequest),
+                cancellationToken
+            )
+        );
+
+    /// <returns>Null when every node is back.</returns>
+    private async Task<string?> ProgressAsync(Dictionary<string, string> ids, CancellationToken cancellationToken)
+    {
+        var open = new List<ControlPlaneNode>();
+        foreach (var (name, id) in ids)
+        {
+            var node = await api.TryGetAsync(ResourceTypes.ControlPlaneNodes, null, name, cancellationToken);
+            if (node is not null && node.Spec.Reboot?.Id == id)
+                open.Add(node);
+            else if (node?.Status?.Machine?.Rebooted != id)
+                throw new CpctlException(ExitCode.Failed, $"{name} did not reboot", "the request was withdrawn", "Run the command again.");
+        }
+
+        return open.MaxBy(node => node.Spec.Drain is not null) is { } first ? VisibleText.OfLine(DrainProgress.Of(first)!) : null;
+    }
+}

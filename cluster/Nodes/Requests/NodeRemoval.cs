@@ -1,0 +1,129 @@
+using System.Text.Json.Nodes;
+using Cpctl.Api.Contract;
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Contract.Text;
+using Cpctl.Api.Kubernetes;
+using Cpctl.Api.Kubernetes.Resilience;
+
+namespace Cpctl.Cluster.Nodes.Requests;
+
+/// <summary>
+/// <c>cpctl node remove</c> and <c>replace</c>: requests a node's removal through its ControlPlaneNode's spec, and waits for it.
+/// </summary>
+/// <param name="output">Receives the result.</param>
+/// <param name="news">Receives progress messages.</param>
+public sealed class NodeRemoval(IKubernetesClient api, TimeProvider time, TextWriter output, TextWriter news)
+{
+    /// <summary>Long enough to also wait for a member that died without its Node being deleted.</summary>
+    private static readonly TimeSpan Limit = TimeSpan.FromMinutes(5);
+
+    /// <param name="name">The node to remove.</param>
+    /// <param name="evict">The machine may be compromised, so its keys are rotated too.</param>
+    /// <param name="dryRun">Only describes what would be done.</param>
+    /// <param name="wait">Waits for completion.</param>
+    /// <param name="cancellationToken">Stops waiting; the operator still carries out the request.</param>
+    /// <exception cref="CpctlException">Bad input (2), refused (3), or it takes too long (1).</exception>
+    public async Task<ExitCode> RemoveAsync(string name, bool evict, bool dryRun, bool wait, CancellationToken cancellationToken)
+    {
+        var (nodes, members, controlPlane) = await ReadAsync(cancellationToken);
+        if (evict && EarlierOperator.Manages(controlPlane))
+            throw EarlierOperator.Refusal($"{name} can't be evicted");
+        var eviction = new EvictionWatch(api, time, output, news);
+        if (evict && nodes.All(other => other.Metadata.Name != name) && await eviction.IsUnfinishedAsync(name, cancellationToken))
+        {
+            return dryRun
+                ? await SayAsync($"{name} has left the cluster; the keys that it held are being rotated")
+                : await eviction.FollowAsync(name, cancellationToken);
+        }
+        var node = NodeRequest.ToRemove(name, nodes, members);
+        var isWorker = node.Spec.Role == NodeRoles.Worker;
+        if (dryRun)
+        {
+            var how = isWorker ? "its objects would be deleted" : "first its etcd member, then its objects would be removed";
+            await SayAsync($"{name} would leave the cluster: {how}; its files stay on the machine until you run `cpctl reset` there");
+            return evict ? await SayAsync($"{new IndentedText(EvictionWatch.Forecast(node, nodes), 0)}") : ExitCode.Done;
+        }
+
+        // The UID ensures that the patch applies to the node that was checked, not to a new one with the same name.
+        var patch = new JsonObject
+        {
+            ["metadata"] = new JsonObject { ["uid"] = node.Metadata.Uid },
+            ["spec"] = evict ? new JsonObject { ["leave"] = true, ["evict"] = true } : new JsonObject { ["leave"] = true },
+        };
+        await AskAsync(name, patch, cancellationToken);
+        if (!wait)
+            return await SayAsync($"{name} has been asked to leave");
+        await UntilGoneAsync(name, isWorker, cancellationToken);
+        return evict ? await eviction.FollowAsync(name, cancellationToken) : ExitCode.Done;
+    }
+
+    /// <param name="old">The node to replace.</param>
+    /// <param name="next">Its replacement.</param>
+    /// <param name="dryRun">Only describes what would be done.</param>
+    /// <param name="wait">Waits for completion.</param>
+    /// <param name="cancellationToken">Stops waiting; the operator still carries out the request.</param>
+    /// <exception cref="CpctlException">Bad input (2), refused (3), or it takes too long (1).</exception>
+    public async Task<ExitCode> ReplaceAsync(string old, string next, bool dryRun, bool wait, CancellationToken cancellationToken)
+    {
+        var (nodes, members, _) = await ReadAsync(cancellationToken);
+        NodeRequest.ToReplace(old, next, nodes, members);
+        var isAlive = members.Any(member => member.Name == old && member.Healthy);
+        if (dryRun)
+        {
+            return await SayAsync(
+                $"{old} would leave {(isAlive ? "once" : "at once, for its etcd member does not answer; then")} "
+                    + $"{next} {(isAlive ? "votes in etcd" : "joins")}"
+            );
+        }
+        await AskAsync(old, new JsonObject { ["spec"] = new JsonObject { ["replacedBy"] = next } }, cancellationToken);
+        if (!wait)
+            return await SayAsync($"{old} has been asked to leave");
+        await UntilGoneAsync(old, isWorker: false, cancellationToken);
+        return ExitCode.Done;
+    }
+
+    private async Task UntilGoneAsync(string name, bool isWorker, CancellationToken cancellationToken)
+    {
+        await new ClusterWait(time, news).UntilAsync(
+            $"{name} to leave",
+            Limit,
+            async token =>
+            {
+                if (await api.TryGetAsync(ResourceTypes.ControlPlaneNodes, null, name, token) is null)
+                    return null;
+                var controlPlane = await api.TryGetAsync(ResourceTypes.ControlPlanes, null, ControlPlane.OnlyName, token);
+                return isWorker
+                    ? "the operator is deleting its objects"
+                    : controlPlane?.Status?.Etcd?.Pending ?? "the operator is removing its etcd member, then its objects";
+            },
+            NodeRequest.ContinuesAlone,
+            cancellationToken
+        );
+        await SayAsync(
+            $"{name} is no longer a {(isWorker ? "worker" : "control-plane node")}; "
+                + $"if its machine still runs, archive its files there with `cpctl reset`"
+        );
+    }
+
+    private Task<(IReadOnlyList<ControlPlaneNode> Nodes, IReadOnlyList<EtcdMemberStatus> Members, ControlPlane? ControlPlane)> ReadAsync(
+        CancellationToken cancellationToken
+    ) =>
+        ClusterErrors.ExplainAsync(async () =>
+        {
+            var controlPlane = await api.TryGetAsync(ResourceTypes.ControlPlanes, null, ControlPlane.OnlyName, cancellationToken);
+            return (
+                await api.ListAllAsync(ResourceTypes.ControlPlaneNodes, null, null, cancellationToken),
+                controlPlane?.Status?.Etcd?.Members ?? [],
+                controlPlane
+            );
+        });
+
+    private Task<ControlPlaneNode> AskAsync(string name, JsonObject patch, CancellationToken cancellationToken) =>
+        ClusterErrors.ExplainAsync(() => api.MergePatchAsync(ResourceTypes.ControlPlaneNodes, null, name, patch, cancellationToken));
+
+    private async Task<ExitCode> SayAsync(TerminalLine text)
+    {
+        await output.WriteLineAsync(text.ToString());
+        return ExitCode.Done;
+    }
+}

@@ -1,0 +1,25 @@
+using Cpctl.Api.Contract.Resources;
+
+namespace Cpctl.Cluster.Nodes;
+
+/// <summary>
+/// Decides when a worker's object is deleted: its Node is gone and its agent is silent. Until then the worker still counts, for example in
+/// a rotation of the cluster's CA. A running worker whose Node was deleted by mistake is kept.
+/// </summary>
+internal static class WorkerRemovalPlan
+{
+    /// <summary>Four heartbeats.</summary>
+    private static readonly TimeSpan Silence = TimeSpan.FromMinutes(2);
+
+    /// <summary>How long a worker that has never reported is kept, so that an interrupted join can be resumed.</summary>
+    private static readonly TimeSpan Admission = TimeSpan.FromHours(1);
+
+    /// <param name="isRegistered">Its Kubernetes Node exists.</param>
+    public static bool IsGone(ControlPlaneNode worker, bool isRegistered, DateTimeOffset now) =>
+        !isRegistered
+        && (
+            worker.Status?.LastHeartbeat is { } heard
+                ? now - heard >= Silence
+                : worker.Metadata.CreationTimestamp is { } admitted && now - admitted >= Admission
+        );
+}

@@ -1,0 +1,37 @@
+using System.Security.Cryptography;
+using System.Text;
+using System.Text.Json.Nodes;
+using Cpctl.Api.Contract.Configuration;
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Pki.Rbac;
+
+namespace Cpctl.Cluster.OwnObjects;
+
+/// <summary>The resource definitions and roles that this cpctl works with.</summary>
+public static class OwnManifests
+{
+    /// <summary>Shared by bootstrap and the operators, so that a later apply removes fields that an earlier one set.</summary>
+    public const string FieldManager = "cpctl-bootstrap";
+
+    /// <summary>The CRDs, then the roles, which may refer to them.</summary>
+    /// <param name="server">Release of the API server; null when it is not known.</param>
+    public static IReadOnlyList<JsonObject> For(ReleaseVersion? server) => [.. CrdCatalog.For(server), .. ClusterRbac.Manifests()];
+
+    /// <summary>The same objects for checking against the cluster, with the CRDs reduced to their names.</summary>
+    public static IReadOnlyList<JsonObject> ToCheck() => [.. CrdCatalog.Names.Select(Definition), .. ClusterRbac.Manifests()];
+
+    /// <summary>A CRD manifest with only a name, for looking the CRD up.</summary>
+    public static JsonObject Definition(string name) =>
+        new()
+        {
+            ["apiVersion"] = ResourceTypes.Definitions.ApiVersion,
+            ["kind"] = "CustomResourceDefinition",
+            ["metadata"] = new JsonObject { ["name"] = name },
+        };
+
+    internal static OwnObjectsVersion VersionOf(string version, IEnumerable<JsonObject> manifests)
+    {
+        var text = string.Join('\n', manifests.Select(manifest => manifest.ToJsonString()));
+        return new OwnObjectsVersion(version, Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(text))));
+    }
+}

@@ -1,0 +1,245 @@
+using System.Security.Cryptography;
+using System.Text.Json.Nodes;
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Kubernetes;
+using Cpctl.Api.Kubernetes.Runtime;
+using Cpctl.Etcd.Membership;
+using Cpctl.Pki.Joining;
+using Microsoft.Extensions.Logging;
+
+namespace Cpctl.Cluster.OwnObjects;
+
+/// <summary>
+/// Upgrades the CRDs and roles to the leading operator's version, so that changing cpctl's image needs no manual step, and restores them
+/// when they are deleted or changed. Runs in every operator: the leader checks routinely, and an operator with a problem checks too,
+/// because the cause may be a deleted role or namespace.
+/// </summary>
+/// <param name="client">A client with the operator's permissions, used for reads.</param>
+/// <param name="administrate">Runs work with a short-lived administrator client.</param>
+/// <param name="cluster">The other objects that this node can recreate.</param>
+/// <param name="status">Returns this operator's current status.</param>
+/// <param name="version">The version of this cpctl.</param>
+public sealed partial class OwnObjectsController(
+    IKubernetesClient client,
+    Func<Func<IKubernetesClient, Task>, Task> administrate,
+    ClusterOfNode cluster,
+    Func<OperatorStatus> status,
+    string version,
+    TimeProvider time,
+    ILogger logger
+) : IController
+{
+    /// <summary>
+    /// How often an operator checks its own status. The leader also checks the API on every second pass, so that deleted objects return
+    /// within a minute.
+    /// </summary>
+    private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(20);
+
+    private bool _hadProblem;
+    private bool _isTurn;
+    private (ReleaseVersion? Server, OwnObjectsVersion Version)? _own;
+
+    public string Name => "own-objects";
+
+    public async Task RunAsync(CancellationToken cancellationToken)
+    {
+        while (true)
+        {
+            var now = status();
+
+            // React only to a problem seen twice in a row. A brief one is normal when an API server restarts or this operator starts.
+            _isTurn = now.Leads && !_isTurn;
+            if (_isTurn || (now.Problem is not null && _hadProblem))
+                await EnsureAsync(cancellationToken);
+            _hadProblem = now.Problem is not null;
+            await Task.Delay(PollInterval, time, cancellationToken);
+        }
+    }
+
+    /// <exception cref="KubernetesApiException">The API server rejected a request. The next pass starts over, which is safe because
+    /// applying is idempotent.</exception>
+    /// <exception cref="CryptographicException">The cluster's authority has expired.</exception>
+    internal async Task EnsureAsync(CancellationToken cancellationToken)
+    {
+        var server = await TryReadAsync<JsonObject>(async () => await client.GetObjectAsync("/version", cancellationToken));
+        var release = ReleaseVersion.TryParse(server?["gitVersion"]?.ToString());
+        var own = OwnVersion(release);
+        var stored = await TryReadAsync(() =>
+            client.TryGetAsync(ResourceTypes.ConfigMaps, ClusterNames.SystemNamespace, OwnObjectsVersion.Name, cancellationToken)
+        )
+            is { } map
+            ? OwnObjectsVersion.Of(map)
+            : null;
+        var isDue = OwnObjectsVersion.IsDue(stored, own);
+
+        // A newer cpctl wrote the objects; leave them alone.
+        if (!isDue && stored != own)
+            return;
+        var missing = isDue ? OwnManifests.For(release) : await MissingAsync(release, cancellationToken);
+        if (missing.Count > 0)
+        {
+            await administrate(admin => ApplyAsync(admin, own, missing, cancellationToken));
+            LogApplied(logger, own.Version, stored?.Version ?? "none", string.Join(", ", missing.Select(NameOf)));
+        }
+
+        await EnsureClusterAsync(cancellationToken);
+    }
+
+    /// <summary>Applies the manifests and writes the version last, so that an interrupted upgrade is repeated in full.</summary>
+    internal static async Task ApplyAsync(
+        IKubernetesClient admin,
+        OwnObjectsVersion own,
+        IEnumerable<JsonObject> manifests,
+        CancellationToken cancellationToken
+    )
+    {
+        foreach (var ns in new[] { ClusterNames.SystemNamespace, ClusterInfo.Namespace })
+        {
+            await admin.TryCreateAsync(
+                ResourceTypes.Namespaces,
+                new Namespace { Metadata = new ObjectMeta { Name = ns } },
+                cancellationToken
+            );
+        }
+
+        foreach (var manifest in manifests)
+            await admin.ApplyAsync(manifest, OwnManifests.FieldManager, cancellationToken);
+        await admin.ApplyAsync(own.ToManifest(), OwnManifests.FieldManager, cancellationToken);
+    }
+
+    /// <summary>Cached, because the hash covers all CRDs, and building them allocates megabytes.</summary>
+    private OwnObjectsVersion OwnVersion(ReleaseVersion? server)
+    {
+        if (_own is not { } known || known.Server != server)
+            _own = known = (server, OwnManifests.VersionOf(version, OwnManifests.For(server)));
+        return known.Version;
+    }
+
+    private async Task<IReadOnlyList<JsonObject>> MissingAsync(ReleaseVersion? server, CancellationToken cancellationToken)
+    {
+        var names = (await OwnObjectsCheck.MissingAsync(client, OwnManifests.ToCheck(), cancellationToken)).Select(NameOf).ToList();
+        return names.Count == 0 ? [] : [.. OwnManifests.For(server).Where(manifest => names.Contains(NameOf(manifest)))];
+    }
+
+    private async Task EnsureClusterAsync(CancellationToken cancellationToken)
+    {
+        var controlPlane = await TryReadAsync(() =>
+            client.TryGetAsync(ResourceTypes.ControlPlanes, null, ControlPlane.OnlyName, cancellationToken)
+        );
+        var nodes = await TryReadAsync(async () =>
+            await client.ListAllAsync(ResourceTypes.ControlPlaneNodes, null, $"!{ClusterNames.WorkerLabel}", cancellationToken)
+        ) ?? [];
+        var missing = (
+            await OwnObjectsCheck.MissingAsync(client, cluster.Manifests(controlPlane, nodes).Select(Existence), cancellationToken)
+        )
+            .Select(NameOf)
+            .ToHashSet(StringComparer.Ordinal);
+        if (missing.Count > 0)
+        {
+            await administrate(async admin =>
+            {
+                foreach (var manifest in cluster.Manifests(controlPlane, nodes).Where(manifest => missing.Contains(NameOf(manifest))))
+                    await admin.ApplyAsync(manifest, OwnManifests.FieldManager, cancellationToken);
+            });
+            LogMade(logger, string.Join(", ", missing));
+        }
+
+        if (controlPlane is not null && await cluster.RepairedInfoAsync(client, controlPlane, cancellationToken) is { } patch)
+        {
+            await administrate(admin =>
+                admin.MergePatchAsync(ResourceTypes.ConfigMaps, ClusterInfo.Namespace, ClusterInfo.Name, patch, cancellationToken)
+            );
+            LogRepaired(logger, string.Join(", ", patch["data"]!.AsObject().Select(field => field.Key)));
+        }
+
+        await EnsureNodesAsync(controlPlane, nodes, cancellationToken);
+        if (await cluster.EnsureSealedAsync(client, nodes, cancellationToken))
+            LogSealed(logger);
+        await EnsureFlowControlAsync(cancellationToken);
+    }
+
+    private async Task EnsureNodesAsync(
+        ControlPlane? controlPlane,
+        IReadOnlyList<ControlPlaneNode> nodes,
+        CancellationToken cancellationToken
+    )
+    {
+        var lost = LostNodes.Of(controlPlane?.Status?.Etcd, nodes);
+        if (lost.Count == 0)
+            return;
+        var age = await NodeDefinition.AgeAsync(client, time, cancellationToken);
+        if (age < NodeDefinition.AgentsFirst || age >= NodeDefinition.Complete)
+            return;
+        foreach (var node in lost)
+        {
+            if (await client.TryCreateAsync(ResourceTypes.ControlPlaneNodes, node, cancellationToken))
+                LogMade(logger, $"ControlPlaneNode {node.Metadata.Name}");
+        }
+    }
+
+    private async Task EnsureFlowControlAsync(CancellationToken cancellationToken)
+    {
+        var missing = await OwnObjectsCheck.MissingAsync(
+            client,
+            await FlowControlObjects.ManifestsAsync(client, cancellationToken),
+            cancellationToken
+        );
+        if (missing.Count == 0)
+            return;
+        await administrate(async admin =>
+        {
+            foreach (var manifest in missing)
+                await admin.ApplyAsync(manifest, OwnManifests.FieldManager, cancellationToken);
+        });
+        LogFlowControl(logger, string.Join(", ", missing.Select(NameOf)), (string)missing[0]["apiVersion"]!);
+    }
+
+    /// <summary>Strips a manifest to its identity for an existence check. Its content is managed elsewhere; rotations change it.</summary>
+    private static JsonObject Existence(JsonObject manifest) =>
+        new()
+        {
+            ["apiVersion"] = manifest["apiVersion"]!.DeepClone(),
+            ["kind"] = manifest["kind"]!.DeepClone(),
+            ["metadata"] = manifest["metadata"]!.DeepClone(),
+        };
+
+    public static string NameOf(JsonObject manifest) =>
+        $"{manifest["kind"]} {(manifest["metadata"]!["namespace"] is { } ns ? $"{ns}/" : "")}{manifest["metadata"]!["name"]}";
+
+    /// <summary>Null when it is not there, may not be read, or its kind is not known.</summary>
+    private static async Task<T?> TryReadAsync<T>(Func<Task<T?>> read)
+        where T : class
+    {
+        try
+        {
+            return await read();
+        }
+        catch (KubernetesApiException e) when (e.IsNotFound || e.Status == System.Net.HttpStatusCode.Forbidden)
+        {
+            return null;
+        }
+    }
+
+    [LoggerMessage(
+        6310,
+        LogLevel.Information,
+        "Updated custom resource definitions and roles from cpctl {Before} to {Version}. Applied: {Names}"
+    )]
+    private static partial void LogApplied(ILogger logger, string version, string before, string names);
+
+    [LoggerMessage(6311, LogLevel.Warning, "{Names} had been deleted or changed; restored.")]
+    private static partial void LogMade(ILogger logger, string names);
+
+    [LoggerMessage(6313, LogLevel.Warning, "{Fields} of ConfigMap kube-public/cluster-info was changed or outdated; corrected.")]
+    private static partial void LogRepaired(ILogger logger, string fields);
+
+    [LoggerMessage(
+        6314,
+        LogLevel.Information,
+        "Applied {Names} of {ApiVersion}: it was missing, changed, or of an earlier version of the API."
+    )]
+    private static partial void LogFlowControl(ILogger logger, string names, string apiVersion);
+
+    [LoggerMessage(6312, LogLevel.Warning, "Secret signers had nothing for this node; the signers are sealed to it again.")]
+    private static partial void LogSealed(ILogger logger);
+}

@@ -1,0 +1,37 @@
+using System.Text.Json.Nodes;
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Kubernetes.Runtime;
+using Cpctl.Pki.Joining;
+
+namespace Cpctl.Cluster.OwnObjects;
+
+/// <summary>Records in a ConfigMap which cpctl last applied the cluster's CRDs and roles.</summary>
+/// <param name="Version">The version of that cpctl.</param>
+/// <param name="Fingerprint">A hash over all the manifests, because builds of one version may differ.</param>
+internal sealed record OwnObjectsVersion(string Version, string Fingerprint)
+{
+    public const string Name = "own-objects";
+
+    /// <returns>Null when the ConfigMap is missing or incomplete.</returns>
+    public static OwnObjectsVersion? Of(ConfigMap? map) =>
+        map?.Data is { } data && data.TryGetValue("version", out var version) && data.TryGetValue("fingerprint", out var fingerprint)
+            ? new OwnObjectsVersion(version, fingerprint)
+            : null;
+
+    /// <summary>The ConfigMap, to be applied.</summary>
+    public JsonObject ToManifest() =>
+        new()
+        {
+            ["apiVersion"] = "v1",
+            ["kind"] = "ConfigMap",
+            ["metadata"] = new JsonObject { ["name"] = Name, ["namespace"] = ClusterNames.SystemNamespace },
+            ["data"] = new JsonObject { ["version"] = Version, ["fingerprint"] = Fingerprint },
+        };
+
+    /// <summary>
+    /// Whether <paramref name="own"/> should replace the stored version. Never downgrades: during an upgrade an old operator may lead
+    /// again, and its CRDs would prune newer fields from users' objects.
+    /// </summary>
+    public static bool IsDue(OwnObjectsVersion? stored, OwnObjectsVersion own) =>
+        stored is null || (stored != own && ReleaseOrder.Compare(own.Version, stored.Version) >= 0);
+}

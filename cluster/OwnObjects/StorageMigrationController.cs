@@ -1,0 +1,126 @@
+using Cpctl.Api.Contract.Configuration;
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Kubernetes;
+using Cpctl.Api.Kubernetes.Runtime;
+using Microsoft.Extensions.Logging;
+
+namespace Cpctl.Cluster.OwnObjects;
+
+/// <summary>
+/// Rewrites all cpctl objects in their CRD's current storage version, then drops the earlier versions from status.storedVersions. A version
+/// can't be removed from a CRD while it is listed there.
+/// </summary>
+/// <param name="client">A client with the operator's permissions, used for reads.</param>
+/// <param name="administrate">Runs work with a short-lived client that may change CRDs.</param>
+public sealed partial class StorageMigrationController(
+    IKubernetesClient client,
+    Func<Func<IKubernetesClient, Task>, Task> administrate,
+    TimeProvider time,
+    ILogger logger
+) : IController
+{
+    private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(30);
+
+    /// <summary>
+    /// How long to wait until every API server has seen a changed CRD through its watch; until then a server still writes the earlier
+    /// version. API servers themselves wait half as long before they serve a new CRD.
+    /// </summary>
+    private static readonly TimeSpan PropagationDelay = TimeSpan.FromSeconds(10);
+
+    /// <summary>
+    /// The resourceVersion at which each CRD last needed no migration, by name. CRDs are large and rarely change, so one is fetched in full
+    /// only when its resourceVersion differs.
+    /// </summary>
+    private readonly Dictionary<string, string> _settled = new(StringComparer.Ordinal);
+
+    public string Name => "storage-migration";
+
+    public async Task RunAsync(CancellationToken cancellationToken)
+    {
+        while (true)
+        {
+            try
+            {
+                await EnsureAsync(cancellationToken);
+            }
+            catch (Exception e) when (e is KubernetesApiException or KubernetesTransportException)
+            {
+                // Retry on the next pass; rewriting an object twice is harmless.
+                LogPostponed(logger, e.Message);
+            }
+
+            await Task.Delay(PollInterval, time, cancellationToken);
+        }
+    }
+
+    internal async Task EnsureAsync(CancellationToken cancellationToken)
+    {
+        var due = await DueAsync(cancellationToken);
+        if (due.Count == 0)
+            return;
+        await Task.Delay(PropagationDelay, time, cancellationToken);
+        foreach (var migration in (await DueAsync(cancellationToken)).Where(due.Contains))
+        {
+            try
+            {
+                await administrate(admin => MigrateAsync(admin, migration, cancellationToken));
+            }
+            catch (KubernetesApiException e)
+            {
+                // One rejected object must not block the migration of the other CRDs.
+                LogPostponed(logger, $"{migration.Definition}: {e.Message}");
+            }
+        }
+    }
+
+    private async Task<IReadOnlyList<StorageMigration>> DueAsync(CancellationToken cancellationToken)
+    {
+        var due = new List<StorageMigration>();
+        foreach (var name in CrdCatalog.Names)
+        {
+            var metadata = (await client.TryGetAsync(ResourceTypes.Definitions, null, name, cancellationToken))?.Metadata;
+            if (metadata?.ResourceVersion is not { } version || _settled.GetValueOrDefault(name) == version)
+                continue;
+            if (StorageMigration.Of(await client.TryGetAsync(OwnManifests.Definition(name), cancellationToken)) is { } migration)
+                due.Add(migration);
+            else
+                _settled[name] = version;
+        }
+
+        return due;
+    }
+
+    private async Task MigrateAsync(IKubernetesClient admin, StorageMigration migration, CancellationToken cancellationToken)
+    {
+        var type = ResourceTypes.Any(OwnApi.Group, migration.Version, migration.Plural, isNamespaced: false);
+        var objects = await admin.ListAllAsync(type, null, null, cancellationToken);
+        foreach (var one in objects)
+            await StoreAgainAsync(admin, type, one.Metadata.Name!, cancellationToken);
+        await admin.MergePatchStatusAsync(ResourceTypes.Definitions, null, migration.Definition, migration.Completion(), cancellationToken);
+        LogMigrated(logger, objects.Count, migration.Definition, migration.Version, migration.Earlier);
+    }
+
+    /// <summary>Sends an empty patch, which makes the API server rewrite an object that is stored in another version.</summary>
+    private static async Task StoreAgainAsync(
+        IKubernetesClient admin,
+        ResourceType<PartialObject> type,
+        string name,
+        CancellationToken cancellationToken
+    )
+    {
+        try
+        {
+            await admin.MergePatchAsync(type, null, name, [], cancellationToken);
+        }
+        catch (KubernetesApiException e) when (e.IsNotFound)
+        {
+            // Deleted meanwhile.
+        }
+    }
+
+    [LoggerMessage(6330, LogLevel.Information, "Stored {Count} objects of {Definition} again, in {Version}; none is left in {Earlier}.")]
+    private static partial void LogMigrated(ILogger logger, int count, string definition, string version, string earlier);
+
+    [LoggerMessage(6331, LogLevel.Warning, "Could not bring all stored objects to the version of their definition; trying again. {Reason}")]
+    private static partial void LogPostponed(ILogger logger, string reason);
+}

@@ -1,0 +1,36 @@
+using System.Text;
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Node.Registries;
+using Cpctl.StaticPods.RevisionStorage;
+
+namespace Cpctl.Cluster.Registries;
+
+/// <summary>Secret cpctl-system/registry-credentials: credentials for registries, for every node of the cluster.</summary>
+public static class RegistryCredentialsSecret
+{
+    /// <summary>The workers' role also names this Secret; it is the only one that they may read.</summary>
+    public const string Name = "registry-credentials";
+
+    /// <summary>The key that kubectl create secret docker-registry uses.</summary>
+    private const string Key = ".dockerconfigjson";
+
+    /// <summary>The object to apply.</summary>
+    public static JsonObject Of(CredentialsFile credentials) =>
+        new()
+        {
+            ["apiVersion"] = "v1",
+            ["kind"] = "Secret",
+            ["metadata"] = new JsonObject { ["name"] = Name, ["namespace"] = RevisionSecret.Namespace },
+            ["type"] = "kubernetes.io/dockerconfigjson",
+            ["data"] = new JsonObject { [Key] = Convert.ToBase64String(Encoding.UTF8.GetBytes(credentials.Text)) },
+        };
+
+    /// <exception cref="JsonException">It holds no JSON.</exception>
+    /// <exception cref="InvalidDataException">It holds no credentials.</exception>
+    public static CredentialsFile Read(Secret secret) =>
+        CredentialsFile.Parse(
+            Encoding.UTF8.GetString(secret.Data?.GetValueOrDefault(Key) ?? throw new InvalidDataException($"it has no key {Key}"))
+        );
+}

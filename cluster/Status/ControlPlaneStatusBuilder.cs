@@ -1,0 +1,74 @@
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Contract.Status;
+
+namespace Cpctl.Cluster.Status;
+
+/// <summary>Computes the operator's part of ControlPlane.status; etcd's part is the membership controller's.</summary>
+internal static class ControlPlaneStatusBuilder
+{
+    public static ControlPlaneStatus Build(StatusInputs inputs)
+    {
+        var generation = inputs.ControlPlane.Metadata.Generation;
+        var previous = inputs.ControlPlane.Status;
+        var isProven = IsProven(inputs);
+        var spec = SpecRule.Decide(inputs);
+        var degraded = DegradedRule.Decide(inputs);
+        var progressing = ProgressingRule.Decide(inputs);
+        var available = AvailableRule.Decide(inputs);
+        Verdict[] verdicts =
+        [
+            available,
+            progressing,
+            degraded,
+            UpgradeableRule.Decide(inputs.ControlPlane.Spec.Version, spec, degraded, progressing),
+            EtcdConsistentRule.Decide(inputs),
+            .. inputs.Rules.Select(rule => rule.Decide(inputs.ControlPlane, inputs.Now)).OfType<Verdict>(),
+            spec,
+            .. ReadyRule.Decide(available, spec, progressing),
+        ];
+        return new ControlPlaneStatus
+        {
+            Conditions =
+            [
+                .. verdicts.Select(verdict =>
+                    verdict.After(previous?.Conditions.FirstOrDefault(condition => condition.Type == verdict.Type), generation, inputs.Now)
+                ),
+            ],
+
+            // The generation counts as observed only once the newest revision matches the spec.
+            ObservedGeneration = inputs.Unrevised is null ? generation : previous?.ObservedGeneration,
+            ProvenGeneration = isProven ? generation : previous?.ProvenGeneration,
+            LatestRevision = inputs.Latest,
+            Version = Version(inputs) ?? previous?.Version,
+            CpctlImage = isProven ? inputs.CpctlImage : previous?.CpctlImage ?? inputs.CpctlImage,
+            Endpoint = inputs.Endpoint ?? previous?.Endpoint,
+            Nodes =
+            [
+                .. inputs.Rollout.Select(node => new NodeRevision
+                {
+                    Name = node.Name,
+                    CurrentRevision = node.Current,
+                    TargetRevision = node.Target,
+                    Ready = node.Ready && node.Reachable,
+                }),
+            ],
+            SoonestCertificateExpiry = SoonestExpiry(inputs),
+        };
+    }
+
+    /// <summary>
+    /// Whether workers may apply the spec. They do no checks of their own, so a spec that is invalid, has no revision yet or failed on a
+    /// node must not reach them.
+    /// </summary>
+    private static bool IsProven(StatusInputs inputs) =>
+        inputs is { Unrevised: null, Problems.Count: 0, Latest: { } latest }
+        && inputs.Rollout.Any(node => node.LastGood == latest)
+        && inputs.Rollout.All(node => node.Failed != latest);
+
+    /// <summary>The lowest Kubernetes version that any node runs.</summary>
+    private static string? Version(StatusInputs inputs) =>
+        inputs.Rollout.Select(node => node.Current).OfType<long>().Select(inputs.VersionOf).OfType<string>().MinBy(ReleaseVersion.Parse);
+
+    private static DateTimeOffset? SoonestExpiry(StatusInputs inputs) =>
+        inputs.Nodes.SelectMany(node => node.Status?.Certificates ?? []).Select(certificate => (DateTimeOffset?)certificate.NotAfter).Min();
+}

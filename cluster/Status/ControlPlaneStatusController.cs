@@ -1,0 +1,166 @@
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using Cpctl.Api.Contract.Configuration;
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Contract.Text;
+using Cpctl.Api.Kubernetes;
+using Cpctl.Api.Kubernetes.Runtime;
+using Cpctl.StaticPods.Caches;
+using Cpctl.StaticPods.ExtraFiles;
+using Cpctl.StaticPods.NodeObjects;
+using Cpctl.StaticPods.Rendering;
+using Cpctl.StaticPods.Revisions;
+using Cpctl.StaticPods.Rollouts;
+using Cpctl.StaticPods.Validation;
+using Microsoft.Extensions.Logging;
+
+namespace Cpctl.Cluster.Status;
+
+/// <summary>Writes the ControlPlane's status when it changes, and renews it periodically. Runs in the leading operator.</summary>
+public sealed partial class ControlPlaneStatusController : ControlPlaneController
+{
+    /// <summary>Coalesces a burst of changes into one status write.</summary>
+    private static readonly TimeSpan Debounce = TimeSpan.FromMilliseconds(250);
+
+    /// <summary>The poll interval: an agent's silence produces no watch event, and the status must be renewed.</summary>
+    private static readonly TimeSpan PollInterval = StatusRenewal.Every;
+
+    private readonly IKubernetesClient _client;
+    private readonly ClusterCaches _caches;
+    private readonly RevisionOfSpec _ofSpec;
+    private readonly RolloutProgress _progress;
+    private readonly IReadOnlyList<IConditionRule> _rules;
+    private readonly OperatorState _operatorState;
+    private readonly TimeProvider _time;
+    private readonly ILogger _logger;
+
+    /// <summary>The caller runs the caches.</summary>
+    public ControlPlaneStatusController(
+        IKubernetesClient client,
+        ClusterCaches caches,
+        RevisionOfSpec ofSpec,
+        RolloutProgress progress,
+        IReadOnlyList<IConditionRule> rules,
+        OperatorState operatorState,
+        TimeProvider time,
+        ILogger<ControlPlaneStatusController> logger
+    )
+        : base("control-plane-status", caches.ControlPlanes, Debounce, time, logger)
+    {
+        _client = client;
+        _caches = caches;
+        _ofSpec = ofSpec;
+        _progress = progress;
+        _rules = rules;
+        _operatorState = operatorState;
+        _time = time;
+        _logger = logger;
+        Follow(caches.ControlPlanes);
+        Follow(caches.Nodes);
+        Follow(caches.RevisionSecrets);
+        Read(caches.KubeNodes);
+        Follow(caches.OtherSecrets, change => caches.Sources.IsUsed(change.Object));
+        Follow(caches.ConfigMaps, change => caches.Sources.IsUsed(change.Object));
+        progress.Subscribe(LookAgain);
+    }
+
+    protected override async Task<ReconcileResult> ReconcileAsync(ControlPlane controlPlane, CancellationToken cancellationToken)
+    {
+        var status = ControlPlaneStatusBuilder.Build(
+            Inputs(controlPlane, await FileSources.ReadAsync(_client, controlPlane.Spec, cancellationToken))
+        );
+        var patch = Own(status);
+        var isNew = controlPlane.Status is not { } before || !JsonNode.DeepEquals(Own(before), patch);
+        if (isNew || StatusRenewal.IsDue(controlPlane.Status, _operatorState.Node, _time.GetUtcNow()))
+        {
+            await WriteAsync(isNew ? patch : [], cancellationToken);
+            LogTransitions(controlPlane.Status, status);
+        }
+
+        return ReconcileResult.After(PollInterval);
+    }
+
+    private async Task WriteAsync(JsonObject patch, CancellationToken cancellationToken)
+    {
+        patch["renewedAt"] = JsonSerializer.SerializeToNode(Rfc3339.WholeSecond(_time.GetUtcNow()), ApiJson.Default.DateTimeOffset);
+        patch["renewedBy"] = _operatorState.Node;
+        try
+        {
+            await _client.MergePatchStatusAsync(
+                ResourceTypes.ControlPlanes,
+                null,
+                ControlPlane.OnlyName,
+                new JsonObject { ["status"] = patch },
+                cancellationToken
+            );
+            _operatorState.Written();
+        }
+        catch (Exception e) when (e is KubernetesApiException or KubernetesTransportException)
+        {
+            _operatorState.Refused(RefusalClassifier.Explain(e));
+            throw;
+        }
+    }
+
+    private StatusInputs Inputs(ControlPlane controlPlane, SourcedFiles files)
+    {
+        var now = _time.GetUtcNow();
+        var all = _caches.Nodes.List();
+        IReadOnlyList<ConfigProblem> problems = [.. SpecRules.CheckInCluster(controlPlane.Spec, _caches), .. files.Problems];
+        var told = RevisionNumbers.Told(controlPlane, all);
+        var latest = _caches.Revisions.Latest();
+        return new StatusInputs
+        {
+            ControlPlane = controlPlane,
+            Nodes = [.. all.Where(node => node.Spec.Role == NodeRoles.ControlPlane)],
+            Rollout = NodeReader.Read(all, controlPlane, now),
+            Step = _progress.Step,
+            Problems = problems,
+            Unrevised = problems.Count > 0 ? null : _ofSpec.Difference(controlPlane, latest, told, files.Files),
+            Latest = Math.Max(latest?.Number ?? 0, told) is > 0 and var number ? number : null,
+            CpctlImage = latest is null ? null : Images.OfAgent(latest),
+            Endpoint = RevisionOfSpec.EndpointOf(latest),
+            Move = problems.Count > 0 ? null : _ofSpec.MoveOf(controlPlane, latest),
+            ClockOffset = _caches.Clocks.OffsetOf,
+            VersionOf = revised => _caches.Revisions.Find(revised) is { } revision ? NodeSettings.Of(revision).Version : null,
+            Rules = _rules,
+            Now = now,
+        };
+    }
+
+    /// <summary>The fields this controller writes. A field that is gone is written as null, or a merge would keep it.</summary>
+    private static JsonObject Own(ControlPlaneStatus status)
+    {
+        var json = JsonSerializer
+            .SerializeToNode(
+                status with
+                {
+                    Etcd = null,
+                    Keys = null,
+                    Rotation = null,
+                    Rotated = null,
+                    Backup = null,
+                    Updates = null,
+                    RenewedAt = null,
+                    RenewedBy = null,
+                },
+                ApiJson.Default.ControlPlaneStatus
+            )!
+            .AsObject();
+        json.Remove("etcd");
+        json.TryAdd("soonestCertificateExpiry", null);
+        return json;
+    }
+
+    private void LogTransitions(ControlPlaneStatus? before, ControlPlaneStatus after)
+    {
+        foreach (var condition in after.Conditions)
+        {
+            if (before?.Conditions.FirstOrDefault(other => other.Type == condition.Type)?.Status != condition.Status)
+                LogCondition(_logger, condition.Type, condition.Status, condition.Message ?? "");
+        }
+    }
+
+    [LoggerMessage(4140, LogLevel.Information, "{Condition} is {Status}: {Message}")]
+    private static partial void LogCondition(ILogger logger, string condition, string status, string message);
+}

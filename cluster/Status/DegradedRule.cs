@@ -1,0 +1,39 @@
+using System.Globalization;
+using Cpctl.Api.Contract.Status;
+
+namespace Cpctl.Cluster.Status;
+
+/// <summary>Decides the Degraded condition, which lists every problem that will not resolve itself, with its remedy.</summary>
+internal static class DegradedRule
+{
+    public static Verdict Decide(StatusInputs inputs)
+    {
+        (string Reason, string Message)[] problems =
+        [
+            .. NodeRules.Problems(inputs),
+            .. Clocks(inputs),
+            .. EtcdHealthRules.Problems(
+                inputs.ControlPlane.Status?.Etcd,
+                inputs.Nodes.Select(node => node.Metadata.Name!).ToHashSet(StringComparer.Ordinal)
+            ),
+            .. NodeRules.Certificates(inputs),
+            .. inputs.Rules.SelectMany(rule => rule.Problems(inputs.ControlPlane, inputs.Now)),
+        ];
+        return problems.Length == 0
+            ? Verdict.False(ConditionTypes.Degraded, ConditionReasons.AsExpected, "no problems")
+            : Verdict.True(ConditionTypes.Degraded, problems[0].Reason, string.Join("; ", problems.Select(problem => problem.Message)));
+    }
+
+    private static IEnumerable<(string, string)> Clocks(StatusInputs inputs) =>
+        from node in inputs.Nodes
+        let offset = inputs.ClockOffset(node.Metadata.Name!)
+        where offset is not null
+        select (
+            ConditionReasons.ClockDiffers,
+            string.Create(
+                CultureInfo.InvariantCulture,
+                $"the clock of {node.Metadata.Name} is {offset.Value.Duration().TotalMinutes:0} minutes "
+                    + $"{(offset.Value > TimeSpan.Zero ? "ahead of" : "behind")} the clock of the leading operator: one of the two is wrong"
+            )
+        );
+}

@@ -1,0 +1,43 @@
+using System.Globalization;
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Contract.Status;
+using Cpctl.Etcd.Client;
+
+namespace Cpctl.Cluster.Status;
+
+/// <summary>Decides whether all etcd members hold the same data.</summary>
+internal static class EtcdConsistentRule
+{
+    public static Verdict Decide(StatusInputs inputs)
+    {
+        if (inputs.ControlPlane.Status?.Etcd is not { } etcd)
+            return NotCompared("the members have not been compared yet");
+
+        if (etcd.Alarms.Any(alarm => alarm.Kind == nameof(EtcdAlarmKind.Corrupt)))
+        {
+            return Verdict.False(
+                ConditionTypes.EtcdConsistent,
+                ConditionReasons.CorruptAlarm,
+                "etcd has found that members differ and raised the alarm Corrupt: "
+                    + "it rejects writes until you replace the wrong member with `cpctl etcd repair` on a control-plane node"
+            );
+        }
+
+        if (ContentDifference.Text(etcd) is { } difference)
+            return Verdict.False(ConditionTypes.EtcdConsistent, ConditionReasons.EtcdContentDiffers, difference);
+
+        return etcd.Comparison is not { } comparison ? NotCompared("the members have not been compared yet")
+            : ContentDifference.NotCompared(etcd) is { Count: > 0 } missing
+                ? NotCompared(
+                    string.Create(
+                        CultureInfo.InvariantCulture,
+                        $"{string.Join(", ", missing)} could not be compared; "
+                            + $"{string.Join(", ", comparison.Compared)} hold the same keys at revision {comparison.Revision}"
+                    )
+                )
+            : Verdict.True(ConditionTypes.EtcdConsistent, ConditionReasons.AsExpected, "all members hold the same keys");
+    }
+
+    private static Verdict NotCompared(string message) =>
+        new(ConditionTypes.EtcdConsistent, ConditionStatus.Unknown, ConditionReasons.NotCompared, message);
+}

@@ -1,0 +1,16 @@
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Contract.Status;
+
+namespace Cpctl.Cluster.Status;
+
+/// <summary>
+/// A feature's contribution to the ControlPlane's conditions. The operator's controllers receive the rules of all features. Pure.
+/// </summary>
+public interface IConditionRule
+{
+    /// <summary>The feature's own condition; null when there is nothing to say, or the feature has none.</summary>
+    Verdict? Decide(ControlPlane controlPlane, DateTimeOffset now);
+
+    /// <summary>The feature's problems for the Degraded condition; empty if there are none.</summary>
+    IEnumerable<(string Reason, string Message)> Problems(ControlPlane controlPlane, DateTimeOffset now);
+}

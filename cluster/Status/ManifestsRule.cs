@@ -1,0 +1,72 @@
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Contract.Status;
+using Cpctl.Cluster.Manifests;
+
+namespace Cpctl.Cluster.Status;
+
+/// <summary>Decides the ManifestsApplied condition, which is absent if there are no manifests.</summary>
+/// <param name="lastReport">Returns the result of the last reconciliation of manifests; null before this operator's first.</param>
+public sealed class ManifestsRule(Func<ManifestsReport?> lastReport) : IConditionRule
+{
+    /// <summary>The maximum number of problems in the message; the operator's log has all of them.</summary>
+    private const int MaxListed = 3;
+
+    public Verdict? Decide(ControlPlane controlPlane, DateTimeOffset now)
+    {
+        if (lastReport() is not { } report)
+            return Before(controlPlane);
+        if (report.Problems.Count > 0)
+        {
+            var more =
+                report.Problems.Count > MaxListed
+                    ? $"; and {report.Problems.Count - MaxListed} more, which the log of the leading operator lists"
+                    : "";
+            return Verdict.False(
+                ConditionTypes.ManifestsApplied,
+                ConditionReasons.ManifestsRefused,
+                string.Join("; ", report.Problems.Take(MaxListed)) + more
+            );
+        }
+
+        var applied = $"{report.Applied} objects of {report.Sets} sets are applied";
+        var kept =
+            report.Kept.Count == 0
+                ? ""
+                : $"; in no set any more, but kept because others may need them or their data: {string.Join(", ", report.Kept)}"
+                    + $"; delete them with kubectl, or remove their label {AppliedObject.Label}";
+        if (report.Stopped.Count > 0)
+        {
+            return Verdict.True(
+                ConditionTypes.ManifestsApplied,
+                ConditionReasons.NoPods,
+                $"{applied}, but {string.Join("; ", report.Stopped.Take(MaxListed))}; "
+                    + $"`kubectl describe` and `kubectl logs` of the pods show why{kept}"
+            );
+        }
+
+        return (report.Sets, report.Kept.Count) switch
+        {
+            (0, 0) => null,
+            (_, 0) => Verdict.True(ConditionTypes.ManifestsApplied, ConditionReasons.AsExpected, applied),
+            _ => Verdict.True(ConditionTypes.ManifestsApplied, ConditionReasons.ObjectsKept, applied + kept),
+        };
+    }
+
+    /// <summary>Manifest problems never degrade the control plane.</summary>
+    public IEnumerable<(string Reason, string Message)> Problems(ControlPlane controlPlane, DateTimeOffset now) => [];
+
+    /// <summary>A new leader repeats the previous leader's condition until it has its own report.</summary>
+    private static Verdict? Before(ControlPlane controlPlane)
+    {
+        var previous = controlPlane.Status?.Conditions.FirstOrDefault(condition => condition.Type == ConditionTypes.ManifestsApplied);
+        return previous is { Reason: not ConditionReasons.OperatorSilent }
+                ? new Verdict(previous.Type, previous.Status, previous.Reason ?? "", previous.Message ?? "")
+            : controlPlane.Spec.Manifests.Count == 0 ? null
+            : new Verdict(
+                ConditionTypes.ManifestsApplied,
+                ConditionStatus.Unknown,
+                ConditionReasons.Starting,
+                "the operator has not applied them yet"
+            );
+    }
+}

@@ -1,0 +1,79 @@
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Contract.Status;
+using Cpctl.Api.Contract.Text;
+using Cpctl.Machines.Drains;
+using Cpctl.Machines.Pools;
+using Cpctl.StaticPods.NodeObjects;
+using Cpctl.StaticPods.Rendering;
+
+namespace Cpctl.Cluster.Status;
+
+/// <summary>
+/// Decides whether node pools need a user's attention; the condition is absent if there are no pools. Each pool's own status reports its
+/// progress.
+/// </summary>
+/// <param name="listPools">Lists all pools; null until the cache has synced.</param>
+public sealed class NodePoolsRule(Func<IReadOnlyList<NodePool>?> listPools, Func<IReadOnlyList<ControlPlaneNode>> listNodes)
+    : IConditionRule
+{
+    public Verdict? Decide(ControlPlane controlPlane, DateTimeOffset now)
+    {
+        if (listPools() is not { } pools)
+            return null;
+        var nodes = listNodes();
+        if (DrainProgress.Blocked(nodes) is { } blocked)
+            return Verdict.False(ConditionTypes.NodePoolsApplied, ConditionReasons.DrainBlocked, blocked);
+
+        var members = nodes.Where(node => node.Spec.Pool is not null).ToArray();
+        var failed = nodes.Where(node => node.Spec.Pool is null).Select(Failure).OfType<string>().ToArray();
+        if (pools.Count == 0 && members.Length == 0 && failed.Length == 0)
+            return null;
+        var missing = members
+            .Where(node => pools.All(pool => pool.Metadata.Name != node.Spec.Pool))
+            .GroupBy(node => node.Spec.Pool, StringComparer.Ordinal)
+            .Select(nodes =>
+                $"there is no NodePool {nodes.Key}, to which {FewNames.Of(nodes.Select(node => node.Metadata.Name))} should belong"
+            )
+            .ToArray();
+        if (missing.Length > 0)
+        {
+            return Verdict.False(
+                ConditionTypes.NodePoolsApplied,
+                ConditionReasons.PoolMissing,
+                $"{string.Join("; ", missing)}: "
+                    + "nodes keep what they have until you create the pool, or choose another one with `cpctl node pool`"
+            );
+        }
+
+        var stopped = pools
+            .SelectMany(pool =>
+                (pool.Status?.Conditions ?? [])
+                    .Where(condition => condition.Reason is { } reason && PoolReasons.Obstacles.Contains(reason, StringComparer.Ordinal))
+                    .Select(condition => $"NodePool {pool.Metadata.Name}: {condition.Message}")
+            )
+            .Concat(failed)
+            .ToArray();
+        return stopped.Length > 0
+            ? Verdict.False(ConditionTypes.NodePoolsApplied, ConditionReasons.PoolNotApplied, FewNames.Of(stopped, "; "))
+            : Verdict.True(
+                ConditionTypes.NodePoolsApplied,
+                ConditionReasons.AsExpected,
+                "`kubectl get nodepools` shows how many nodes have their pool's settings"
+            );
+    }
+
+    /// <summary>Describes the failure of a node without a pool, which no NodePool's status reports.</summary>
+    private static string? Failure(ControlPlaneNode node) =>
+        HasFailedKubelet(node)
+            ? $"{node.Metadata.Name} went back to its previous kubelet, and no other node gets the new one: {node.Status!.FailureReason}"
+        : MachineProgress.Failure(node) is { } failure
+            ? $"{node.Metadata.Name} went back to its previous machine configuration, and no other node gets the new one: {failure}"
+        : null;
+
+    private static bool HasFailedKubelet(ControlPlaneNode node) =>
+        node is { Spec: { Pool: null, PoolKubelet: { } given }, Status: { Phase: AgentPhases.Failed or AgentPhases.FallingBack } status }
+        && status.PoolKubeletId != PoolKubelet.IdOf(given);
+
+    /// <summary>Pool problems never degrade the control plane.</summary>
+    public IEnumerable<(string Reason, string Message)> Problems(ControlPlane controlPlane, DateTimeOffset now) => [];
+}

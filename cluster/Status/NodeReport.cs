@@ -1,0 +1,31 @@
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Contract.Status;
+using Cpctl.Api.Node;
+
+namespace Cpctl.Cluster.Status;
+
+/// <summary>The node's state as the agent reports it over the local socket, with or without an API.</summary>
+public sealed record NodeReport
+{
+    /// <summary>When the agent last observed the node.</summary>
+    public required DateTimeOffset Time { get; init; }
+
+    /// <summary>The node as the API would show it, with the last known target and the current status.</summary>
+    public required ControlPlaneNode Node { get; init; }
+
+    /// <summary>Why the agent can't reach the API; null when it can.</summary>
+    public string? ApiProblem { get; init; }
+
+    /// <summary>What the agent waits for; null when it waits for nothing.</summary>
+    public string? Waiting { get; init; }
+
+    /// <summary>The etcd cluster as its members report it; null when none answers.</summary>
+    public EtcdClusterStatus? Etcd { get; init; }
+
+    /// <summary>The end of the agent's journal, oldest first.</summary>
+    public IReadOnlyList<JournalEntry> Journal { get; set; } = [];
+
+    /// <summary>What a shutdown still has to wait for; null when other nodes have taken this node's work over.</summary>
+    public string? PendingHandOver() =>
+        Node.Status is { Phase: not AgentPhases.ShutDown, Components.Count: > 0 } ? Waiting ?? "components are stopping" : null;
+}

@@ -1,0 +1,65 @@
+using Cpctl.Api.Contract.Resources;
+
+namespace Cpctl.Cluster.Status;
+
+/// <summary>The problems of the operator in this process. The node's agent fetches them and reports them in the API. Thread-safe.</summary>
+/// <param name="node">The name of its node.</param>
+public sealed class OperatorState(string node, TimeProvider time)
+{
+    /// <summary>A healthy new leader writes its first status well within this time.</summary>
+    private static readonly TimeSpan FirstStatus = TimeSpan.FromSeconds(15);
+
+    private long _ledSince;
+    private volatile bool _hasWritten;
+    private volatile string? _status;
+    private volatile string? _start;
+
+    public string Node => node;
+
+    /// <summary>Why the operator can't take part in leader election; null if it can.</summary>
+    public string? StartProblem
+    {
+        set => _start = value;
+    }
+
+    /// <summary>Records that the operator has become the leader.</summary>
+    public void Begins()
+    {
+        Interlocked.Exchange(ref _ledSince, time.GetTimestamp());
+        _hasWritten = false;
+        _status = null;
+    }
+
+    /// <summary>Records a successful write of the ControlPlane's status.</summary>
+    public void Written()
+    {
+        _hasWritten = true;
+        _status = null;
+    }
+
+    /// <summary>Records a failed write of the ControlPlane's status.</summary>
+    public void Refused(string why) => _status = $"the ControlPlane's status can't be written: {why}";
+
+    /// <summary>Returns the status to report.</summary>
+    /// <param name="leads">Whether the operator holds the lease.</param>
+    /// <param name="leaseProblem">Why the last read or write of the lease failed; null if it succeeded.</param>
+    public OperatorStatus Now(bool leads, string? leaseProblem) =>
+        new()
+        {
+            Leads = leads,
+            Problem = _start
+                ?? (
+                    leaseProblem is not null ? $"the lease can't be held: {leaseProblem}"
+                    : leads ? Leading()
+                    : null
+                ),
+        };
+
+    private string? Leading() =>
+        _status
+        ?? (
+            !_hasWritten && time.GetElapsedTime(Interlocked.Read(ref _ledSince)) > FirstStatus
+                ? "it has not written the ControlPlane's status yet, because it can't read all objects that it needs"
+                : null
+        );
+}

@@ -1,0 +1,70 @@
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Contract.Status;
+using Cpctl.StaticPods.Rollouts;
+
+namespace Cpctl.Cluster.Status;
+
+/// <summary>
+/// Decides the Progressing condition. The rollout's last decision may be older than the current spec, revisions and nodes, so it is used
+/// only where these confirm it.
+/// </summary>
+internal static class ProgressingRule
+{
+    public static Verdict Decide(StatusInputs inputs) =>
+        inputs switch
+        {
+            { Step: null } => new(
+                ConditionTypes.Progressing,
+                ConditionStatus.Unknown,
+                ConditionReasons.Starting,
+                "the operator has just started to lead"
+            ),
+            { Unrevised: { } why } => Verdict.True(ConditionTypes.Progressing, ConditionReasons.RevisionPending, why),
+            { Step: RolloutStep.Settled } when Behind(inputs) is { Length: > 0 } names => RollingOut(inputs, $"{names} would be next"),
+            { Step: RolloutStep.Settled, Problems.Count: > 0 } => Verdict.False(
+                ConditionTypes.Progressing,
+                ConditionReasons.SpecInvalid,
+                $"the current spec is invalid and gets no revision; every node runs revision {inputs.Latest}"
+            ),
+            { Step: RolloutStep.Settled, Move: { } move } => Verdict.True(
+                ConditionTypes.Progressing,
+                ConditionReasons.EndpointPending,
+                move.Text
+            ),
+            { Step: RolloutStep.Settled } => Verdict.False(
+                ConditionTypes.Progressing,
+                ConditionReasons.AsExpected,
+                $"every node runs revision {inputs.Latest}"
+            ),
+            { Step: RolloutStep.Paused paused } when paused.IsByUpdate || PauseAnnotation.IsRolloutPaused(inputs.ControlPlane) =>
+                Verdict.False(ConditionTypes.Progressing, ConditionReasons.Paused, paused.Reason),
+            { Step: RolloutStep.Paused } => RollingOut(inputs, "the rollout is no longer paused"),
+            { Step: RolloutStep.Stopped stopped } when stopped.Revision >= inputs.Latest => Verdict.False(
+                ConditionTypes.Progressing,
+                ConditionReasons.RevisionFailed,
+                stopped.Reason
+            ),
+            { Step: RolloutStep.Stopped } => RollingOut(inputs, $"revision {inputs.Latest} replaces the one that failed"),
+            { Step: var step } => RollingOut(inputs, step.Reason),
+        };
+
+    private static Verdict RollingOut(StatusInputs inputs, string reason) =>
+        Verdict.True(
+            ConditionTypes.Progressing,
+            ConditionReasons.RollingOut,
+            $"{Count(inputs)}; {reason}{(inputs.Move is { } move ? $"; {move.Text}" : "")}"
+        );
+
+    /// <summary>
+    /// Names the nodes that have not committed the latest revision. New nodes are not part of a rollout, even if they never get ready.
+    /// </summary>
+    private static string Behind(StatusInputs inputs) =>
+        string.Join(
+            ", ",
+            inputs.Rollout.Where(node => !node.IsNew && !(node.IsCommitted && node.Current == inputs.Latest)).Select(node => node.Name)
+        );
+
+    private static string Count(StatusInputs inputs) =>
+        $"{inputs.Rollout.Count(node => node.IsCommitted && node.Current == inputs.Latest)} "
+        + $"of {inputs.Rollout.Count} nodes run revision {inputs.Latest}";
+}

@@ -1,0 +1,36 @@
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Contract.Status;
+
+namespace Cpctl.Cluster.Status;
+
+/// <summary>
+/// Derives the kstatus conditions Ready and Stalled, which GitOps tools and <c>kubectl wait</c> follow. Problems unrelated to the last
+/// change are left out, because they would block everything that is deployed after this object.
+/// </summary>
+internal static class ReadyRule
+{
+    /// <param name="available">The Available condition.</param>
+    /// <param name="spec">The SpecValid condition.</param>
+    /// <param name="progressing">The Progressing condition.</param>
+    public static IEnumerable<Verdict> Decide(Verdict available, Verdict spec, Verdict progressing)
+    {
+        var waitsForAPerson =
+            !spec.IsTrue ? spec
+            : progressing.Reason == ConditionReasons.RevisionFailed ? progressing
+            : null;
+        var obstacle = !available.IsTrue
+            ? available
+            : waitsForAPerson ?? (progressing.Reason == ConditionReasons.AsExpected ? null : progressing);
+        yield return obstacle is null
+            ? Verdict.True(ConditionTypes.Ready, ConditionReasons.AsExpected, progressing.Message)
+            : new Verdict(
+                ConditionTypes.Ready,
+                obstacle.Status == ConditionStatus.Unknown ? ConditionStatus.Unknown : ConditionStatus.False,
+                obstacle.Reason,
+                obstacle.Message
+            );
+        yield return waitsForAPerson is null
+            ? Verdict.False(ConditionTypes.Stalled, ConditionReasons.AsExpected, "no change waits for a correction")
+            : Verdict.True(ConditionTypes.Stalled, waitsForAPerson.Reason, waitsForAPerson.Message);
+    }
+}

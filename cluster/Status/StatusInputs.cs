@@ -1,0 +1,51 @@
+using Cpctl.Api.Contract.Configuration;
+using Cpctl.Api.Contract.Resources;
+using Cpctl.StaticPods.NodeObjects;
+using Cpctl.StaticPods.Revisions;
+using Cpctl.StaticPods.Rollouts;
+
+namespace Cpctl.Cluster.Status;
+
+/// <summary>What the status of a control plane is computed from.</summary>
+internal sealed record StatusInputs
+{
+    public required ControlPlane ControlPlane { get; init; }
+
+    /// <summary>The control-plane nodes as their agents report.</summary>
+    public required IReadOnlyList<ControlPlaneNode> Nodes { get; init; }
+
+    /// <summary>The same nodes, as the rollout sees them.</summary>
+    public required IReadOnlyList<RolloutNode> Rollout { get; init; }
+
+    /// <summary>What the rollout decided last; null before its first decision.</summary>
+    public RolloutStep? Step { get; init; }
+
+    /// <summary>The spec's validation problems; empty if it is valid.</summary>
+    public IReadOnlyList<ConfigProblem> Problems { get; init; } = [];
+
+    /// <summary>Why the newest revision does not match the spec; null if it does, or if the spec is invalid.</summary>
+    public string? Unrevised { get; init; }
+
+    /// <summary>The newest revision that was ever made; null while there is none.</summary>
+    public long? Latest { get; init; }
+
+    /// <summary>The image of agent and operator in the newest revision; null while there is none.</summary>
+    public string? CpctlImage { get; init; }
+
+    /// <summary>host:port in the newest revision; null while there is none.</summary>
+    public string? Endpoint { get; init; }
+
+    /// <summary>Null unless the spec requests another endpoint.</summary>
+    public EndpointMove? Move { get; init; }
+
+    /// <summary>The Kubernetes version of a revision; null when that revision is gone.</summary>
+    public required Func<long, string?> VersionOf { get; init; }
+
+    /// <summary>How far a node's clock is ahead of the operator's, by the node's name; null while they agree.</summary>
+    public Func<string, TimeSpan?> ClockOffset { get; init; } = _ => null;
+
+    /// <summary>The condition rules of other features.</summary>
+    public IReadOnlyList<IConditionRule> Rules { get; init; } = [];
+
+    public required DateTimeOffset Now { get; init; }
+}

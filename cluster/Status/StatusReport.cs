@@ -1,0 +1,114 @@
+using System.Text.Json.Serialization;
+using Cpctl.Api.Contract.Resources;
+
+namespace Cpctl.Cluster.Status;
+
+/// <summary>What <c>cpctl status</c> shows; also its JSON and YAML form, which scripts depend on.</summary>
+public sealed record StatusReport
+{
+    public required StatusSource Source { get; init; }
+
+    public required Health Health { get; init; }
+
+    /// <summary>Why it is not healthy, one sentence each.</summary>
+    public required IReadOnlyList<string> Problems { get; init; }
+
+    public ClusterSummary? Cluster { get; init; }
+
+    /// <summary>When the leading operator last renewed the status, by its own clock.</summary>
+    public DateTimeOffset? RenewedAt { get; init; }
+
+    /// <summary>The node of that operator.</summary>
+    public string? RenewedBy { get; init; }
+
+    public IReadOnlyList<Condition> Conditions { get; init; } = [];
+
+    public required IReadOnlyList<NodeSummary> Nodes { get; init; }
+
+    public EtcdClusterStatus? Etcd { get; init; }
+
+    public DateTimeOffset? SoonestCertificateExpiry { get; init; }
+
+    /// <summary>The rotation of an authority that is under way.</summary>
+    public KeyRotationStatus? Rotation { get; init; }
+}
+
+/// <summary>The cluster in one line.</summary>
+/// <param name="Name">spec.clusterName.</param>
+/// <param name="Endpoint">host:port of the API.</param>
+/// <param name="WantedVersion">The Kubernetes version in the spec.</param>
+/// <param name="Version">The lowest Kubernetes version that any node runs.</param>
+/// <param name="LatestRevision">The newest revision.</param>
+/// <param name="PendingGeneration">
+/// The generation of the spec that has no revision yet, so the report describes an earlier one; null if there is none.
+/// </param>
+public sealed record ClusterSummary(
+    string Name,
+    string? Endpoint,
+    string? WantedVersion,
+    string? Version,
+    long? LatestRevision,
+    long? PendingGeneration
+);
+
+/// <summary>One node's target revision, current revision and component health.</summary>
+public sealed record NodeSummary
+{
+    public required string Name { get; init; }
+
+    public required string Role { get; init; }
+
+    public string? Ip { get; init; }
+
+    public required bool Ready { get; init; }
+
+    public long? TargetRevision { get; init; }
+
+    public long? CurrentRevision { get; init; }
+
+    public long? FailedRevision { get; init; }
+
+    public string? FailureReason { get; init; }
+
+    public string? Phase { get; init; }
+
+    /// <summary>Its etcd role: leader, voter, learner, or member if the role is unknown; null if it has no member.</summary>
+    public string? Etcd { get; init; }
+
+    /// <summary>Whether it held the virtual address at its last heartbeat; null if the cluster has none.</summary>
+    public bool? HasVirtualIP { get; init; }
+
+    public IReadOnlyList<ComponentStatus> Components { get; init; } = [];
+
+    public DateTimeOffset? SoonestCertificateExpiry { get; init; }
+
+    public string? AgentVersion { get; init; }
+
+    public DateTimeOffset? LastHeartbeat { get; init; }
+}
+
+/// <summary>The verdict of a status report.</summary>
+[JsonConverter(typeof(JsonStringEnumConverter<Health>))]
+public enum Health
+{
+    /// <summary>Nothing to do: exit code 0.</summary>
+    [JsonStringEnumMemberName("healthy")]
+    Healthy,
+
+    /// <summary>Something is wrong; the problems say what: exit code 1.</summary>
+    [JsonStringEnumMemberName("degraded")]
+    Degraded,
+}
+
+/// <summary>The source of a status report.</summary>
+[JsonConverter(typeof(JsonStringEnumConverter<StatusSource>))]
+public enum StatusSource
+{
+    /// <summary>The API: the whole cluster.</summary>
+    [JsonStringEnumMemberName("api")]
+    Api,
+
+    /// <summary>This node's agent, because the API did not answer: this node only.</summary>
+    [JsonStringEnumMemberName("agent")]
+    Agent,
+}

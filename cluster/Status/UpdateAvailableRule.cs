@@ -1,0 +1,44 @@
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Contract.Status;
+
+namespace Cpctl.Cluster.Status;
+
+/// <summary>Decides the UpdateAvailable condition, which is absent without spec.updates.</summary>
+public sealed class UpdateAvailableRule : IConditionRule
+{
+    private const string Type = ConditionTypes.UpdateAvailable;
+
+    public Verdict? Decide(ControlPlane controlPlane, DateTimeOffset now) =>
+        controlPlane.Spec.Updates is not { } updates
+            ? null
+            : controlPlane.Status?.Updates switch
+            {
+                { Target: { FinishedAt: null } target } => Verdict.True(
+                    Type,
+                    ConditionReasons.ReleaseInstalling,
+                    $"release {ReleaseText.Of(target)} is being "
+                        + $"installed{(target.CompletedAt is null ? "" : ": the control plane runs it, and kubelets follow")}"
+                ),
+                { Available: { } release } => Verdict.True(
+                    Type,
+                    ConditionReasons.ReleaseAvailable,
+                    $"release {ReleaseText.Of(release)} is available{Fixes(release)}"
+                ),
+                { Blocked: { Reason: ConditionReasons.IndexUnusable } unusable } => Unknown(unusable.Reason, unusable.Message),
+                null or { Sequence: null } => Unknown(ConditionReasons.Starting, "the index of releases has not been read yet"),
+                _ => Verdict.False(
+                    Type,
+                    ConditionReasons.AsExpected,
+                    $"channel {updates.Channel} has no later "
+                        + $"{(updates.Automatic == AutomaticUpdates.Minor ? "" : "patch ")}release than the versions that run"
+                ),
+            };
+
+    /// <summary>An available update never degrades the control plane; alerts report vulnerabilities.</summary>
+    public IEnumerable<(string Reason, string Message)> Problems(ControlPlane controlPlane, DateTimeOffset now) => [];
+
+    private static string Fixes(AvailableRelease release) =>
+        release.SecurityFixes.Count == 0 ? "" : $"; it corrects {string.Join(", ", release.SecurityFixes)}";
+
+    private static Verdict Unknown(string reason, string message) => new(Type, ConditionStatus.Unknown, reason, message);
+}

@@ -1,0 +1,24 @@
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Contract.Status;
+
+namespace Cpctl.Cluster.Status;
+
+/// <summary>Decides the UpdateBlocked condition, which is absent without spec.updates.</summary>
+public sealed class UpdateBlockedRule : IConditionRule
+{
+    private const string Type = ConditionTypes.UpdateBlocked;
+
+    public Verdict? Decide(ControlPlane controlPlane, DateTimeOffset now) =>
+        controlPlane.Spec.Updates is not { } updates ? null
+        : controlPlane.Status?.Updates?.Blocked is { } blocked ? Verdict.True(Type, blocked.Reason, blocked.Message)
+        : Verdict.False(
+            Type,
+            ConditionReasons.AsExpected,
+            updates.Automatic != AutomaticUpdates.None
+                ? "nothing prevents updates"
+                : $"spec.updates.automatic is {updates.Automatic}: you install releases by changing the versions of the spec"
+        );
+
+    /// <summary>A blocked update never degrades the control plane.</summary>
+    public IEnumerable<(string Reason, string Message)> Problems(ControlPlane controlPlane, DateTimeOffset now) => [];
+}

@@ -1,0 +1,31 @@
+using Cpctl.Api.Contract.Status;
+using Cpctl.StaticPods.Versions;
+
+namespace Cpctl.Cluster.Status;
+
+/// <summary>Decides the Upgradeable condition: whether a version change may be requested now.</summary>
+internal static class UpgradeableRule
+{
+    /// <param name="version">spec.version.</param>
+    /// <param name="spec">The SpecValid condition.</param>
+    /// <param name="degraded">The Degraded condition.</param>
+    /// <param name="progressing">The Progressing condition.</param>
+    public static Verdict Decide(string version, Verdict spec, Verdict degraded, Verdict progressing)
+    {
+        if (!spec.IsTrue)
+            return No(ConditionReasons.SpecInvalid, "the current spec is invalid");
+
+        if (degraded.IsTrue)
+            return No(degraded.Reason, $"there is a problem: {degraded.Message}");
+
+        return progressing.Reason == ConditionReasons.AsExpected
+            ? Verdict.True(
+                ConditionTypes.Upgradeable,
+                ConditionReasons.AsExpected,
+                $"every node is healthy and runs the latest revision{(UnknownRelease.After(version) is { } next ? $"; {next}" : "")}"
+            )
+            : No(progressing.Reason, $"the last change has not reached every node yet: {progressing.Message}");
+    }
+
+    private static Verdict No(string reason, string message) => Verdict.False(ConditionTypes.Upgradeable, reason, message);
+}

@@ -1,0 +1,19 @@
+using Cpctl.Etcd.Client;
+
+namespace Cpctl.Etcd.Consistency;
+
+/// <summary>One member's hash of all keys up to a revision that all members were asked for.</summary>
+internal sealed record ContentHash(string Member, EtcdHash Hash);
+
+/// <summary>Whether a member that differs from a peer agrees with the majority of voters.</summary>
+public enum ContentSide
+{
+    /// <summary>No majority is known, so no member may be restarted or have its data archived.</summary>
+    Unknown,
+
+    /// <summary>The member has the same content as a majority of voters.</summary>
+    Majority,
+
+    /// <summary>A majority of voters has other content.</summary>
+    Minority,
+}

@@ -1,0 +1,70 @@
+using Cpctl.Api.Kubernetes.Resilience;
+using Cpctl.Etcd.Client;
+using Cpctl.Etcd.Observation;
+
+namespace Cpctl.Etcd.Consistency;
+
+/// <summary>Has voters hash their keys up to the same revision, so that they can be compared while writes go on.</summary>
+public sealed class ContentHasher(EtcdMemberPool pool)
+{
+    /// <summary>Compares the voters that answer. Content counts as correct only when a majority of all voters has it.</summary>
+    /// <returns>Null when no voter answers, or a compaction interfered with every attempt.</returns>
+    /// <exception cref="EtcdException">A member that was healthy in the view did not answer.</exception>
+    internal async Task<ContentComparison?> CompareAsync(ClusterView view, CancellationToken cancellationToken)
+    {
+        var answering = view.Voters.Where(m => m.IsHealthy).ToList();
+        return answering.Count == 0
+            ? null
+            : await RetryPipeline.ContentComparison.RunAsync(
+                async token =>
+                {
+                    // Every member has applied this revision, because each has just served a linearizable read.
+                    var revision = answering.Min(m => m.Status!.Revision);
+                    var hashes = await Task.WhenAll(answering.Select(m => HashAsync(m, revision, token)));
+                    return ContentComparison.Of(revision, hashes, view.Voters.Count());
+                },
+                _ => false,
+                TimeProvider.System,
+                cancellationToken,
+                isFailure: comparison => comparison is null
+            );
+    }
+
+    /// <summary>Decides from the other voters' hashes whether a member that exited on a content mismatch is right or wrong.</summary>
+    /// <param name="view">A linearizable view of the cluster.</param>
+    /// <param name="own">The id of the member that exited.</param>
+    /// <param name="told">The hash that the member logged for itself, with its revision; null when it logged none.</param>
+    public async Task<ContentVerdict> JudgeAsync(ClusterView view, ulong own, EtcdHash? told, CancellationToken cancellationToken)
+    {
+        var others = view.Voters.Where(m => m.Id != own && m.IsHealthy).ToList();
+        var revision = others.Select(m => m.Status!.Revision).DefaultIfEmpty().Min();
+        var now = await AskAsync(others, revision, cancellationToken);
+        var then = told is null ? [] : await AskAsync(others, told.Revision, cancellationToken);
+        return ContentVerdict.Of(view.Voters.Count(), told, then, now);
+    }
+
+    private async Task<ContentHash[]> AskAsync(IEnumerable<ObservedMember> members, long revision, CancellationToken cancellationToken)
+    {
+        if (revision <= 0)
+            return [];
+
+        var hashes = await Task.WhenAll(
+            members.Select(async member =>
+            {
+                try
+                {
+                    return await HashAsync(member, revision, cancellationToken);
+                }
+                catch (EtcdException)
+                {
+                    // The member is unreachable or has compacted that revision, so it contributes no hash.
+                    return null;
+                }
+            })
+        );
+        return [.. hashes.OfType<ContentHash>()];
+    }
+
+    private async Task<ContentHash> HashAsync(ObservedMember member, long revision, CancellationToken cancellationToken) =>
+        new(member.Info.Display, await pool.At(member.Info.ClientUrl!).HashAsync(revision, cancellationToken));
+}

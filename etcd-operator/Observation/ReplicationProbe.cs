@@ -1,0 +1,48 @@
+using System.Globalization;
+using System.Text;
+using Cpctl.Etcd.Client;
+
+namespace Cpctl.Etcd.Observation;
+
+/// <summary>
+/// Verifies, before a voter is removed, that the others are up to date and serving: writes a new value through one of them and waits until
+/// a serializable read finds it on every healthy one.
+/// </summary>
+internal sealed class ReplicationProbe(EtcdMemberPool pool, TimeProvider time)
+{
+    /// <summary>Outside the API server's prefix; the same key each time, so that nothing piles up.</summary>
+    internal const string Key = "cpctl.dev/proof-of-service";
+
+    private static readonly TimeSpan Limit = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan Poll = TimeSpan.FromMilliseconds(20);
+
+    /// <exception cref="EtcdException">The proof failed: nothing may be removed.</exception>
+    internal async Task RunAsync(ClusterView view, ulong leaving, CancellationToken cancellationToken)
+    {
+        var rest = view.Voters.Where(m => m.Id != leaving && m.IsHealthy).Select(m => pool.At(m.Info.ClientUrl!)).ToList();
+        var value = string.Create(
+            CultureInfo.InvariantCulture,
+            $"without {MemberId.ToText(leaving)} {time.GetUtcNow():O} {Guid.NewGuid():N}"
+        );
+        var revision = await rest[0].PutAsync(Key, Encoding.UTF8.GetBytes(value), cancellationToken);
+        await Task.WhenAll(rest.Select(m => SeeAsync(m, revision, cancellationToken)));
+    }
+
+    private async Task SeeAsync(EtcdMember member, long revision, CancellationToken cancellationToken)
+    {
+        var start = time.GetTimestamp();
+        while (await member.GetFromThisMemberAsync(Key, cancellationToken) is not { } found || found.ModRevision < revision)
+        {
+            if (time.GetElapsedTime(start) > Limit)
+            {
+                throw new EtcdException(
+                    EtcdFailure.Timeout,
+                    member.Endpoint,
+                    $"a write through the other members has not arrived here within {Limit.TotalSeconds:0} s"
+                );
+            }
+
+            await Task.Delay(Poll, time, cancellationToken);
+        }
+    }
+}

@@ -1,0 +1,107 @@
+using System.Security.Cryptography;
+using System.Text;
+using System.Text.Json;
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Node;
+using Cpctl.Pki.Sealing;
+using Cpctl.StaticPods.Rendering;
+
+namespace Cpctl.Machines.Configuration;
+
+/// <summary>Everything that the cluster decides about a node's operating system.</summary>
+public sealed record MachineConfiguration
+{
+    public string Id { get; set; } = MachineAssignment.NoneId;
+
+    public MachineSpec Spec { get; set; } = new();
+
+    public bool CorrectsDrift { get; set; } = true;
+
+    /// <summary>The version of the kubelet package, such as 1.20.2; null if cpctl does not manage it.</summary>
+    public string? KubeletPackage { get; set; }
+
+    /// <summary>Content of the files from Secrets, by path. Filled only on the node.</summary>
+    public Dictionary<string, byte[]> Secrets { get; set; } = new(StringComparer.Ordinal);
+
+    /// <param name="pool">The pool's spec.</param>
+    /// <param name="kubeletPackage">The version of the kubelet package; null for none.</param>
+    /// <param name="versions">
+    /// Further inputs to the id. Secrets contribute their resource versions, because a hash of their content would let anyone who reads the
+    /// id test guesses.
+    /// </param>
+    public static MachineConfiguration Of(NodePoolSpec pool, string? kubeletPackage, IEnumerable<string?> versions)
+    {
+        if (pool.Machine is null && kubeletPackage is null)
+            return new();
+
+        var configuration = new MachineConfiguration
+        {
+            Spec = pool.Machine ?? new(),
+            CorrectsDrift = pool.Drift == NodePoolSpec.CorrectDrift,
+            KubeletPackage = kubeletPackage,
+        };
+        return configuration with { Id = PoolKubelet.IdOf(string.Join('\n', versions.Prepend(configuration.Write())))! };
+    }
+
+    /// <summary>Parses the configuration without the content of Secrets; null when the text is malformed.</summary>
+    public static MachineConfiguration? Read(MachineAssignment assignment)
+    {
+        try
+        {
+            return JsonSerializer.Deserialize(assignment.Configuration, MachineJson.Default.MachineConfiguration) is { } configuration
+                ? configuration with
+                {
+                    Id = assignment.Id,
+                }
+                : null;
+        }
+        catch (JsonException)
+        {
+            return null;
+        }
+    }
+
+    /// <summary>
+    /// Parses the configuration and decrypts its Secrets; null when the text is malformed or this node can't decrypt them.
+    /// </summary>
+    public static MachineConfiguration? Open(MachineAssignment assignment, SealingKey key, NodeIdentity node)
+    {
+        var configuration = Read(assignment);
+        if (configuration is null || configuration.Spec.Files.All(file => file.Secret is null))
+            return configuration;
+
+        try
+        {
+            var secrets = SealedBox.Open(Encoding.UTF8.GetBytes(assignment.Secrets ?? ""), key, node.ClusterId, node.Name);
+            return configuration with { Secrets = JsonSerializer.Deserialize(secrets, MachineJson.Default.DictionaryStringByteArray)! };
+        }
+        catch (Exception e) when (e is CryptographicException or JsonException)
+        {
+            return null;
+        }
+    }
+
+    /// <summary>
+    /// Builds one node's assignment, with <paramref name="secrets"/> sealed to that node: more users may read ControlPlaneNodes than
+    /// Secrets.
+    /// </summary>
+    public MachineAssignment Assign(ControlPlaneNode node, Dictionary<string, byte[]> secrets, Guid clusterId)
+    {
+        var urn = secrets.Count == 0 ? null : node.Status?.Machine?.SealingKey ?? "";
+        var assignment = new MachineAssignment
+        {
+            Id = Id,
+            Configuration = Write(),
+            SealedTo = urn,
+        };
+        if (urn is null || SealingPublicKey.TryParseUrn(urn) is not { } key)
+            return assignment;
+
+        var content = JsonSerializer.SerializeToUtf8Bytes(secrets, MachineJson.Default.DictionaryStringByteArray);
+        return assignment with { Secrets = Encoding.UTF8.GetString(SealedBox.Seal(content, key, clusterId, node.Metadata.Name!)) };
+    }
+
+    /// <summary>Serializes to canonical JSON, so that equal configurations give the same text.</summary>
+    public string Write() =>
+        JsonTree.Canonical(JsonSerializer.SerializeToNode(this, MachineJson.Default.MachineConfiguration)!.AsObject()).ToJsonString();
+}

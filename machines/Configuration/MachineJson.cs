@@ -1,0 +1,35 @@
+using System.Text.Json;
+using System.Text.Json.Serialization;
+using System.Text.Json.Serialization.Metadata;
+using Cpctl.Api.Node;
+
+namespace Cpctl.Machines.Configuration;
+
+[JsonSourceGenerationOptions(
+    JsonSerializerDefaults.Web,
+    DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull,
+    RespectNullableAnnotations = true,
+    GenerationMode = JsonSourceGenerationMode.Metadata
+)]
+[JsonSerializable(typeof(MachineRequest))]
+[JsonSerializable(typeof(MachineReport))]
+public sealed partial class MachineJson : JsonSerializerContext
+{
+    /// <summary>Null when the file does not exist.</summary>
+    /// <exception cref="InvalidDataException">The file is malformed.</exception>
+    public static T? Load<T>(string file, JsonTypeInfo<T> type)
+        where T : class
+    {
+        try
+        {
+            return File.Exists(file) ? JsonSerializer.Deserialize(File.ReadAllBytes(file), type) : null;
+        }
+        catch (JsonException e)
+        {
+            throw new InvalidDataException($"{file} is damaged: {e.Message}", e);
+        }
+    }
+
+    public static void Save<T>(string file, T value, JsonTypeInfo<T> type) =>
+        AtomicFile.Write(file, JsonSerializer.SerializeToUtf8Bytes(value, type), FileModes.Secret);
+}

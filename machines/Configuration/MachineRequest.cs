@@ -1,0 +1,32 @@
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Contract.Status;
+
+namespace Cpctl.Machines.Configuration;
+
+/// <summary>The request of the agent, which runs in a container, to the machine service on the host.</summary>
+public sealed record MachineRequest
+{
+    public MachineConfiguration Configuration { get; set; } = new();
+
+    /// <summary>How long the agent has to confirm a new configuration.</summary>
+    public TimeSpan VerifyTimeout { get; set; }
+
+    /// <summary>The <see cref="MachineReport.Trial"/> in which the node has proved healthy.</summary>
+    public long? Confirmed { get; set; }
+
+    /// <summary>Why the agent has not confirmed the present trial yet.</summary>
+    public string? Objection { get; set; }
+
+    /// <summary>Id of the reboot that may happen now.</summary>
+    public string? Reboot { get; set; }
+}
+
+/// <summary>The machine service's report to the agent.</summary>
+/// <param name="Status">The status that the agent reports to the API.</param>
+/// <param name="Trial">Identifies the attempt that awaits the agent's confirmation; null when none does.</param>
+public sealed record MachineReport(MachineStatus Status, long? Trial = null)
+{
+    /// <summary>The report for a machine without a request.</summary>
+    public static MachineReport Untouched { get; } =
+        new(new MachineStatus { Id = MachineAssignment.NoneId, Phase = MachinePhases.Applied });
+}

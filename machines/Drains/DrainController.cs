@@ -1,0 +1,149 @@
+using System.Text.Json.Nodes;
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Kubernetes;
+using Cpctl.Api.Kubernetes.Runtime;
+using Cpctl.StaticPods.Caches;
+using Cpctl.StaticPods.NodeObjects;
+using Microsoft.Extensions.Logging;
+
+namespace Cpctl.Machines.Drains;
+
+/// <summary>
+/// Cordons the nodes that have <c>spec.drain</c> and evicts their pods, and uncordons them when the field is removed. A cordon that cpctl
+/// did not set stays. Runs in the leading operator.
+/// </summary>
+public sealed partial class DrainController : ControlPlaneController
+{
+    /// <summary>The annotation that marks a Node as cordoned by cpctl. Its value is the reason.</summary>
+    public const string CordonedFor = "cpctl.dev/cordoned-for";
+
+    private static readonly TimeSpan WhileEvicting = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan WhileBlocked = TimeSpan.FromSeconds(15);
+
+    private readonly IKubernetesClient _client;
+    private readonly ClusterCaches _caches;
+    private readonly TimeProvider _time;
+    private readonly ILogger _logger;
+
+    /// <summary>Creates the controller. The caller runs the caches.</summary>
+    public DrainController(IKubernetesClient client, ClusterCaches caches, TimeProvider time, ILogger<DrainController> logger)
+        : base("drains", caches.ControlPlanes, TimeSpan.FromMilliseconds(250), time, logger)
+    {
+        (_client, _caches, _time, _logger) = (client, caches, time, logger);
+        Read(caches.Pools);
+        Follow(caches.Nodes, change => (change.Previous?.Spec.Drain ?? change.Object.Spec.Drain) is not null);
+        Follow(caches.KubeNodes, change => change.Previous?.Spec?.Unschedulable != change.Object.Spec?.Unschedulable);
+    }
+
+    protected override async Task<ReconcileResult> ReconcileAsync(ControlPlane controlPlane, CancellationToken cancellationToken)
+    {
+        foreach (var kubeNode in _caches.KubeNodes.List().Where(node => node.Metadata.Annotations?.ContainsKey(CordonedFor) == true))
+        {
+            if (_caches.Nodes.Get(null, kubeNode.Metadata.Name!)?.Spec.Drain is null)
+                await CordonAsync(kubeNode, reason: null, cancellationToken);
+        }
+
+        var states = new List<string>();
+        foreach (var node in _caches.Nodes.List())
+        {
+            if (node.Spec.Drain is not { } before)
+                continue;
+
+            var drain = await AdvanceAsync(node, before, cancellationToken);
+            states.Add(drain.State);
+            if ((drain.State, drain.Message, drain.Pods?.Count) != (before.State, before.Message, before.Pods?.Count))
+            {
+                var patched = await NodePatch.SendAsync(
+                    _client,
+                    node,
+                    NodePatch.Of("drain", drain, ApiJson.Default.NodeDrain),
+                    cancellationToken
+                );
+                if (DrainProgress.Of(patched) is { } progress)
+                    LogProgress(_logger, progress);
+            }
+        }
+
+        return states.Contains(NodeDrain.Evicting) ? ReconcileResult.After(WhileEvicting)
+            : states.Contains(NodeDrain.Blocked) ? ReconcileResult.After(WhileBlocked)
+            : ReconcileResult.Done;
+    }
+
+    private async Task<NodeDrain> AdvanceAsync(ControlPlaneNode node, NodeDrain drain, CancellationToken cancellationToken)
+    {
+        var name = node.Metadata.Name!;
+        if (_caches.KubeNodes.Get(null, name) is { } kubeNode && kubeNode.Spec?.Unschedulable != true)
+        {
+            // Also when a user has uncordoned the node. Start over, because pods may have been scheduled since.
+            await CordonAsync(kubeNode, drain.Reason, cancellationToken);
+            return drain with { State = NodeDrain.Evicting, Pods = null };
+        }
+
+        if (drain.State == NodeDrain.Done)
+            return drain;
+
+        var remaining = new List<(Pod, string)>();
+        // The pods of the only node have nowhere to go.
+        if (node.Spec.Reboot?.SkipDrain != true && _caches.KubeNodes.List().Count > 1)
+        {
+            var pods = await _client.ListAsync(
+                ResourceTypes.Pods,
+                null,
+                new ListOptions { FieldSelector = $"spec.nodeName={name}" },
+                cancellationToken
+            );
+            foreach (var pod in EvictionPlan.Remaining(drain, pods.Items))
+                remaining.Add((pod, await EvictAsync(pod, cancellationToken)));
+        }
+
+        var policy = (node.Spec.Pool is { } pool ? _caches.Pools.Get(null, pool) : null)?.Spec.Drain ?? new();
+        return EvictionPlan.After(drain, remaining, policy, _time.GetUtcNow());
+    }
+
+    /// <returns>Why the pod is still on the node.</returns>
+    private async Task<string> EvictAsync(Pod pod, CancellationToken cancellationToken)
+    {
+        const string stopping = "is stopping";
+        if (pod.Metadata.DeletionTimestamp is not null)
+            return stopping;
+
+        try
+        {
+            var eviction = new PodEviction
+            {
+                Metadata = new ObjectMeta { Name = pod.Metadata.Name, Namespace = pod.Metadata.Namespace },
+                // Match the UID: a StatefulSet's replacement pod has the same name, on another node.
+                DeleteOptions = new JsonObject { ["preconditions"] = new JsonObject { ["uid"] = pod.Metadata.Uid } },
+            };
+            await _client.CreateAsync(ResourceTypes.Evictions(pod.Metadata.Name!), eviction, cancellationToken);
+            return stopping;
+        }
+        catch (KubernetesApiException e)
+        {
+            return e.IsNotFound || e.IsConflict ? stopping
+                : e.ServerMessage.Contains("disruption budget", StringComparison.Ordinal) ? "is held by its PodDisruptionBudget"
+                : $"can't be evicted: {e.Message}";
+        }
+    }
+
+    /// <param name="reason">The reason for the cordon; null uncordons the node.</param>
+    private Task<KubeNode> CordonAsync(KubeNode node, string? reason, CancellationToken cancellationToken) =>
+        _client.MergePatchAsync(
+            ResourceTypes.Nodes,
+            null,
+            node.Metadata.Name!,
+            new JsonObject
+            {
+                ["metadata"] = new JsonObject
+                {
+                    ["resourceVersion"] = node.Metadata.ResourceVersion,
+                    ["annotations"] = new JsonObject { [CordonedFor] = reason },
+                },
+                ["spec"] = new JsonObject { ["unschedulable"] = reason is null ? null : true },
+            },
+            cancellationToken
+        );
+
+    [LoggerMessage(9100, LogLevel.Information, "Drain: {Progress}")]
+    private static partial void LogProgress(ILogger logger, string progress);
+}

@@ -1,0 +1,54 @@
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Contract.Status;
+using Cpctl.Machines.Configuration;
+using Cpctl.Machines.Drains;
+using Cpctl.StaticPods.NodeObjects;
+
+namespace Cpctl.Machines.Pools;
+
+/// <summary>Describes a node's machine configuration for <c>cpctl node describe</c>. Pure.</summary>
+internal static class MachineDescription
+{
+    /// <summary>Each setting that is assigned to the node. Never includes the content of a file.</summary>
+    public static IReadOnlyList<SettingOrigin> Settings(ControlPlaneNodeSpec node)
+    {
+        if (node.PoolMachine is not { } given || MachineConfiguration.Read(given) is not { Spec: var spec } configuration)
+            return [];
+
+        (string Name, string? Value)[] settings =
+        [
+            .. spec.Sysctls.Select(sysctl => ($"sysctl {sysctl.Key}", (string?)sysctl.Value)),
+            ("kernel modules", string.Join(", ", spec.KernelModules)),
+            .. spec.Files.Select(file =>
+                ($"file {file.Path}", (string?)(file.Secret is { } secret ? $"Secret {secret.Name}, key {secret.Key}" : "text"))
+            ),
+            .. spec.Units.Select(unit => ($"unit {unit.Name}", (string?)string.Join(", ", unit.DropIns.Keys.Prepend(unit.WantedState())))),
+            ("time servers", string.Join(", ", spec.TimeServers)),
+            ("containerd sandbox image", spec.Containerd?.SandboxImage),
+            ("containerd cgroup driver", spec.Containerd?.CgroupDriver),
+            ("containerd config", spec.Containerd?.Config is null ? null : "text"),
+            ("package kubelet", configuration.KubeletPackage),
+        ];
+        var from = node.Pool is { } pool ? $"NodePool {pool}" : "ControlPlane";
+        return
+        [
+            .. settings
+                .Where(setting => !string.IsNullOrEmpty(setting.Value))
+                .Select(setting => new SettingOrigin(setting.Name, setting.Value!, from)),
+        ];
+    }
+
+    /// <summary>Changes in progress and problems on the machine, one per line.</summary>
+    public static IEnumerable<string> Notes(ControlPlaneNode node)
+    {
+        var machine = node.Status?.Machine;
+        if (MachineProgress.Phase(node) is not MachinePhases.Applied and var phase)
+            yield return $"its machine configuration is {phase}{(machine?.Message is { } message ? $": {message}" : "")}";
+        foreach (var drift in machine?.Drift ?? [])
+            yield return $"drift: {drift}";
+        if (machine?.Corrected is { } corrected)
+            yield return $"drift was corrected at {corrected}";
+        if (DrainProgress.Of(node) is { } progress)
+            yield return progress;
+    }
+}

@@ -1,0 +1,211 @@
+using System.Net;
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Kubernetes;
+using Cpctl.Api.Kubernetes.Runtime;
+using Cpctl.Machines.Configuration;
+using Cpctl.StaticPods.Caches;
+using Cpctl.StaticPods.NodeObjects;
+using Microsoft.Extensions.Logging;
+
+namespace Cpctl.Machines.Pools;
+
+/// <summary>
+/// Assigns pools' settings to nodes: kubelet and machine settings as <see cref="NodeChanges"/> decides, the rest at once. Agents read only
+/// their ControlPlaneNode, so a node keeps its settings when its pool is invalid or deleted. Runs in the leading operator.
+/// </summary>
+public sealed partial class NodePoolController : ControlPlaneController
+{
+    private static readonly TimeSpan Debounce = TimeSpan.FromMilliseconds(250);
+
+    /// <summary>The resync interval, because an agent that goes silent causes no event.</summary>
+    private static readonly TimeSpan ResyncInterval = TimeSpan.FromMinutes(1);
+
+    private readonly IKubernetesClient _client;
+    private readonly Informer<NodePool> _pools;
+    private readonly Informer<ControlPlaneNode> _nodes;
+    private readonly Informer<KubeNode> _kubeNodes;
+    private readonly MachineSecrets _secrets;
+    private readonly Guid _clusterId;
+    private readonly TimeProvider _time;
+    private readonly ILogger _logger;
+
+    /// <summary>Creates the controller. The caller runs the caches.</summary>
+    public NodePoolController(
+        IKubernetesClient client,
+        ClusterCaches caches,
+        Guid clusterId,
+        TimeProvider time,
+        ILogger<NodePoolController> logger
+    )
+        : base("node-pools", caches.ControlPlanes, Debounce, time, logger)
+    {
+        _client = client;
+        _pools = caches.Pools;
+        _nodes = caches.Nodes;
+        _kubeNodes = caches.KubeNodes;
+        _secrets = new MachineSecrets(client, caches.OtherSecrets);
+        _clusterId = clusterId;
+        _time = time;
+        _logger = logger;
+        Follow(caches.ControlPlanes, change =>
+            change.Previous?.Metadata.Generation != change.Object.Metadata.Generation
+            || !Annotations(change.Previous).SequenceEqual(Annotations(change.Object))
+            || change.Previous?.Status?.Version != change.Object.Status?.Version
+            || change.Object.Spec.Updates is not null
+        );
+        Follow(caches.Pools);
+        Follow(caches.Nodes, change => change.Type == WatchEventType.Deleted || !Equals(Essence(change.Previous), Essence(change.Object)));
+        Follow(caches.KubeNodes);
+        Follow(caches.OtherSecrets, change =>
+            _pools.List().SelectMany(MachineSecrets.NamedBy).Contains(change.Object.Metadata.Name, StringComparer.Ordinal)
+        );
+    }
+
+    protected override async Task<ReconcileResult> ReconcileAsync(ControlPlane controlPlane, CancellationToken cancellationToken)
+    {
+        var nodes = _nodes.List();
+        var secrets = await _secrets.ReadAsync(_pools.List(), cancellationToken);
+        var (views, changes) = Decide(controlPlane, nodes, secrets);
+        if (changes.Count > 0 || nodes.Any(HasLeftovers))
+        {
+            // The cache may lag behind this controller's own writes, so decide again from a fresh list before acting.
+            nodes = [.. (await _client.ListAllAsync(ResourceTypes.ControlPlaneNodes, null, null, cancellationToken)).Select(WithOwnClock)];
+            (views, changes) = Decide(controlPlane, nodes, secrets);
+        }
+
+        foreach (var change in changes)
+        {
+            await PatchAsync(change.Node, change.Patch(_clusterId), cancellationToken);
+            LogChange(_logger, change.Node.Metadata.Name!, change.Text);
+        }
+
+        if (changes.Count > 0)
+        {
+            LookAgain();
+            return ReconcileResult.Done;
+        }
+
+        foreach (var node in nodes.Where(HasLeftovers))
+            await MarkAsync(await GiveRegistriesAsync(node, null, cancellationToken), PoolLabelsAndTaints.None, cancellationToken);
+        foreach (var view in views.Where(view => view.Pool != PoolView.Rest))
+        {
+            var refusal = view.Problems.Count > 0 ? null : await MarkAsync(view, cancellationToken);
+            await ReportAsync(view.Pool, view.Status(_kubeNodes.List(), refusal, _time.GetUtcNow()), cancellationToken);
+        }
+
+        return ReconcileResult.After(ResyncInterval);
+    }
+
+    private (List<PoolView> Views, IReadOnlyList<NodeChange> Changes) Decide(
+        ControlPlane controlPlane,
+        IReadOnlyList<ControlPlaneNode> nodes,
+        IReadOnlyDictionary<string, Secret> secrets
+    )
+    {
+        var (kubeNodes, now) = (_kubeNodes.List(), _time.GetUtcNow());
+        var pools = PoolView.IsRestManaged(controlPlane, nodes) ? _pools.List().Append(PoolView.Rest) : _pools.List();
+        var views = pools.Select(pool => PoolView.Of(pool, controlPlane, nodes, kubeNodes, secrets, now)).ToList();
+        return (views, NodeChanges.Next(views, nodes, kubeNodes, now));
+    }
+
+    /// <summary>
+    /// Replaces the heartbeat with the cached one, which uses this process's clock. A node's own clock may be wrong by hours.
+    /// </summary>
+    private ControlPlaneNode WithOwnClock(ControlPlaneNode node) =>
+        node.Status is { } status && _nodes.Get(null, node.Metadata.Name!)?.Status is { } heard
+            ? node with
+            {
+                Status = status with { LastHeartbeat = heard.LastHeartbeat },
+            }
+            : node;
+
+    /// <summary>The cluster's annotations, which can pause a rollout or request a retry.</summary>
+    private static IEnumerable<KeyValuePair<string, string>> Annotations(ControlPlane? cluster) =>
+        cluster?.Metadata.Annotations?.AsEnumerable() ?? [];
+
+    /// <summary>Whether a node without a pool still has a former pool's registries, labels or taints.</summary>
+    private static bool HasLeftovers(ControlPlaneNode node) =>
+        node.Spec is { Pool: null } and ({ PoolRegistries: not null } or { PoolLabels: not null } or { PoolTaints: not null });
+
+    /// <summary>Assigns the pool's registries. They do not affect running pods, so all nodes get them at once.</summary>
+    private async Task<ControlPlaneNode> GiveRegistriesAsync(
+        ControlPlaneNode node,
+        string? registries,
+        CancellationToken cancellationToken
+    ) =>
+        node.Spec.PoolRegistries == registries
+            ? node
+            : await PatchAsync(node, NodePatch.Of("poolRegistries", registries, ApiJson.Default.String), cancellationToken);
+
+    private Task<ControlPlaneNode> PatchAsync(ControlPlaneNode node, JsonObject patch, CancellationToken cancellationToken) =>
+        NodePatch.SendAsync(_client, node, patch, cancellationToken);
+
+    /// <returns>Why the API server rejects the pool's labels or taints; null when it accepts them.</returns>
+    private async Task<string?> MarkAsync(PoolView view, CancellationToken cancellationToken)
+    {
+        try
+        {
+            foreach (var node in view.Nodes)
+            {
+                var given = await GiveRegistriesAsync(node, NodeRegistries.Write(view.Pool.Spec.Registries), cancellationToken);
+                await MarkAsync(given, PoolLabelsAndTaints.Of(view.Pool.Spec), cancellationToken);
+            }
+
+            return null;
+        }
+        catch (KubernetesApiException e) when (e.Status is HttpStatusCode.UnprocessableEntity or HttpStatusCode.BadRequest)
+        {
+            return $"the API server rejects the labels or taints: {e.Message} (correct the pool)";
+        }
+    }
+
+    private async Task MarkAsync(ControlPlaneNode node, PoolLabelsAndTaints marks, CancellationToken cancellationToken)
+    {
+        if (_kubeNodes.Get(null, node.Metadata.Name!) is not { } kubeNode)
+            return;
+        if (marks.Before(node.Spec) is { } before)
+            node = await PatchAsync(node, before, cancellationToken);
+        if (marks.On(kubeNode, node.Spec) is { } patch)
+            await _client.MergePatchAsync(ResourceTypes.Nodes, null, node.Metadata.Name!, patch, cancellationToken);
+        if (marks.After(node.Spec) is { } after)
+            await PatchAsync(node, after, cancellationToken);
+    }
+
+    private async Task ReportAsync(NodePool pool, NodePoolStatus status, CancellationToken cancellationToken)
+    {
+        var patch = JsonSerializer.SerializeToNode(status, ApiJson.Default.NodePoolStatus)!;
+        if (pool.Status is { } before && JsonNode.DeepEquals(JsonSerializer.SerializeToNode(before, ApiJson.Default.NodePoolStatus), patch))
+            return;
+        await _client.MergePatchStatusAsync(
+            ResourceTypes.NodePools,
+            null,
+            pool.Metadata.Name!,
+            new JsonObject { ["status"] = patch },
+            cancellationToken
+        );
+        var condition = status.Conditions[0];
+        var told = pool.Status?.Conditions is [var earlier, ..] ? earlier.Reason : null;
+        if (told != condition.Reason)
+            LogStep(_logger, pool.Metadata.Name!, condition.Message!);
+    }
+
+    /// <summary>The fields of a node that matter to pools, so that frequent heartbeats do not trigger a reconcile.</summary>
+    private object? Essence(ControlPlaneNode? node) =>
+        node is null
+            ? null
+            : (
+                node.Metadata.Generation,
+                node.Status?.PoolKubeletId,
+                node.Status?.Phase,
+                JsonSerializer.Serialize(node.Status?.Machine ?? new(), ApiJson.Default.MachineStatus),
+                AgentLiveness.IsSilent(node, _time.GetUtcNow())
+            );
+
+    [LoggerMessage(9101, LogLevel.Information, "Node {Node} {Change}")]
+    private static partial void LogChange(ILogger logger, string node, string change);
+
+    [LoggerMessage(4170, LogLevel.Information, "NodePool {Pool}: {Reason}")]
+    private static partial void LogStep(ILogger logger, string pool, string reason);
+}

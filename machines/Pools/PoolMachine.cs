@@ -1,0 +1,46 @@
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Contract.Status;
+using Cpctl.Machines.Configuration;
+using Cpctl.StaticPods.NodeObjects;
+
+namespace Cpctl.Machines.Pools;
+
+/// <summary>The desired machine configuration of a pool. Pure.</summary>
+/// <param name="Configuration">The configuration without the content of Secrets.</param>
+/// <param name="Secrets">The files from Secrets, by path.</param>
+public sealed record PoolMachine(MachineConfiguration Configuration, Dictionary<string, byte[]> Secrets)
+{
+    /// <summary>Changing this annotation's value makes machines retry the same configuration.</summary>
+    public const string Retry = "cpctl.dev/retry";
+
+    public static PoolMachine Of(NodePool pool, ControlPlane cluster, IReadOnlyDictionary<string, Secret> secrets)
+    {
+        var retry = (pool == PoolView.Rest ? cluster.Metadata : pool.Metadata).Annotations?.GetValueOrDefault(Retry);
+        var versions = MachineSecrets.NamedBy(pool).Select(name => secrets.GetValueOrDefault(name)?.Metadata.ResourceVersion);
+        return new(
+            MachineConfiguration.Of(pool.Spec, KubeletSources.Package(pool.Spec.Kubelet, cluster.Spec)?.ToString(), versions.Append(retry)),
+            MachineSecrets.Files(pool.Spec.Machine ?? new(), secrets)
+        );
+    }
+
+    /// <summary>
+    /// The node as input to <see cref="PoolPlan"/> for its machine. Control-plane nodes take turns like workers, because no revision
+    /// carries the change; each then waits for the same approval as a restart of etcd.
+    /// </summary>
+    /// <param name="node">The node's object.</param>
+    /// <param name="kubelet">The same node as input to the plan for kubelets.</param>
+    internal static PoolMember Member(ControlPlaneNode node, PoolMember kubelet) =>
+        kubelet with
+        {
+            IsControlPlane = false,
+            Given = MachineProgress.Given(node),
+            Runs = MachineProgress.Phase(node) == MachinePhases.Applied ? MachineProgress.Given(node) : null,
+            Failure = MachineProgress.Failure(node),
+        };
+
+    /// <summary>Whether the node has this configuration with Secrets sealed to a key that it no longer has.</summary>
+    public bool NeedsSealing(ControlPlaneNode node) =>
+        node is { Spec.PoolMachine: { SealedTo: { } sealedTo } given, Status.Machine.SealingKey: { } key }
+        && given.Id == Configuration.Id
+        && sealedTo != key;
+}

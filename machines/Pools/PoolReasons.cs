@@ -1,0 +1,34 @@
+namespace Cpctl.Machines.Pools;
+
+/// <summary>The condition of a NodePool and its reasons. They are public: scripts and documentation use them.</summary>
+public static class PoolReasons
+{
+    public const string Condition = "Applied";
+
+    /// <summary>Every node has the pool's settings, labels and taints.</summary>
+    public const string AsExpected = "AsExpected";
+
+    /// <summary>Nodes are changing, or wait for their turn.</summary>
+    public const string RollingOut = "RollingOut";
+
+    /// <summary>The pool is invalid, and its nodes keep their current settings.</summary>
+    public const string Invalid = "Invalid";
+
+    /// <summary>A kubelet failed with the settings and fell back. No other node gets them.</summary>
+    public const string KubeletFailed = "KubeletFailed";
+
+    /// <summary>A machine could not apply its configuration, or was unhealthy with it. No other node gets it.</summary>
+    public const string MachineFailed = "MachineFailed";
+
+    /// <summary>Pods are still on a node after the drain's timeout.</summary>
+    public const string DrainBlocked = "DrainBlocked";
+
+    /// <summary>A machine differs from its configuration.</summary>
+    public const string Drifted = "Drifted";
+
+    /// <summary>The API server refuses the labels or taints.</summary>
+    public const string MarksRefused = "MarksRefused";
+
+    /// <summary>The reasons that require a user's action.</summary>
+    public static IReadOnlyList<string> Obstacles { get; } = [Invalid, KubeletFailed, MachineFailed, DrainBlocked, Drifted, MarksRefused];
+}

@@ -1,0 +1,48 @@
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Machines.Drains;
+using Cpctl.StaticPods.NodeObjects;
+
+namespace Cpctl.Machines.Pools;
+
+/// <summary>Reason and message of a pool's condition Applied. Pure.</summary>
+internal static class PoolVerdict
+{
+    private const int MostNamed = 5;
+
+    /// <param name="pool">The pool and its nodes.</param>
+    /// <param name="refusal">Why the API server rejects a node's labels or taints; null when it accepts them.</param>
+    public static (string Reason, string Message) Of(PoolView pool, string? refusal)
+    {
+        if (pool.Problems.Count > 0)
+            return (PoolReasons.Invalid, $"{string.Join(" ", pool.Problems)} Until then, its nodes keep what they have.");
+        if (pool.MachineStep is PoolStep.Stopped machine)
+            return (PoolReasons.MachineFailed, $"{machine.Reason}; no other node gets these settings (correct the pool)");
+        if (pool.Step is PoolStep.Stopped kubelet)
+            return (PoolReasons.KubeletFailed, $"{kubelet.Reason}; no other node gets these settings (correct the pool)");
+        if (refusal is not null)
+            return (PoolReasons.MarksRefused, refusal);
+        if (DrainProgress.Blocked(pool.Nodes) is { } blocked)
+            return (PoolReasons.DrainBlocked, blocked);
+        if (Array.Find([pool.MachineStep, pool.Step], step => step is not PoolStep.Settled) is { } open)
+            return (PoolReasons.RollingOut, Some(pool.Nodes.Select(Progress)) ?? open.Reason);
+
+        return
+            Some(pool.Nodes.SelectMany(node => (node.Status?.Machine?.Drift ?? []).Select(drift => $"on {node.Metadata.Name}, {drift}")))
+                is { } drifted
+            ? (PoolReasons.Drifted, drifted)
+            : (PoolReasons.AsExpected, pool.Step.Reason);
+    }
+
+    private static string? Progress(ControlPlaneNode node) =>
+        DrainProgress.Of(node)
+        ?? (
+            node.Spec.Role == NodeRoles.ControlPlane
+            && MachineProgress.IsUnderWay(node)
+            && node.Spec.AllowedRestart != MachineProgress.Given(node)
+                ? $"{node.Metadata.Name} waits: {DrainProgress.Gate}"
+                : null
+        );
+
+    private static string? Some(IEnumerable<string?> clauses) =>
+        string.Join("; ", clauses.OfType<string>().Take(MostNamed)) is { Length: > 0 } text ? text : null;
+}

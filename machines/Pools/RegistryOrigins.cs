@@ -1,0 +1,31 @@
+using Cpctl.Api.Contract.Resources;
+using Cpctl.StaticPods.NodeObjects;
+
+namespace Cpctl.Machines.Pools;
+
+/// <summary>Lists a node's registry settings, each with the object that set it. Pure.</summary>
+internal static class RegistryOrigins
+{
+    /// <param name="cluster">ControlPlane.spec.registries.</param>
+    /// <param name="node">The node's spec. The registries assigned to it count, not the pool's current ones.</param>
+    public static IReadOnlyList<RegistryOrigin> Of(IReadOnlyList<RegistrySpec> cluster, ControlPlaneNodeSpec node)
+    {
+        var registries = new NodeRegistries(cluster, node.PoolRegistries);
+        var ofPool = registries.OfPool.Select(registry => registry.Host).ToHashSet(StringComparer.Ordinal);
+        return
+        [
+            .. registries
+                .Merge()
+                .OrderBy(registry => registry.Host, StringComparer.Ordinal)
+                .Select(registry => new RegistryOrigin(
+                    registry,
+                    ofPool.Contains(registry.Host) ? KubeletOrigins.PoolOf(node) : KubeletOrigins.Cluster
+                )),
+        ];
+    }
+}
+
+/// <summary>One registry of a node.</summary>
+/// <param name="Registry">Its settings.</param>
+/// <param name="From">The object that sets them.</param>
+public sealed record RegistryOrigin(RegistrySpec Registry, string From);

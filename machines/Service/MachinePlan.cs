@@ -1,0 +1,89 @@
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Contract.Status;
+using Cpctl.Machines.Configuration;
+
+namespace Cpctl.Machines.Service;
+
+/// <summary>
+/// Decides the machine service's next step. Invariants: a configuration stays only if the agent confirms it in time; a failed one is not
+/// retried; the machine reboots once per request, and unrequested only to revert a configuration that it has booted with. Pure.
+/// </summary>
+internal static class MachinePlan
+{
+    /// <param name="boot">The id of the current boot.</param>
+    /// <param name="uptime">The time since the boot.</param>
+    public static MachineStep Next(MachineState state, MachineRequest request, string boot, TimeSpan uptime)
+    {
+        if (state.Boot != boot)
+        {
+            return new MachineStep.NoteBoot(
+                AfterBoot(state, uptime) with
+                {
+                    Boot = boot,
+                    Rebooted = state.Rebooting ?? state.Rebooted,
+                    Rebooting = null,
+                }
+            );
+        }
+
+        if (state.Phase == MachinePhases.FallingBack)
+            return new MachineStep.FallBack();
+        if (!MachinePhases.IsChanging(state.Phase) && request.Reboot is { } reboot && reboot != state.Rebooted)
+            return new MachineStep.Reboot(reboot);
+
+        // A new configuration interrupts a trial, unless the machine has rebooted for it: the node stays drained, and may reboot again,
+        // only until that trial ends.
+        if (request.Configuration.Id != state.Target.Id && !state.BootedWithTarget)
+            return new MachineStep.Begin(request.Configuration);
+
+        var isConfirmed = request.Confirmed == state.Since.Ticks;
+        var isOverdue = !isConfirmed && uptime - state.Since >= request.VerifyTimeout;
+        return state.Phase switch
+        {
+            MachinePhases.Applying => new MachineStep.Apply(),
+            MachinePhases.Verifying when isConfirmed => new MachineStep.Commit(),
+            // Time out while awaiting a reboot too: a node that is cut off would never receive the approval or a fix.
+            MachinePhases.Verifying or MachinePhases.RebootRequired when isOverdue => new MachineStep.GiveUp(
+                $"the node was not healthy after {GoDuration.Format(request.VerifyTimeout)}: "
+                    + $"{request.Objection ?? "its agent did not answer"}"
+            ),
+            _ => state.IsSettled() ? new MachineStep.CheckDrift() : new MachineStep.Wait(),
+        };
+    }
+
+    private static MachineState AfterBoot(MachineState state, TimeSpan uptime) =>
+        state.Phase switch
+        {
+            MachinePhases.RebootRequired => state.Verifying(uptime) with { BootedWithTarget = true },
+            // The configuration may have caused the crash.
+            MachinePhases.Applying or MachinePhases.Verifying => state.GivenUp("the machine restarted unexpectedly") with
+            {
+                BootedWithTarget = true,
+            },
+            // Reboot back only once: a file that is rewritten at every boot would otherwise cause a reboot loop.
+            _ when state.RebootsBack => state with { BootedWithTarget = false, RebootsBack = false },
+            _ => state,
+        };
+}
+
+/// <summary>The machine service's next step. Every step can be repeated.</summary>
+internal abstract record MachineStep
+{
+    internal sealed record Wait : MachineStep;
+
+    internal sealed record NoteBoot(MachineState State) : MachineStep;
+
+    internal sealed record Begin(MachineConfiguration Configuration) : MachineStep;
+
+    internal sealed record Apply : MachineStep;
+
+    internal sealed record Commit : MachineStep;
+
+    internal sealed record GiveUp(string Reason) : MachineStep;
+
+    internal sealed record FallBack : MachineStep;
+
+    internal sealed record Reboot(string Id) : MachineStep;
+
+    internal sealed record CheckDrift : MachineStep;
+}

@@ -1,0 +1,187 @@
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Contract.Status;
+using Cpctl.Api.Contract.Text;
+using Cpctl.Api.Node;
+using Cpctl.Machines.Configuration;
+
+namespace Cpctl.Machines.Service;
+
+/// <summary>
+/// <c>cpctl machine serve</c>: configures and reboots the machine for the node's agent, as <see cref="MachinePlan"/> decides. systemd runs
+/// it on the host, so it can undo a configuration under which no container runs and no API answers.
+/// </summary>
+public sealed class MachineService
+{
+    private static readonly TimeSpan Pause = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan DriftInterval = TimeSpan.FromSeconds(20);
+
+    /// <summary>The back-off after a failed correction. It is long because each attempt may contact a package mirror.</summary>
+    private static readonly TimeSpan AfterFailedCorrection = TimeSpan.FromMinutes(2);
+
+    private readonly NodePaths _paths;
+    private readonly TimeProvider _time;
+    private readonly Action<string> _log;
+    private readonly MachineLedger _ledger;
+    private readonly Systemd _systemd;
+    private readonly MachineSettings _settings;
+    private readonly string _boot;
+    private MachineState _state;
+    private TimeSpan _nextCheck;
+    private IReadOnlyList<string> _drift = [];
+    private string? _corrected;
+    private string? _rebootProblem;
+
+    internal MachineService(NodePaths paths, HostPrograms programs, Action<string> log, TimeProvider time)
+    {
+        (_paths, _time, _log) = (paths, time, log);
+        _ledger = new MachineLedger(paths);
+        _systemd = new Systemd(programs);
+        _settings = new MachineSettings(paths, _ledger, programs, log);
+        _state = MachineJson.Load(paths.MachineStateFile, MachineServiceJson.Default.MachineState) ?? new();
+        _boot = BootOf(paths);
+        // Delay the first drift check: after a boot, units may not have started yet.
+        _nextCheck = Uptime + DriftInterval;
+    }
+
+    internal MachineReport Report =>
+        new(
+            new MachineStatus
+            {
+                Id = _state.Target.Id,
+                Phase = _state.Phase,
+                Message = _rebootProblem ?? _state.Failure,
+                Drift = _drift,
+                Corrected = _corrected,
+                Rebooted = _state.Rebooted,
+            },
+            _state.Phase is MachinePhases.Verifying or MachinePhases.RebootRequired ? _state.Since.Ticks : null
+        );
+
+    private TimeSpan Uptime => _time.GetElapsedTime(0);
+
+    /// <summary>Runs until the request is removed, or the agent installs another release of cpctl, which systemd then starts.</summary>
+    /// <exception cref="InvalidDataException">One of its files is damaged.</exception>
+    public static async Task RunAsync(NodePaths paths, TextWriter output, TimeProvider time, CancellationToken cancellationToken)
+    {
+        using var journal = new Journal(paths.MachineJournal, time, limit: 1 << 20);
+        var service = new MachineService(paths, new HostPrograms(ProgramRun.RunAsync), Log, time);
+        var program = Path.Combine(paths.BinDirectory, "cpctl");
+        var release = File.GetLastWriteTimeUtc(program);
+        while (
+            File.GetLastWriteTimeUtc(program) == release
+            && MachineJson.Load(paths.MachineRequestFile, MachineJson.Default.MachineRequest) is { } request
+        )
+        {
+            var goesOn = await service.StepAsync(request, cancellationToken);
+            MachineJson.Save(paths.MachineReportFile, service.Report, MachineJson.Default.MachineReport);
+            if (!goesOn)
+                await Task.Delay(Pause, time, cancellationToken);
+        }
+
+        void Log(string text)
+        {
+            output.WriteLine(text);
+            journal.Append("machine", text, JournalState.Started);
+        }
+    }
+
+    /// <returns>Whether the next step can follow at once.</returns>
+    internal async Task<bool> StepAsync(MachineRequest request, CancellationToken cancellationToken)
+    {
+        var step = MachinePlan.Next(_state, request, _boot, Uptime);
+        _rebootProblem = null;
+        var next = step switch
+        {
+            MachineStep.NoteBoot(var booted) => NoteBoot(booted),
+            MachineStep.Begin(var configuration) => await BeginAsync(configuration, cancellationToken),
+            MachineStep.Apply => await ApplyAsync(cancellationToken),
+            MachineStep.Commit => await CommitAsync(cancellationToken),
+            MachineStep.GiveUp(var reason) => _state.GivenUp(reason),
+            MachineStep.FallBack => await FallBackAsync(cancellationToken),
+            MachineStep.Reboot(var id) => await RebootAsync(_state with { Rebooting = id }, cancellationToken),
+            _ => _state,
+        };
+        if (step is MachineStep.CheckDrift && Uptime >= _nextCheck)
+            await CheckDriftAsync(cancellationToken);
+        return Save(next);
+    }
+
+    /// <summary>
+    /// An id of the current boot. The kernel's boot_id can't be used, because machines that are containers share it with their host.
+    /// </summary>
+    private static string BootOf(NodePaths paths)
+    {
+        var file = Path.Combine(paths.RunDirectory, "machine.boot");
+        if (!File.Exists(file))
+            AtomicFile.Write(file, Guid.NewGuid().ToString(), FileModes.Public);
+        return File.ReadAllText(file);
+    }
+
+    private MachineState NoteBoot(MachineState booted)
+    {
+        _ledger.Update(entries => entries.AtBoot.Clear());
+        return booted;
+    }
+
+    private async Task<MachineState> BeginAsync(MachineConfiguration configuration, CancellationToken cancellationToken)
+    {
+        _drift = [];
+        var begun = _state with { Target = configuration, Phase = MachinePhases.Applying, Failure = null };
+        if (!_state.IsSettled())
+            return begun;
+
+        _ledger.Update(entries => entries.KubeletBefore = null);
+        return await _settings.CompareAsync(configuration, cancellationToken) is [] ? begun.Committed() : begun;
+    }
+
+    private async Task<MachineState> ApplyAsync(CancellationToken cancellationToken) =>
+        await _settings.ApplyAsync(_state.Target, cancellationToken) is { } problem ? _state.GivenUp(problem)
+        : _settings.NeedsReboot ? _state with { Phase = MachinePhases.RebootRequired, Since = Uptime }
+        : _state.Verifying(Uptime);
+
+    private async Task<MachineState> CommitAsync(CancellationToken cancellationToken) =>
+        await _settings.UnitProblemAsync(_state.Target, cancellationToken) is { } problem ? _state.GivenUp(problem) : _state.Committed();
+
+    private async Task<MachineState> FallBackAsync(CancellationToken cancellationToken)
+    {
+        var problem = await _settings.RevertAsync(_state.Good, cancellationToken);
+        if (_state.BootedWithTarget && _settings.NeedsReboot)
+            return await RebootAsync(_state with { RebootsBack = true }, cancellationToken);
+
+        var failure = problem is null ? _state.Failure : $"{_state.Failure}; and not everything could be undone: {problem}";
+        return _state with { Phase = MachinePhases.Failed, Failure = failure, BootedWithTarget = false, RebootsBack = false };
+    }
+
+    private async Task<MachineState> RebootAsync(MachineState rebooting, CancellationToken cancellationToken)
+    {
+        Save(rebooting);
+        _log("rebooting");
+        _rebootProblem = await MachineException.ProblemOfAsync(() => _systemd.RunAsync(["reboot"], cancellationToken));
+        return rebooting;
+    }
+
+    private async Task CheckDriftAsync(CancellationToken cancellationToken)
+    {
+        _nextCheck = Uptime + DriftInterval;
+        _drift = await _settings.CompareAsync(_state.Good, cancellationToken);
+        if (_drift.Count == 0 || !_state.Good.CorrectsDrift)
+            return;
+
+        if (await _settings.CorrectAsync(_state.Good, cancellationToken) is { } problem)
+            (_drift, _nextCheck) = ([.. _drift, $"the correction failed: {problem}"], Uptime + AfterFailedCorrection);
+        else
+            (_drift, _corrected) = ([], $"{Rfc3339.Seconds(_time.GetUtcNow())}: {string.Join("; ", _drift)}");
+    }
+
+    private bool Save(MachineState state)
+    {
+        if (state == _state)
+            return false;
+
+        MachineJson.Save(_paths.MachineStateFile, state, MachineServiceJson.Default.MachineState);
+        if ((state.Target.Id, state.Phase) != (_state.Target.Id, _state.Phase))
+            _log($"configuration {state.Target.Id} is {state.Phase}{(state.Failure is null ? "" : ": ")}{state.Failure}");
+        _state = state;
+        return true;
+    }
+}

@@ -1,0 +1,15 @@
+using System.Text.Json;
+using System.Text.Json.Serialization;
+
+namespace Cpctl.Machines.Service;
+
+/// <summary>The files that only the machine service reads and writes.</summary>
+[JsonSourceGenerationOptions(
+    JsonSerializerDefaults.Web,
+    DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull,
+    RespectNullableAnnotations = true,
+    GenerationMode = JsonSourceGenerationMode.Metadata
+)]
+[JsonSerializable(typeof(MachineState))]
+[JsonSerializable(typeof(LedgerEntries))]
+internal sealed partial class MachineServiceJson : JsonSerializerContext;

@@ -1,0 +1,45 @@
+using Cpctl.Api.Contract.Status;
+using Cpctl.Machines.Configuration;
+
+namespace Cpctl.Machines.Service;
+
+/// <summary>The machine service's persistent state, which survives its restarts and reboots.</summary>
+internal sealed record MachineState
+{
+    /// <summary>The last configuration with which the node was healthy.</summary>
+    public MachineConfiguration Good { get; set; } = new();
+
+    /// <summary>The configuration to which <see cref="Phase"/> refers.</summary>
+    public MachineConfiguration Target { get; set; } = new();
+
+    /// <summary>One of <see cref="MachinePhases"/>.</summary>
+    public string Phase { get; set; } = MachinePhases.Applied;
+
+    public string? Failure { get; set; }
+
+    /// <summary>The uptime at which verification or the wait for a reboot began. Unlike wall-clock time, it can't jump.</summary>
+    public TimeSpan Since { get; set; }
+
+    /// <summary>The id of the boot in which this state was written.</summary>
+    public string? Boot { get; set; }
+
+    /// <summary>The machine has booted with an unconfirmed target, so reverting may need another reboot.</summary>
+    public bool BootedWithTarget { get; set; }
+
+    /// <summary>The reboot that reverts such a target has begun.</summary>
+    public bool RebootsBack { get; set; }
+
+    /// <summary>Id of the reboot that has begun.</summary>
+    public string? Rebooting { get; set; }
+
+    /// <summary>Id of the last reboot that the agent asked for and that has happened.</summary>
+    public string? Rebooted { get; set; }
+
+    public bool IsSettled() => Phase is MachinePhases.Applied or MachinePhases.Failed;
+
+    public MachineState Verifying(TimeSpan uptime) => this with { Phase = MachinePhases.Verifying, Since = uptime };
+
+    public MachineState Committed() => this with { Good = Target, Phase = MachinePhases.Applied, Failure = null, BootedWithTarget = false };
+
+    public MachineState GivenUp(string reason) => this with { Phase = MachinePhases.FallingBack, Failure = reason };
+}

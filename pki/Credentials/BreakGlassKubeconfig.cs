@@ -1,0 +1,38 @@
+using Cpctl.Pki.Leaves;
+using Cpctl.Pki.Signers;
+
+namespace Cpctl.Pki.Credentials;
+
+/// <summary>
+/// Issues a kubeconfig in group system:masters, which bypasses authorization, for repairing RBAC that locks everyone else out.
+/// </summary>
+public static class BreakGlassKubeconfig
+{
+    /// <summary>The reason of the ControlPlane's Event that records the issuing of such a kubeconfig.</summary>
+    public const string EventReason = "BreakGlassIssued";
+
+    /// <param name="user">The user name that appears in audit logs.</param>
+    /// <param name="server">An https:// URL.</param>
+    /// <param name="life">The certificate's lifetime.</param>
+    /// <exception cref="System.Security.Cryptography.CryptographicException">The authority has expired.</exception>
+    public static string Issue(SignerSet signers, string user, string server, TimeSpan life, TimeProvider time)
+    {
+        var (certificate, key) = ShortLivedClient.Sign(
+            signers.Cluster.Active,
+            AuthorityKind.Cluster,
+            user,
+            LeafCatalog.MastersGroup,
+            life,
+            time
+        );
+        return new Kubeconfig
+        {
+            ClusterName = "kubernetes",
+            Server = server,
+            User = user,
+            AuthorityPem = signers.Cluster.Bundle,
+            CertificatePem = certificate,
+            KeyPem = key,
+        }.ToYaml();
+    }
+}

@@ -1,0 +1,69 @@
+using Cpctl.Api.Contract.Configuration;
+using Cpctl.Api.Node;
+using Cpctl.Pki.Leaves;
+using Cpctl.Pki.Signers;
+
+namespace Cpctl.Pki.Credentials;
+
+/// <summary>A node's kubeconfigs except admin.conf. They refer to certificate files, which clients reload by themselves.</summary>
+internal static class KubeconfigCatalog
+{
+    /// <summary>
+    /// The node's own API server, in whichever slot it runs. Local components use it, so its failure affects only this node.
+    /// </summary>
+    private static string LocalServer { get; } = $"https://127.0.0.1:{ComponentPorts.ApiServer}";
+
+    /// <summary>
+    /// The local endpoint, which forwards to any ready API server. A kubelet that reaches none has its node considered dead.
+    /// </summary>
+    private static string LocalEndpoint { get; } = $"https://127.0.0.1:{ComponentPorts.LocalEndpoint}";
+
+    internal static IEnumerable<(string Path, Kubeconfig Content)> For(PkiSettings settings, NodeIdentity node, NodePaths paths)
+    {
+        var endpoint = $"https://{settings.Endpoint}";
+
+        (string, Kubeconfig) Of(string path, string user, string server, string directory, string name) =>
+            (
+                path,
+                new Kubeconfig
+                {
+                    ClusterName = settings.ClusterName,
+                    Server = server,
+                    User = user,
+                    AuthorityFile = paths.OnNode(Path.Combine(paths.PkiDirectory, "ca.crt")),
+                    CertificateFile = paths.OnNode(Path.Combine(directory, name + ".crt")),
+                    KeyFile = paths.OnNode(Path.Combine(directory, name + ".key")),
+                }
+            );
+
+        var isControlPlane = node.Role == NodeRole.ControlPlane;
+        // The kubelet's arguments select one of these two; revisions that predate the local endpoint use the first.
+        yield return Of(paths.KubeletKubeconfig, $"system:node:{node.Name}", endpoint, paths.KubeletPkiDirectory, "kubelet-client");
+        yield return Of(
+            paths.LocalKubeletKubeconfig,
+            $"system:node:{node.Name}",
+            LocalEndpoint,
+            paths.KubeletPkiDirectory,
+            "kubelet-client"
+        );
+        yield return Of(
+            paths.AgentKubeconfig,
+            $"cpctl:agent:{node.Name}",
+            isControlPlane ? LocalServer : endpoint,
+            paths.PkiDirectory,
+            "agent"
+        );
+        if (isControlPlane)
+        {
+            yield return Of(
+                paths.ControllerManagerKubeconfig,
+                LeafCatalog.ControllerManagerUser,
+                LocalServer,
+                paths.PkiDirectory,
+                "controller-manager"
+            );
+            yield return Of(paths.SchedulerKubeconfig, LeafCatalog.SchedulerUser, LocalServer, paths.PkiDirectory, "scheduler");
+            yield return Of(paths.OperatorKubeconfig, $"cpctl:operator:{node.Name}", LocalServer, paths.PkiDirectory, "operator");
+        }
+    }
+}

@@ -1,0 +1,62 @@
+using System.Text;
+using Cpctl.Api.Contract.Resources;
+
+namespace Cpctl.Pki.Signers;
+
+/// <summary>
+/// Renders the API server's EncryptionConfiguration. The first provider of a resource encrypts, and all decrypt. The first is the active
+/// key, or identity when the active key does not cover the resource.
+/// </summary>
+public static class EncryptionConfiguration
+{
+    /// <summary>The prefix of every encrypted value in etcd.</summary>
+    public const string EncryptedPrefix = "k8s:enc:";
+
+    private const string Plain = "  - identity: {}\n";
+
+    /// <summary>YAML with plain keys: for a file of mode 0600 only.</summary>
+    public static string Render(EncryptionKeys keys)
+    {
+        var yaml = new StringBuilder("apiVersion: apiserver.config.k8s.io/v1\nkind: EncryptionConfiguration\nresources:\n");
+        foreach (var entry in keys.Resources.GroupBy(resource => Providers(keys, resource), StringComparer.Ordinal))
+        {
+            yaml.Append("- resources:\n");
+            foreach (var resource in entry)
+                yaml.Append($"  - {resource}\n");
+
+            yaml.Append("  providers:\n").Append(entry.Key);
+        }
+
+        return yaml.ToString();
+    }
+
+    /// <summary>The prefix of every value in etcd that is encrypted with this key.</summary>
+    public static string ValuePrefix(EncryptionKey key) =>
+        key.Kms is null ? $"{EncryptedPrefix}{ProviderName(key)}:v1:{key.Name}:" : $"{EncryptedPrefix}kms:v2:{key.Name}.";
+
+    /// <summary>Writes one provider entry per key, which preserves the key order even when spec changes have mixed providers.</summary>
+    private static string Providers(EncryptionKeys keys, string resource)
+    {
+        var encrypting = string.Concat(keys.All.Where(key => key.Encrypts(resource)).Select(key => Provider(key, resource)));
+        return keys.Active.Encrypts(resource) ? encrypting + Plain : Plain + encrypting;
+    }
+
+    /// <summary>
+    /// A KMS provider's name includes the resource: API servers reject duplicate KMS names, and resources with different providers are in
+    /// separate lists.
+    /// </summary>
+    private static string Provider(EncryptionKey key, string resource) =>
+        key.Kms is { } kms
+            ? $"  - kms:\n      apiVersion: v2\n      name: {key.Name}.{resource}\n"
+                + $"      endpoint: {kms.Endpoint}\n      timeout: {kms.Timeout}\n"
+            : $"  - {ProviderName(key)}:\n      keys:\n      - name: {key.Name}\n        secret: {Convert.ToBase64String(key.Secret)}\n";
+
+    private static string ProviderName(EncryptionKey key) =>
+        key.Provider switch
+        {
+            EncryptionProvider.Secretbox => "secretbox",
+            EncryptionProvider.Aesgcm => "aesgcm",
+            EncryptionProvider.Aescbc => "aescbc",
+            _ => throw new ArgumentOutOfRangeException(nameof(key)),
+        };
+}

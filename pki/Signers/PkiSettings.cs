@@ -1,0 +1,64 @@
+using Cpctl.Api.Contract.Resources;
+
+namespace Cpctl.Pki.Signers;
+
+/// <summary>What certificates depend on, out of <c>ControlPlane.spec</c>.</summary>
+public sealed record PkiSettings
+{
+    /// <param name="spec">A validated spec; its durations and subnets must parse.</param>
+    /// <param name="endpoint">The endpoint when the spec names none: the first node's address and 6443.</param>
+    public static PkiSettings From(ControlPlaneSpec spec, string endpoint) =>
+        new()
+        {
+            Endpoint = spec.ControlPlaneEndpoint ?? endpoint,
+            ClusterName = spec.ClusterName,
+            ExtraNames = [.. spec.CertSANs, .. spec.VirtualAddresses],
+            ServiceSubnet = spec.Networking.ServiceSubnet,
+            DnsDomain = spec.Networking.DnsDomain,
+            KeyAlgorithm = spec.Certificates.KeyAlgorithm,
+            AuthorityValidity = GoDuration.Parse(spec.Certificates.AuthorityValidity),
+            LeafValidity = GoDuration.Parse(spec.Certificates.LeafValidity),
+            RenewBefore = spec.Certificates.RenewBefore is { } before ? GoDuration.Parse(before) : null,
+            EncryptionProvider = spec.Encryption.Provider,
+            EncryptedResources = spec.Encryption.Resources,
+            Kms = spec.Encryption.Kms,
+        };
+
+    /// <summary>controlPlaneEndpoint, host:port: what kubelets, workers and people connect to.</summary>
+    public required string Endpoint { get; init; }
+
+    /// <summary>clusterName, as kubeconfigs call it.</summary>
+    public string ClusterName { get; init; } = "kubernetes";
+
+    /// <summary>certSANs and virtualIP: further names and addresses of the API server.</summary>
+    public IReadOnlyList<string> ExtraNames { get; init; } = [];
+
+    /// <summary>networking.serviceSubnet; its first address is the API server's own service.</summary>
+    public string ServiceSubnet { get; init; } = new NetworkingSpec().ServiceSubnet;
+
+    /// <summary>networking.dnsDomain.</summary>
+    public string DnsDomain { get; init; } = new NetworkingSpec().DnsDomain;
+
+    /// <summary>certificates.keyAlgorithm.</summary>
+    public KeyAlgorithm KeyAlgorithm { get; init; } = KeyAlgorithm.EcdsaP256;
+
+    /// <summary>certificates.authorityValidity.</summary>
+    public TimeSpan AuthorityValidity { get; init; } = TimeSpan.FromHours(87600);
+
+    /// <summary>certificates.leafValidity.</summary>
+    public TimeSpan LeafValidity { get; init; } = TimeSpan.FromHours(8760);
+
+    /// <summary>certificates.renewBefore; leaves are renewed at 80 % of their life in any case.</summary>
+    public TimeSpan? RenewBefore { get; init; }
+
+    /// <summary>encryption.provider: the provider of new encryption keys.</summary>
+    public EncryptionProvider EncryptionProvider { get; init; } = EncryptionProvider.Secretbox;
+
+    /// <summary>encryption.resources: what new encryption keys encrypt besides Secrets.</summary>
+    public IReadOnlyList<string> EncryptedResources { get; init; } = [];
+
+    /// <summary>
+    /// encryption.kms: the KMS that encrypts after the next rotation; null for a key of <see cref="EncryptionProvider"/>.
+    /// </summary>
+    public KmsSpec? Kms { get; init; }
+}

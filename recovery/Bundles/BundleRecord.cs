@@ -1,0 +1,103 @@
+using System.Text.Json;
+using Cpctl.Api.Contract.Text;
+using Cpctl.Pki.Signers;
+
+namespace Cpctl.Recovery.Bundles;
+
+/// <summary>
+/// NAME.json beside a bundle: metadata that can be read without a key. It is written after the bundle was read back, so a bundle with a
+/// record was intact when stored; the SHA-256 shows whether it still is.
+/// </summary>
+public sealed record BundleRecord
+{
+    /// <summary>Added to the bundle's name.</summary>
+    public const string Suffix = ".json";
+
+    /// <summary>The prefix of the signed content, which ties a signature to this document type.</summary>
+    internal const string SignedAs = "cpctl.dev/bundle-record/v1";
+
+    private const string Prefix = "cpctl-";
+
+    /// <summary>The bundle's name at the destination.</summary>
+    public required string File { get; init; }
+
+    public required long SizeBytes { get; init; }
+
+    /// <summary>The hash of the whole file, in lower-case hexadecimal.</summary>
+    public required string Sha256 { get; init; }
+
+    /// <summary>When the snapshot was requested.</summary>
+    public required DateTimeOffset CreatedAt { get; init; }
+
+    /// <summary>When it was read back.</summary>
+    public required DateTimeOffset VerifiedAt { get; init; }
+
+    /// <summary>The cluster's GUID.</summary>
+    public required Guid Cluster { get; init; }
+
+    /// <summary>The etcd cluster id in hexadecimal, which changes with every restore. Null in older records.</summary>
+    public string? EtcdClusterId { get; init; }
+
+    /// <summary>Counts bootstraps, restores and recoveries of the cluster. Null in older records.</summary>
+    public long? Epoch { get; init; }
+
+    public required string Node { get; init; }
+
+    /// <summary>The etcd revision of the snapshot.</summary>
+    public required long Revision { get; init; }
+
+    /// <summary>As `etcdutl snapshot status` prints it.</summary>
+    public required string Hash { get; init; }
+
+    /// <summary>As `etcdutl snapshot status` prints it.</summary>
+    public required long TotalKeys { get; init; }
+
+    public required bool Encrypted { get; init; }
+
+    /// <summary>Whether both records come from the same etcd cluster. A restored cluster counts as a different one.</summary>
+    internal bool IsOfTheSameEtcd(BundleRecord other) =>
+        Cluster == other.Cluster && EtcdClusterId is { } id && id == other.EtcdClusterId && Epoch == other.Epoch;
+
+    /// <summary>Builds a file name that sorts by time and includes the node.</summary>
+    internal static string NameOf(DateTimeOffset moment, string node, bool encrypted) =>
+        $"{Prefix}{CompactTime.Seconds(moment)}-{node}.tar{(encrypted ? ".age" : "")}";
+
+    /// <summary>Whether the name has the form that cpctl generates for bundles.</summary>
+    internal static bool IsBundleName(string name) =>
+        name.StartsWith(Prefix, StringComparison.Ordinal)
+        && (name.EndsWith(".tar.age", StringComparison.Ordinal) || name.EndsWith(".tar", StringComparison.Ordinal));
+
+    internal byte[] ToJson() => JsonSerializer.SerializeToUtf8Bytes(this, BundleJson.Default.BundleRecord);
+
+    /// <returns>Null if the JSON is not a record.</returns>
+    internal static BundleRecord? TryParse(ReadOnlySpan<byte> json)
+    {
+        try
+        {
+            return JsonSerializer.Deserialize(json, BundleJson.Default.BundleRecord);
+        }
+        catch (JsonException)
+        {
+            return null;
+        }
+    }
+}
+
+/// <summary>A bundle at a destination.</summary>
+/// <param name="SizeBytes">The actual size at the destination.</param>
+/// <param name="Record">Null if the bundle was never verified, or its record is lost.</param>
+public sealed record StoredBundle(string Name, long SizeBytes, BundleRecord? Record)
+{
+    /// <summary>Whether the bundle was read back when stored and still has the recorded size.</summary>
+    public bool IsVerified => Record is { } record && record.SizeBytes == SizeBytes;
+
+    /// <summary>The record as stored, with its signatures.</summary>
+    internal byte[]? RecordJson { get; init; }
+
+    /// <summary>Whether one of the signers' cluster CAs signed the record. Records of earlier releases are unsigned.</summary>
+    public bool IsSignedBy(SignerSet own) =>
+        RecordJson is { } json
+        && Record?.Cluster == own.ClusterId
+        && SignedJson.TryParse(json, BundleRecord.SignedAs)?.IsSignedBy(own.Cluster.Trusted.Select(authority => authority.Certificate))
+            == true;
+}

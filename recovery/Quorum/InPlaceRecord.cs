@@ -1,0 +1,60 @@
+using System.Text.Json.Nodes;
+using Cpctl.Api.Contract;
+using Cpctl.Api.Node;
+using Cpctl.Bootstrap.Members;
+using Cpctl.Bootstrap.Sequence;
+
+namespace Cpctl.Recovery.Quorum;
+
+/// <summary>
+/// The parameters of an unfinished in-place restore. They are written once the new data is complete, before anything is stopped.
+/// </summary>
+/// <param name="Backup">A description that uniquely identifies the backup.</param>
+/// <param name="Token">The new cluster's random initial cluster token.</param>
+/// <param name="Epoch">The epoch of the new etcd.</param>
+/// <param name="Others">The names of the other voters, which must rejoin.</param>
+/// <param name="Built">A description of the new data, for the user.</param>
+internal sealed record InPlaceRecord(
+    string Backup,
+    string Token,
+    long Epoch,
+    IReadOnlyList<string> Others,
+    string Built,
+    DateTimeOffset BegunAt
+)
+{
+    /// <exception cref="CpctlException">It is damaged.</exception>
+    public static InPlaceRecord? TryLoad(NodePaths paths) =>
+        RecordFile.TryRead(new RecoveryFiles(paths).InPlaceRecord, json => new InPlaceRecord(
+            json["backup"]!.GetValue<string>(),
+            json["token"]!.GetValue<string>(),
+            json["epoch"]!.GetValue<long>(),
+            [.. json["others"]!.AsArray().Select(name => name!.GetValue<string>())],
+            json["built"]!.GetValue<string>(),
+            json["begunAt"]!.GetValue<DateTimeOffset>()
+        ));
+
+    public void Save(NodePaths paths)
+    {
+        NodeDirectory.Ensure(paths.RecoveryDirectory, FileModes.SecretDirectory);
+        var json = new JsonObject
+        {
+            ["backup"] = Backup,
+            ["token"] = Token,
+            ["epoch"] = Epoch,
+            ["others"] = new JsonArray([.. Others.Select(name => (JsonNode?)name)]),
+            ["built"] = Built,
+            ["begunAt"] = BegunAt,
+        };
+        AtomicFile.Write(new RecoveryFiles(paths).InPlaceRecord, json.ToJsonString(), FileModes.Secret);
+    }
+
+    /// <summary>The error that refuses another restore or recovery while this one is unfinished.</summary>
+    public CpctlException InTheWay() =>
+        new(
+            ExitCode.Refused,
+            "this node has an unfinished restore in place",
+            $"it restores {Backup}",
+            "Finish it with its original command, or abort it: cpctl restore --in-place --abort"
+        );
+}

@@ -1,0 +1,182 @@
+using Cpctl.Api.Contract;
+using Cpctl.Api.Node;
+using Cpctl.Bootstrap.Host;
+using Cpctl.Bootstrap.Members;
+using Cpctl.Etcd.Client;
+using Cpctl.Etcd.Launch;
+using Cpctl.Etcd.Maintenance;
+using Cpctl.Etcd.Observation;
+
+namespace Cpctl.Recovery.Repair;
+
+/// <summary>
+/// <c>cpctl etcd repair</c>: removes the corrupt member and disarms the Corrupt alarm, then waits while its agent and the operator add it
+/// back, which they can once etcd accepts writes. Each step follows from a fresh comparison of the members, so the command can be rerun
+/// after any interruption.
+/// </summary>
+/// <param name="tell">Prints one line for each action that was taken, or would be in a dry run.</param>
+public sealed class MemberRepair(NodeServices services, Func<string, Task> tell)
+{
+    /// <summary>The phase of all steps in the journal.</summary>
+    private const string Phase = "repair";
+
+    private static readonly TimeSpan Poll = TimeSpan.FromSeconds(1);
+
+    /// <summary>
+    /// How long to retry a step. Covers elections, and the five seconds of connectivity that etcd requires to change members.
+    /// </summary>
+    private static readonly TimeSpan Settling = TimeSpan.FromSeconds(30);
+
+    private static readonly TimeSpan Rejoining = TimeSpan.FromMinutes(10);
+
+    /// <param name="given">The member that the user names as corrupt; null picks the one that differs from the majority.</param>
+    /// <param name="dryRun">Only prints the first step.</param>
+    /// <param name="wait">Waits until the removed members vote again.</param>
+    /// <exception cref="CpctlException">
+    /// Refused (3): nothing can be repaired now. Unreachable (4): etcd does not answer. Failed (1): a member has not joined again.
+    /// </exception>
+    public async Task RunAsync(string? given, bool dryRun, bool wait, CancellationToken cancellationToken)
+    {
+        using var etcd = NodeEtcdAccess.Open(services);
+        var first = await etcd.ObserveQuorumAsync(cancellationToken);
+        CheckIdentity(first);
+        if (dryRun)
+        {
+            var step = Checked(
+                await EtcdErrors.ExplainAsync(() => new ContentRepair(etcd.Pool).DecideAsync(first, given, cancellationToken))
+            );
+            await tell(step is RepairStep.Nothing ? step.Text : $"would {step.Text}");
+            return;
+        }
+
+        using var only = NodeWorkLock.Take(services.Paths);
+        using var journal = new Journal(services.Paths.RepairJournal, services.Time);
+        var removed = await RepairAsync(etcd, first, given, journal, cancellationToken);
+        if (removed.Count == 0 || !wait)
+            return;
+
+        await RejoinedAsync(etcd, first, removed, cancellationToken);
+        await tell($"{string.Join(", ", removed.Select(member => member.Name))} votes again, and all members hold the same keys");
+    }
+
+    private async Task<List<MemberInfo>> RepairAsync(
+        NodeEtcdAccess etcd,
+        ClusterView first,
+        string? given,
+        Journal journal,
+        CancellationToken cancellationToken
+    )
+    {
+        var repair = new ContentRepair(etcd.Pool);
+        var observer = new ClusterObserver(etcd.Pool);
+        List<MemberInfo> removed = [];
+        var view = first;
+        var since = services.Time.GetTimestamp();
+        while (true)
+        {
+            try
+            {
+                var step = Checked(await repair.DecideAsync(view, removed.Count == 0 ? given : null, cancellationToken));
+                if (step is RepairStep.Nothing)
+                {
+                    await tell(step.Text);
+                    return removed;
+                }
+
+                journal.Append(Phase, step.Text, JournalState.Started);
+                await repair.DoAsync(view, step, cancellationToken);
+                journal.Append(Phase, step.Text, JournalState.Done);
+                await tell($"done: {step.Text}");
+                if (step is RepairStep.Remove remove)
+                    removed.Add(view.Find(remove.MemberId)!.Info);
+                since = services.Time.GetTimestamp();
+            }
+            catch (Exception e)
+                when (e is EtcdException or CpctlException && IsTransient(removed, e) && services.Time.GetElapsedTime(since) < Settling)
+            {
+                // Retry: an election is under way, or the removal of the member has not settled yet.
+            }
+            catch (EtcdException e)
+            {
+                throw EtcdErrors.Explained(e);
+            }
+
+            await Task.Delay(Poll, services.Time, cancellationToken);
+
+            // Query all members of the first view, because this node's own member may be the removed one.
+            view = await observer.ObserveAsync(
+                [.. first.Members.Select(member => member.Info.ClientUrl).OfType<string>()],
+                cancellationToken
+            );
+        }
+    }
+
+    /// <summary>
+    /// Whether the error may be transient. A refusal is final before any removal; after one it may be a side effect of it.
+    /// </summary>
+    private static bool IsTransient(List<MemberInfo> removed, Exception e) => e is EtcdException || removed.Count > 0;
+
+    private async Task RejoinedAsync(NodeEtcdAccess etcd, ClusterView first, List<MemberInfo> removed, CancellationToken cancellationToken)
+    {
+        await tell(
+            $"waiting for {string.Join(", ", removed.Select(member => member.Name))}: its agent archives the old data and joins again"
+        );
+        var observer = new ClusterObserver(etcd.Pool);
+        var since = services.Time.GetTimestamp();
+        string? problem = null;
+        while (services.Time.GetElapsedTime(since) < Rejoining)
+        {
+            var view = await observer.ObserveAsync(
+                [.. first.Members.Select(member => member.Info.ClientUrl).OfType<string>()],
+                cancellationToken
+            );
+            var missing = removed.Find(member =>
+                !member.PeerUrls.Any(url => view.FindByPeerUrl(url) is { IsVoter: true, IsHealthy: true })
+            );
+            problem = missing is null ? null : $"{missing.Name} does not vote yet";
+            try
+            {
+                if (missing is null && await new ContentRepair(etcd.Pool).DecideAsync(view, null, cancellationToken) is RepairStep.Nothing)
+                    return;
+            }
+            catch (EtcdException e)
+            {
+                problem = e.Message;
+            }
+
+            await Task.Delay(Poll, services.Time, cancellationToken);
+        }
+
+        throw new CpctlException(
+            ExitCode.Failed,
+            $"{string.Join(", ", removed.Select(member => member.Name))} has not joined again within {Rejoining.TotalMinutes:0} minutes",
+            problem ?? "the members could not be compared",
+            "etcd accepts writes again, and the node continues without this command. "
+                + "`cpctl status` on the node shows what it waits for. If the machine does not come back, run `cpctl node remove`."
+        );
+    }
+
+    private void CheckIdentity(ClusterView view)
+    {
+        if (
+            MemberIdentity.TryLoad(services.Paths.MembershipFile) is { } identity
+            && MemberId.TryParse(identity.ClusterId, out var cluster)
+            && cluster != view.ClusterId
+        )
+        {
+            throw new CpctlException(
+                ExitCode.Refused,
+                "another etcd cluster answers; nothing was changed",
+                $"this node's member belongs to cluster {identity.ClusterId}, "
+                    + $"and {MemberId.ToText(view.ClusterId)} answers at its addresses",
+                "Run the command on a node of the cluster that you want to repair; "
+                    + "`cpctl etcd members` shows to which cluster a node belongs."
+            );
+        }
+    }
+
+    private static RepairStep Checked(RepairStep step) =>
+        step is RepairStep.Refuse refuse
+            ? throw new CpctlException(ExitCode.Refused, "nothing can be repaired now", refuse.Why, refuse.Remedy)
+            : step;
+}

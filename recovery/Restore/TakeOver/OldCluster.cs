@@ -1,0 +1,87 @@
+using Cpctl.Api.Contract;
+using Cpctl.Bootstrap.Install;
+using Cpctl.Bootstrap.Members;
+using Cpctl.Etcd.Client;
+using Cpctl.Etcd.Database;
+using Cpctl.Pki.Leaves;
+using Cpctl.Pki.Signers;
+
+namespace Cpctl.Recovery.Restore.TakeOver;
+
+/// <summary>The state of a backup's cluster that is still running, read from its etcd with the backup's keys. Nothing is changed.</summary>
+/// <param name="Members">Where its etcd answers, https://host:port.</param>
+/// <param name="Living">Addresses at which voters answer.</param>
+/// <param name="Facts">Its settings and nodes.</param>
+internal sealed record OldCluster(IReadOnlyList<string> Members, IReadOnlyList<string> Living, SnapshotFacts Facts)
+{
+    public TakenOver TakenOver
+    {
+        get
+        {
+            var nodes = Facts.ControlPlaneNodes.ToLookup(node => Living.Contains(node.Spec.Ip), node => node.Metadata.Name ?? "");
+            return new TakenOver(Members, [.. nodes[true]], [.. nodes[false]]);
+        }
+    }
+
+    /// <returns>Null if no member responds, so there is nothing to take over.</returns>
+    /// <exception cref="CpctlException">Refused (3): the old etcd has no quorum, so its nodes can't be told to yield.</exception>
+    public static async Task<OldCluster?> ReadAsync(OpenedBackup backup, TimeProvider time, CancellationToken cancellationToken)
+    {
+        var living = await OldMembers.LivingAsync(
+            backup.Members.Where(member => !member.IsLearner).SelectMany(member => member.ClientUrls),
+            backup.EtcdAuthorities,
+            cancellationToken
+        );
+        if (living.Count == 0)
+            return null;
+        using var credentials = Credentials(backup.EtcdAuthorities, time);
+        var reasons = new List<string>();
+        foreach (var url in living)
+        {
+            using var member = new EtcdMember(url, credentials);
+            try
+            {
+                var facts = SnapshotFacts.Of(
+                    (await EtcdKeyValues.ReadAsync(member, [.. TakenOverKeys.Folders, RegistryKeys.ControlPlane], cancellationToken)).Values
+                );
+                string[] members =
+                [
+                    .. (facts.ControlPlane.Status?.Etcd?.Members ?? [])
+                        .SelectMany(one => one.ClientURLs)
+                        .Concat(living.Select(one => one.GetLeftPart(UriPartial.Authority)))
+                        .Distinct(StringComparer.OrdinalIgnoreCase),
+                ];
+
+                // Members may have joined since the backup.
+                var now = await OldMembers.LivingAsync(members, backup.EtcdAuthorities, cancellationToken);
+                return new OldCluster(members, [.. now.Select(one => one.Host.Trim('[', ']')).Distinct()], facts);
+            }
+            catch (EtcdException e)
+            {
+                reasons.Add($"{url.Authority}: {e.Message}");
+            }
+        }
+
+        throw new CpctlException(
+            ExitCode.Refused,
+            "the old cluster's etcd answers but has no quorum",
+            string.Join("; ", reasons),
+            "Without a quorum its nodes can't be told to yield. "
+                + "Its data is newer than any backup: recover it with `cpctl recover quorum` on one of its nodes. "
+                + "To abandon it, stop its nodes (run `cpctl reset` on each, or power them off) and restore without --take-over."
+        );
+    }
+
+    private static EtcdCredentials Credentials(AuthorityKeyRing authorities, TimeProvider time)
+    {
+        var (certificate, key) = ShortLivedClient.Sign(
+            authorities.Active,
+            AuthorityKind.Etcd,
+            "cpctl:restore",
+            organization: null,
+            ShortLivedClient.Usual,
+            time
+        );
+        return EtcdCredentials.FromPem(authorities.Bundle, certificate, key)!;
+    }
+}

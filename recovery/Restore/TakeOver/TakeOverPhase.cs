@@ -1,0 +1,170 @@
+using System.Text;
+using System.Text.Json.Nodes;
+using Cpctl.Api.Contract;
+using Cpctl.Api.Contract.Configuration;
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Kubernetes.Resilience;
+using Cpctl.Api.Node;
+using Cpctl.Bootstrap.Install;
+using Cpctl.Bootstrap.Sequence;
+using Cpctl.Etcd.Client;
+using Cpctl.Etcd.Database;
+using Cpctl.Etcd.Membership;
+using Cpctl.Pki.Joining;
+using Cpctl.Pki.Sealing;
+
+namespace Cpctl.Recovery.Restore.TakeOver;
+
+/// <summary>
+/// Makes the old cluster yield once the restored one serves: first copies its node objects, then signals its nodes. Until the signal the
+/// old cluster keeps serving, and an interrupted restore does not harm it.
+/// </summary>
+internal sealed class TakeOverPhase(Installation installation, TakenOver old, EtcdMemberPool pool) : IPhase
+{
+    private const string Nodes = "nodes";
+    private const string SignalStep = "told";
+    private static readonly TimeSpan Limit = TimeSpan.FromSeconds(30);
+
+    public string Name => RestorePhaseNames.TakeOver;
+
+    private string Own => EtcdUrls.Client(installation.Record.NodeIp);
+
+    public async Task RunAsync(IPhaseProgress progress, CancellationToken cancellationToken)
+    {
+        if (old.Off.Count > 0)
+            progress.Warn($"{string.Join(", ", old.Off)} did not answer: they yield and join when they boot.");
+        if (installation.Journal.IsDone(Name, SignalStep))
+            return;
+        var wasTelling = installation.Journal.Last(Name, SignalStep) is not null;
+        pool.Refresh();
+
+        // Copy the nodes first: an agent whose node is missing from the API leaves the cluster.
+        if (
+            await StepAsync(Nodes, TakeNodesAsync, progress, cancellationToken)
+            && await StepAsync(SignalStep, SignalAsync, progress, cancellationToken)
+        )
+        {
+            return;
+        }
+        if (wasTelling)
+        {
+            // Nodes that yield stop their old members. The rejoin phase names any node that missed the signal.
+            progress.Say(
+                "the old cluster's etcd no longer answers: an earlier run was interrupted while its nodes were being told to yield"
+            );
+            return;
+        }
+
+        progress.Warn(
+            $"The old cluster's etcd no longer answers, so {string.Join(", ", old.Running)} could not be told to yield. "
+                + "Keep them off, or run `cpctl reset` on them and join them again."
+        );
+    }
+
+    /// <returns>False when no member of the old cluster answered within the limit.</returns>
+    private async Task<bool> StepAsync(
+        string step,
+        Func<EtcdMember, CancellationToken, Task<bool>> attempt,
+        IPhaseProgress progress,
+        CancellationToken cancellationToken
+    )
+    {
+        if (installation.Journal.IsDone(Name, step))
+            return true;
+        var started = installation.Time.GetTimestamp();
+        while (installation.Time.GetElapsedTime(started) < Limit)
+        {
+            foreach (var url in old.Members)
+            {
+                try
+                {
+                    if (!await IsOldAsync(pool.At(url), cancellationToken))
+                        continue;
+                    if (installation.Journal.Last(Name, step) is null)
+                        installation.Journal.Append(Name, step, JournalState.Started, url);
+                    if (!await attempt(pool.At(url), cancellationToken))
+                        continue;
+                    installation.Journal.Append(Name, step, JournalState.Done, url);
+                    return true;
+                }
+                catch (EtcdException e)
+                {
+                    progress.Say($"{step}: {e.Message}");
+                }
+            }
+
+            await Task.Delay(Polling.Interval, installation.Time, cancellationToken);
+        }
+
+        return false;
+    }
+
+    /// <summary>
+    /// Compares cluster ids, because a node that has yielded responds at the same address as a member of the restored cluster.
+    /// </summary>
+    private async Task<bool> IsOldAsync(EtcdMember member, CancellationToken cancellationToken) =>
+        (await member.StatusAsync(cancellationToken)).ClusterId != (await pool.At(Own).StatusAsync(cancellationToken)).ClusterId;
+
+    /// <summary>
+    /// Copies the old cluster's node objects. Existing keys are not overwritten, so workers stay as they are in the backup.
+    /// </summary>
+    private async Task<bool> TakeNodesAsync(EtcdMember from, CancellationToken cancellationToken)
+    {
+        var values = (await EtcdKeyValues.ReadAsync(from, [.. TakenOverKeys.Folders, RegistryKeys.Signers], cancellationToken)).Values;
+        var own = pool.At(Own);
+        if (values.GetValueOrDefault(RegistryKeys.Signers) is { } signers)
+        {
+            await own.PutAsync(RegistryKeys.Signers, signers, cancellationToken);
+            using var key = SealingKey.LoadOrCreate(installation.Paths);
+            if (
+                !await new SealedSigners(installation.Api).PutAsync(
+                    installation.Signers,
+                    installation.Record.NodeName,
+                    key.PublicKey,
+                    cancellationToken
+                )
+            )
+            {
+                throw new CpctlException(
+                    ExitCode.Failed,
+                    "the cluster's keys are being rotated",
+                    "the nodes that must yield have received new keys in the meantime",
+                    "Run the same command again."
+                );
+            }
+        }
+
+        foreach (var folder in TakenOverKeys.Folders)
+        {
+            foreach (var (name, value) in values.Where(value => value.Key.StartsWith(folder, StringComparison.Ordinal)))
+                await own.PutIfUnchangedAsync(name, TakenOverKeys.Edit(name, value), 0, cancellationToken);
+        }
+
+        return true;
+    }
+
+    /// <returns>False on a conflicting write.</returns>
+    private async Task<bool> SignalAsync(EtcdMember member, CancellationToken cancellationToken)
+    {
+        var successor = new Successor(installation.Record.Restored!.Epoch, Own, installation.Node.Endpoint(ComponentPorts.ApiServer));
+        if (
+            await member.GetAsync(RegistryKeys.ControlPlane, cancellationToken) is not { } stored
+            || StrictJson.Parse(stored.Value.Span) is not JsonObject controlPlane
+        )
+        {
+            return false;
+        }
+        var metadata = controlPlane["metadata"]!.AsObject();
+        if (metadata["annotations"] is not JsonObject annotations)
+            metadata["annotations"] = annotations = [];
+        annotations[Successor.Annotation] = successor.ToText();
+        return (
+            await member.PutIfUnchangedAsync(
+                RegistryKeys.ControlPlane,
+                Encoding.UTF8.GetBytes(controlPlane.ToJsonString() + "\n"),
+                stored.ModRevision,
+                cancellationToken
+            )
+        ).Succeeded;
+    }
+}

@@ -1,0 +1,67 @@
+using System.Globalization;
+using Cpctl.Api.Contract;
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Bootstrap.Members;
+
+namespace Cpctl.Recovery.Restore.TakeOver;
+
+/// <summary>Whether a restored cluster may take over the nodes of the one that still runs. Pure.</summary>
+internal static class TakeOverRule
+{
+    /// <param name="generation">The generation of the backup's signers.</param>
+    /// <param name="running">The facts read from the running cluster.</param>
+    /// <param name="name">The name of the restoring node.</param>
+    /// <param name="ip">Its address.</param>
+    /// <returns>Null if the take-over may proceed.</returns>
+    public static CpctlException? Objection(SnapshotFacts backup, long generation, SnapshotFacts running, string name, string ip) =>
+        SameNode(running, name, ip) ?? OtherKeys(generation, running) ?? Newer(backup.ControlPlane.Spec, running.ControlPlane.Spec);
+
+    private static CpctlException? SameNode(SnapshotFacts running, string name, string ip) =>
+        running.Nodes.FirstOrDefault(node => node.Metadata.Name == name || node.Spec.Ip == ip) is not { } same
+            ? null
+            : Refused(
+                $"this machine can't be {name} ({ip})",
+                $"{same.Metadata.Name} ({same.Spec.Ip}) of the old cluster already has this name or address",
+                "Choose another name or address with --node-name and --node-ip."
+            );
+
+    /// <summary>The nodes have the current keys on disk and would not trust the backup's.</summary>
+    private static CpctlException? OtherKeys(long generation, SnapshotFacts running) =>
+        (running.ControlPlane.Status?.Keys?.Generation ?? generation) == generation
+            ? null
+            : Refused(
+                "the cluster's keys have been rotated since the backup",
+                string.Create(
+                    CultureInfo.InvariantCulture,
+                    $"the backup has generation {generation}, "
+                        + $"and the running nodes have generation {running.ControlPlane.Status!.Keys!.Generation}"
+                ),
+                "Use a newer backup. Or stop the nodes (run `cpctl reset` on each), restore without --take-over, and join them again."
+            );
+
+    /// <summary>The nodes keep their kubelets, which must not be newer than the API server.</summary>
+    private static CpctlException? Newer(ControlPlaneSpec backup, ControlPlaneSpec running)
+    {
+        const string remedy = "Stop the nodes (run `cpctl reset` on each), restore without --take-over, and join them again.";
+        if (
+            ReleaseVersion.TryParse(backup.Version) is { } then
+            && ReleaseVersion.TryParse(running.Version) is { } now
+            && now.IsNewerMinorThan(then)
+        )
+        {
+            return Refused(
+                "the running nodes have a newer Kubernetes than the backup",
+                $"they run v{now}, and the backup is from v{then}",
+                remedy
+            );
+        }
+        return
+            ReleaseVersion.TryParse(backup.EtcdVersion) is { } before
+            && ReleaseVersion.TryParse(running.EtcdVersion) is { } runs
+            && runs.IsNewerMinorThan(before)
+            ? Refused("the running nodes have a newer etcd than the backup", $"they run {runs}, and the backup is from {before}", remedy)
+            : null;
+    }
+
+    private static CpctlException Refused(string what, string why, string remedy) => new(ExitCode.Refused, what, why, remedy);
+}

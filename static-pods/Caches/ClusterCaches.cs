@@ -1,0 +1,87 @@
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Kubernetes;
+using Cpctl.Api.Kubernetes.Runtime;
+using Cpctl.Pki.Joining;
+using Cpctl.Pki.Signers;
+using Cpctl.StaticPods.ExtraFiles;
+using Cpctl.StaticPods.RevisionStorage;
+using Microsoft.Extensions.Logging;
+
+namespace Cpctl.StaticPods.Caches;
+
+/// <summary>The informers that controllers share. They also run on standby operators, so a new leader starts with warm caches.</summary>
+public sealed class ClusterCaches
+{
+    /// <param name="clocks">Tracks the offset of each node's clock.</param>
+    /// <param name="signers">Returns the signers on this node's disk, which authenticate revisions; null if there are none.</param>
+    public ClusterCaches(IKubernetesClient client, NodeClocks clocks, Func<SignerSet?> signers, TimeProvider time, ILoggerFactory loggers)
+    {
+        Informer<T> Of<T>(ResourceType<T> type, InformerOptions options, Func<T, T>? transform = null, Func<T, T, bool>? isRoutine = null)
+            where T : class, IKubeObject =>
+            new(client, type, options, time, loggers.CreateLogger<Informer<T>>()) { Transform = transform, IsRoutine = isRoutine };
+
+        Clocks = clocks;
+        ControlPlanes = Of(ResourceTypes.ControlPlanes, new InformerOptions(), EffectiveSpec.Of);
+        Nodes = Of(ResourceTypes.ControlPlaneNodes, new InformerOptions(), Clocks.Receive, (before, after) =>
+            RoutineReports.OfAgent(before, after, time.GetUtcNow())
+        );
+        Nodes.Subscribe(Clocks.ForgetDeleted);
+        RevisionSecrets = Of(ResourceTypes.Secrets, RevisionStore.Watch);
+        Revisions = new RevisionStore(RevisionSecrets, signers);
+        KubeNodes = Of(ResourceTypes.Nodes, new InformerOptions(), isRoutine: RoutineReports.OfKubelet);
+        Pools = Of(ResourceTypes.NodePools, new InformerOptions());
+        Backups = Of(ResourceTypes.EtcdBackups, new InformerOptions());
+
+        // Cache only metadata: manifests are large, and are fetched when they are applied.
+        ConfigMaps = Of(ResourceTypes.ConfigMaps, new InformerOptions { Namespace = ClusterNames.SystemNamespace }, map =>
+            map with
+            {
+                Data = null,
+                BinaryData = null,
+            }
+        );
+        OtherSecrets = Of(
+            ResourceTypes.Secrets,
+            new InformerOptions { Namespace = ClusterNames.SystemNamespace, LabelSelector = "!" + RevisionSecret.LabelSelector },
+            secret => secret with { Data = null }
+        );
+        Sources = new SourceCaches(ControlPlanes, OtherSecrets, ConfigMaps);
+    }
+
+    /// <summary>The cached object carries the <see cref="EffectiveSpec"/>.</summary>
+    public Informer<ControlPlane> ControlPlanes { get; }
+
+    /// <summary>Heartbeats are converted to this process's clock. A worker's heartbeat triggers no controller.</summary>
+    public Informer<ControlPlaneNode> Nodes { get; }
+
+    public NodeClocks Clocks { get; }
+
+    public Informer<Secret> RevisionSecrets { get; }
+
+    /// <summary>The revisions in <see cref="RevisionSecrets"/>. The store is shared, so that each revision is authenticated once.</summary>
+    public RevisionStore Revisions { get; }
+
+    public Informer<KubeNode> KubeNodes { get; }
+
+    public Informer<NodePool> Pools { get; }
+
+    public Informer<EtcdBackup> Backups { get; }
+
+    /// <summary>The ConfigMaps of the system namespace, without their data; used to observe changes.</summary>
+    public Informer<ConfigMap> ConfigMaps { get; }
+
+    /// <summary>The Secrets of the system namespace other than revisions, without their data; used to observe changes.</summary>
+    public Informer<Secret> OtherSecrets { get; }
+
+    /// <summary>The Secrets and ConfigMaps from which components get files.</summary>
+    public SourceCaches Sources { get; }
+
+    /// <summary>The informers to run, whether or not this operator leads.</summary>
+    public IReadOnlyList<IController> All => [ControlPlanes, Nodes, RevisionSecrets, KubeNodes, Pools, Backups, ConfigMaps, OtherSecrets];
+
+    /// <summary>
+    /// The etcd version of the latest revision in the status; null while that revision is deleted. Never falls back to an older revision.
+    /// </summary>
+    public ReleaseVersion? WantedEtcd() =>
+        ControlPlanes.Get(null, ControlPlane.OnlyName)?.Status?.LatestRevision is { } latest ? Revisions.EtcdOf(latest) : null;
+}

@@ -1,0 +1,31 @@
+namespace Cpctl.StaticPods.Caches;
+
+/// <summary>
+/// A node's last heartbeat. A node's clock may be wrong by hours, so its timestamp is trusted only while that clock agrees with the
+/// receiver's. Pure.
+/// </summary>
+/// <param name="Told">The timestamp that the node's agent wrote.</param>
+/// <param name="Heard">The time of the heartbeat by the receiver's clock.</param>
+/// <param name="Offset">
+/// How far the node's clock is ahead of the receiver's, negative when behind; null while they agree or it is unknown.
+/// </param>
+internal sealed record Heartbeat(DateTimeOffset Told, DateTimeOffset Heard, TimeSpan? Offset)
+{
+    /// <summary>
+    /// Longer than a heartbeat takes to arrive, even over a new connection, and shorter than the silence that triggers any action.
+    /// </summary>
+    public static readonly TimeSpan Tolerance = TimeSpan.FromMinutes(1);
+
+    /// <param name="before">The previous heartbeat; null if there is none, in which case the age of this one is unknown.</param>
+    /// <param name="told">The timestamp in the heartbeat just received.</param>
+    /// <param name="now">The current time by the receiver's clock.</param>
+    public static Heartbeat Next(Heartbeat? before, DateTimeOffset told, DateTimeOffset now)
+    {
+        if (before is not { } last)
+            return new Heartbeat(told, told - now > Tolerance ? now : told, null);
+        if (last.Told == told)
+            return last;
+        var offset = told - now;
+        return offset.Duration() <= Tolerance ? new Heartbeat(told, told, null) : new Heartbeat(told, now, offset);
+    }
+}

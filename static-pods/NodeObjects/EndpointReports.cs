@@ -1,0 +1,35 @@
+using Cpctl.Api.Contract.Resources;
+
+namespace Cpctl.StaticPods.NodeObjects;
+
+/// <summary>Evaluates the agents' reports on endpoint reachability. Pure.</summary>
+public static class EndpointReports
+{
+    /// <summary>The maximum number of nodes named in a message; a cluster may have thousands.</summary>
+    private const int Named = 3;
+
+    /// <summary>
+    /// The nodes whose reports count, ordered by name. Joining, leaving and silent nodes are excluded, so that the endpoint can be moved
+    /// away from a lost node.
+    /// </summary>
+    public static IReadOnlyList<ControlPlaneNode> Reporting(IEnumerable<ControlPlaneNode> nodes, DateTimeOffset now) =>
+        [
+            .. nodes
+                .Where(node => node is { Spec.Leave: not true, Status.LastGoodRevision: not null } && !AgentLiveness.IsSilent(node, now))
+                .OrderBy(node => node.Metadata.Name, StringComparer.Ordinal),
+        ];
+
+    /// <summary>Null while the node has no result for the endpoint.</summary>
+    public static EndpointStatus? Of(ControlPlaneNode node, string endpoint) =>
+        node.Status?.Endpoints.FirstOrDefault(report => report.Endpoint == endpoint);
+
+    /// <summary>Names the nodes that can't reach the endpoint, with the first one's error; null if none fails.</summary>
+    public static string? Failures(IEnumerable<ControlPlaneNode> nodes, string endpoint) =>
+        nodes.Where(node => Of(node, endpoint)?.Problem is not null).ToList() is [var first, ..] failing
+            ? $"{Names(failing)} can't reach the API at {endpoint}: {Of(first, endpoint)!.Problem}"
+            : null;
+
+    public static string Names(IReadOnlyList<ControlPlaneNode> nodes) =>
+        string.Join(", ", nodes.Take(Named).Select(node => node.Metadata.Name))
+        + (nodes.Count > Named ? $" and {nodes.Count - Named} more" : "");
+}

@@ -1,0 +1,44 @@
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Contract.Status;
+
+namespace Cpctl.StaticPods.NodeObjects;
+
+/// <summary>Derives the progress of a machine's configuration from its ControlPlaneNode. Pure.</summary>
+public static class MachineProgress
+{
+    /// <summary>The id of the machine's desired configuration.</summary>
+    public static string Given(ControlPlaneNode node) => node.Spec.PoolMachine?.Id ?? node.Status?.Machine?.Id ?? MachineAssignment.NoneId;
+
+    /// <summary>The phase of the desired configuration, one of <see cref="MachinePhases"/>.</summary>
+    public static string Phase(ControlPlaneNode node) =>
+        (node.Status?.Machine, Given(node)) switch
+        {
+            (null or { Phase: MachinePhases.Unavailable }, MachineAssignment.NoneId) => MachinePhases.Applied,
+            ({ Phase: MachinePhases.Unavailable }, _) => MachinePhases.Failed,
+            ({ } machine, var given) when machine.Id == given => machine.Phase,
+            _ => MachinePhases.Applying,
+        };
+
+    /// <summary>Whether the desired configuration has neither been committed nor failed.</summary>
+    public static bool IsUnderWay(ControlPlaneNode node) => Phase(node) is not (MachinePhases.Applied or MachinePhases.Failed);
+
+    /// <summary>Why the configuration failed; null when it did not.</summary>
+    public static string? Failure(ControlPlaneNode node) =>
+        Phase(node) is MachinePhases.Failed or MachinePhases.FallingBack ? node.Status?.Machine?.Message ?? "no reason is given" : null;
+
+    /// <summary>The ids of the pending reboot and configuration, either of which may take the machine down once approved.</summary>
+    public static IEnumerable<string> Disruptions(ControlPlaneNode node)
+    {
+        if (
+            node.Spec.Reboot is { } reboot
+            && reboot.Id != node.Status?.Machine?.Rebooted
+            && (node.Spec.Drain?.State == NodeDrain.Done || node.Spec.AllowedRestart == reboot.Id)
+        )
+        {
+            yield return reboot.Id;
+        }
+
+        if (MachinePhases.IsChanging(Phase(node)))
+            yield return Given(node);
+    }
+}

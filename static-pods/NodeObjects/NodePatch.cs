@@ -1,0 +1,41 @@
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using System.Text.Json.Serialization.Metadata;
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Kubernetes;
+
+namespace Cpctl.StaticPods.NodeObjects;
+
+/// <summary>Merge patches of a ControlPlaneNode's spec.</summary>
+public static class NodePatch
+{
+    /// <summary>
+    /// Replaces one field as a whole. Absent properties are set to null, because a merge patch would otherwise keep them.
+    /// </summary>
+    /// <param name="field">The field's name in the spec.</param>
+    /// <param name="value">The new value; null removes the field.</param>
+    public static JsonObject Of<T>(string field, T? value, JsonTypeInfo<T> type)
+        where T : class
+    {
+        var json = value is null ? null : JsonSerializer.SerializeToNode(value, type);
+        if (json is JsonObject fields)
+        {
+            foreach (var property in type.Properties)
+                fields.TryAdd(property.Name, null);
+        }
+
+        return new JsonObject { ["spec"] = new JsonObject { [field] = json } };
+    }
+
+    /// <summary>Sends the patch with the node's resourceVersion, so that it fails if the object has changed since it was read.</summary>
+    public static Task<ControlPlaneNode> SendAsync(
+        IKubernetesClient client,
+        ControlPlaneNode node,
+        JsonObject patch,
+        CancellationToken cancellationToken
+    )
+    {
+        patch["metadata"] = new JsonObject { ["resourceVersion"] = node.Metadata.ResourceVersion };
+        return client.MergePatchAsync(ResourceTypes.ControlPlaneNodes, null, node.Metadata.Name!, patch, cancellationToken);
+    }
+}

@@ -1,0 +1,37 @@
+using System.Text.Json;
+using Cpctl.Api.Contract.Resources;
+
+namespace Cpctl.StaticPods.NodeObjects;
+
+/// <summary>The registries of one node. A registry of its pool overrides the cluster's with the same host. Pure.</summary>
+/// <param name="Cluster">ControlPlane.spec.registries.</param>
+/// <param name="Pool">ControlPlaneNode.spec.poolRegistries.</param>
+public sealed record NodeRegistries(IReadOnlyList<RegistrySpec> Cluster, string? Pool)
+{
+    /// <summary>The pool's registries. A malformed value counts as none; the operator corrects it.</summary>
+    public IReadOnlyList<RegistrySpec> OfPool
+    {
+        get
+        {
+            try
+            {
+                return Pool is null ? [] : JsonSerializer.Deserialize(Pool, ApiJson.Default.IReadOnlyListRegistrySpec) ?? [];
+            }
+            catch (JsonException)
+            {
+                return [];
+            }
+        }
+    }
+
+    /// <summary>The node's effective registries.</summary>
+    public IReadOnlyList<RegistrySpec> Merge()
+    {
+        var pool = OfPool;
+        return [.. Cluster.ExceptBy(pool.Select(registry => registry.Host), registry => registry.Host, StringComparer.Ordinal), .. pool];
+    }
+
+    /// <summary>Serializes a pool's registries for ControlPlaneNode.spec.poolRegistries; null for none.</summary>
+    public static string? Write(IReadOnlyList<RegistrySpec> pool) =>
+        pool.Count == 0 ? null : JsonSerializer.Serialize(pool, ApiJson.Default.IReadOnlyListRegistrySpec);
+}

@@ -1,0 +1,152 @@
+using System.Globalization;
+using Cpctl.Api.Contract.Configuration;
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Contract.Status;
+using Cpctl.Etcd.Client;
+
+namespace Cpctl.StaticPods.NodeObjects;
+
+/// <summary>A control-plane node as a rollout sees it.</summary>
+public sealed record RolloutNode
+{
+    public required string Name { get; init; }
+
+    /// <summary>The node's target revision; 0 if none has been assigned.</summary>
+    public required long Target { get; init; }
+
+    /// <summary>The revision it runs; null before its first.</summary>
+    public long? Current { get; init; }
+
+    /// <summary>The revision it last committed.</summary>
+    public long? LastGood { get; init; }
+
+    /// <summary>The revision that failed on the node.</summary>
+    public long? Failed { get; init; }
+
+    public string? FailureReason { get; init; }
+
+    /// <summary>The image that could not be pulled, if that was the cause.</summary>
+    public string? MissingImage { get; init; }
+
+    /// <summary>Every component reports ready.</summary>
+    public bool Ready { get; init; }
+
+    /// <summary>Whether its agent has reported recently.</summary>
+    public bool Reachable { get; init; }
+
+    /// <summary>Whether its kubelet is healthy, or its health is unknown. Nothing can be applied without the kubelet.</summary>
+    public bool KubeletRuns { get; init; } = true;
+
+    /// <summary>Whether its agent is waiting for the kubelet to return, and so can't apply any target.</summary>
+    public bool IsHeldUp { get; init; }
+
+    /// <summary>Whether its agent reported after the target was set. If it is silent now, the target may be the cause.</summary>
+    public bool SawTarget { get; init; }
+
+    /// <summary>Its machine is going down, although its etcd may still answer.</summary>
+    public bool IsShuttingDown { get; init; }
+
+    public bool LeadsEtcd { get; init; }
+
+    /// <summary>The id of its etcd member; null while it has none.</summary>
+    public ulong? EtcdMember { get; init; }
+
+    /// <summary>Id of a restart, reboot or machine configuration that is not carried out yet; null when there is none.</summary>
+    public string? Restart { get; init; }
+
+    /// <summary>Whether the operator has granted that restart, so the agent may be performing it.</summary>
+    public bool RestartIsAllowed { get; init; }
+
+    /// <summary>Whether that restart includes etcd.</summary>
+    public bool RestartStopsEtcd { get; init; }
+
+    /// <summary>It has never committed a revision: it is joining, and nothing depends on it yet.</summary>
+    public bool IsNew => LastGood is null;
+
+    public bool IsCommitted => Current == Target && LastGood == Target;
+
+    /// <summary>Whether it has a target that it has neither committed nor failed.</summary>
+    public bool IsBusy => Target != 0 && !IsCommitted && Failed != Target;
+
+    /// <summary>Whether it would start on a new target at once. A busy node qualifies even while its kubelet briefly restarts.</summary>
+    public bool CanBegin => Reachable && (KubeletRuns || (IsBusy && !IsHeldUp));
+
+    /// <summary>Whether it is already unhealthy. Such a node goes first, because it has the least to lose.</summary>
+    public bool IsBroken => !Ready || Failed == Target;
+}
+
+/// <summary>Reads nodes as rollouts and status see them.</summary>
+public static class NodeReader
+{
+    /// <summary>The annotation with the time (RFC 3339) at which the operator last set spec.targetRevision.</summary>
+    public const string TargetSetAt = "cpctl.dev/target-set-at";
+
+    /// <summary>The control-plane nodes among <paramref name="nodes"/>, by name: workers have no revisions.</summary>
+    public static IReadOnlyList<RolloutNode> Read(IEnumerable<ControlPlaneNode> nodes, ControlPlane controlPlane, DateTimeOffset now) =>
+        [
+            .. nodes
+                .Where(node => node.Spec.Role == NodeRoles.ControlPlane && node.Metadata.DeletionTimestamp is null)
+                .OrderBy(node => node.Metadata.Name, StringComparer.Ordinal)
+                .Select(node => Read(node, controlPlane, now)),
+        ];
+
+    private static RolloutNode Read(ControlPlaneNode node, ControlPlane controlPlane, DateTimeOffset now)
+    {
+        var status = node.Status ?? new ControlPlaneNodeStatus();
+        var name = node.Metadata.Name!;
+        var member = controlPlane.Status?.Etcd?.Members.FirstOrDefault(m => m.Name == name);
+        var kubeletRuns = status.Components.FirstOrDefault(component => component.Name == ComponentNames.Kubelet)?.Ready ?? true;
+        var restart = Disruptions(node).OrderByDescending(one => one.Id == node.Spec.AllowedRestart).FirstOrDefault();
+        return new RolloutNode
+        {
+            Name = name,
+            Target = node.Spec.TargetRevision,
+            Current = status.CurrentRevision,
+            LastGood = status.LastGoodRevision,
+            Failed = status.FailedRevision,
+            FailureReason = status.FailureReason,
+            MissingImage = status.MissingImage,
+            Ready = status.Components.Count > 0 && status.Components.All(component => component.Ready),
+            KubeletRuns = kubeletRuns,
+            IsHeldUp = !kubeletRuns && status.Phase == AgentPhases.Waiting,
+            Reachable = !AgentLiveness.IsSilent(node, now),
+            SawTarget = SawTarget(node),
+            IsShuttingDown = AgentPhases.IsShuttingDown(status.Phase),
+            Restart = restart.Id,
+            RestartIsAllowed = restart.Id is not null && restart.Id == node.Spec.AllowedRestart,
+            RestartStopsEtcd = restart.StopsEtcd,
+            LeadsEtcd = member is { IsLeader: true },
+            EtcdMember = MemberId.TryParse(status.Etcd?.MemberId ?? member?.Id, out var id) ? id : null,
+        };
+    }
+
+    /// <summary>
+    /// Lists the node's pending restarts and machine changes. A machine configuration may stop etcd, just as a reboot does.
+    /// </summary>
+    private static IEnumerable<(string? Id, bool StopsEtcd)> Disruptions(ControlPlaneNode node)
+    {
+        if (node.Spec.Leave == true)
+            yield break;
+
+        if (node.Spec.Restart is { } restart && restart.Id != node.Status?.Restarted)
+        {
+            yield return (
+                restart.Id,
+                restart.Components.Count == 0 || restart.Components.Contains(ComponentNames.Etcd, StringComparer.Ordinal)
+            );
+        }
+
+        foreach (var id in MachineProgress.Disruptions(node))
+            yield return (id, true);
+    }
+
+    private static bool SawTarget(ControlPlaneNode node)
+    {
+        if (node.Status?.LastHeartbeat is not { } heartbeat)
+            return false;
+
+        return node.Metadata.Annotations?.TryGetValue(TargetSetAt, out var text) != true
+            || !DateTimeOffset.TryParse(text, CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal, out var set)
+            || heartbeat > set;
+    }
+}

@@ -1,0 +1,41 @@
+using System.Globalization;
+using System.Text.Json.Nodes;
+using Cpctl.Api.Contract.Configuration;
+
+namespace Cpctl.StaticPods.Rendering;
+
+/// <summary>The fields of a static pod's manifest that the agent needs before it starts the pod.</summary>
+/// <param name="Images">Every image it names.</param>
+/// <param name="User">The uid that its first container runs as; 0 when it names none.</param>
+public sealed record ManifestFacts(IReadOnlyList<string> Images, int User)
+{
+    /// <exception cref="InvalidDataException">The text is not a pod manifest.</exception>
+    public static ManifestFacts Read(string manifest)
+    {
+        try
+        {
+            var spec = Yaml.Read(manifest)?["spec"] ?? throw new InvalidDataException("a manifest has no spec");
+            var containers = new[] { "initContainers", "containers" }.SelectMany(list => spec[list] as JsonArray ?? []).ToList();
+            return new(
+                [
+                    .. containers
+                        .Select(container => container?["image"]?.GetValue<string>())
+                        .OfType<string>()
+                        .Distinct(StringComparer.Ordinal),
+                ],
+                int.TryParse(
+                    containers.FirstOrDefault()?["securityContext"]?["runAsUser"]?.ToString(),
+                    NumberStyles.None,
+                    CultureInfo.InvariantCulture,
+                    out var user
+                )
+                    ? user
+                    : 0
+            );
+        }
+        catch (Exception e) when (e is YamlFormatException or InvalidOperationException)
+        {
+            throw new InvalidDataException($"a manifest is none: {e.Message}", e);
+        }
+    }
+}

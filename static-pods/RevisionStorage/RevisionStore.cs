@@ -1,0 +1,126 @@
+using System.Security.Cryptography;
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Kubernetes.Runtime;
+using Cpctl.Pki.Signers;
+using Cpctl.StaticPods.Rendering;
+
+namespace Cpctl.StaticPods.RevisionStorage;
+
+/// <summary>
+/// Reads revisions from an informer's cache, parsing and verifying each Secret once. Secrets that no operator of this cluster created are
+/// ignored, and listed by <see cref="Refused"/>.
+/// </summary>
+/// <param name="secrets">An informer with the options in <see cref="Watch"/>.</param>
+/// <param name="signers">Returns the signers on this node's disk, against which revisions are verified; null if there are none.</param>
+public sealed class RevisionStore(Informer<Secret> secrets, Func<SignerSet?> signers)
+{
+    private readonly Dictionary<long, Entry> _judged = [];
+    private readonly Lock _gate = new();
+
+    /// <summary>What the informer must watch.</summary>
+    public static InformerOptions Watch { get; } =
+        new() { Namespace = RevisionSecret.Namespace, LabelSelector = RevisionSecret.LabelSelector };
+
+    /// <summary>Every number that exists, ascending.</summary>
+    public IReadOnlyList<long> Numbers() => [.. Entries().Where(entry => entry.Revision is not null).Select(entry => entry.Number).Order()];
+
+    /// <summary>The revision with the highest number; null while there is none.</summary>
+    public Revision? Latest() => Entries().Select(entry => entry.Revision).OfType<Revision>().MaxBy(revision => revision.Number);
+
+    /// <summary>
+    /// The revisions that control-plane nodes have committed, newest first; the latest one when none has, and nothing while there is none.
+    /// </summary>
+    public IReadOnlyList<Revision> Running(IEnumerable<ControlPlaneNode> nodes)
+    {
+        var numbers = nodes.Where(node => node.Spec.Role == NodeRoles.ControlPlane).Select(node => node.Status?.LastGoodRevision);
+        Revision[] running = [.. numbers.OfType<long>().Distinct().OrderDescending().Select(Find).OfType<Revision>()];
+        return running.Length > 0 ? running
+            : Latest() is { } latest ? [latest]
+            : [];
+    }
+
+    /// <summary>Null when there is no such revision (any more).</summary>
+    public Revision? Find(long number) => EntryOf(number)?.Revision;
+
+    /// <summary>The etcd version of a revision; null if there is no such revision.</summary>
+    public ReleaseVersion? EtcdOf(long number) =>
+        Find(number) is { } revision ? ReleaseVersion.TryParse(NodeSettings.Of(revision).EtcdVersion) : null;
+
+    /// <summary>Secrets that have a revision's name but were not created by an operator of this cluster.</summary>
+    internal IReadOnlyList<RefusedRevision> Refused() =>
+        [
+            .. Entries()
+                .Where(entry => entry.Refusal is not null)
+                .Select(entry => new RefusedRevision(entry.Secret, entry.Number, entry.Refusal!)),
+        ];
+
+    /// <summary>Revisions that lack the signature of a currently trusted CA.</summary>
+    internal IReadOnlyList<Revision> ToSign() =>
+        [.. Entries().Where(entry => entry.ToSign).Select(entry => entry.Revision).OfType<Revision>()];
+
+    private Entry? EntryOf(long number) =>
+        secrets.Get(RevisionSecret.Namespace, RevisionSecret.NameOf(number)) is { } secret ? Judge(secret, number) : null;
+
+    private List<Entry> Entries()
+    {
+        List<Entry> all =
+        [
+            .. from secret in secrets.List()
+            let number = RevisionSecret.NumberOf(secret)
+            where number is not null
+            select Judge(secret, number.Value),
+        ];
+        lock (_gate)
+        {
+            foreach (var gone in _judged.Keys.Except(all.Select(entry => entry.Number)).ToList())
+                _judged.Remove(gone);
+        }
+
+        return all;
+    }
+
+    private Entry Judge(Secret secret, long number)
+    {
+        var own = signers();
+        lock (_gate)
+        {
+            if (!_judged.TryGetValue(number, out var entry) || entry.Secret != secret || entry.Own != own)
+            {
+                entry = Judge(secret, number, own);
+                _judged[number] = entry;
+            }
+
+            return entry;
+        }
+    }
+
+    /// <summary>
+    /// Verifies a freshly fetched Secret, bypassing the cache. Returns why it is refused, or null if it is a valid revision.
+    /// </summary>
+    internal string? RefusalOf(Secret secret, long number) => Judge(secret, number, signers()).Refusal;
+
+    private static Entry Judge(Secret secret, long number, SignerSet? own)
+    {
+        try
+        {
+            var revision = RevisionSecret.Read(secret);
+            return RevisionVerdict.Of(secret, revision, own) switch
+            {
+                RevisionVerdict.Foreign foreign => new Entry(secret, own, number, null, foreign.Why, ToSign: false),
+                RevisionVerdict.Genuine genuine => new Entry(secret, own, number, revision, null, !genuine.IsSignedByAll),
+                _ => new Entry(secret, own, number, revision, null, ToSign: own is not null),
+            };
+        }
+        catch (Exception e) when (e is InvalidDataException or CryptographicException)
+        {
+            return new Entry(secret, own, number, null, e.Message, ToSign: false);
+        }
+    }
+
+    private sealed record Entry(Secret Secret, SignerSet? Own, long Number, Revision? Revision, string? Refusal, bool ToSign);
+}
+
+/// <param name="Secret">A Secret with a revision's name.</param>
+/// <param name="Number">The number in its name.</param>
+/// <param name="Why">Why it is not accepted as a revision of this cluster, as a clause.</param>
+internal sealed record RefusedRevision(Secret Secret, long Number, string Why);

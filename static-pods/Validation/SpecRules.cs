@@ -1,0 +1,89 @@
+using Cpctl.Api.Contract.Configuration;
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Etcd.Versions;
+using Cpctl.StaticPods.Caches;
+using Cpctl.StaticPods.Rendering;
+
+namespace Cpctl.StaticPods.Validation;
+
+/// <summary>
+/// Validates a spec before a revision is created: general rules, rules for changes, kubelet compatibility and known etcd problems.
+/// </summary>
+public static class SpecRules
+{
+    private const string EtcdField = "spec.etcd.version";
+
+    /// <summary>All problems at once; empty when a revision may be made of the spec.</summary>
+    /// <param name="spec">The spec as it is now.</param>
+    /// <param name="running">The settings that nodes run, newest first; empty before the first revision.</param>
+    /// <param name="kubelets">The kubelets of all nodes, including workers.</param>
+    public static IReadOnlyList<ConfigProblem> Check(
+        ControlPlaneSpec spec,
+        IReadOnlyList<ControlPlaneSpec> running,
+        IReadOnlyList<NodeKubelet> kubelets
+    )
+    {
+        var before = UpgradeBaseline.Of(running, spec);
+        List<ConfigProblem> problems =
+        [
+            .. ControlPlaneRules.Check(spec),
+            .. PlaceholderRule.Check(spec),
+            .. FeatureGateRule.Check(spec, kubelets),
+            .. before is null ? [] : ControlPlaneRules.CheckChange(before, spec),
+            // During a rollout, pods hold tokens from the API servers of every running revision.
+            .. running.Skip(1).SelectMany(one => ControlPlaneRules.CheckTokens(one, spec)),
+        ];
+        problems = [.. problems.Distinct()];
+        problems.AddRange(KubeletRule.CheckSource(spec));
+        problems.AddRange(KubeletRule.Check(spec, before, kubelets));
+        problems.AddRange(PoolSettingsRule.Check(spec, before, kubelets));
+        problems.AddRange(
+            ComponentFlagRule.Check(spec).Where(removed => !problems.Exists(problem => problem.Path == removed.Path)).ToList()
+        );
+        return problems.Exists(problem => problem.Path == EtcdField) ? problems : [.. problems, .. EtcdFaults(spec, before)];
+    }
+
+    /// <summary>Validates a spec against the operator's caches, including the constraints from the cluster's nodes.</summary>
+    public static IReadOnlyList<ConfigProblem> CheckInCluster(ControlPlaneSpec spec, ClusterCaches caches)
+    {
+        var nodes = caches.Nodes.List();
+        var running = caches.Revisions.Running(nodes);
+        IReadOnlyList<ConfigProblem> problems =
+        [
+            .. Check(spec, [.. running.Select(NodeSettings.Of)], NodeKubelet.Of(caches.KubeNodes.List(), nodes)),
+            .. ControlPlaneRules.CheckVirtualAddress(spec, nodes.Select(node => node.Spec.Ip)),
+        ];
+
+        // The endpoint of the newest revision is in use before any node has committed it.
+        return caches.Revisions.Latest() is { } latest && running.All(revision => revision.Number != latest.Number)
+            ? [.. problems.Union(ControlPlaneRules.CheckEndpoint(NodeSettings.Of(latest), spec))]
+            : problems;
+    }
+
+    private static IEnumerable<ConfigProblem> EtcdFaults(ControlPlaneSpec spec, ControlPlaneSpec? before)
+    {
+        if (ReleaseVersion.TryParse(spec.EtcdVersion) is not { } version)
+        {
+            yield return new(
+                EtcdField,
+                $"\"{spec.EtcdVersion}\" is not a version",
+                "the flags of etcd depend on it",
+                "Use a version such as 3.6.11 or 3.6.11-0."
+            );
+            yield break;
+        }
+
+        if (EtcdVersionTable.KnownProblems(version).FirstOrDefault(problem => problem.MustRefuse) is { } fault)
+            yield return new(EtcdField, $"etcd {version} can lose data", fault.Text, "Choose another version.");
+
+        if (ReleaseVersion.TryParse(before?.EtcdVersion) is { } from && EtcdVersionTable.StepProblem(from, version) is { } problem)
+        {
+            yield return new(
+                EtcdField,
+                $"etcd {from} can't be changed to {version}",
+                problem,
+                $"Upgrade in the order that the message describes, or keep etcd: set {EtcdField} to {before!.EtcdVersion}."
+            );
+        }
+    }
+}

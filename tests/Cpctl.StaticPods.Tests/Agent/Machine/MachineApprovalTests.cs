@@ -1,0 +1,84 @@
+using Cpctl.Agent.Machine;
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Contract.Status;
+using Cpctl.Etcd.Membership;
+using Cpctl.StaticPods.NodeObjects;
+using Cpctl.StaticPods.Tests.Agent.Planning;
+
+namespace Cpctl.StaticPods.Tests.Agent.Machine;
+
+/// <summary>What keeps two control-plane nodes from going down together: the operator's side and the agent's.</summary>
+[Trait("Category", "Unit")]
+public sealed class MachineApprovalTests
+{
+    [Theory]
+    [InlineData(MachinePhases.Verifying, null, "c", null, "c approved")]
+    [InlineData(MachinePhases.FallingBack, null, "c", null, "c approved")]
+    [InlineData(MachinePhases.Applying, null, "old", null, "c")]
+    [InlineData(MachinePhases.Failed, null, "c", null, null)]
+    [InlineData(MachinePhases.Unavailable, null, "c", null, null)]
+    [InlineData(MachinePhases.RebootRequired, NodeDrain.Blocked, "c", null, null)]
+    [InlineData(MachinePhases.RebootRequired, NodeDrain.Done, "c", null, "r")]
+    [InlineData(MachinePhases.Verifying, NodeDrain.Done, "r", null, "r approved")]
+    [InlineData(MachinePhases.Applied, NodeDrain.Evicting, "r", null, "r approved")]
+    [InlineData(MachinePhases.Applied, NodeDrain.Done, "r", "r", null)]
+    public void Operator_CountsWhatMayTakeTheMachineDown(string phase, string? drain, string allowed, string? rebooted, string? expected)
+    {
+        var node = new ControlPlaneNode
+        {
+            Metadata = new ObjectMeta { Name = "cp1" },
+            Spec = Spec(NodeRoles.ControlPlane, drain, allowed),
+            Status = new()
+            {
+                Machine = new()
+                {
+                    Id = "c",
+                    Phase = phase,
+                    Rebooted = rebooted,
+                },
+            },
+        };
+
+        var read = NodeReader.Read([node], new ControlPlane(), DateTimeOffset.UnixEpoch)[0];
+
+        Assert.Equal(expected, read.RestartIsAllowed ? $"{read.Restart} approved" : read.Restart);
+        Assert.Equal(expected is not null, read.RestartStopsEtcd);
+    }
+
+    [Theory]
+    [InlineData(NodeRoles.ControlPlane, NodeDrain.Done, "c", true, 2, true, false)]
+    [InlineData(NodeRoles.ControlPlane, NodeDrain.Done, "r", true, 2, false, true)]
+    [InlineData(NodeRoles.ControlPlane, NodeDrain.Done, "c", false, 2, false, false)]
+    [InlineData(NodeRoles.ControlPlane, NodeDrain.Done, "r", false, 2, false, false)]
+    [InlineData(NodeRoles.Worker, NodeDrain.Done, null, false, 2, true, true)]
+    [InlineData(NodeRoles.Worker, NodeDrain.Blocked, null, false, 1, false, false)]
+    public void Agent_ActsOnlyWhenDrainedApprovedAndEtcdAgrees(
+        string role,
+        string drain,
+        string? allowed,
+        bool isOpen,
+        long lastGood,
+        bool configures,
+        bool reboots
+    )
+    {
+        var spec = Spec(role, drain, allowed);
+        var node = Observations.Settled with
+        {
+            LastGood = lastGood,
+            Etcd = Observations.Settled.Etcd with { Gate = new GateDecision(isOpen, "") },
+        };
+
+        Assert.Equal((configures, reboots), (MachineApproval.MayConfigure(spec, node), MachineApproval.MayReboot(spec, node)));
+    }
+
+    private static ControlPlaneNodeSpec Spec(string role, string? drain, string? allowed) =>
+        new()
+        {
+            Role = role,
+            PoolMachine = new() { Id = "c" },
+            Reboot = drain is null ? null : new() { Id = "r" },
+            Drain = drain is null ? null : new() { State = drain },
+            AllowedRestart = allowed,
+        };
+}

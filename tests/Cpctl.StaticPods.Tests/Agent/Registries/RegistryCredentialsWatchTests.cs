@@ -1,0 +1,52 @@
+using System.Text.Json;
+using Cpctl.Agent.Registries;
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Node;
+using Cpctl.Api.Node.Registries;
+using Cpctl.Cluster.Registries;
+using Microsoft.Extensions.Logging.Abstractions;
+
+namespace Cpctl.StaticPods.Tests.Agent.Registries;
+
+[Trait("Category", "Unit")]
+public sealed class RegistryCredentialsWatchTests : IDisposable
+{
+    private const string Credentials = """{"auths":{"registry.example.org":{"auth":"dTpw"}}}""";
+
+    private readonly DirectoryInfo _root = TemporaryFolder.Create();
+    private int _changes;
+
+    private NodePaths Paths => new(_root.FullName);
+
+    public void Dispose() => _root.Delete(recursive: true);
+
+    [Fact]
+    public void TakeUp_Credentials_AreOnTheNodeAndToldOnce()
+    {
+        var secret = RegistryCredentialsSecret.Of(CredentialsFile.Parse(Credentials)).Deserialize(ApiJson.Default.Secret)!;
+        TakeUp(secret);
+        TakeUp(secret);
+        Assert.Equal(1, _changes);
+        Assert.Equal("dTpw", CredentialsFile.Read(Paths.RegistryCredentialsFile).For("registry.example.org/etcd:1")?.Auth);
+    }
+
+    [Theory]
+    [InlineData("config.json", Credentials)]
+    [InlineData(".dockerconfigjson", "no json")]
+    [InlineData(".dockerconfigjson", """{"auths":{}}""")]
+    public void TakeUp_SecretThatHoldsNone_LeavesTheNodeAsItIs(string key, string text)
+    {
+        TakeUp(new Secret { Data = new Dictionary<string, byte[]> { [key] = System.Text.Encoding.UTF8.GetBytes(text) } });
+        Assert.Equal(0, _changes);
+        Assert.False(File.Exists(Paths.RegistryCredentialsFile));
+    }
+
+    private void TakeUp(Secret secret) =>
+        new RegistryCredentialsWatch(
+            new FakeKubernetes(),
+            new KubeletCredentials(Paths, TimeProvider.System),
+            () => _changes++,
+            TimeProvider.System,
+            NullLogger.Instance
+        ).TakeUp(secret);
+}

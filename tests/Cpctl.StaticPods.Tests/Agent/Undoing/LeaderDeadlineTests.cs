@@ -1,0 +1,65 @@
+using Cpctl.Agent.Undoing;
+using CsCheck;
+
+namespace Cpctl.StaticPods.Tests.Agent.Undoing;
+
+[Trait("Category", "Unit")]
+public sealed class LeaderDeadlineTests
+{
+    private static readonly TimeSpan WaitLimit = TimeSpan.FromMinutes(5);
+
+    [Fact]
+    public void Look_NobodyRenewsForFiveMinutes_NobodyLeads()
+    {
+        var trial = new LeaderDeadline(WaitLimit);
+
+        Assert.Equal(LeaderVerdict.Open, trial.Look(LeaderObservation.Silent, WaitLimit - TimeSpan.FromSeconds(1)));
+        Assert.Equal(LeaderVerdict.NobodyLeads, trial.Look(LeaderObservation.Silent, TimeSpan.FromSeconds(1)));
+    }
+
+    [Fact]
+    public void Look_RenewedWhileTheOldServerDrains_SaysNothing()
+    {
+        var trial = new LeaderDeadline(WaitLimit);
+
+        Assert.Equal(LeaderVerdict.Open, trial.Look(LeaderObservation.Renewed, TimeSpan.FromMinutes(1)));
+        Assert.Equal(LeaderVerdict.NobodyLeads, trial.Look(LeaderObservation.Silent, WaitLimit));
+    }
+
+    [Fact]
+    public void Look_RenewedLater_Leads() =>
+        Assert.Equal(LeaderVerdict.Leads, new LeaderDeadline(WaitLimit).Look(LeaderObservation.Renewed, LeaderDeadline.Draining));
+
+    [Fact]
+    public void Look_ApiSaysNothing_NeverDecides() =>
+        Gen.Int[1, 100_000]
+            .Array[1, 50]
+            .Sample(seconds =>
+            {
+                var trial = new LeaderDeadline(WaitLimit);
+                return seconds.All(second => trial.Look(LeaderObservation.Unknown, TimeSpan.FromSeconds(second)) == LeaderVerdict.Open);
+            });
+
+    [Fact]
+    public void Look_AnyOrder_GoesBackOnlyAfterTheTimeoutOfSilence() =>
+        Gen.Select(Gen.Enum<LeaderObservation>(), Gen.Int[1, 200])
+            .Array[1, 60]
+            .Sample(looks =>
+            {
+                var trial = new LeaderDeadline(WaitLimit);
+                var silent = TimeSpan.Zero;
+                foreach (var (sign, seconds) in looks)
+                {
+                    silent = sign switch
+                    {
+                        LeaderObservation.Renewed => TimeSpan.Zero,
+                        LeaderObservation.Silent => silent + TimeSpan.FromSeconds(seconds),
+                        _ => silent,
+                    };
+                    var verdict = trial.Look(sign, TimeSpan.FromSeconds(seconds));
+                    Assert.Equal(sign == LeaderObservation.Silent && silent >= WaitLimit, verdict == LeaderVerdict.NobodyLeads);
+                    if (verdict != LeaderVerdict.Open)
+                        return;
+                }
+            });
+}

@@ -1,0 +1,212 @@
+using System.Net;
+using System.Text.Json.Nodes;
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Kubernetes;
+using Cpctl.Cluster.Manifests;
+using Cpctl.StaticPods.Tests.Testing;
+
+namespace Cpctl.StaticPods.Tests.Cluster.Manifests;
+
+/// <summary>Sets, applied again and again to one API server.</summary>
+[Trait("Category", "Unit")]
+public class ManifestRunTests
+{
+    private const string Definition = """
+        apiVersion: apiextensions.k8s.io/v1
+        kind: CustomResourceDefinition
+        metadata: {name: widgets.example.org}
+        spec: {group: example.org, names: {kind: Widget, plural: widgets}}
+        """;
+
+    private const string Widget = "{apiVersion: example.org/v1, kind: Widget, metadata: {name: w}}";
+    private readonly FakeKubernetes _kubernetes = new();
+    private readonly FakeObjects _objects = new();
+
+    [Fact]
+    public async Task Run_DefinitionAndNamespaceInLaterFiles_ComeFirst()
+    {
+        var report = await RunAsync(
+            Set("a", Widget, Map("one", "later")),
+            Set("b", "{apiVersion: v1, kind: Namespace, metadata: {name: later}}", Definition)
+        );
+
+        Assert.Equal(
+            [
+                "apply /api/v1/namespaces/later",
+                "apply /apis/apiextensions.k8s.io/v1/customresourcedefinitions/widgets.example.org",
+                "apply /apis/example.org/v1/namespaces/default/widgets/w",
+                "apply /api/v1/namespaces/later/configmaps/one",
+            ],
+            _objects.Writes
+        );
+        Assert.Equal(4, report.Applied);
+        Assert.Empty(report.Problems);
+    }
+
+    [Fact]
+    public async Task Run_UnknownKind_IsAppliedOnceItIsKnown()
+    {
+        var before = await RunAsync(Set("a", Widget, Map("one")));
+        _objects.Serve("/apis/example.org/v1", "Widget", "widgets");
+        var after = await RunAsync(Set("a", Widget, Map("one")));
+
+        Assert.Equal(1, before.Applied);
+        Assert.Contains(
+            "Widget w of set a: the API server does not know kind Widget in example.org/v1",
+            Assert.Single(before.Problems),
+            StringComparison.Ordinal
+        );
+        Assert.Equal(2, after.Applied);
+        Assert.Empty(after.Problems);
+    }
+
+    [Fact]
+    public async Task Run_RefusedObject_StandsInNobodysWay()
+    {
+        _objects.Refuse = write =>
+            write.EndsWith("/one", StringComparison.Ordinal)
+                ? new KubernetesApiException(HttpStatusCode.UnprocessableEntity, "Invalid", "data: Invalid value")
+                : null;
+
+        var report = await RunAsync(Set("a", Map("one"), Map("two")));
+
+        Assert.Equal(["/api/v1/namespaces/default/configmaps/two"], _objects.Paths);
+        Assert.Equal("ConfigMap one of set a: data: Invalid value; correct the manifest", Assert.Single(report.Problems));
+    }
+
+    [Fact]
+    public async Task Run_ObjectThatLeftItsSet_IsDeletedAndForgotten()
+    {
+        await RunAsync(Set("a", Map("one"), Map("two")));
+        Assert.Equal("a v1 ConfigMap /one\na v1 ConfigMap /two", Inventory.ToString());
+
+        await RunAsync(Set("a", Map("two")));
+
+        Assert.Equal(["/api/v1/namespaces/default/configmaps/two"], _objects.Paths);
+        Assert.Equal("a v1 ConfigMap /two", Inventory.ToString());
+    }
+
+    [Fact]
+    public async Task Run_ObjectThatMovedToAnotherSet_Stays()
+    {
+        await RunAsync(Set("a", Map("one")), Set("b", Map("two")));
+        await RunAsync(Set("b", Map("two"), Map("one", "default")));
+
+        Assert.Equal(["/api/v1/namespaces/default/configmaps/one", "/api/v1/namespaces/default/configmaps/two"], _objects.Paths);
+        Assert.DoesNotContain(_objects.Writes, write => write.StartsWith("delete", StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public async Task Run_SetThatCannotBeRead_DeletesNothingOfAnySet()
+    {
+        await RunAsync(Set("a", Map("one")), Set("b", Map("two"), Map("three")));
+        var report = await RunAsync(new LoadedManifestSet("a", null, "set a can't be read"), Set("b", Map("three")));
+
+        Assert.Equal(3, _objects.Paths.Count());
+        Assert.Equal(["set a can't be read"], report.Problems);
+        Assert.Equal(3, Inventory.Objects.Count);
+    }
+
+    [Fact]
+    public async Task Run_ClaimAndNamespaceThatLeft_AreKeptAndTold()
+    {
+        const string Claim = "{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: data, namespace: ns}}";
+        await RunAsync(Set("a", "{apiVersion: v1, kind: Namespace, metadata: {name: ns}}", Claim, Map("one", "ns")));
+        var report = await RunAsync();
+
+        Assert.Equal(["/api/v1/namespaces/ns", "/api/v1/namespaces/ns/persistentvolumeclaims/data"], _objects.Paths);
+        Assert.Equal(["PersistentVolumeClaim ns/data", "Namespace ns"], report.Kept);
+
+        // A person decided.
+        foreach (var path in _objects.Paths)
+            _objects[path]["metadata"]!["labels"]!.AsObject().Remove(AppliedObject.Label);
+        Assert.Empty((await RunAsync()).Kept);
+        Assert.Empty(Inventory.Objects);
+    }
+
+    [Fact]
+    public async Task Run_FieldsThatOthersChanged_AreTakenOverOnlyWhenTheManifestChanges()
+    {
+        await RunAsync(Set("a", Map("one", value: "1")));
+        _objects.Refuse = write =>
+            write.StartsWith("apply ", StringComparison.Ordinal)
+                ? new KubernetesApiException(
+                    HttpStatusCode.Conflict,
+                    "Conflict",
+                    "Apply failed with 1 conflict: conflict with \"kubectl-edit\" using v1: .data.x"
+                )
+                : null;
+
+        var same = await RunAsync(Set("a", Map("one", value: "1")));
+        var changed = await RunAsync(Set("a", Map("one", value: "2")));
+
+        Assert.Contains(
+            "conflict with \"kubectl-edit\" using v1: .data.x; remove these fields from the manifest",
+            Assert.Single(same.Problems),
+            StringComparison.Ordinal
+        );
+        Assert.Empty(changed.Problems);
+        Assert.Equal("apply! /api/v1/namespaces/default/configmaps/one", _objects.Writes[^1]);
+    }
+
+    [Fact]
+    public async Task Run_ObjectInTwoSets_IsAppliedFromTheFirst()
+    {
+        var report = await RunAsync(Set("a", Map("one", value: "1")), Set("b", Map("one", value: "2")));
+
+        Assert.Equal("1", (string?)_objects["/api/v1/namespaces/default/configmaps/one"]["data"]!["x"]);
+        Assert.Contains("is in set a and again in set b", Assert.Single(report.Problems), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Run_KilledWhileItApplied_KnowsWhatItMayHaveApplied()
+    {
+        _objects.Refuse = _ => new KubernetesTransportException("killed", null);
+        await Assert.ThrowsAsync<KubernetesTransportException>(() => RunAsync(Set("a", Map("one"), Map("two"))));
+
+        Assert.Equal("a v1 ConfigMap /one\na v1 ConfigMap /two", Inventory.ToString());
+    }
+
+    /// <summary>Its webhook may need what comes after it.</summary>
+    [Fact]
+    public async Task Run_OneObjectGetsNoAnswer_IsToldAndThoseAfterItAreApplied()
+    {
+        _objects.Refuse = write =>
+            write.EndsWith("/one", StringComparison.Ordinal) ? new KubernetesTransportException("no answer within 30 s", null) : null;
+
+        var report = await RunAsync(Set("a", Map("one"), Map("two")));
+
+        Assert.Contains("no answer within 30 s", Assert.Single(report.Problems), StringComparison.Ordinal);
+        Assert.Equal(1, report.Applied);
+    }
+
+    private ManifestInventory Inventory =>
+        ManifestInventory.Of(_kubernetes.Get(ResourceTypes.ConfigMaps, "cpctl-system", ManifestInventory.Name));
+
+    private async Task<ManifestsReport> RunAsync(params LoadedManifestSet[] sets)
+    {
+        var stored = await _kubernetes.TryGetAsync(
+            ResourceTypes.ConfigMaps,
+            "cpctl-system",
+            ManifestInventory.Name,
+            TestContext.Current.CancellationToken
+        );
+        return await new ManifestRun(_kubernetes, _objects).RunAsync(
+            sets,
+            ManifestInventory.Of(stored),
+            TestContext.Current.CancellationToken
+        );
+    }
+
+    private static LoadedManifestSet Set(string name, params string[] manifests) =>
+        new(name, new ManifestSet(name, [.. manifests.SelectMany(text => ManifestText.Read("a.yaml", text))]), null);
+
+    private static string Map(string name, string? ns = null, string value = "") =>
+        new JsonObject
+        {
+            ["apiVersion"] = "v1",
+            ["kind"] = "ConfigMap",
+            ["metadata"] = new JsonObject { ["name"] = name, ["namespace"] = ns },
+            ["data"] = new JsonObject { ["x"] = value },
+        }.ToJsonString();
+}

@@ -1,0 +1,53 @@
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Cluster.OwnObjects;
+
+namespace Cpctl.StaticPods.Tests.Cluster.OwnObjects;
+
+/// <summary>
+/// Somebody deleted the definition of ControlPlaneNodes while a machine was off: nobody but the operator can make its object again.
+/// </summary>
+[Trait("Category", "Unit")]
+public sealed class LostNodesTests
+{
+    [Theory]
+    [InlineData("cp1=4 cp2=3", "cp1 cp2 cp3", "cp3=3")] // in the middle of a rollout: the older revision
+    [InlineData("cp1=4", "cp1 cp2 cp3", "cp2=4 cp3=4")]
+    [InlineData("cp1=4 cp2=4 cp3=4", "cp1 cp2 cp3", "")]
+    [InlineData("cp1=4", "cp1 bootstrap", "")] // the temporary member of an install
+    [InlineData("cp1=4", "cp1 cp2*", "")] // a learner is on its way in, or left there
+    [InlineData("", "cp1 cp2 cp3", "")] // no agent has made its own yet: nothing says which revision to run
+    public void Of_Voters_AreThoseWithoutAnObject(string nodes, string members, string expected)
+    {
+        var lost = LostNodes.Of(
+            new EtcdClusterStatus { Members = [.. Words(members).Select(Member)] },
+            [.. Words(nodes).Select(node => Node(node.Split('=')[0], int.Parse(node.Split('=')[1], null)))]
+        );
+
+        Assert.Equal(Words(expected), lost.Select(node => $"{node.Metadata.Name}={node.Spec.TargetRevision}"));
+        Assert.All(lost, node => Assert.Equal((NodeRoles.ControlPlane, AddressOf(node.Metadata.Name!)), (node.Spec.Role, node.Spec.Ip)));
+    }
+
+    private static string[] Words(string text) => text.Split(' ', StringSplitOptions.RemoveEmptyEntries);
+
+    private static string AddressOf(string name) => $"10.0.0.{name[^1]}";
+
+    private static EtcdMemberStatus Member(string text) =>
+        new()
+        {
+            Name = text.TrimEnd('*'),
+            IsLearner = text.EndsWith('*'),
+            PeerURLs = [$"https://{(text == "bootstrap" ? "10.0.0.1" : AddressOf(text.TrimEnd('*')))}:2380"],
+        };
+
+    private static ControlPlaneNode Node(string name, int revision) =>
+        new()
+        {
+            Metadata = new ObjectMeta { Name = name },
+            Spec = new ControlPlaneNodeSpec
+            {
+                Role = NodeRoles.ControlPlane,
+                Ip = AddressOf(name),
+                TargetRevision = revision,
+            },
+        };
+}

@@ -1,0 +1,224 @@
+using System.Net;
+using System.Text;
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Contract.Status;
+using Cpctl.Api.Kubernetes;
+using Cpctl.Machines.Configuration;
+using Cpctl.Machines.Pools;
+using Cpctl.Pki.Sealing;
+using Cpctl.StaticPods.Tests.Machines.Configuration;
+using Cpctl.StaticPods.Tests.Machines.Drains;
+using Cpctl.StaticPods.Tests.Rendering;
+using Cpctl.StaticPods.Tests.Testing;
+using static Cpctl.Api.Contract.Status.MachinePhases;
+
+namespace Cpctl.StaticPods.Tests.Machines.Pools;
+
+/// <summary>The controllers of pools and drains together, with two workers whose agents the tests play.</summary>
+[Trait("Category", "Unit")]
+public sealed class MachineRolloutTests
+{
+    private const string Motd = "machine: {files: [{path: /etc/motd, content: a}]}";
+
+    private readonly FakeCluster _cluster = new(TestSpecs.Spec());
+
+    public MachineRolloutTests()
+    {
+        _cluster.Kubernetes.Put(ResourceTypes.ControlPlanes, _cluster.ControlPlane with { Status = new() { Version = "v1.20.2" } });
+        foreach (var name in new[] { "w1", "w2" })
+        {
+            var machine = MachineReport.Untouched.Status;
+            _cluster.Kubernetes.Put(
+                ResourceTypes.ControlPlaneNodes,
+                new ControlPlaneNode
+                {
+                    Metadata = new() { Name = name },
+                    Spec = new() { Role = NodeRoles.Worker, Pool = "pool" },
+                    Status = new()
+                    {
+                        Phase = AgentPhases.Ready,
+                        LastHeartbeat = _cluster.Time.GetUtcNow(),
+                        Machine = machine,
+                    },
+                }
+            );
+            _cluster.Kubernetes.Put(
+                ResourceTypes.Nodes,
+                new KubeNode
+                {
+                    Metadata = new() { Name = name },
+                    Status = new()
+                    {
+                        Conditions = [new() { Type = "Ready", Status = "True" }],
+                        NodeInfo = new() { KubeletVersion = "v1.20.1" },
+                    },
+                }
+            );
+        }
+    }
+
+    private Condition Verdict => _cluster.Kubernetes.Get(ResourceTypes.NodePools, null, "pool").Status!.Conditions[0];
+
+    [Fact]
+    public async Task Machine_ThatFails_StopsThePoolUntilItIsTriedAgain_AndKubeletsWaitForMachines()
+    {
+        const string spec = $"{Motd}\nmaxUnavailable: 2";
+        await PutPoolAsync(spec);
+        var first = Spec("w1").PoolMachine!.Id;
+
+        await ReportAsync("w1", Failed, status => status.Message = "no such unit");
+        Assert.Null(Spec("w2").PoolMachine);
+        Assert.Equal(PoolReasons.MachineFailed, Verdict.Reason);
+        Assert.Contains("no such unit", Verdict.Message, StringComparison.Ordinal);
+
+        await PutPoolAsync($"{spec}\nkubelet: {{extraArgs: {{v: '3'}}}}", retry: "1");
+        Assert.NotEqual(first, Spec("w1").PoolMachine!.Id);
+        Assert.Null(Spec("w2").PoolMachine);
+
+        await ReportAsync("w1", Applied);
+        Assert.Equal(Spec("w1").PoolMachine, Spec("w2").PoolMachine);
+        Assert.Null(Spec("w1").PoolKubelet);
+
+        await ReportAsync("w2", Applied);
+        Assert.NotNull(Spec("w1").PoolKubelet);
+    }
+
+    [Fact]
+    public async Task Machine_ThatNeedsAReboot_IsDrainedWithinItsBudget_AndUncordonedWhenItIsBack()
+    {
+        _cluster.Kubernetes.Put(ResourceTypes.Pods, EvictionPlanTests.Pod("guarded", "ReplicaSet", "Running"));
+        _cluster.Kubernetes.Refuse = (_, path) =>
+            path.Contains("/eviction", StringComparison.Ordinal)
+                ? new KubernetesApiException(
+                    HttpStatusCode.TooManyRequests,
+                    "TooManyRequests",
+                    "Cannot evict pod as it would violate the pod's disruption budget."
+                )
+                : null;
+        await PutPoolAsync($"{Motd}\ndrain: {{timeout: 10s}}");
+
+        await ReportAsync("w1", RebootRequired);
+        Assert.Equal((true, NodeDrain.Evicting), (IsCordoned("w1"), Spec("w1").Drain!.State));
+
+        _cluster.Time.Advance(TimeSpan.FromSeconds(10));
+        await SettleAsync();
+        Assert.Equal(PoolReasons.DrainBlocked, Verdict.Reason);
+        Assert.Contains("pod default/guarded is held by its PodDisruptionBudget", Verdict.Message, StringComparison.Ordinal);
+
+        await _cluster.Kubernetes.DeleteAsync(ResourceTypes.Pods, "default", "guarded", TestContext.Current.CancellationToken);
+        await ReportAsync("w1", Verifying);
+        Assert.Equal((true, NodeDrain.Done), (IsCordoned("w1"), Spec("w1").Drain!.State));
+        Assert.Null(Spec("w2").PoolMachine);
+
+        await ReportAsync("w1", Applied, status => status.Rebooted = Spec("w1").Reboot!.Id);
+        Assert.Equal((false, null, null), (IsCordoned("w1"), Spec("w1").Drain, Spec("w1").Reboot));
+        Assert.NotNull(Spec("w2").PoolMachine);
+    }
+
+    [Fact]
+    public async Task KubeletPackage_IsHandedOutOnlyToADrainedNode_WhichKeepsACordonOfSomebodyElse()
+    {
+        var node = _cluster.Kubernetes.Get(ResourceTypes.Nodes, null, "w1");
+        _cluster.Kubernetes.Put(ResourceTypes.Nodes, node with { Spec = new() { Unschedulable = true } });
+        _cluster.Kubernetes.Put(ResourceTypes.Pods, EvictionPlanTests.Pod("slow", "ReplicaSet", "Running"));
+
+        await PutPoolAsync("kubelet: {source: {type: Package}}\ndrain: {kubeletUpgrades: Always}");
+        Assert.Contains(_cluster.Kubernetes.Writes, write => write.Contains("/pods/slow/eviction", StringComparison.Ordinal));
+        Assert.Equal((null, false), (Spec("w1").PoolMachine, IsCordoned("w2")));
+
+        await _cluster.Kubernetes.DeleteAsync(ResourceTypes.Pods, "default", "slow", TestContext.Current.CancellationToken);
+        await SettleAsync();
+        Assert.Equal("1.20.2", MachineConfiguration.Read(Spec("w1").PoolMachine!)!.KubeletPackage);
+        Assert.NotNull(Spec("w1").Drain);
+
+        await ReportAsync("w1", Applied);
+        Assert.Equal((null, true, true), (Spec("w1").Drain, IsCordoned("w1"), IsCordoned("w2")));
+    }
+
+    [Fact]
+    public async Task Secret_IsSealedToTheNodeAlone_AgainForANewKey_AndRolledOutWhenItChanges()
+    {
+        using var key = SealingKey.Create();
+        using var next = SealingKey.Create();
+        var identity = TestSpecs.Node with { Name = "w1" };
+        _cluster.Kubernetes.Put(ResourceTypes.Secrets, MachineSpecs.Secret);
+        await PutPoolAsync("machine: {files: [{path: /etc/token, secret: {name: shipper, key: token}}]}");
+        var id = Spec("w1").PoolMachine!.Id;
+
+        foreach (var (own, other) in new[] { (key, next), (next, key) })
+        {
+            await ReportAsync("w1", Applying, status => status.SealingKey = own.PublicKey.Urn);
+
+            var given = Spec("w1").PoolMachine!;
+            Assert.Equal(
+                MachineSpecs.Password,
+                Encoding.UTF8.GetString(MachineConfiguration.Open(given, own, identity)!.Secrets["/etc/token"])
+            );
+            Assert.Null(MachineConfiguration.Open(given, other, identity));
+            Assert.Null(MachineConfiguration.Open(given, own, identity with { Name = "w2" }));
+            Assert.Empty(MachineConfiguration.Read(given)!.Secrets);
+            Assert.Equal(id, given.Id);
+            // As the schema has it.
+            Assert.All([given.Configuration, given.Secrets], text => Assert.Matches(@"^\{.*\}\z", text));
+        }
+
+        _cluster.Kubernetes.Put(ResourceTypes.Secrets, MachineSpecs.Secret);
+        await SettleAsync();
+        Assert.NotEqual(id, Spec("w1").PoolMachine!.Id);
+    }
+
+    [Fact]
+    public async Task Machine_ThatDrifts_IsReported_AndGivesItsConfigurationBackWhenItLeavesThePool()
+    {
+        await PutPoolAsync(Motd);
+        await ReportAsync("w1", Applied);
+
+        await ReportAsync("w2", Applied, status => status.Drift = ["/etc/motd is missing"]);
+        Assert.Equal((PoolReasons.Drifted, "on w2, /etc/motd is missing"), (Verdict.Reason, Verdict.Message));
+
+        _cluster.Kubernetes.Put(ResourceTypes.ControlPlaneNodes, _cluster.Node("w2") with { Spec = Spec("w2") with { Pool = null } });
+        await SettleAsync();
+        Assert.Equal((PoolReasons.AsExpected, MachineAssignment.NoneId), (Verdict.Reason, Spec("w2").PoolMachine!.Id));
+    }
+
+    private ControlPlaneNodeSpec Spec(string name) => _cluster.Node(name).Spec;
+
+    private bool IsCordoned(string name) => _cluster.Kubernetes.Get(ResourceTypes.Nodes, null, name).Spec?.Unschedulable == true;
+
+    private Task PutPoolAsync(string spec, string? retry = null)
+    {
+        var annotations = retry is null ? null : new Dictionary<string, string> { [PoolMachine.Retry] = retry };
+        _cluster.Kubernetes.Put(
+            ResourceTypes.NodePools,
+            new NodePool
+            {
+                Metadata = new() { Name = "pool", Annotations = annotations },
+                Spec = MachineSpecs.Pool(spec),
+            }
+        );
+        return SettleAsync();
+    }
+
+    /// <summary>As its agent does, of the configuration that the node was given.</summary>
+    private Task ReportAsync(string name, string phase, Action<MachineStatus>? more = null)
+    {
+        var node = _cluster.Node(name);
+        node.Status!.Machine = new() { Id = node.Spec.PoolMachine!.Id, Phase = phase };
+        more?.Invoke(node.Status.Machine);
+        _cluster.Kubernetes.Put(ResourceTypes.ControlPlaneNodes, node);
+        return SettleAsync();
+    }
+
+    private async Task SettleAsync()
+    {
+        for (var rounds = 0; ; rounds++)
+        {
+            var before = _cluster.Kubernetes.Writes.Count;
+            await _cluster.ReconcilePoolsAsync();
+            await _cluster.ReconcileDrainsAsync();
+            if (_cluster.Kubernetes.Writes.Count == before)
+                return;
+            Assert.True(rounds < 10, string.Join('\n', _cluster.Kubernetes.Writes));
+        }
+    }
+}

@@ -1,0 +1,77 @@
+using Cpctl.Machines.Configuration;
+using Cpctl.Machines.Service;
+using CsCheck;
+using static Cpctl.Api.Contract.Status.MachinePhases;
+
+namespace Cpctl.StaticPods.Tests.Machines.Service;
+
+[Trait("Category", "Unit")]
+public sealed class MachinePlanTests
+{
+    private static readonly TimeSpan Since = TimeSpan.FromSeconds(100);
+
+    private static readonly Gen<(MachineState State, MachineRequest Request, TimeSpan Uptime)> Any = Gen.Select(
+        Gen.OneOf(Applying, RebootRequired, Verifying, Applied, FallingBack, Failed),
+        Gen.Bool,
+        Gen.OneOf("a", "b"),
+        Gen.OneOf<string?>(null, "done", "new"),
+        Gen.OneOf<long?>(null, 1, Since.Ticks),
+        Gen.Int[100, 220],
+        (phase, booted, wanted, reboot, confirmed, uptime) =>
+            (
+                new MachineState
+                {
+                    Target = new() { Id = "a" },
+                    Phase = phase,
+                    Since = Since,
+                    Boot = "boot",
+                    BootedWithTarget = booted && IsChanging(phase),
+                    Rebooted = "done",
+                },
+                new MachineRequest
+                {
+                    Configuration = new() { Id = wanted },
+                    VerifyTimeout = TimeSpan.FromSeconds(60),
+                    Reboot = reboot,
+                    Confirmed = confirmed,
+                },
+                TimeSpan.FromSeconds(uptime)
+            )
+    );
+
+    [Fact]
+    public void Next_InAnyState_KeepsItsPromises() =>
+        Any.Sample(
+            one =>
+            {
+                var (state, request, uptime) = one;
+                var (isConfirmed, isLate) = (request.Confirmed == Since.Ticks, uptime - Since >= request.VerifyTimeout);
+                var isKept = MachinePlan.Next(state, request, "boot", uptime) switch
+                {
+                    MachineStep.Commit => state.Phase == Verifying && isConfirmed,
+                    MachineStep.GiveUp => isLate && !isConfirmed,
+                    MachineStep.Reboot(var id) => id == "new" && !IsChanging(state.Phase),
+                    MachineStep.Begin(var next) => next.Id == "b" && state is { Phase: not FallingBack, BootedWithTarget: false },
+                    MachineStep.Apply => state.Phase == Applying,
+                    MachineStep.FallBack => state.Phase == FallingBack,
+                    MachineStep.CheckDrift => state.Phase is Applied or Failed && request.Configuration.Id == "a",
+                    MachineStep.Wait => !isLate || (state.Phase == RebootRequired && isConfirmed),
+                    _ => false,
+                };
+                Assert.True(isKept);
+            },
+            iter: 2000
+        );
+
+    /// <summary>The time since the boot starts again: a confirmation or a deadline from before means nothing.</summary>
+    [Fact]
+    public void Next_AfterABoot_NotesItFirst() =>
+        Any.Sample(one =>
+        {
+            var step = MachinePlan.Next(one.State with { Rebooting = "new" }, one.Request, "next", TimeSpan.FromSeconds(7));
+
+            var state = Assert.IsType<MachineStep.NoteBoot>(step).State;
+            Assert.Equal(("next", "new", null), (state.Boot, state.Rebooted, state.Rebooting));
+            Assert.True(state.Phase != Applying && (state.Phase != Verifying || state.Since == TimeSpan.FromSeconds(7)));
+        });
+}

@@ -1,0 +1,83 @@
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Machines.Configuration;
+using Cpctl.Machines.Drains;
+using Cpctl.Machines.Pools;
+using Cpctl.StaticPods.NodeObjects;
+using Cpctl.StaticPods.Rendering;
+using Cpctl.StaticPods.Rollouts;
+
+namespace Cpctl.Updates.Automatic;
+
+/// <summary>
+/// The progress of the kubelets that follow the API servers' version. A node that is off is ignored; it catches up when it returns.
+/// </summary>
+internal sealed record KubeletOutcome
+{
+    /// <summary>How many kubelets, of any source, have the version of the API servers.</summary>
+    public int Changed { get; init; }
+
+    /// <summary>The nodes that do not yet run a verified kubelet of that version.</summary>
+    public IReadOnlyList<string> Behind { get; init; } = [];
+
+    /// <summary>Whether a node is drained to change its kubelet, so that pods may be unschedulable.</summary>
+    public bool IsBusy { get; init; }
+
+    /// <summary>The node on which the new kubelet failed, and why; null if it failed on none.</summary>
+    public ReleaseFailure? Failure { get; init; }
+
+    /// <summary>Drains that need a person; null for none.</summary>
+    public string? BlockedDrains { get; init; }
+
+    /// <param name="spec">The effective spec.</param>
+    public static KubeletOutcome Of(
+        ControlPlaneSpec spec,
+        IReadOnlyList<NodePool> pools,
+        IReadOnlyList<ControlPlaneNode> nodes,
+        IReadOnlyList<KubeNode> kubeNodes,
+        DateTimeOffset now
+    )
+    {
+        var following = pools
+            .Append(PoolView.Rest)
+            .Where(pool => KubeletSources.Follows(pool.Spec.Kubelet, spec))
+            .Select(pool => pool.Metadata.Name)
+            .ToHashSet(StringComparer.Ordinal);
+        var followers = nodes
+            .Where(node => following.Contains(node.Spec.Pool) && node.Spec.Leave != true && !AgentLiveness.IsSilent(node, now))
+            .OrderBy(node => node.Metadata.Name, StringComparer.Ordinal)
+            .ToArray();
+        var changed = kubeNodes
+            .Where(node => UpdateGate.HasKubeletOf(spec, node))
+            .Select(node => node.Metadata.Name)
+            .ToHashSet(StringComparer.Ordinal);
+        var version = ReleaseVersion.TryParse(spec.Version);
+        return new()
+        {
+            Changed = changed.Count,
+            Behind =
+            [
+                .. followers.Where(node => !changed.Contains(node.Metadata.Name) || !HasProved(node)).Select(node => node.Metadata.Name!),
+            ],
+            IsBusy = followers.Any(node => node.Spec.Drain?.State == NodeDrain.Done),
+            Failure = followers.Select(node => FailureOf(node, version)).FirstOrDefault(failure => failure is not null),
+            BlockedDrains = DrainProgress.Blocked(followers),
+        };
+    }
+
+    private static bool HasProved(ControlPlaneNode node) =>
+        PoolKubelet.IdOf(node.Spec.PoolKubelet) == node.Status?.PoolKubeletId && !MachineProgress.IsUnderWay(node);
+
+    private static ReleaseFailure? FailureOf(ControlPlaneNode node, ReleaseVersion? version)
+    {
+        var package = node.Spec.PoolMachine is { } machine ? MachineConfiguration.Read(machine)?.KubeletPackage : null;
+        var what = $"kubelet v{version} failed on {node.Metadata.Name}";
+        // A lagging package repository or a busy package manager can't be distinguished from other failures of the machine.
+        if (ReleaseVersion.TryParse(package) == version)
+            return MachineProgress.Failure(node) is { } problem ? new($"{what}: {problem}", MayBeMissing: true) : null;
+
+        return
+            PoolKubelet.Read(node.Spec.PoolKubelet)?.Program?.Version == version && !HasProved(node) && PoolView.FailureOf(node) is { } why
+            ? new($"{what}: {why}", MayBeMissing: node.Status?.MissingImage is not null)
+            : null;
+    }
+}

@@ -1,0 +1,180 @@
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Contract.Text;
+using Cpctl.Api.Kubernetes;
+using Cpctl.Api.Kubernetes.Runtime;
+using Cpctl.StaticPods.Caches;
+using Cpctl.StaticPods.NodeObjects;
+using Cpctl.StaticPods.Rollouts;
+using Microsoft.Extensions.Logging;
+
+namespace Cpctl.Updates.Automatic;
+
+/// <summary>
+/// Finds releases, chooses the one to install and verifies the cluster during the update, as <see cref="UpdateDecision"/> decides. It
+/// writes only status.updates; revisions, rollouts and pools do the rest, as after a spec change. Runs in the leading operator.
+/// </summary>
+public sealed partial class UpdateController : ControlPlaneController
+{
+    private static readonly TimeSpan Debounce = TimeSpan.FromMilliseconds(250);
+
+    /// <summary>The poll interval: update windows and the age of backups and releases produce no watch events.</summary>
+    private static readonly TimeSpan PollInterval = TimeSpan.FromMinutes(1);
+
+    /// <summary>
+    /// How long a plan is reused. Planning is expensive: it lists all nodes, and all objects of APIs that will be removed.
+    /// </summary>
+    private static readonly TimeSpan PlanLifetime = TimeSpan.FromMinutes(10);
+
+    private static readonly TimeSpan VerifyRetryDelay = TimeSpan.FromSeconds(5);
+
+    private readonly ClusterCaches _caches;
+    private readonly RolloutProgress _progress;
+    private readonly UpdateSources _sources;
+    private readonly IndexWatch _index;
+    private readonly UpdateVerifier _verifier;
+    private readonly UpdateReporter _reporter;
+    private readonly TimeProvider _time;
+    private readonly ILogger _logger;
+    private ((string Release, DateTimeOffset Look, int Kubelets) Of, long At, IReadOnlyList<UpdateObstacle> Objections)? _plan;
+
+    /// <summary>The caller runs the caches.</summary>
+    public UpdateController(
+        IKubernetesClient client,
+        EventRecorder recorder,
+        ClusterCaches caches,
+        RolloutProgress progress,
+        UpdateSources sources,
+        TimeProvider time,
+        ILogger<UpdateController> logger
+    )
+        : base("updates", caches.ControlPlanes, Debounce, time, logger)
+    {
+        (_caches, _progress, _sources, _time, _logger) = (caches, progress, sources, time, logger);
+        _index = new IndexWatch(sources.ReadIndex, time, logger);
+        _verifier = new UpdateVerifier(sources.Verify, time);
+        _reporter = new UpdateReporter(client, recorder);
+        Follow(caches.ControlPlanes, change => change.Object.Spec.Updates is not null || change.Object.Status?.Updates is not null);
+        Follow(caches.Nodes, _ => IsUnderWay());
+        Follow(caches.KubeNodes, _ => IsUnderWay());
+        Read(caches.Pools);
+        Read(caches.RevisionSecrets);
+        progress.Subscribe(LookAgain);
+
+        bool IsUnderWay() => caches.ControlPlanes.Get(null, ControlPlane.OnlyName)?.Status?.Updates?.Target is { FinishedAt: null };
+    }
+
+    protected override async Task<ReconcileResult> ReconcileAsync(ControlPlane controlPlane, CancellationToken cancellationToken)
+    {
+        if (controlPlane.Spec.Updates is not { } updates)
+        {
+            await _reporter.ReportAsync(controlPlane, null, cancellationToken);
+            return ReconcileResult.Done;
+        }
+
+        if (!UpdateWindows.AreValid(controlPlane.Spec))
+            return ReconcileResult.Done;
+
+        var known = Known(controlPlane.Status?.Updates, updates, _time.GetUtcNow());
+        var look = await _index.LookAsync(controlPlane, known.Sequence, cancellationToken);
+        if (look.Index is { } index)
+            known = known with { Sequence = index.Sequence, LastLookAt = Rfc3339.WholeSecond(look.At) };
+        var situation = Situation(controlPlane, known, look);
+        var step = UpdateProgress.DueVerification(situation) is { } changed ? VerificationStep.Of(known.Target!, changed) : null;
+        var next = await DecideAsync(
+            situation with
+            {
+                Verification = step is null ? null : _verifier.ResultOf(step),
+            },
+            look.At,
+            cancellationToken
+        );
+        if (await _reporter.ReportAsync(controlPlane, next, cancellationToken) || step is null)
+            return ReconcileResult.After(PollInterval);
+
+        // The next reconciliation evaluates the result, with fresh objects.
+        await VerifyAsync(known.Target!, step, cancellationToken);
+        LookAgain();
+        return ReconcileResult.Done;
+    }
+
+    /// <summary>
+    /// Resets the status if the source has changed, because each source has its own sequence. Targets and failed releases are kept.
+    /// </summary>
+    private static UpdatesStatus Known(UpdatesStatus? status, UpdatesSpec updates, DateTimeOffset now) =>
+        status is not null && UrlPasswords.Hide(status.Source) == UrlPasswords.Hide(updates.Source)
+            ? status with
+            {
+                Source = UrlPasswords.Hide(updates.Source),
+            }
+            : new UpdatesStatus
+            {
+                Source = UrlPasswords.Hide(updates.Source),
+                LastLookAt = Rfc3339.WholeSecond(now),
+                Target = status?.Target,
+                Previous = status?.Previous,
+                Failed = status?.Failed ?? [],
+            };
+
+    private UpdateSituation Situation(ControlPlane controlPlane, UpdatesStatus known, IndexLook look)
+    {
+        var (all, now) = (_caches.Nodes.List(), _time.GetUtcNow());
+        var nodes = NodeReader.Read(all, controlPlane, now);
+        return new UpdateSituation
+        {
+            ControlPlane = controlPlane,
+            Status = known,
+            Index = look.Index,
+            IndexProblem = look.Problem,
+            Release = look.Index is { } index ? ReleaseChoice.Of(index, controlPlane, known.Failed, now) : null,
+            Outcome = TargetOutcome.Of(controlPlane.Spec, _caches.Revisions, nodes, _progress.Step),
+            Kubelets = KubeletOutcome.Of(controlPlane.Spec, _caches.Pools.List(), all, _caches.KubeNodes.List(), now),
+            Nodes = nodes.Count,
+            Now = now,
+        };
+    }
+
+    /// <summary>
+    /// Decides the next status. A cached plan may explain why a release waits, but starting one always needs a fresh plan.
+    /// </summary>
+    private async Task<UpdatesStatus> DecideAsync(UpdateSituation situation, DateTimeOffset look, CancellationToken cancellationToken)
+    {
+        if (situation.Release is not { } release || !UpdateDecision.MayChoose(situation))
+            return UpdateDecision.Next(situation);
+
+        var of = (release.Name, look, situation.Kubelets.Changed);
+        if (_plan is { } earlier && earlier.Of == of && _time.GetElapsedTime(earlier.At) < PlanLifetime)
+        {
+            var waiting = UpdateDecision.Next(situation with { Objections = earlier.Objections });
+            if (waiting.Target is not { CompletedAt: null })
+                return waiting;
+        }
+
+        var plan = await _sources.Plan(ReleaseTargets.Of(release, situation.ControlPlane, situation.Now), cancellationToken);
+        _plan = (of, _time.GetTimestamp(), UpdateObstacles.Of(plan));
+        return UpdateDecision.Next(situation with { Objections = _plan.Value.Objections });
+    }
+
+    private async Task VerifyAsync(UpdateTarget target, VerificationStep step, CancellationToken cancellationToken)
+    {
+        if (_verifier.ResultOf(step) is not null)
+            await Task.Delay(VerifyRetryDelay, _time, cancellationToken);
+        var result = await _verifier.RunAsync(step, node => IsExcused(node, target), cancellationToken);
+        var found = result.Problems.Count == 0 ? "every check passed" : string.Join("; ", result.Problems.Select(problem => problem.Text));
+        LogVerified(_logger, target.Name, step.Changed, found);
+    }
+
+    /// <summary>
+    /// Whether to ignore a node's problems: a machine that is off, or joined after the update began, says nothing about the release.
+    /// </summary>
+    private bool IsExcused(string name, UpdateTarget target) =>
+        (_caches.KubeNodes.Get(null, name), _caches.Nodes.Get(null, name)) switch
+        {
+            (null, _) => true,
+            ({ } node, _) when node.Metadata.CreationTimestamp > target.SetAt => true,
+            ({ } node, null) => !node.IsReady(),
+            (_, { } member) => AgentLiveness.IsSilent(member, _time.GetUtcNow()),
+        };
+
+    [LoggerMessage(4201, LogLevel.Information, "Update to {Release}, verified with {Changed} changed: {Result}")]
+    private static partial void LogVerified(ILogger logger, string release, int changed, string result);
+}

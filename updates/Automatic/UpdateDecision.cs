@@ -1,0 +1,78 @@
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Contract.Status;
+
+namespace Cpctl.Updates.Automatic;
+
+/// <summary>
+/// Decides the next step of automatic updates. Invariants: no new release begins until the control plane runs the current target or has
+/// abandoned it; a release that failed in this cluster is never chosen again, unless it may only have lacked an image or package; nothing
+/// begins without a signed, unexpired index. Pure.
+/// </summary>
+internal static class UpdateDecision
+{
+    /// <returns>The status to write. A changed target makes nodes change their versions.</returns>
+    public static UpdatesStatus Next(UpdateSituation situation)
+    {
+        var status = situation.Status with { Available = null, Blocked = null };
+        // A user has chosen another cpctl image. Forget the target's, so that a later spec without an image does not restore the older one.
+        if (status.Target is { FinishedAt: not null, CpctlImage: { } image } done && image != situation.ControlPlane.Spec.Images.Cpctl)
+            return status with { Target = done with { CpctlImage = null } };
+
+        if (status.Target is not { FinishedAt: null } target)
+            return Choose(status, situation);
+
+        // Kubelets may wait for days, so a later patch release may replace the one that they are waiting for.
+        var next = UpdateProgress.Next(status, situation);
+        return next.Target == target && MayChoose(situation) && Choose(status, situation) is var chosen && chosen.Target != target
+            ? chosen
+            : next;
+    }
+
+    /// <summary>Whether another release could become the target now.</summary>
+    public static bool MayChoose(UpdateSituation situation) =>
+        situation.Status.Target is null or { CompletedAt: not null } && UpdateProgress.DueVerification(situation) is null;
+
+    private static UpdatesStatus Choose(UpdatesStatus status, UpdateSituation situation)
+    {
+        if (situation.Index is not { } index)
+        {
+            return situation.IndexProblem is { } problem
+                ? status with
+                {
+                    Blocked = UpdateObstacles.Of(ConditionReasons.IndexUnusable, $"the index of releases can't be used: {problem}"),
+                }
+                : status;
+        }
+
+        status = status with { MissingSecurityFixes = ReleaseChoice.MissingSecurityFixes(index, situation.ControlPlane) };
+        if (situation.Release is not { } release)
+            return status;
+
+        status = status with { Available = Describe(release) };
+        if (situation.ControlPlane.Spec.Updates!.Automatic == AutomaticUpdates.None)
+            return status;
+
+        var obstacles = UpdateObstacles.Of(situation, release).ToArray();
+        return obstacles.Length > 0
+            ? status with
+            {
+                Blocked = UpdateObstacles.Of(obstacles[0].Reason, string.Join("; ", obstacles.Select(one => one.Message))),
+            }
+            : status with
+            {
+                Previous = ReleaseTargets.Before(release, situation.ControlPlane, situation.Now),
+                Target = ReleaseTargets.Of(release, situation.ControlPlane, situation.Now),
+                Failed = [.. status.Failed.Where(failed => failed.Name != release.Name)],
+            };
+    }
+
+    private static AvailableRelease Describe(Release release) =>
+        new()
+        {
+            Name = release.Name,
+            Kubernetes = release.Kubernetes,
+            Etcd = release.Etcd,
+            Cpctl = release.Cpctl,
+            SecurityFixes = release.SecurityFixes,
+        };
+}

@@ -1,0 +1,34 @@
+using System.Diagnostics.Metrics;
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Kubernetes.Metrics;
+using Cpctl.Api.Kubernetes.Runtime;
+
+namespace Cpctl.Updates.Automatic;
+
+/// <summary>Metrics of updates, served by the leading operator. Conditions report whether an update is available or blocked.</summary>
+public static class UpdateMetrics
+{
+    private static readonly MetricDefinition LastLook = new(
+        "cpctl_updates_last_look_timestamp_seconds",
+        MetricKind.Gauge,
+        "When the operator last accepted an index of releases; before the first, since when it looks for one. Absent without spec.updates."
+    );
+
+    private static readonly MetricDefinition MissingFixes = new(
+        "cpctl_updates_missing_security_fixes",
+        MetricKind.Gauge,
+        "Vulnerabilities of the running versions that a later patch release corrects."
+    );
+
+    /// <summary>All definitions, for the generated metrics reference.</summary>
+    public static IReadOnlyList<MetricDefinition> All { get; } = [LastLook, MissingFixes];
+
+    /// <param name="controlPlanes">Supplies status.updates.</param>
+    /// <param name="leads">Whether this operator leads; the others serve none of these.</param>
+    public static void Observe(Meter meter, Informer<ControlPlane> controlPlanes, Func<bool> leads)
+    {
+        UpdatesStatus? Reported() => leads() && controlPlanes.List() is [var one, ..] ? one.Status?.Updates : null;
+        LastLook.Observe(meter, () => Reported()?.LastLookAt?.ToUnixTimeSeconds());
+        MissingFixes.Observe(meter, () => Reported()?.MissingSecurityFixes.Count);
+    }
+}

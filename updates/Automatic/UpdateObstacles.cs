@@ -1,0 +1,136 @@
+using System.Globalization;
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Contract.Status;
+using Cpctl.Api.Contract.Text;
+using Cpctl.StaticPods.Rollouts;
+using Cpctl.StaticPods.Upgrades;
+
+namespace Cpctl.Updates.Automatic;
+
+/// <summary>Lists everything that blocks a release now, so that users see all obstacles at once. Pure.</summary>
+internal static class UpdateObstacles
+{
+    /// <summary>The maximum age of the newest verified backup, so that a restore loses at most a day.</summary>
+    private static readonly TimeSpan OldestBackup = TimeSpan.FromDays(1);
+
+    /// <summary>With this many control-plane nodes, restarting any etcd member loses quorum.</summary>
+    private const int NeedsConsent = 2;
+
+    private const int MostNodesNamed = 5;
+
+    public static UpdateObstacle Of(string reason, string message) => new() { Reason = reason, Message = message };
+
+    /// <summary>
+    /// The obstacles in an upgrade plan. A user may upgrade although a removed API is in use or a kubelet would not start; an automatic
+    /// update has nobody to confirm that, so both block it.
+    /// </summary>
+    public static IReadOnlyList<UpdateObstacle> Of(UpgradePlan plan) =>
+        [
+            .. plan
+                .Findings.Where(finding => finding.Level == UpgradeFindingLevel.Refused || finding.StopsKubelet)
+                .Select(As(ConditionReasons.UpgradeRefused)),
+            .. plan.Apis.Where(use => use.IsUsedByClients).Select(UpgradeFindings.Api).Select(As(ConditionReasons.RemovedApiInUse)),
+        ];
+
+    public static IEnumerable<UpdateObstacle> Of(UpdateSituation situation, Release release)
+    {
+        var (controlPlane, updates, now) = (situation.ControlPlane, situation.ControlPlane.Spec.Updates!, situation.Now);
+        if (ReleaseChoice.Failure(release, situation.Status.Failed, now) is { } failed)
+        {
+            var again = failed.RetryAt is { } from ? $"is tried again from {Rfc3339.Seconds(from)} on" : "is not tried again";
+            yield return Of(ConditionReasons.ReleaseFailed, $"release {failed.Name} failed in this cluster and {again}: {failed.Message}");
+        }
+
+        if (updates.Hold)
+            yield return UpdateGate.Held;
+
+        // An update that began now would change nodes whenever the rollout is resumed, even outside the windows.
+        if (PauseAnnotation.IsRolloutPaused(controlPlane))
+            yield return Of(ConditionReasons.UpdatesHeld, "the rollout is paused");
+
+        if (!ReleaseChoice.IsOldEnough(release, updates, now))
+        {
+            yield return Of(
+                ConditionReasons.ReleaseTooNew,
+                $"release {release.Name} is installed from "
+                    + $"{Rfc3339.Seconds(release.Published!.Value + GoDuration.Parse(updates.SoakDuration))} on "
+                    + $"(spec.updates.soakDuration is {updates.SoakDuration})"
+            );
+        }
+
+        foreach (var objection in situation.Objections)
+            yield return objection;
+
+        if (situation.Kubelets.Behind is { Count: > 0 } behind && ReleaseChoice.IsOtherMinor(release.Kubernetes, controlPlane.Spec.Version))
+        {
+            yield return Of(
+                ConditionReasons.KubeletsBehind,
+                "the next minor version waits "
+                    + $"until the kubelet of {string.Join(", ", behind.Take(MostNodesNamed))} runs {controlPlane.Spec.Version}"
+            );
+        }
+
+        if (
+            situation.Nodes == NeedsConsent
+            && !controlPlane.Spec.Rollout.AllowOutage
+            && ReleaseChoice.IsNext(release.Etcd, controlPlane.Spec.EtcdVersion, controlPlane.Spec)
+        )
+        {
+            yield return Of(
+                ConditionReasons.UpgradeRefused,
+                $"etcd {release.Etcd} can't be installed on two control-plane nodes without stopping writes: "
+                    + "join a third node, or set spec.rollout.allowOutage"
+            );
+        }
+
+        if (NotUpgradeable(controlPlane) is { } reason)
+            yield return Of(ConditionReasons.NotUpgradeable, reason);
+
+        if (Backup(controlPlane, now) is { } backup)
+            yield return Of(ConditionReasons.NoRecentBackup, backup);
+
+        if (Window(situation, updates.Windows) is { } window)
+            yield return Of(ConditionReasons.OutsideWindow, window);
+    }
+
+    /// <summary>
+    /// Checks the Upgradeable condition, which covers problems and running rollouts. Right after an edit it still describes the previous
+    /// spec; an update that began then would share a revision with the edit, and be rolled back if the edit fails.
+    /// </summary>
+    private static string? NotUpgradeable(ControlPlane controlPlane) =>
+        controlPlane.Status?.Conditions.FirstOrDefault(condition => condition.Type == ConditionTypes.Upgradeable) switch
+        {
+            { ObservedGeneration: { } judged } when judged < controlPlane.Metadata.Generation =>
+                "the operator has not judged the present spec yet",
+            { Status: ConditionStatus.True } => null,
+            { Message: { } message } => message,
+            _ => "the operator has not judged the cluster yet",
+        };
+
+    private static string? Backup(ControlPlane controlPlane, DateTimeOffset now) =>
+        controlPlane.Spec.Backup is null ? "spec.backup is not set, and updates need a verified backup that is at most a day old"
+        : controlPlane.Status?.Backup?.LastVerifiedAt is not { } verified ? "there is no verified backup yet"
+        : now - verified > OldestBackup ? $"the newest verified backup is of {Rfc3339.Seconds(verified)}, more than a day ago"
+        : null;
+
+    private static string? Window(UpdateSituation situation, IReadOnlyList<UpdateWindow> windows)
+    {
+        if (windows.Count == 0)
+            return null;
+        var next = UpdateWindows.Next(windows, situation.Now);
+        if (UpdateWindows.OpenUntil(windows, situation.Now) is not { } closes)
+            return next;
+
+        // Each node succeeds or fails within verifyTimeout.
+        var needed = GoDuration.Parse(situation.ControlPlane.Spec.Rollout.VerifyTimeout) * situation.Nodes;
+        return closes - situation.Now >= needed
+            ? null
+            : string.Create(
+                CultureInfo.InvariantCulture,
+                $"the window closes {Rfc3339.Seconds(closes)}, "
+                    + $"and {situation.Nodes} nodes may need {GoDuration.Format(needed)} (spec.rollout.verifyTimeout for each); {next}"
+            );
+    }
+
+    private static Func<UpgradeFinding, UpdateObstacle> As(string reason) => finding => Of(reason, $"{finding.About}: {finding.Text}");
+}

@@ -1,0 +1,53 @@
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Kubernetes;
+using Cpctl.Api.Kubernetes.Http;
+using Cpctl.StaticPods.Upgrades;
+using Cpctl.Updates.Releases;
+using Cpctl.Updates.UpgradeChecks;
+using Cpctl.Updates.Verification;
+
+namespace Cpctl.Updates.Automatic;
+
+/// <summary>The inputs of updates that do not come from the operator's caches.</summary>
+/// <param name="ReadIndex">As in <see cref="IndexWatch"/>.</param>
+/// <param name="Plan">Computes `cpctl upgrade plan` for a target.</param>
+/// <param name="Verify">Runs the checks of `cpctl verify`.</param>
+public sealed record UpdateSources(
+    Func<UpdatesSpec, CancellationToken, Task<SignedIndex>> ReadIndex,
+    Func<UpdateTarget, CancellationToken, Task<UpgradePlan>> Plan,
+    Func<CancellationToken, Task<IReadOnlyList<CheckResult>>> Verify
+)
+{
+    /// <summary>
+    /// Uses an administrator client: plans list objects of any kind and checks run pods, and the operator's own role allows neither.
+    /// </summary>
+    /// <param name="readIndex">Fetches the index.</param>
+    /// <param name="administrate">Runs work with a short-lived administrator client.</param>
+    public static UpdateSources Of(
+        Func<UpdatesSpec, CancellationToken, Task<SignedIndex>> readIndex,
+        Func<Func<KubernetesClient, Task>, Task> administrate,
+        TimeProvider time
+    )
+    {
+        return new(
+            readIndex,
+            (target, cancellationToken) => WithAsync(api => PlanAsync(api, target, cancellationToken)),
+            cancellationToken =>
+                WithAsync<IReadOnlyList<CheckResult>>(async api =>
+                    await new ClusterVerification(api, api.ExecAsync, time, ClusterVerification.DefaultLimit)
+                        .RunAsync(cancellationToken)
+                        .ToListAsync(cancellationToken)
+                )
+        );
+
+        async Task<T> WithAsync<T>(Func<KubernetesClient, Task<T>> work)
+        {
+            T result = default!;
+            await administrate(async api => result = await work(api));
+            return result;
+        }
+    }
+
+    public static async Task<UpgradePlan> PlanAsync(IKubernetesClient api, UpdateTarget target, CancellationToken cancellationToken) =>
+        UpgradePlan.Of(await new UpgradeFactsReader(api).ReadAsync(spec => spec, target, cancellationToken));
+}

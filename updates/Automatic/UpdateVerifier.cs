@@ -1,0 +1,65 @@
+using Cpctl.Api.Contract;
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Kubernetes;
+using Cpctl.Updates.Verification;
+
+namespace Cpctl.Updates.Automatic;
+
+/// <summary>Runs the checks of <c>cpctl verify</c> for one step of an update, and remembers for how long it has tried.</summary>
+/// <param name="verify">Runs the checks.</param>
+/// <param name="time">Supplies monotonic time, which clock changes do not affect.</param>
+internal sealed class UpdateVerifier(Func<CancellationToken, Task<IReadOnlyList<CheckResult>>> verify, TimeProvider time)
+{
+    private (VerificationStep Step, long Began, VerificationResult Result)? _last;
+
+    /// <summary>Null when it has not run for this step.</summary>
+    public VerificationResult? ResultOf(VerificationStep step) => _last is { } last && last.Step == step ? last.Result : null;
+
+    /// <param name="step">What is verified.</param>
+    /// <param name="isExcused">Whether the problems of a node are no fault of the release.</param>
+    public async Task<VerificationResult> RunAsync(VerificationStep step, Func<string, bool> isExcused, CancellationToken cancellationToken)
+    {
+        var before = ResultOf(step);
+        var began = before is null ? time.GetTimestamp() : _last!.Value.Began;
+        var problems = await ProblemsAsync(isExcused, cancellationToken);
+        var result = new VerificationResult(problems, (before?.Attempts ?? 0) + 1, time.GetElapsedTime(began));
+        _last = (step, began, result);
+        return result;
+    }
+
+    private async Task<IReadOnlyList<VerificationProblem>> ProblemsAsync(Func<string, bool> isExcused, CancellationToken cancellationToken)
+    {
+        try
+        {
+            return
+            [
+                .. from check in await verify(cancellationToken)
+                from problem in check.Problems
+                let key = problem.Node is null ? check.Name : $"{check.Name}/{problem.Node}"
+                select new VerificationProblem(key, $"{key}: {problem.What}", problem.Node is not null && isExcused(problem.Node)),
+            ];
+        }
+        catch (Exception e) when (e is KubernetesApiException or KubernetesTransportException or CpctlException)
+        {
+            return [new(CheckNames.Api, $"{CheckNames.Api}: {e.Message}")];
+        }
+    }
+}
+
+/// <summary>Identifies one verification within an update.</summary>
+internal sealed record VerificationStep(DateTimeOffset? SetAt, DateTimeOffset? CompletedAt, int Changed)
+{
+    public static VerificationStep Of(UpdateTarget target, int changed) => new(target.SetAt, target.CompletedAt, changed);
+}
+
+/// <summary>What the last attempt found.</summary>
+/// <param name="Problems">Empty when every check passed.</param>
+/// <param name="Attempts">The number of attempts for this step.</param>
+/// <param name="Elapsed">From the beginning of the first attempt to the end of this one.</param>
+internal sealed record VerificationResult(IReadOnlyList<VerificationProblem> Problems, int Attempts, TimeSpan Elapsed);
+
+/// <summary>A check that failed.</summary>
+/// <param name="Key">As in <see cref="UpdateTarget.KnownProblems"/>.</param>
+/// <param name="Text">A human-readable clause.</param>
+/// <param name="IsExcused">Whether it concerns a node whose problems say nothing about the release.</param>
+internal sealed record VerificationProblem(string Key, string Text, bool IsExcused = false);

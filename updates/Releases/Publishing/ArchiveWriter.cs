@@ -1,0 +1,104 @@
+using System.Formats.Tar;
+using System.Text;
+using System.Text.Json.Nodes;
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Node;
+using Cpctl.Api.Node.Registries;
+using Cpctl.Updates.Releases.Oci;
+
+namespace Cpctl.Updates.Releases.Publishing;
+
+/// <summary>
+/// Writes images as an OCI layout in a tar, with the index and its signature as two more files. Equal content gives an equal file.
+/// </summary>
+internal sealed class ArchiveWriter : IImageTarget
+{
+    public const string IndexFile = "releases/" + SignedIndex.FileName;
+    public const string LayoutIndex = "index.json";
+    public const string ImageAnnotation = "io.containerd.image.name";
+    public const string ReleasesAnnotation = "dev.cpctl.releases";
+
+    private readonly TarWriter _tar;
+    private readonly string _repository;
+    private readonly HashSet<string> _written = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, OciPart> _images = new(StringComparer.Ordinal);
+
+    private ArchiveWriter(TarWriter tar, string repository) => (_tar, _repository) = (tar, repository);
+
+    public static string FileOf(string digest) => "blobs/" + digest.Replace(':', '/');
+
+    /// <param name="path">The archive, which appears only once it is complete.</param>
+    /// <param name="index">The index with its signature.</param>
+    /// <param name="releases">Names of the releases whose images are added.</param>
+    /// <param name="repository">The prefix of the image names, as in spec.imageRepository.</param>
+    /// <param name="addImages">Adds the images to the archive.</param>
+    public static Task WriteAsync(
+        string path,
+        SignedIndex index,
+        IEnumerable<string> releases,
+        string repository,
+        Func<IImageTarget, Task> addImages,
+        CancellationToken cancellationToken
+    ) =>
+        AtomicFile.WriteAsync(
+            path,
+            FileModes.Public,
+            async stream =>
+            {
+                await using var tar = new TarWriter(stream, TarEntryFormat.Ustar, leaveOpen: true);
+                var archive = new ArchiveWriter(tar, repository);
+                await archive.AddAsync(IndexFile, new MemoryStream(index.Content), cancellationToken);
+                await archive.AddAsync(IndexFile + SignedIndex.SignatureSuffix, index.Signature, cancellationToken);
+                await addImages(archive);
+                await archive.AddAsync("oci-layout", """{"imageLayoutVersion":"1.0.0"}""", cancellationToken);
+                // Written last, so that any truncated archive lacks it.
+                await archive.AddAsync(LayoutIndex, archive.Layout(releases), cancellationToken);
+            },
+            _ => Task.CompletedTask
+        );
+
+    public Task<bool> HasBlobAsync(string name, OciPart blob, CancellationToken cancellationToken) =>
+        Task.FromResult(_written.Contains(blob.Digest));
+
+    public Task WriteBlobAsync(string name, OciPart blob, Stream content, CancellationToken cancellationToken) =>
+        _written.Add(blob.Digest) ? AddAsync(FileOf(blob.Digest), content, cancellationToken) : Task.CompletedTask;
+
+    public Task WriteManifestAsync(string name, OciManifest manifest, string? tag, CancellationToken cancellationToken)
+    {
+        if (tag is not null)
+        {
+            // containerd finds a pinned image only by a name with the digest.
+            var repository = ImageName.Repository(CoreDnsReleases.PathOf(_repository.TrimEnd('/'), name, tag));
+            _images[$"{repository}:{tag}"] = _images[$"{repository}@{manifest.Self.Digest}"] = manifest.Self;
+        }
+
+        return WriteBlobAsync(name, manifest.Self, new MemoryStream(manifest.Content), cancellationToken);
+    }
+
+    private string Layout(IEnumerable<string> releases)
+    {
+        var manifests = new JsonArray();
+        foreach (var (name, image) in _images)
+        {
+            var entry = image.ToJson();
+            entry["annotations"] = new JsonObject { [ImageAnnotation] = name, ["org.opencontainers.image.ref.name"] = name };
+            manifests.Add((JsonNode)entry);
+        }
+
+        return new JsonObject
+        {
+            ["schemaVersion"] = 2,
+            ["manifests"] = manifests,
+            ["annotations"] = new JsonObject { [ReleasesAnnotation] = string.Join(',', releases) },
+        }.ToJsonString();
+    }
+
+    private Task AddAsync(string name, string text, CancellationToken cancellationToken) =>
+        AddAsync(name, new MemoryStream(Encoding.UTF8.GetBytes(text)), cancellationToken);
+
+    private Task AddAsync(string name, Stream content, CancellationToken cancellationToken) =>
+        _tar.WriteEntryAsync(
+            new UstarTarEntry(TarEntryType.RegularFile, name) { ModificationTime = DateTimeOffset.UnixEpoch, DataStream = content },
+            cancellationToken
+        );
+}

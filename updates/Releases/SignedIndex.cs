@@ -1,0 +1,62 @@
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Contract.Text;
+
+namespace Cpctl.Updates.Releases;
+
+/// <summary>An index as it is published.</summary>
+/// <param name="Content">The file.</param>
+/// <param name="Signature">The text of its .minisig file; empty when there is none.</param>
+public sealed record SignedIndex(byte[] Content, string Signature)
+{
+    /// <summary>Larger files are refused. A thousand releases with their digests fit.</summary>
+    public const int LargestBytes = 1024 * 1024;
+
+    /// <summary>The name of the index in a directory, an artifact and an archive.</summary>
+    public const string FileName = "index.json";
+
+    /// <summary>Appended to the index's file name to name its signature.</summary>
+    public const string SignatureSuffix = ".minisig";
+
+    /// <summary>Verifies the signature before parsing the index, then checks its sequence and expiry.</summary>
+    /// <param name="publicKeys">As in spec.updates.publicKeys.</param>
+    /// <param name="seen">The sequence of the newest index that was accepted; null before the first.</param>
+    /// <exception cref="InvalidDataException">The index must not be used; the message says why.</exception>
+    public ReleaseIndex Open(IReadOnlyList<string> publicKeys, long? seen, DateTimeOffset now)
+    {
+        CheckSize(Content);
+        if (Signature.Length == 0)
+            throw new InvalidDataException($"it is not signed: there is no {SignatureSuffix} file with it");
+        MinisignSignature.Parse(Signature).Verify(Content, [.. publicKeys.Select(MinisignKey.Parse)]);
+        var index = IndexReader.Read(Content);
+        if (index.Sequence < seen)
+        {
+            throw new InvalidDataException(
+                $"its sequence is {index.Sequence}, and index {seen} was accepted before: "
+                    + "the server has an old copy, or somebody withholds the new one"
+            );
+        }
+
+        return Expiry(index, now) is { } expired ? throw new InvalidDataException(expired) : index;
+    }
+
+    /// <summary>Reads a file that is about to be signed.</summary>
+    /// <exception cref="InvalidDataException">No signature would make operators accept it.</exception>
+    public static ReleaseIndex Usable(byte[] content, DateTimeOffset now)
+    {
+        CheckSize(content);
+        var index = IndexReader.Read(content);
+        return Expiry(index, now) is { } expired ? throw new InvalidDataException(expired) : index;
+    }
+
+    /// <summary>Why an index can't be acted on any more; null while it can.</summary>
+    internal static string? Expiry(ReleaseIndex index, DateTimeOffset now) =>
+        index.Expires is { } expires && expires > now
+            ? null
+            : $"it expired {Rfc3339.Seconds(index.Expires ?? now)}: its publisher has to sign a new one";
+
+    private static void CheckSize(byte[] content)
+    {
+        if (content.Length > LargestBytes)
+            throw new InvalidDataException($"it has {content.Length} bytes, and at most {LargestBytes} are accepted");
+    }
+}

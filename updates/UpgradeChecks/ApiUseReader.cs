@@ -1,0 +1,82 @@
+using System.Text.Json.Nodes;
+using Cpctl.Api.Kubernetes;
+using Cpctl.StaticPods.Upgrades;
+
+namespace Cpctl.Updates.UpgradeChecks;
+
+/// <summary>
+/// Finds the users of APIs that are about to be removed, from objects' managed fields and the API server's request metrics.
+/// </summary>
+internal sealed class ApiUseReader(IKubernetesClient api)
+{
+    /// <summary>Field managers that are upgraded together with the API.</summary>
+    private static readonly string[] OwnComponents = ["kube-apiserver", "kube-controller-manager", "kube-scheduler", "kubelet", "cpctl"];
+
+    /// <summary>The annotation of objects that the API server updates itself.</summary>
+    private const string KeptByServer = "apf.kubernetes.io/autoupdate-spec";
+
+    private const int MostWritersNamed = 5;
+
+    private readonly ServedApis _served = new(api);
+
+    public async Task<IReadOnlyList<ApiUse>> ReadAsync(IReadOnlyList<RemovedApi> apis, CancellationToken cancellationToken)
+    {
+        if (apis.Count == 0)
+            return [];
+        var requested = DeprecatedRequests.Of(await api.GetRawAsync("/metrics", cancellationToken));
+        var uses = new List<ApiUse>();
+        foreach (var removed in apis)
+        {
+            if (await UseAsync(removed, cancellationToken) is { } use)
+                uses.Add(use with { Requested = requested.Contains((removed.Group, removed.Version, removed.Resource)) });
+        }
+
+        return uses;
+    }
+
+    /// <returns>Null if the cluster does not serve this API version.</returns>
+    private async Task<ApiUse?> UseAsync(RemovedApi removed, CancellationToken cancellationToken)
+    {
+        if (await _served.VerbsAsync(removed.ApiVersion, removed.Resource, cancellationToken) is not { } verbs)
+            return null;
+
+        // Resources that can't be listed, such as reviews, are never stored.
+        if (!verbs.Contains("list", StringComparer.Ordinal))
+            return new(removed, 0, Requested: false);
+
+        // Managed fields are visible in every API version. List through the newer one, so that this request does not count as a use of the
+        // old one.
+        var version =
+            removed.Instead is { } instead && await _served.VerbsAsync(instead, removed.Resource, cancellationToken) is not null
+                ? instead
+                : removed.ApiVersion;
+        var (count, writers) = (0, new SortedSet<string>(StringComparer.Ordinal));
+        await foreach (var item in RawList.ItemsAsync(api, $"/apis/{version}/{removed.Resource}", cancellationToken))
+        {
+            var own = WritersIn(item, removed.ApiVersion);
+            count += own.Count > 0 ? 1 : 0;
+            writers.UnionWith(own);
+        }
+
+        return new(removed, count, Requested: false)
+        {
+            Writers = [.. writers.Take(MostWritersNamed)],
+            IsSuperseded = version != removed.ApiVersion && version.StartsWith($"{removed.Group}/", StringComparison.Ordinal),
+        };
+    }
+
+    /// <summary>The field managers, other than Kubernetes' own, that have written an object in a version.</summary>
+    internal static IReadOnlyList<string> WritersIn(JsonObject item, string apiVersion) =>
+        item["metadata"]?["annotations"]?[KeptByServer] is not null
+            ? []
+            :
+            [
+                .. (item["metadata"]?["managedFields"]?.AsArray() ?? [])
+                    .Where(entry => (string?)entry?["apiVersion"] == apiVersion)
+                    .Select(entry => (string?)entry!["manager"] ?? "unknown")
+                    .Except(OwnComponents, StringComparer.Ordinal),
+            ];
+}
+
+/// <summary>An API that the wanted version no longer serves, and who uses it.</summary>
+public sealed record RemovedApiUse(string ApiVersion, string Resource, string RemovedIn, string? Instead, int Objects, bool Requested);

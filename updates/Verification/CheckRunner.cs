@@ -1,0 +1,52 @@
+using Cpctl.Api.Kubernetes;
+using Cpctl.Api.Kubernetes.Resilience;
+
+namespace Cpctl.Updates.Verification;
+
+/// <summary>Runs and times checks, each within a time limit.</summary>
+internal sealed class CheckRunner(TimeProvider time, TimeSpan limit)
+{
+    private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(200);
+
+    public TimeSpan Limit => limit;
+
+    /// <summary>Runs one check. A failed API request becomes the check's problem.</summary>
+    public async Task<CheckResult> CheckAsync(string name, Func<Task<CheckVerdict>> check)
+    {
+        var started = time.GetTimestamp();
+        CheckVerdict verdict;
+        try
+        {
+            verdict = await check();
+        }
+        catch (Exception e) when (e is KubernetesApiException or KubernetesTransportException)
+        {
+            verdict = CheckVerdict.Of("", new CheckProblem(null, RefusalClassifier.Explain(e), "Check the control plane: `cpctl status`."));
+        }
+
+        return new CheckResult(name, verdict.Outcome, time.GetElapsedTime(started), verdict.Detail, verdict.Problems);
+    }
+
+    /// <summary>Polls until a result is sufficient or the time limit is reached.</summary>
+    /// <returns>The last result, which may be insufficient if the limit was reached.</returns>
+    /// <exception cref="KubernetesTransportException">The API was still unreachable at the limit.</exception>
+    public async Task<T> UntilAsync<T>(Func<Task<T>> look, Func<T, bool> isEnough, CancellationToken cancellationToken)
+    {
+        var started = time.GetTimestamp();
+        while (true)
+        {
+            var isOver = time.GetElapsedTime(started) >= limit;
+            try
+            {
+                if (await look() is var seen && (isOver || isEnough(seen)))
+                    return seen;
+            }
+            catch (Exception e) when (!isOver && TemporaryFailure.Is(e))
+            {
+                // Retry until the limit: an API server may be in replacement, or a kubelet may have just started.
+            }
+
+            await Task.Delay(Interval, time, cancellationToken);
+        }
+    }
+}

@@ -1,0 +1,11 @@
+namespace Cpctl.Updates.Verification;
+
+/// <summary>What a check found: a <see cref="CheckResult"/> without name and time.</summary>
+internal sealed record CheckVerdict(CheckOutcome Outcome, string Detail, IReadOnlyList<CheckProblem> Problems)
+{
+    /// <summary>Failed if there are problems.</summary>
+    public static CheckVerdict Of(string detail, params IReadOnlyList<CheckProblem> problems) =>
+        new(problems.Count == 0 ? CheckOutcome.Passed : CheckOutcome.Failed, detail, problems);
+
+    public static CheckVerdict Skipped(string why) => new(CheckOutcome.Skipped, why, []);
+}

@@ -1,0 +1,99 @@
+using System.Runtime.CompilerServices;
+using System.Text.Json.Nodes;
+using Cpctl.Api.Contract;
+using Cpctl.Api.Contract.Configuration;
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Kubernetes;
+using Cpctl.StaticPods.Rendering;
+
+namespace Cpctl.Updates.Verification;
+
+/// <summary>A self-test of the whole cluster. It does what users do, in a temporary namespace that it deletes afterwards.</summary>
+/// <param name="api">With the permissions of <see cref="Role"/>.</param>
+/// <param name="exec">Runs programs in pods.</param>
+/// <param name="limit">How long each check may wait for the cluster.</param>
+public sealed class ClusterVerification(IKubernetesClient api, PodExec exec, TimeProvider time, TimeSpan limit)
+{
+    private readonly CheckRunner _runner = new(time, limit);
+
+    /// <summary>The default time limit of each check.</summary>
+    public static TimeSpan DefaultLimit { get; } = TimeSpan.FromSeconds(30);
+
+    /// <summary>The ClusterRole with the permissions that a verification needs, and no others.</summary>
+    public static JsonObject Role => AccessRule.Role();
+
+    /// <summary>
+    /// Runs every check and gives the results in a fixed order, each as soon as it is known. The namespace is also deleted when the caller
+    /// stops.
+    /// </summary>
+    /// <exception cref="KubernetesTransportException">The API does not answer the first requests.</exception>
+    /// <exception cref="KubernetesApiException">The API server refuses the first requests.</exception>
+    /// <exception cref="CpctlException">
+    /// Refused (3): permissions are missing. Failed (1): there is no image for test pods. Nothing was created.
+    /// </exception>
+    public async IAsyncEnumerable<CheckResult> RunAsync([EnumeratorCancellation] CancellationToken cancellationToken)
+    {
+        var started = time.GetTimestamp();
+        var version = (string?)(await api.GetObjectAsync("/version", cancellationToken))["gitVersion"];
+        yield return new CheckResult(CheckNames.Api, CheckOutcome.Passed, time.GetElapsedTime(started), $"Kubernetes {version}", []);
+
+        await AccessRule.RequireAllAsync(api, cancellationToken);
+        var images = new AgentImages(
+            await api.ListAllAsync(ResourceTypes.Pods, StaticPod.Agent.Namespace, $"component={ComponentNames.Agent}", cancellationToken)
+        );
+        var nodes = await api.ListAllAsync(ResourceTypes.Nodes, null, null, cancellationToken);
+        var space = await TestNamespace.CreateAsync(api, time, cancellationToken);
+        using var run = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+        CheckResult cleaned;
+        try
+        {
+            await foreach (var result in CheckAsync(space.Name, nodes, images, run.Token))
+                yield return result;
+        }
+        finally
+        {
+            await run.CancelAsync();
+            cleaned = await _runner.CheckAsync(CheckNames.CleanUp, space.DeleteAsync);
+        }
+
+        yield return cleaned;
+    }
+
+    private async IAsyncEnumerable<CheckResult> CheckAsync(
+        string ns,
+        IReadOnlyList<KubeNode> nodes,
+        AgentImages images,
+        [EnumeratorCancellation] CancellationToken cancellationToken
+    )
+    {
+        var manifests = new TestManifests(ns);
+
+        // Use a dedicated service account. "default" exists only once the controller manager has created it, and a broken controller
+        // manager should fail only one check.
+        await api.CreateAsync(TestObjects.ServiceAccounts, manifests.ServiceAccount, cancellationToken);
+        var controlPlane = new ControlPlaneChecks(api, _runner, manifests, ns, images);
+        var each = new NodeChecks(api, _runner, manifests, ns, images);
+        Task<CheckResult>[] first =
+        [
+            _runner.CheckAsync(CheckNames.Secrets, () => controlPlane.SecretsAsync(cancellationToken)),
+            _runner.CheckAsync(CheckNames.Watch, () => controlPlane.WatchAsync(cancellationToken)),
+            _runner.CheckAsync(CheckNames.Controllers, () => controlPlane.ControllersAsync(cancellationToken)),
+            _runner.CheckAsync(CheckNames.Scheduler, () => controlPlane.SchedulerAsync(cancellationToken)),
+            _runner.CheckAsync(CheckNames.Nodes, () => each.StartAsync(nodes, cancellationToken)),
+        ];
+        foreach (var check in first)
+            yield return await check;
+
+        var services = new ServiceChecks(api, new PodProbes(exec, ns, time), manifests, each.Running);
+        Task<CheckResult>[] inPods =
+        [
+            _runner.CheckAsync(CheckNames.Logs, () => each.LogsAsync(cancellationToken)),
+            _runner.CheckAsync(CheckNames.Exec, () => services.ExecAsync(cancellationToken)),
+            _runner.CheckAsync(CheckNames.PodNetwork, () => services.PodNetworkAsync(cancellationToken)),
+            _runner.CheckAsync(CheckNames.Services, () => services.ServicesAsync(cancellationToken)),
+            _runner.CheckAsync(CheckNames.Dns, () => services.DnsAsync(cancellationToken)),
+        ];
+        foreach (var check in inPods)
+            yield return await check;
+    }
+}

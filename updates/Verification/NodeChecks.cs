@@ -1,0 +1,77 @@
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Kubernetes;
+
+namespace Cpctl.Updates.Verification;
+
+/// <summary>Checks each node's kubelet and runtime: a pod starts, and the API server gets its logs.</summary>
+internal sealed class NodeChecks(IKubernetesClient api, CheckRunner runner, TestManifests manifests, string ns, AgentImages images)
+{
+    private const string Prefix = "node-";
+
+    /// <summary>What <see cref="StartAsync"/> has started.</summary>
+    public NodePods Running { get; private set; } = new([]);
+
+    public async Task<CheckVerdict> StartAsync(IReadOnlyList<KubeNode> nodes, CancellationToken cancellationToken)
+    {
+        var ready = nodes.Where(node => PodProblem.OfNode(node) is null).Select(node => node.Metadata.Name!).Index();
+        var wanted = ready.Select(node => manifests.PodOn(node.Item, $"{Prefix}{node.Index}", images.On(node.Item)));
+        await Task.WhenAll(wanted.Select(pod => api.CreateAsync(TestObjects.Pods, pod, cancellationToken)));
+        var pods = await runner.UntilAsync(
+            () => ListAsync(cancellationToken),
+            seen => seen.All(pod => IsRunning(pod) || pod.Status?.Phase == "Failed"),
+            cancellationToken
+        );
+        var running = pods.Where(IsRunning).Select(pod => new NodePod(pod.Spec!.NodeName!, pod.Metadata.Name!, pod.Status!.PodIP!));
+        Running = new([.. running.OrderBy(pod => pod.Node, StringComparer.Ordinal)]);
+        var problems = nodes.Select(PodProblem.OfNode).OfType<CheckProblem>().ToList();
+        if (pods.Count > Running.Count)
+        {
+            // Fetch the Nodes again: a stopped kubelet is detected with a delay, so its Node may show it by now.
+            var events = await api.ListAllAsync(ResourceTypes.Events, ns, null, cancellationToken);
+            var now = await api.ListAllAsync(ResourceTypes.Nodes, null, null, cancellationToken);
+            var silent = pods.Where(pod => !IsRunning(pod));
+            problems.AddRange(
+                silent.Select(pod => PodProblem.Of(pod, events, now.FirstOrDefault(node => node.Metadata.Name == pod.Spec?.NodeName)))
+            );
+        }
+
+        return CheckVerdict.Of(Detail(Running.Count, nodes), [.. problems.OrderBy(problem => problem.Node, StringComparer.Ordinal)]);
+    }
+
+    public Task<CheckVerdict> LogsAsync(CancellationToken cancellationToken) =>
+        Running.CheckAsync(async pod =>
+        {
+            var log = await runner.UntilAsync(
+                () => api.GetRawAsync(ResourceTypes.Pods.Path(ns, pod.Name, "log"), cancellationToken),
+                IsComplete,
+                cancellationToken
+            );
+            return IsComplete(log)
+                ? []
+                :
+                [
+                    new(
+                        pod.Node,
+                        "the pod's log lacks what the pod has written",
+                        $"Check the container runtime on {pod.Node}: `journalctl -u kubelet`."
+                    ),
+                ];
+        });
+
+    private async Task<IReadOnlyList<Pod>> ListAsync(CancellationToken cancellationToken) =>
+        [
+            .. (await api.ListAllAsync(ResourceTypes.Pods, ns, null, cancellationToken)).Where(pod =>
+                pod.Metadata.Name!.StartsWith(Prefix, StringComparison.Ordinal)
+            ),
+        ];
+
+    private bool IsComplete(string log) => log.Contains(TestPodProgram.ReadyLine(ns), StringComparison.Ordinal);
+
+    private static string Detail(int running, IReadOnlyList<KubeNode> nodes)
+    {
+        var cordoned = nodes.Where(node => node.Spec?.Unschedulable == true).Select(node => node.Metadata.Name).ToArray();
+        return $"{running} of {nodes.Count} nodes start a pod{(cordoned.Length > 0 ? $"; cordoned: {string.Join(", ", cordoned)}" : "")}";
+    }
+
+    private static bool IsRunning(Pod pod) => pod.Status is { Phase: "Running", PodIP.Length: > 0 };
+}

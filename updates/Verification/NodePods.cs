@@ -1,0 +1,50 @@
+using Cpctl.Api.Kubernetes;
+
+namespace Cpctl.Updates.Verification;
+
+/// <summary>The running test pods, one per node, ordered by node.</summary>
+internal sealed class NodePods(IReadOnlyList<NodePod> all)
+{
+    /// <summary>The number of peers that each pod probes: enough to find an isolated node, and still cheap in a large cluster.</summary>
+    private const int MostPeers = 3;
+
+    public int Count => all.Count;
+
+    /// <summary>Checks all pods concurrently. A failed request becomes a problem of that pod's node.</summary>
+    public async Task<CheckVerdict> CheckAsync(Func<NodePod, Task<IEnumerable<CheckProblem>>> check)
+    {
+        if (all.Count == 0)
+            return CheckVerdict.Skipped("no node runs a test pod");
+
+        var problems = (
+            await Task.WhenAll(
+                all.Select(async pod =>
+                {
+                    try
+                    {
+                        return (await check(pod)).ToArray();
+                    }
+                    catch (Exception e) when (e is KubernetesApiException or KubernetesTransportException)
+                    {
+                        var remedy =
+                            $"Check that every API server reaches port 10250 on {pod.Node}, "
+                            + "and the kubelet's log: `journalctl -u kubelet`.";
+                        return [new CheckProblem(pod.Node, e.Message, remedy)];
+                    }
+                })
+            )
+        ).SelectMany(found => found).ToArray();
+        var failed = problems.Select(problem => problem.Node).Distinct(StringComparer.Ordinal).Count();
+        return CheckVerdict.Of($"{all.Count - failed} of {all.Count} nodes", problems);
+    }
+
+    /// <summary>The pods that <paramref name="pod"/> tries to reach: those after it, in a ring.</summary>
+    public IReadOnlyList<NodePod> PeersOf(NodePod pod) =>
+        [.. all.Concat(all).SkipWhile(other => other != pod).Skip(1).Take(Math.Min(MostPeers, all.Count - 1))];
+}
+
+/// <summary>A running test pod.</summary>
+/// <param name="Node">Where it runs.</param>
+/// <param name="Name">Its name.</param>
+/// <param name="Ip">Its address in the pod network.</param>
+internal sealed record NodePod(string Node, string Name, string Ip);

@@ -1,0 +1,32 @@
+using System.Net;
+
+namespace Cpctl.Updates.Verification;
+
+/// <summary>The target of a pod's probe, written on its command line as <c>answer=10.0.0.5:8080</c>.</summary>
+/// <param name="Kind">The probe's success criterion.</param>
+/// <param name="Name">HOST:PORT, or a host name for <see cref="ProbeKind.Resolve"/>.</param>
+internal sealed record ProbeTarget(ProbeKind Kind, string Name)
+{
+    public static ProbeTarget Of(ProbeKind kind, string address, int port) =>
+        new(kind, new IPEndPoint(IPAddress.Parse(address), port).ToString());
+
+    public static ProbeTarget Parse(string text) =>
+        text.Split('=', 2) is [var kind, { Length: > 0 } name] && Enum.TryParse<ProbeKind>(kind, ignoreCase: true, out var known)
+            ? new ProbeTarget(known, name)
+            : throw new FormatException($"\"{text}\" is no target");
+
+    public override string ToString() => $"{Kind.ToString().ToLowerInvariant()}={Name}";
+}
+
+/// <summary>The success criterion of a probe.</summary>
+internal enum ProbeKind
+{
+    /// <summary>A TCP connection can be opened.</summary>
+    Connect,
+
+    /// <summary>A test pod of the same run answers.</summary>
+    Answer,
+
+    /// <summary>The name resolves.</summary>
+    Resolve,
+}

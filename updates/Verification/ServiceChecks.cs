@@ -1,0 +1,113 @@
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Kubernetes;
+
+namespace Cpctl.Updates.Verification;
+
+/// <summary>Checks what pods reach: each other, Services and DNS.</summary>
+internal sealed class ServiceChecks(IKubernetesClient api, PodProbes probes, TestManifests manifests, NodePods pods)
+{
+    public const string ApiService = "kubernetes";
+    public const string DnsService = "kube-dns";
+
+    /// <summary>The cluster domain is omitted, because the pods' search list supplies it.</summary>
+    private const string ApiName = "kubernetes.default.svc";
+
+    private const string SystemNamespace = "kube-system";
+    private const int HttpsPort = 443;
+
+    /// <summary>The limit for a target that already exists, and so should answer at once.</summary>
+    private static readonly TimeSpan ExistingLimit = TimeSpan.FromSeconds(2);
+
+    /// <summary>A new Service takes a moment to reach every node: on busy ones, kube-proxy needs more than ten seconds.</summary>
+    private static readonly TimeSpan NewLimit = TimeSpan.FromSeconds(30);
+
+    /// <summary>Tests exec by running a probe in every pod against that pod's own address.</summary>
+    public Task<CheckVerdict> ExecAsync(CancellationToken cancellationToken) =>
+        TryAsync(AddressOf, ExistingLimit, (pod, result) => NetworkVerdicts.OfPeer(pod.Node, pod, result), cancellationToken);
+
+    public async Task<CheckVerdict> PodNetworkAsync(CancellationToken cancellationToken) =>
+        pods.Count == 1
+            ? CheckVerdict.Skipped("only one node runs a test pod")
+            : await pods.CheckAsync(async pod =>
+            {
+                var peers = pods.PeersOf(pod);
+                var results = await probes.TryAsync(pod, NewLimit, [.. peers.Select(AddressOf)], cancellationToken);
+                return peers.Zip(results, (peer, result) => NetworkVerdicts.OfPeer(pod.Node, peer, result)).OfType<CheckProblem>();
+            });
+
+    /// <summary>A new Service has to answer on every node, if the cluster has a Service network.</summary>
+    public async Task<CheckVerdict> ServicesAsync(CancellationToken cancellationToken)
+    {
+        if (pods.Count > 0 && !await HasServiceNetworkAsync(cancellationToken))
+        {
+            return CheckVerdict.Skipped(
+                "no Service network: the API's own Service answers on no node, and neither kube-proxy nor DNS is installed"
+            );
+        }
+
+        var service = await api.CreateAsync(TestObjects.Services, manifests.Service, cancellationToken);
+        var target = ProbeTarget.Of(ProbeKind.Answer, AddressOf(service), TestManifests.ServicePort);
+        return await TryAsync(_ => target, NewLimit, (pod, result) => NetworkVerdicts.OfService(pod.Node, result), cancellationToken);
+    }
+
+    public async Task<CheckVerdict> DnsAsync(CancellationToken cancellationToken)
+    {
+        if (await api.TryGetAsync(TestObjects.Services, SystemNamespace, DnsService, cancellationToken) is null)
+            return CheckVerdict.Skipped($"no cluster DNS: there is no Service {SystemNamespace}/{DnsService}");
+
+        var expected = await ApiAddressAsync(cancellationToken);
+        var target = new ProbeTarget(ProbeKind.Resolve, ApiName);
+        return await TryAsync(
+            _ => target,
+            NewLimit,
+            (pod, result) => NetworkVerdicts.OfName(pod.Node, expected, result),
+            cancellationToken
+        );
+    }
+
+    /// <summary>
+    /// Whether Services are expected to work: kube-proxy or DNS is installed, or the API's Service answers, which reveals a replacement for
+    /// kube-proxy.
+    /// </summary>
+    private async Task<bool> HasServiceNetworkAsync(CancellationToken cancellationToken)
+    {
+        if (
+            await api.TryGetAsync(TestObjects.Services, SystemNamespace, DnsService, cancellationToken) is not null
+            || (await api.ListAllAsync(ResourceTypes.Pods, SystemNamespace, "k8s-app=kube-proxy", cancellationToken)).Count > 0
+        )
+        {
+            return true;
+        }
+
+        var target = ProbeTarget.Of(ProbeKind.Connect, await ApiAddressAsync(cancellationToken), HttpsPort);
+        var silent = await TryAsync(
+            _ => target,
+            ExistingLimit,
+            (pod, result) => NetworkVerdicts.OfService(pod.Node, result),
+            cancellationToken
+        );
+        return silent.Problems.Count < pods.Count;
+    }
+
+    /// <summary>Probes one target from every pod.</summary>
+    private Task<CheckVerdict> TryAsync(
+        Func<NodePod, ProbeTarget> target,
+        TimeSpan limit,
+        Func<NodePod, ProbeResult, CheckProblem?> judge,
+        CancellationToken cancellationToken
+    ) =>
+        pods.CheckAsync(async pod =>
+            (await probes.TryAsync(pod, limit, [target(pod)], cancellationToken))
+                .Select(result => judge(pod, result))
+                .OfType<CheckProblem>()
+        );
+
+    private async Task<string> ApiAddressAsync(CancellationToken cancellationToken) =>
+        AddressOf(await api.GetAsync(TestObjects.Services, "default", ApiService, cancellationToken));
+
+    private static ProbeTarget AddressOf(NodePod pod) => ProbeTarget.Of(ProbeKind.Answer, pod.Ip, TestPodProgram.Port);
+
+    private static string AddressOf(TestObject service) =>
+        (string?)service.Spec?["clusterIP"]
+        ?? throw new KubernetesTransportException($"the Service {service.Metadata.Name} has no address", null);
+}

@@ -1,0 +1,64 @@
+using System.Text.Json.Nodes;
+using Cpctl.Api.Contract.Resources;
+
+namespace Cpctl.Updates.Verification;
+
+/// <summary>An object that a verification creates, whatever its kind.</summary>
+internal sealed record TestObject : IKubeObject
+{
+    public string? ApiVersion { get; set; }
+
+    public string? Kind { get; set; }
+
+    public ObjectMeta Metadata { get; set; } = new();
+
+    public JsonObject? Spec { get; set; }
+
+    public JsonObject? Status { get; set; }
+
+    /// <summary>Set only for a role binding, like <see cref="Subjects"/>.</summary>
+    public JsonObject? RoleRef { get; set; }
+
+    public JsonArray? Subjects { get; set; }
+}
+
+/// <summary>The kinds that a verification creates without a record of their own.</summary>
+internal static class TestObjects
+{
+    public static ResourceType<TestObject> Pods { get; } = Type("", "v1", "Pod", "pods");
+
+    public static ResourceType<TestObject> Services { get; } = Type("", "v1", "Service", "services");
+
+    public static ResourceType<TestObject> ServiceAccounts { get; } = Type("", "v1", "ServiceAccount", "serviceaccounts");
+
+    public static ResourceType<TestObject> Deployments { get; } = Type("apps", "v1", "Deployment", "deployments");
+
+    public static ResourceType<TestObject> ClusterRoleBindings { get; } =
+        Type("rbac.authorization.k8s.io", "v1", "ClusterRoleBinding", "clusterrolebindings", namespaced: false);
+
+    public static ResourceType<TestObject> AccessReviews { get; } =
+        Type("authorization.k8s.io", "v1", "SelfSubjectAccessReview", "selfsubjectaccessreviews", namespaced: false);
+
+    public static TestObject New(
+        ResourceType<TestObject> type,
+        string? ns,
+        string? name,
+        JsonObject? spec,
+        IReadOnlyDictionary<string, string>? labels = null
+    ) =>
+        new()
+        {
+            ApiVersion = type.ApiVersion,
+            Kind = type.Kind,
+            Metadata = new ObjectMeta
+            {
+                Namespace = ns,
+                Name = name,
+                Labels = labels,
+            },
+            Spec = spec,
+        };
+
+    private static ResourceType<TestObject> Type(string group, string version, string kind, string plural, bool namespaced = true) =>
+        new(group, version, kind, plural, namespaced) { Serializers = VerificationJson.Default };
+}

@@ -1,0 +1,174 @@
+using System.Globalization;
+using System.Net;
+using System.Net.Sockets;
+using System.Runtime.InteropServices;
+using System.Text;
+using System.Text.Json;
+
+namespace Cpctl.Updates.Verification;
+
+/// <summary>
+/// <c>cpctl verify-pod</c>: what runs in the pods of a verification. Its command line may come from another version of cpctl: both forms
+/// stay as they are. <c>serve RUN</c> answers on <see cref="Port"/> and logs that it does; <c>probe RUN SECONDS TARGET…</c> tries each
+/// target until it answers and writes one <see cref="ProbeResult"/> a line.
+/// </summary>
+public static class TestPodProgram
+{
+    internal const int Port = 8080;
+
+    private const int Usage = 2;
+
+    private static readonly TimeSpan Again = TimeSpan.FromMilliseconds(100);
+
+    /// <summary>
+    /// The timeout of one connection attempt. The kernel routes a connection at its first packet, so one that started before a new
+    /// Service's rules existed never gets an answer.
+    /// </summary>
+    private static readonly TimeSpan OneTry = TimeSpan.FromSeconds(1);
+
+    /// <param name="arguments">What follows "verify-pod".</param>
+    /// <param name="output">Standard output: the pod's log, or what exec returns.</param>
+    /// <returns>The exit code: 0 if every target was probed, whatever the results.</returns>
+    public static async Task<int> RunAsync(IReadOnlyList<string> arguments, TextWriter output, TimeProvider time)
+    {
+        switch (arguments)
+        {
+            case ["serve", var run]:
+                await ServeUntilSignalAsync(run, output);
+                return 0;
+            case ["probe", var run, var seconds, ..]
+                when int.TryParse(seconds, NumberStyles.None, CultureInfo.InvariantCulture, out var limit):
+                var targets = arguments.Skip(3).Select(ProbeTarget.Parse);
+                var results = await Task.WhenAll(targets.Select(target => ProbeAsync(target, run, TimeSpan.FromSeconds(limit), time)));
+                foreach (var result in results)
+                    await output.WriteLineAsync(JsonSerializer.Serialize(result, VerificationJson.Default.ProbeResult));
+
+                return 0;
+            default:
+                await output.WriteLineAsync("usage: verify-pod serve RUN | verify-pod probe RUN SECONDS TARGET...");
+                return Usage;
+        }
+    }
+
+    /// <summary>The kernel drops a signal for the first process of a container unless that process handles it.</summary>
+    private static async Task ServeUntilSignalAsync(string run, TextWriter log)
+    {
+        using var stop = new CancellationTokenSource();
+        using var terminate = PosixSignalRegistration.Create(PosixSignal.SIGTERM, Stop);
+        using var interrupt = PosixSignalRegistration.Create(PosixSignal.SIGINT, Stop);
+        try
+        {
+            await ServeAsync(run, log, TcpListener.Create(Port), stop.Token);
+        }
+        catch (OperationCanceledException) when (stop.IsCancellationRequested)
+        {
+            // A signal is the normal way to stop.
+        }
+
+        void Stop(PosixSignalContext signal)
+        {
+            signal.Cancel = true;
+            stop.Cancel();
+        }
+    }
+
+    /// <summary>The line that a pod logs once it is listening.</summary>
+    internal static string ReadyLine(string run) => $"{run} answers";
+
+    /// <summary>Answers every connection with the name of the run.</summary>
+    internal static async Task ServeAsync(string run, TextWriter log, TcpListener listener, CancellationToken cancellationToken)
+    {
+        using (listener)
+        {
+            listener.Start();
+            await log.WriteLineAsync(ReadyLine(run));
+            await log.FlushAsync(cancellationToken);
+            while (true)
+            {
+                using var client = await listener.AcceptSocketAsync(cancellationToken);
+                try
+                {
+                    await client.SendAsync(Encoding.ASCII.GetBytes(run), cancellationToken);
+                    client.Shutdown(SocketShutdown.Send);
+                }
+                catch (SocketException)
+                {
+                    // The client closed the connection without waiting for the answer.
+                }
+            }
+        }
+    }
+
+    internal static async Task<ProbeResult> ProbeAsync(ProbeTarget target, string run, TimeSpan limit, TimeProvider time)
+    {
+        var started = time.GetTimestamp();
+        using var timer = new CancellationTokenSource(limit, time);
+        string? problem = null;
+        while (true)
+        {
+            using var timeout = new CancellationTokenSource(target.Kind == ProbeKind.Resolve ? limit : OneTry, time);
+            using var attempt = CancellationTokenSource.CreateLinkedTokenSource(timer.Token, timeout.Token);
+            try
+            {
+                var addresses = await TryAsync(target, run, attempt.Token);
+                return new ProbeResult(target.ToString(), time.GetElapsedTime(started).TotalMilliseconds, null, addresses);
+            }
+            catch (Exception e) when (e is SocketException or IOException)
+            {
+                problem = e.Message;
+            }
+            catch (OperationCanceledException)
+            {
+                // If the overall limit cut this attempt short, keep the previous attempt's error, which says more.
+                problem = timer.IsCancellationRequested ? problem : null;
+            }
+
+            // A Service's rules and a pod that has just started need a moment.
+            if (timer.IsCancellationRequested || time.GetElapsedTime(started) + Again > limit)
+                break;
+
+            await Task.Delay(Again, time, CancellationToken.None);
+        }
+
+        problem ??= string.Create(CultureInfo.InvariantCulture, $"no answer within {limit.TotalSeconds} s");
+        return new ProbeResult(target.ToString(), time.GetElapsedTime(started).TotalMilliseconds, problem);
+    }
+
+    /// <returns>The addresses of a name; null for the other kinds.</returns>
+    private static async Task<IReadOnlyList<string>?> TryAsync(ProbeTarget target, string run, CancellationToken cancellationToken)
+    {
+        if (target.Kind == ProbeKind.Resolve)
+        {
+            // The C library's resolver can't be cancelled.
+            var addresses = await Dns.GetHostAddressesAsync(target.Name, cancellationToken).WaitAsync(cancellationToken);
+            return [.. addresses.Select(address => address.ToString())];
+        }
+
+        var endpoint = IPEndPoint.Parse(target.Name);
+        using var socket = new Socket(endpoint.AddressFamily, SocketType.Stream, ProtocolType.Tcp);
+        await socket.ConnectAsync(endpoint, cancellationToken);
+        if (target.Kind == ProbeKind.Answer && await ReadAsync(socket, run.Length, cancellationToken) != run)
+            throw new IOException("something else answers");
+
+        return null;
+    }
+
+    private static async Task<string> ReadAsync(Socket socket, int length, CancellationToken cancellationToken)
+    {
+        var buffer = new byte[length + 1];
+        var read = 0;
+        while (read < buffer.Length && await socket.ReceiveAsync(buffer.AsMemory(read), cancellationToken) is > 0 and var count)
+            read += count;
+
+        return Encoding.ASCII.GetString(buffer, 0, read);
+    }
+}
+
+/// <summary>
+/// The result of probing one target. The cluster's cpctl writes it and any other version may read it: add fields, never change one.
+/// </summary>
+/// <param name="Target">The target as given on the command line.</param>
+/// <param name="Milliseconds">The time until the target answered or the probe gave up.</param>
+/// <param name="Problem">Why the probe failed; null if it succeeded.</param>
+/// <param name="Addresses">What a name resolves to.</param>
+internal sealed record ProbeResult(string Target, double Milliseconds, string? Problem, IReadOnlyList<string>? Addresses = null);
