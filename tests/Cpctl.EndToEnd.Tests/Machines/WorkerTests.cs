@@ -45,7 +45,7 @@ public sealed class WorkerTests(SharedCluster cluster)
         }
     }
 
-    /// <summary>The cluster's kubelets use cgroupfs, and this machine's containerd systemd's driver, until the remedy is followed.</summary>
+    /// <summary>The cluster's kubelets use cgroupfs; this machine's containerd uses the systemd driver until it is fixed.</summary>
     private async Task JoinWithAnotherCgroupDriverAsync(Node first, Node worker)
     {
         var line = JoinCommandLine.Parse((await first.CpctlAsync("token", "create", "--worker")).EnsureSuccess().Output);
