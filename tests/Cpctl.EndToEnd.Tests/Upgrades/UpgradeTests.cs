@@ -92,7 +92,6 @@ public sealed class UpgradeTests(SharedCluster cluster)
                     + $"{report.Etcd.Failures.Count} not acknowledged and tried elsewhere, none of {report.Acknowledged} acknowledged ones lost, hashes equal; longest time without any write {report.Etcd.WriteGap?.Length.TotalMilliseconds:0} ms, of one client {report.WorstEtcdClientGap.TotalMilliseconds:0} ms"
             )
         );
-        await UpgradeKubeletsAsync();
         await (CanDowngrade ? DowngradeAsync() : NoWayBackAsync());
     }
 
@@ -109,6 +108,8 @@ public sealed class UpgradeTests(SharedCluster cluster)
             Assert.All(Components, component => Assert.Contains(images, image => IsNew(image, component)));
         }
 
+        // kube-proxy waits for the kubelets' minor version.
+        await UpgradeKubeletsAsync();
         await Eventually.HoldsAsync("kube-proxy follows", OfAllNodes, async () =>
         {
             var proxies = (await first.ListAsync("pods", "kube-system", "k8s-app=kube-proxy")).Select(ImageOf).ToArray();
