@@ -15,10 +15,11 @@ architecture=$(dpkg --print-architecture)
 case $project in
   kubernetes)
     programs=(kube-apiserver kube-controller-manager kube-scheduler kube-proxy kubelet kubectl kubeadm)
-    packages=(kubernetes-server kubernetes-node kubernetes-client)
+    # Not every patch release has a package of kubectl.
+    packages=("kubernetes-server=${version#v}" "kubernetes-node=${version#v}" "kubernetes-client=$(cut -d . -f 1,2 <<< "${version#v}")")
     mirror=${KUBE_RELEASE_URL:-}
     ;;
-  coredns) programs=(coredns) packages=(coredns) mirror=${COREDNS_RELEASE_URL:-} ;;
+  coredns) programs=(coredns) packages=("coredns=${version#v}") mirror=${COREDNS_RELEASE_URL:-} ;;
   *) echo "fetch-release.sh knows kubernetes and coredns, not $project" >&2; exit 2 ;;
 esac
 
@@ -26,8 +27,8 @@ fail() { echo "$project $version: $1" >&2; exit 1; }
 
 from_conda_forge() {
   # A package cache inside the work folder goes away with it: the programs are kept once.
-  CONDA_PKGS_DIRS="$work/packages" micromamba create -q -y -p "$work/environment" --override-channels -c conda-forge "${packages[@]/%/=${version#v}}" ||
-    fail "conda-forge did not give it. 'micromamba search -c conda-forge ${packages[0]}' lists the releases that it has."
+  CONDA_PKGS_DIRS="$work/packages" micromamba create -q -y -p "$work/environment" --override-channels -c conda-forge "${packages[@]}" ||
+    fail "conda-forge did not give it. 'micromamba search -c conda-forge ${packages[0]%=*}' lists the releases that it has."
   for program in "${programs[@]}"; do cp -L "$work/environment/bin/$program" "$work/bin/"; done
 }
 

@@ -6,12 +6,12 @@ using Cpctl.EndToEnd.Tests.Rollouts;
 
 namespace Cpctl.EndToEnd.Tests.FirstInstall;
 
-/// <summary>The oldest supported Kubernetes, on one node. All other tests run the newest packaged one.</summary>
+/// <summary>The oldest Kubernetes that can be fetched, on one node. All other tests run the newest packaged one.</summary>
 [Collection(FreshNodes.Collection)]
 [Trait("Category", "Nodes")]
 public sealed class OldestReleaseTests(FreshNodes nodes)
 {
-    private const string Oldest = "v1.20";
+    private const string Oldest = KubernetesRelease.OldestVersion;
 
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 

@@ -152,10 +152,10 @@ public sealed class AutomaticUpdateTests(FreshNodes fresh)
     [Fact]
     [Trait("Category", "Soak")]
     public async Task Minors_AreInstalledOneByOne_AndARemovedApiInUseStopsThem() =>
-        await fresh.WithKubernetesAsync(await ReleaseAsync("v1.20"), () =>
+        await fresh.WithKubernetesAsync(await ReleaseAsync(KubernetesRelease.OldestVersion), () =>
             UpdatedCluster.RunAsync(fresh, ["cp1", "w1", "w2"], "5m", async cluster =>
             {
-                KubernetesRelease[] minors = [await ReleaseAsync("v1.21"), await ReleaseAsync("v1.22")];
+                KubernetesRelease[] minors = [await ReleaseAsync("v1.22"), await ReleaseAsync("v1.23")];
                 await cluster.First.KubectlAsync($"create deployment web --replicas=2 --image={SharedCluster.PauseImage}");
                 await cluster.First.KubectlAsync("create poddisruptionbudget web --selector=app=web --min-available=1");
                 await cluster.First.ApplyAsync(OldIngress);

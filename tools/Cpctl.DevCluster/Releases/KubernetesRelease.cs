@@ -12,6 +12,12 @@ public sealed partial record KubernetesRelease(string Folder, string Version)
     /// <summary>The newest release that can be had as a package.</summary>
     public const string DefaultVersion = "v1.34.3";
 
+    /// <summary>
+    /// The oldest supported minor version that conda-forge has in working order. It built 1.20 with Go 1.16, with which the API server
+    /// takes empty strings in custom resources for null.
+    /// </summary>
+    public const string OldestVersion = "v1.21";
+
     /// <summary>The environment variable that names a folder with the binaries of any other release.</summary>
     public const string Variable = "KUBE_BIN_DIR";
 
