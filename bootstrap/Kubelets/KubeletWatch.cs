@@ -51,7 +51,7 @@ internal sealed class KubeletWatch(NodeServices services)
                 "the kubelet exits again and again",
                 $"systemd restarted {KubeletUnits.Kubelet} {restarts} times",
                 "Correct the problem that its journal shows (journalctl -u kubelet), then run the same command again. "
-                    + "If the cause is in spec.kubelet, run `cpctl reset` and begin again with the corrected setting."
+                    + "Only a new cluster or a restore on a new machine can begin again with another spec.kubelet, after `cpctl reset`."
             );
         }
 

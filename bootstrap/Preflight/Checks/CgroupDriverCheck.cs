@@ -13,6 +13,8 @@ internal sealed class CgroupDriverCheck(ICri cri) : IPreflightCheck
     /// <summary>From this minor on, the kubelet takes the driver from the runtime, which containerd supports since version 2.</summary>
     private static readonly ReleaseVersion AsksTheRuntime = new(1, 31, 0);
 
+    private const string Assumed = " Change nothing if the machine joins a cluster whose spec.kubelet.cgroupDriver is cgroupfs.";
+
     public async Task<IReadOnlyList<Finding>> CheckAsync(PreflightSubject subject, CancellationToken cancellationToken)
     {
         try
@@ -21,7 +23,8 @@ internal sealed class CgroupDriverCheck(ICri cri) : IPreflightCheck
                 return [];
             var isOld = (await cri.VersionAsync(cancellationToken)).IsContainerd1;
             var kubelet = (subject.Spec?.Kubelet?.Configuration?["cgroupDriver"] as JsonValue)?.GetValue<string>() ?? "systemd";
-            return Decide(kubelet, runtimeUsesSystemd, isOld, ReleaseVersion.TryParse(subject.KubernetesVersion));
+            var findings = Decide(kubelet, runtimeUsesSystemd, isOld, ReleaseVersion.TryParse(subject.KubernetesVersion));
+            return subject.Spec is null ? [.. findings.Select(finding => finding with { Remedy = finding.Remedy + Assumed })] : findings;
         }
         catch (CriException)
         {
