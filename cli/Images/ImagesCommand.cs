@@ -136,7 +136,7 @@ internal static class ImagesCommand
 
             Examples:
               cpctl images load images.tar
-              cpctl images load cpctl-0.1.0-image.tar
+              cpctl images load cpctl-0.2.0-image.tar
             """
         )
         {
