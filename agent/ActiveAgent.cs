@@ -131,7 +131,9 @@ internal sealed class ActiveAgent : IDisposable
         _reporter = new StatusReporter(_api, time, logger);
         AgentMetrics.Observe(meter, () => view.Report);
         EndpointMetrics.Observe(meter, endpoint);
-        _operators = isWorker ? null : new OperatorWatch(client, () => _api.ControlPlane, Own(new OperatorProbe()).AskAsync, time, logger);
+        _operators = isWorker
+            ? null
+            : new OperatorWatch(client, () => _api.ControlPlane, Own(new OperatorProbe()).ProbeAsync, time, logger);
         OperatorWatch.Age.Observe(meter, () => _operators?.Silence.TotalSeconds);
         var exporter = Own(new MetricExporter(meter, RuntimeMetrics.Meter, Own(ProcessMetrics.Of(options.Version, time))));
         var undo = new RevisionUndo(memory, new StagedRevisions(paths, node));
@@ -150,7 +152,7 @@ internal sealed class ActiveAgent : IDisposable
             Failover = failover,
             Leftovers = new BootstrapLeftovers(paths, node, cri, time),
             KmsPlugins = new KmsPlugins(
-                (endpoint, timeout, triedKey, token) => KmsPlugin.AskAsync(endpoint, timeout, triedKey, time, token),
+                (endpoint, timeout, triedKey, token) => KmsPlugin.ProbeAsync(endpoint, timeout, triedKey, time, token),
                 time
             ),
             KubeletTrial = new KubeletTrial(paths, KubeletTrial.HostUptime),
@@ -198,7 +200,7 @@ internal sealed class ActiveAgent : IDisposable
         _leader = isWorker ? null : new LeaderWatch(client, memory, undo, Rank, () => _reporter.Problem is null, wakeup.Set, time, logger);
         var archives = isWorker
             ? null
-            : new ArchiveKeeper(paths, () => view.Report, () => _api.ControlPlane, journal, news.Tell, meter, time, logger);
+            : new ArchiveKeeper(paths, () => view.Report, () => _api.ControlPlane, journal, news.Enqueue, meter, time, logger);
         ArchiveKeeper.Bytes.Observe(meter, () => archives?.TotalBytes);
         _virtualIP = isWorker ? null : Holder();
         AddressHolder.Held.Observe(meter, () => _virtualIP?.Status is { } status ? Convert.ToDouble(status.Held) : null);
@@ -247,7 +249,7 @@ internal sealed class ActiveAgent : IDisposable
                     time
                 ),
                 () => memory.State.IsLeaving,
-                news.Tell,
+                news.Enqueue,
                 time,
                 logger
             );
@@ -314,7 +316,7 @@ internal sealed class ActiveAgent : IDisposable
 
             // After a hand-over the next agent on this node keeps the virtual address. A stopped agent may have no successor.
             if (_virtualIP is not null && cancellationToken.IsCancellationRequested)
-                await _virtualIP.LetGoAsync();
+                await _virtualIP.ReleaseAddressAsync();
         }
     }
 

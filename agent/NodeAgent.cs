@@ -43,7 +43,10 @@ public static class NodeAgent
         Task[] all =
         [
             endpoint.RunAsync(stop.Token),
-            discovery.RunAsync(() => node.Role == NodeRole.Worker && !hasLeft && !endpoint.Servers.Any(known => known.IsIn), stop.Token),
+            discovery.RunAsync(
+                () => node.Role == NodeRole.Worker && !hasLeft && !endpoint.Servers.Any(known => known.IsInRotation),
+                stop.Token
+            ),
             ManageNodeAsync(options, endpoint, logger, stop.Token),
         ];
         try

@@ -8,7 +8,7 @@ internal sealed class AddressLoss(TimeProvider time)
     private long? _since;
 
     /// <returns>True once the address has been missing for the limit of <see cref="AddressRule"/>.</returns>
-    public bool Lasts(IPAddress address, IReadOnlyCollection<IPAddress> present)
+    public bool IsConfirmed(IPAddress address, IReadOnlyCollection<IPAddress> present)
     {
         _since = present.Contains(address) ? null : _since ?? time.GetTimestamp();
         return _since is { } since && AddressRule.IsMissing(address, present, time.GetElapsedTime(since));

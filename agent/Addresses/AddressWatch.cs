@@ -47,7 +47,7 @@ internal sealed class AddressWatch(
         var present = HostAddresses.All;
         if (present.Contains(own))
             _loggedMissing = false;
-        if (!_first.Lasts(own, present))
+        if (!_first.IsConfirmed(own, present))
             return present.Contains(own) ? WithOtherSecond(own, present) : null;
         if (AddressRule.Successor(own, present, await TowardsClusterAsync(own, cancellationToken)) is { } successor)
         {
@@ -69,7 +69,7 @@ internal sealed class AddressWatch(
     /// No other node depends on the second address, so the interface's current one is adopted. While it has none, the old one is kept.
     /// </summary>
     private NodeIdentity? WithOtherSecond(IPAddress own, IReadOnlyCollection<IPAddress> present) =>
-        IPAddress.TryParse(node.SecondIp, out var second) && _second.Lasts(second, present) && SecondAddress.Of(own) is { } other
+        IPAddress.TryParse(node.SecondIp, out var second) && _second.IsConfirmed(second, present) && SecondAddress.Of(own) is { } other
             ? node with
             {
                 SecondIp = other.ToString(),
@@ -85,12 +85,12 @@ internal sealed class AddressWatch(
             .Select(uri => new DnsEndPoint(uri.IdnHost, uri.Port))
             .ToList();
         if (members.Count > 0)
-            return await ClusterRoute.TowardsAsync(members, time, cancellationToken);
+            return await ClusterRoute.SourceAddressesAsync(members, time, cancellationToken);
 
         var endpoint = new Uri($"https://{(NodeIdentity.TryLoad(paths) ?? node).Endpoint}");
         var answers =
             endpoint.IdnHost != node.Ip
-            && await ClusterRoute.TowardsAsync([new DnsEndPoint(endpoint.IdnHost, endpoint.Port)], time, cancellationToken)
+            && await ClusterRoute.SourceAddressesAsync([new DnsEndPoint(endpoint.IdnHost, endpoint.Port)], time, cancellationToken)
                 is { Count: > 0 };
         return answers && HostAddresses.PrimaryOf(own.AddressFamily) is { } primary ? [primary] : [];
     }

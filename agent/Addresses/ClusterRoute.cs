@@ -9,17 +9,17 @@ internal static class ClusterRoute
     private static readonly TimeSpan Limit = TimeSpan.FromSeconds(2);
 
     /// <summary>The source address for each of <paramref name="others"/> that accepts a connection.</summary>
-    public static async Task<IReadOnlyList<IPAddress>> TowardsAsync(
+    public static async Task<IReadOnlyList<IPAddress>> SourceAddressesAsync(
         IEnumerable<DnsEndPoint> others,
         TimeProvider time,
         CancellationToken cancellationToken
     )
     {
-        var found = await Task.WhenAll(others.Select(other => TowardsAsync(other, time, cancellationToken)));
+        var found = await Task.WhenAll(others.Select(other => SourceAddressesAsync(other, time, cancellationToken)));
         return [.. found.OfType<IPAddress>()];
     }
 
-    private static async Task<IPAddress?> TowardsAsync(DnsEndPoint other, TimeProvider time, CancellationToken cancellationToken)
+    private static async Task<IPAddress?> SourceAddressesAsync(DnsEndPoint other, TimeProvider time, CancellationToken cancellationToken)
     {
         using var limit = new CancellationTokenSource(Limit, time);
         using var either = CancellationTokenSource.CreateLinkedTokenSource(limit.Token, cancellationToken);

@@ -63,12 +63,12 @@ public sealed partial class ArchiveKeeper(
         while (true)
         {
             await Task.Delay(Interval, time, cancellationToken);
-            Look(cancellationToken);
+            Prune(cancellationToken);
         }
     }
 
     /// <summary>Removes all entries that may be pruned now.</summary>
-    internal void Look(CancellationToken cancellationToken)
+    internal void Prune(CancellationToken cancellationToken)
     {
         try
         {

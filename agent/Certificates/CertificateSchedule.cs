@@ -17,7 +17,7 @@ internal sealed class CertificateSchedule(TimeProvider time)
     /// <summary>Whether a check is due. Returning true records the check as done.</summary>
     /// <param name="known">The certificates found by the last check.</param>
     /// <param name="asked">The id of the pending renewal request; null for none.</param>
-    public bool IsTime(IReadOnlyList<CertificateStatus> known, string? asked)
+    public bool TryBeginCheck(IReadOnlyList<CertificateStatus> known, string? asked)
     {
         var now = time.GetUtcNow();
         var isTime =

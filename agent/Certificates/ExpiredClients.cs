@@ -37,7 +37,7 @@ internal sealed class ExpiredClients(PodObserver pods, ICri cri, NodePaths paths
         if (expired.Contains(KubeletLeaf))
         {
             AgentLog.ClientRestarted(logger, ComponentNames.Kubelet);
-            KubeletRestart.Ask(paths);
+            KubeletRestart.Request(paths);
         }
 
         var components = expired.Select(name => ComponentOfLeaf.GetValueOrDefault(name)).OfType<string>().ToHashSet(StringComparer.Ordinal);

@@ -45,7 +45,7 @@ internal sealed class NodePreparation(
 
     private async Task RenewAsync(CertificateRenewal? asked, long atLeast, CancellationToken cancellationToken)
     {
-        if (SettingsFile.TryRead(paths) is { } settings && await signers.TakeUpAsync(atLeast, cancellationToken) is { } current)
+        if (SettingsFile.TryRead(paths) is { } settings && await signers.SyncAsync(atLeast, cancellationToken) is { } current)
         {
             var outcome = NodeCredentials.EnsureControlPlane(
                 current,

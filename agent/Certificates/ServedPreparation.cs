@@ -98,7 +98,7 @@ internal sealed class ServedPreparation(
         else if (time.GetElapsedTime(unread.Since) >= Limit)
         {
             AgentLog.KubeletKeepsOldCertificate(logger);
-            KubeletRestart.Ask(paths);
+            KubeletRestart.Request(paths);
             _unread = null;
         }
     }

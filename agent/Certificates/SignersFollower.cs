@@ -28,7 +28,7 @@ internal sealed class SignersFollower(
     /// <summary>Returns the current signers; null when this node has none and none can be restored.</summary>
     /// <param name="atLeast">The minimum generation that the caller needs.</param>
     /// <exception cref="IOException">That generation is not available.</exception>
-    public async Task<SignerSet?> TakeUpAsync(long atLeast, CancellationToken cancellationToken)
+    public async Task<SignerSet?> SyncAsync(long atLeast, CancellationToken cancellationToken)
     {
         var own = OnDisk() ?? await RestoreAsync(cancellationToken);
         if (own is null || (own.IsAuthenticated && own.Generation >= Math.Max(atLeast, published() ?? 0)))

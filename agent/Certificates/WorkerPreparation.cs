@@ -49,7 +49,7 @@ internal sealed class WorkerPreparation(
             return;
 
         var settings = PkiSettings.From(spec, node.Endpoint);
-        var bundle = await _trust.TakeUpAsync(wanted, cancellationToken);
+        var bundle = await _trust.SyncAsync(wanted, cancellationToken);
         var files = NodeCredentials.EnsureWorkerFiles(bundle, settings, node, paths);
         foreach (var file in files.Written)
             AgentLog.CredentialWritten(logger, file);

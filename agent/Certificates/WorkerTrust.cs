@@ -12,7 +12,7 @@ internal sealed class WorkerTrust(IKubernetesClient client, NodePaths paths)
     /// <summary>Returns the CA bundle as PEM, with the signing CA first.</summary>
     /// <param name="wanted">The CAs that the revision needs; null accepts those on disk.</param>
     /// <exception cref="IOException">The published CAs are missing or are not the ones that the revision needs.</exception>
-    public async Task<string> TakeUpAsync(KeyRingStatus? wanted, CancellationToken cancellationToken)
+    public async Task<string> SyncAsync(KeyRingStatus? wanted, CancellationToken cancellationToken)
     {
         var own = await File.ReadAllTextAsync(Path.Combine(paths.PkiDirectory, "ca.crt"), cancellationToken);
         if (wanted is null || IsFor(wanted, own))

@@ -35,7 +35,7 @@ internal sealed class AgentApi : IAgentApi
         _nodes.Subscribe(_ => wakeup.Set());
         _controlPlanes.Subscribe(change =>
         {
-            if (!StatusRenewal.IsAll(change))
+            if (!StatusRenewal.IsOnlyRenewal(change))
                 wakeup.Set();
         });
     }
@@ -50,7 +50,7 @@ internal sealed class AgentApi : IAgentApi
         Task.WhenAll(_nodes.RunAsync(cancellationToken), _controlPlanes.RunAsync(cancellationToken));
 
     public async Task<Revision> GetRevisionAsync(long number, CancellationToken cancellationToken) =>
-        RevisionSecret.ReadJudged(
+        RevisionSecret.ReadVerified(
             await _client.GetAsync(ResourceTypes.Secrets, RevisionSecret.Namespace, RevisionSecret.NameOf(number), cancellationToken),
             _signers()
         );

@@ -25,7 +25,7 @@ public static class EndpointMetrics
 
     internal static void Observe(Meter meter, LocalEndpoint endpoint)
     {
-        Ready.Observe(meter, () => endpoint.Servers.Select(known => Ready.Of(known.IsIn ? 1 : 0, known.Server.Authority)));
+        Ready.Observe(meter, () => endpoint.Servers.Select(known => Ready.Of(known.IsInRotation ? 1 : 0, known.Server.Authority)));
         Connections.Observe(meter, () => endpoint.Servers.Select(known => Connections.Of(known.Connections, known.Server.Authority)));
     }
 }

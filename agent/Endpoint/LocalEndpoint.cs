@@ -48,8 +48,12 @@ internal sealed class LocalEndpoint(
     public int? Port { get; private set; }
 
     /// <summary>Every server, whether it receives new connections, and its number of open connections.</summary>
-    public IReadOnlyList<(Uri Server, bool IsIn, int Connections)> Servers =>
-        [.. _pool.Servers.Select(known => (known.Server, known.IsIn, _connections.Keys.Count(open => open.Server == known.Server)))];
+    public IReadOnlyList<(Uri Server, bool IsInRotation, int Connections)> Servers =>
+        [
+            .. _pool.Servers.Select(known =>
+                (known.Server, known.IsInRotation, _connections.Keys.Count(open => open.Server == known.Server))
+            ),
+        ];
 
     private TimeSpan Now => time.GetElapsedTime(_start);
 
@@ -88,12 +92,12 @@ internal sealed class LocalEndpoint(
         {
             if (!IsOpen)
                 Open();
-            await LookAsync(cancellationToken);
+            await ProbeAsync(cancellationToken);
         } while (await timer.WaitForNextTickAsync(cancellationToken));
     }
 
     /// <summary>Probes the servers that are due, and closes connections to lost servers.</summary>
-    internal async Task LookAsync(CancellationToken cancellationToken)
+    internal async Task ProbeAsync(CancellationToken cancellationToken)
     {
         _pool.Follow(servers());
         var used = _connections.Keys.Select(connection => connection.Server).ToHashSet();

@@ -16,12 +16,12 @@ internal sealed record ServerHealth
     internal static readonly TimeSpan LostAfter = TimeSpan.FromSeconds(5);
 
     /// <summary>The probe interval for a server without connections. It is long because every node probes.</summary>
-    internal static readonly TimeSpan BetweenIdleQuestions = TimeSpan.FromSeconds(10);
+    internal static readonly TimeSpan IdleProbeInterval = TimeSpan.FromSeconds(10);
 
     /// <summary>A server that has not been probed yet. It receives connections until one fails.</summary>
     public static ServerHealth Unknown { get; } = new();
 
-    public bool IsIn => OutSince is null;
+    public bool IsInRotation => OutSince is null;
 
     private TimeSpan? OutSince { get; init; }
 
@@ -37,7 +37,7 @@ internal sealed record ServerHealth
             return new ServerHealth { OutSince = OutSince ?? now, AskedAt = now };
 
         var readySince = ReadySince ?? now;
-        return IsIn || now - readySince >= ReadyBeforeReturn
+        return IsInRotation || now - readySince >= ReadyBeforeReturn
             ? new ServerHealth { AskedAt = now }
             : this with
             {
@@ -47,7 +47,7 @@ internal sealed record ServerHealth
     }
 
     /// <summary>Whether the next probe is due.</summary>
-    public bool IsDue(bool isUsed, TimeSpan now) => isUsed || !IsIn || AskedAt is not { } at || now - at >= BetweenIdleQuestions;
+    public bool IsDue(bool isUsed, TimeSpan now) => isUsed || !IsInRotation || AskedAt is not { } at || now - at >= IdleProbeInterval;
 
     /// <summary>
     /// Whether the server has been excluded for so long that its connections should be closed. False while it is recovering.

@@ -9,12 +9,12 @@ internal sealed class ServerPool
     private IReadOnlyList<(Uri Server, ServerHealth Health)> _servers = [];
 
     /// <summary>Every server and whether it receives new connections.</summary>
-    public IReadOnlyList<(Uri Server, bool IsIn)> Servers
+    public IReadOnlyList<(Uri Server, bool IsInRotation)> Servers
     {
         get
         {
             lock (_gate)
-                return [.. _servers.Select(known => (known.Server, known.Health.IsIn))];
+                return [.. _servers.Select(known => (known.Server, known.Health.IsInRotation))];
         }
     }
 
@@ -24,7 +24,7 @@ internal sealed class ServerPool
         get
         {
             lock (_gate)
-                return [.. _servers.OrderBy(known => known.Health.IsIn ? 0 : 1).Select(known => known.Server)];
+                return [.. _servers.OrderBy(known => known.Health.IsInRotation ? 0 : 1).Select(known => known.Server)];
         }
     }
 
@@ -46,7 +46,7 @@ internal sealed class ServerPool
 
             var health = before.After(isReady, now);
             _servers = [.. _servers.Select(known => known.Server == server ? (server, health) : known)];
-            return before.IsIn != health.IsIn;
+            return before.IsInRotation != health.IsInRotation;
         }
     }
 
@@ -60,7 +60,7 @@ internal sealed class ServerPool
     {
         lock (_gate)
         {
-            var isInDoubt = _servers.Any(known => !known.Health.IsIn && used.Contains(known.Server));
+            var isInDoubt = _servers.Any(known => !known.Health.IsInRotation && used.Contains(known.Server));
             return
             [
                 .. _servers.Where(known => isInDoubt || known.Health.IsDue(used.Contains(known.Server), now)).Select(known => known.Server),
@@ -77,7 +77,7 @@ internal sealed class ServerPool
     public IReadOnlyList<Uri> Lost(IReadOnlySet<Uri> used, TimeSpan now)
     {
         lock (_gate)
-            return _servers.Any(known => known.Health.IsIn) ? [.. used.Where(server => HealthOf(server)?.IsLost(now) ?? true)] : [];
+            return _servers.Any(known => known.Health.IsInRotation) ? [.. used.Where(server => HealthOf(server)?.IsLost(now) ?? true)] : [];
     }
 
     private ServerHealth? HealthOf(Uri server) => _servers.FirstOrDefault(known => known.Server == server).Health;

@@ -58,9 +58,9 @@ internal sealed class NodeEtcd : INodeEtcd, IDisposable
     {
         var identity = _files.Identity();
         var id = MemberStates.IdOf(identity);
-        _view = (await ObserveClusterAsync(identity, hints, cancellationToken)).Knowing(hints.Published);
+        _view = (await ObserveClusterAsync(identity, hints, cancellationToken)).WithPublishedStatus(hints.Published);
         hints = _hints;
-        _metrics.Seen(_view);
+        _metrics.Record(_view);
         var own = id is { } known ? _view.Find(known) : null;
         var health = own switch
         {

@@ -6,7 +6,7 @@ namespace Cpctl.Agent.Execution;
 public static class KubeletRestart
 {
     /// <exception cref="IOException">The request could not be written.</exception>
-    public static void Ask(NodePaths paths)
+    public static void Request(NodePaths paths)
     {
         NodeDirectory.Ensure(paths.RunDirectory);
         AtomicFile.Write(paths.KubeletRestartFile, "", FileModes.Public);

@@ -39,7 +39,7 @@ internal sealed class ManifestDirectory(NodePaths paths, TimeProvider time)
             [
                 .. Directory
                     .EnumerateFiles(paths.ManifestsDirectory)
-                    .Where(path => StrayManifest.MayBeOne(Path.GetFileName(path)))
+                    .Where(path => StrayManifest.IsCandidate(Path.GetFileName(path)))
                     .Order(StringComparer.Ordinal)
                     .Select(path => StrayManifest.Of(Path.GetFileName(path), Beginning(path)))
                     .OfType<StrayManifest>(),

@@ -77,7 +77,7 @@ internal sealed class EtcdFailover : IEtcdFailover, IDisposable
         if (_open is { } relay)
         {
             (_open, _returning) = (null, relay);
-            _ = relay.ComeHomeAsync();
+            _ = relay.DrainAsync();
         }
     }
 

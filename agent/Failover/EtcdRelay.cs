@@ -46,7 +46,7 @@ internal sealed class EtcdRelay : IDisposable
     }
 
     /// <summary>Stops accepting, sends GOAWAY on every connection, and closes them after the drain period.</summary>
-    public async Task ComeHomeAsync()
+    public async Task DrainAsync()
     {
         _isReturning = true;
         _listener.Dispose();

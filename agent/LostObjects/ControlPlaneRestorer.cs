@@ -30,7 +30,7 @@ public sealed partial class ControlPlaneRestorer(
     private async Task MakeAsync(IKubernetesClient admin, ControlPlane lost, CancellationToken cancellationToken)
     {
         var definedAt = await admin.DefinedAtAsync(ResourceTypes.ControlPlanes, cancellationToken);
-        if (definedAt is not { } defined || !WentWithDefinition(lost, defined))
+        if (definedAt is not { } defined || !WasDeletedWithCrd(lost, defined))
             return;
         var again = lost with { Metadata = lost.Metadata with { CreationTimestamp = null } };
         if (await admin.TryCreateAsync(ResourceTypes.ControlPlanes, again, cancellationToken))
@@ -40,7 +40,7 @@ public sealed partial class ControlPlaneRestorer(
     /// <summary>
     /// An object can be older than its CRD only if the CRD was deleted and recreated. Both times come from the API server.
     /// </summary>
-    internal static bool WentWithDefinition(ControlPlane lost, DateTimeOffset defined) =>
+    internal static bool WasDeletedWithCrd(ControlPlane lost, DateTimeOffset defined) =>
         lost.Metadata.CreationTimestamp is { } made && made < defined;
 
     [LoggerMessage(6322, LogLevel.Warning, "The ControlPlane was deleted together with its definition; recreated from this node's disk.")]

@@ -94,13 +94,13 @@ internal sealed class AgentLoop(
     {
         if (parts.Memory.State.Effective is not { } number)
         {
-            statusReporter.Seen(null, Waits.ForOthers("the operator has not assigned a revision yet"));
+            statusReporter.Observed(null, Waits.ForOthers("the operator has not assigned a revision yet"));
             return (StepOutcome.Waiting, FirstRetry);
         }
 
         if (await revisions.TryGetAsync(number, cancellationToken) is not { } target)
         {
-            statusReporter.Seen(
+            statusReporter.Observed(
                 null,
                 Waits.ForOthers($"revision {number} is not on this node and can't be fetched from the API server: {revisions.Problem}")
             );
@@ -117,7 +117,7 @@ internal sealed class AgentLoop(
             cancellationToken
         );
         var now = time.GetUtcNow();
-        node = node with { ObservedAt = now, IsRegistryLeftAlone = node.ImageProblem?.RetryAt > now };
+        node = node with { ObservedAt = now, IsPullBackingOff = node.ImageProblem?.RetryAt > now };
         Remember(node);
         if (IsRemoved(node))
         {
@@ -126,7 +126,7 @@ internal sealed class AgentLoop(
         }
 
         var step = _step = ApplyPlan.Next(node);
-        statusReporter.Seen(node, step);
+        statusReporter.Observed(node, step);
         _clock.WaitFor((step as ApplyStep.Wait)?.Key);
         var outcome = await executor.ExecuteAsync(step, node, cancellationToken);
         statusReporter.Done(step, number);
@@ -170,7 +170,7 @@ internal sealed class AgentLoop(
     private bool DetectSuccessor()
     {
         var before = parts.Memory.State.Successor;
-        parts.Memory.Update(state => state.Hearing(Successor.Of(api.ControlPlane)));
+        parts.Memory.Update(state => state.WithSuccessor(Successor.Of(api.ControlPlane)));
         if (parts.Memory.State.Successor is not { } successor || successor == before)
             return false;
 
@@ -215,7 +215,7 @@ internal sealed class AgentLoop(
     {
         var asked =
             api.Node?.Spec.RenewCertificates is { } request && request.Id != parts.Memory.State.RenewedCertificates ? request : null;
-        if (!_certificates.IsTime(parts.Preparation.Certificates, asked?.Id ?? PublishedKeys))
+        if (!_certificates.TryBeginCheck(parts.Preparation.Certificates, asked?.Id ?? PublishedKeys))
             return;
 
         try

@@ -57,13 +57,13 @@ internal sealed class NodeObserver(NodeParts parts, PodObserver pods, IPodHealth
             Waited = waited,
             Settings = settings,
         };
-        var kubelet = health.AskKubeletAsync(
+        var kubelet = health.ProbeKubeletAsync(
             target.KubeletFiles.FirstOrDefault(file => parts.Paths.At(file.Path) == parts.Paths.KubeletConfigFile)?.Text,
             cancellationToken
         );
         var member = parts.Etcd.ObserveAsync(runs, hints, cancellationToken);
         var answers = AskAllAsync(node, cancellationToken);
-        var plugins = parts.KmsPlugins.LookAsync(target.KnownKmsEndpoints, target.Kms, cancellationToken);
+        var plugins = parts.KmsPlugins.ObserveAsync(target.KnownKmsEndpoints, target.Kms, cancellationToken);
         return node with
         {
             Kubelet = await kubelet,
@@ -105,7 +105,7 @@ internal sealed class NodeObserver(NodeParts parts, PodObserver pods, IPodHealth
                 // The server behind the redirect has already passed the proof, unless bootstrap set the redirect. Repeating it is wasteful.
                 var slot = node.Manifest(pod.PodName)?.Slot ?? node.Target.Slot;
                 var isNew = node.Redirect != slot || node.LastGood is null;
-                return (pod.PodName, Health: await health.AskAsync(pod, slot, prove: isNew, node.Redirect, cancellationToken));
+                return (pod.PodName, Health: await health.ProbeAsync(pod, slot, prove: isNew, node.Redirect, cancellationToken));
             });
         return (await Task.WhenAll(asked)).ToDictionary(answer => answer.PodName, answer => answer.Health, StringComparer.Ordinal);
     }

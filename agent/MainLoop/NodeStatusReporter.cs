@@ -28,7 +28,7 @@ internal sealed class NodeStatusReporter(
 
     /// <param name="node">The observation; null when there is no revision to run yet.</param>
     /// <param name="step">The step planned from the observation.</param>
-    public void Seen(NodeObservation? node, ApplyStep step)
+    public void Observed(NodeObservation? node, ApplyStep step)
     {
         var status = StatusBuilder.Build(
             parts.Memory.State,

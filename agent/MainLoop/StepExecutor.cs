@@ -35,7 +35,7 @@ internal sealed class StepExecutor(NodeParts parts, StagedRevisions revisions, E
     public void RegisterNode(string request)
     {
         parts.Journal.Append("register", "restart the kubelet, so that it makes its Node again", JournalState.Started, request);
-        KubeletRestart.Ask(parts.Paths);
+        KubeletRestart.Request(parts.Paths);
         parts.Memory.Update(state => state with { RegisteredNode = request });
         parts.Journal.Append("register", "restart the kubelet, so that it makes its Node again", JournalState.Done, request);
     }
@@ -193,6 +193,6 @@ internal sealed class StepExecutor(NodeParts parts, StagedRevisions revisions, E
         foreach (var file in target.KubeletFiles)
             AtomicFile.Write(parts.Paths.At(file.Path), file.Text, FileModes.Secret);
 
-        KubeletRestart.Ask(parts.Paths);
+        KubeletRestart.Request(parts.Paths);
     }
 }

@@ -11,9 +11,9 @@ internal interface IPodHealth
     /// <param name="slot">Its port, if it is an API server.</param>
     /// <param name="prove">The API server is about to receive traffic, so it must serve real requests as well as report ready.</param>
     /// <param name="present">With <paramref name="prove"/>: the port of the API server that it replaces; null when there is none.</param>
-    Task<PodHealth> AskAsync(TargetPod pod, int slot, bool prove, int? present, CancellationToken cancellationToken);
+    Task<PodHealth> ProbeAsync(TargetPod pod, int slot, bool prove, int? present, CancellationToken cancellationToken);
 
     /// <summary>Probes the kubelet's health endpoint.</summary>
     /// <param name="configuration">Its configuration file's text, which may name another port.</param>
-    Task<PodHealth> AskKubeletAsync(string? configuration, CancellationToken cancellationToken);
+    Task<PodHealth> ProbeKubeletAsync(string? configuration, CancellationToken cancellationToken);
 }

@@ -12,12 +12,12 @@ internal sealed class KmsPlugins(Func<string, string?, string?, CancellationToke
     /// <summary>Some plugins call their KMS for each probe, and the KMS may be remote and meter requests.</summary>
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(10);
 
-    private readonly Dictionary<string, (KmsPluginStatus Told, long At)> _last = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, (KmsPluginStatus Status, long At)> _last = new(StringComparer.Ordinal);
 
     /// <summary>The status of each plugin, cached for some seconds.</summary>
     /// <param name="endpoints">The plugins' endpoints.</param>
     /// <param name="spec">The plugin that the spec names; null for none.</param>
-    public async Task<IReadOnlyList<KmsPluginStatus>> LookAsync(
+    public async Task<IReadOnlyList<KmsPluginStatus>> ObserveAsync(
         IReadOnlyList<string> endpoints,
         KmsSpec? spec,
         CancellationToken cancellationToken
@@ -28,12 +28,12 @@ internal sealed class KmsPlugins(Func<string, string?, string?, CancellationToke
         {
             if (!_last.TryGetValue(endpoint, out var last) || time.GetElapsedTime(last.At) >= Interval)
             {
-                var triedKey = last.Told is { Problem: null } told ? told.KeyId : null;
+                var triedKey = last.Status is { Problem: null } told ? told.KeyId : null;
                 var timeout = spec?.Endpoint == endpoint ? spec.Timeout : null;
                 _last[endpoint] = last = (await ask(endpoint, timeout, triedKey, cancellationToken), time.GetTimestamp());
             }
 
-            plugins.Add(last.Told);
+            plugins.Add(last.Status);
         }
 
         return plugins;

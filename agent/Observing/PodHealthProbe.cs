@@ -31,40 +31,40 @@ internal sealed partial class PodHealthProbe : IPodHealth, IDisposable
         _http = new HttpClient(handler) { Timeout = Limit };
     }
 
-    public Task<PodHealth> AskAsync(TargetPod pod, int slot, bool prove, int? present, CancellationToken cancellationToken) =>
+    public Task<PodHealth> ProbeAsync(TargetPod pod, int slot, bool prove, int? present, CancellationToken cancellationToken) =>
         pod.Component switch
         {
             ComponentNames.ApiServer => AskApiServerAsync(slot, prove, present, cancellationToken),
-            ComponentNames.ControllerManager => AskAsync(
+            ComponentNames.ControllerManager => ProbeAsync(
                 $"https://127.0.0.1:{ComponentPorts.ControllerManager}/healthz",
                 cancellationToken
             ),
-            ComponentNames.Scheduler => AskAsync($"https://127.0.0.1:{ComponentPorts.Scheduler}/healthz", cancellationToken),
-            ComponentNames.Operator => AskAsync($"http://127.0.0.1:{ComponentPorts.Operator}/healthz", cancellationToken),
+            ComponentNames.Scheduler => ProbeAsync($"https://127.0.0.1:{ComponentPorts.Scheduler}/healthz", cancellationToken),
+            ComponentNames.Operator => ProbeAsync($"http://127.0.0.1:{ComponentPorts.Operator}/healthz", cancellationToken),
             _ => Task.FromResult(PodHealth.Good),
         };
 
-    public Task<PodHealth> AskKubeletAsync(string? configuration, CancellationToken cancellationToken)
+    public Task<PodHealth> ProbeKubeletAsync(string? configuration, CancellationToken cancellationToken)
     {
         var port =
             configuration is not null && HealthzPort().Match(configuration) is { Success: true } match
                 ? int.Parse(match.Groups["port"].ValueSpan, NumberStyles.None, CultureInfo.InvariantCulture)
                 : ComponentPorts.KubeletHealth;
-        return port == 0 ? Task.FromResult(PodHealth.Good) : AskAsync($"http://127.0.0.1:{port}/healthz", cancellationToken);
+        return port == 0 ? Task.FromResult(PodHealth.Good) : ProbeAsync($"http://127.0.0.1:{port}/healthz", cancellationToken);
     }
 
     public void Dispose() => _http.Dispose();
 
     private async Task<PodHealth> AskApiServerAsync(int slot, bool prove, int? present, CancellationToken cancellationToken)
     {
-        var ready = await AskAsync($"https://127.0.0.1:{slot}/readyz", cancellationToken);
+        var ready = await ProbeAsync($"https://127.0.0.1:{slot}/readyz", cancellationToken);
         return !ready.IsHealthy || !prove ? ready
             : await _proof.FaultAsync(slot, present, cancellationToken) is { } fault ? PodHealth.Bad(fault)
             : present is { } other && await _tokens.FaultAsync(slot, other, cancellationToken) is { } refusal ? PodHealth.Bad(refusal)
             : PodHealth.Good;
     }
 
-    private async Task<PodHealth> AskAsync(string url, CancellationToken cancellationToken)
+    private async Task<PodHealth> ProbeAsync(string url, CancellationToken cancellationToken)
     {
         try
         {

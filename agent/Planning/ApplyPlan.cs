@@ -49,7 +49,7 @@ internal static class ApplyPlan
             };
         }
 
-        return node.IsRegistryLeftAlone && node.ImageProblem is { } problem && problem.Image == image
+        return node.IsPullBackingOff && node.ImageProblem is { } problem && problem.Image == image
             ? new ApplyStep.Wait(problem.IsRateLimited ? Waits.Others : Waits.Image(image), $"{Lacks(node, image)}: {problem.Reason}")
             : new ApplyStep.PullImage(image);
     }

@@ -183,13 +183,13 @@ internal static class EtcdSteps
             return new ApplyStep.RemoveManifest(podName);
 
         var container = node.Pods.First(run => run.PodName == owner && run.IsRunning).ContainerId;
-        return GoingDown(node) ?? new ApplyStep.RemoveManifest(podName) { DrainedContainer = node.Etcd.ServesAlone ? container : null };
+        return BeforeStop(node) ?? new ApplyStep.RemoveManifest(podName) { DrainedContainer = node.Etcd.ServesAlone ? container : null };
     }
 
     /// <summary>
     /// The next step before a running etcd may stop: pass the quorum gate, move leadership, open the failover. Null when it may stop.
     /// </summary>
-    public static ApplyStep? GoingDown(NodeObservation node) =>
+    public static ApplyStep? BeforeStop(NodeObservation node) =>
         !node.Etcd.Gate.IsAllowed
             ? FailoverSteps.Close(node) ?? Waits.ForOthers($"etcd can't be restarted now: {node.Etcd.Gate.Reason}", ComponentNames.Etcd)
         : node.Etcd is { IsLeader: true, HasOtherVoters: true } ? new ApplyStep.MoveLeadership()

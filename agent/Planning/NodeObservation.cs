@@ -38,7 +38,7 @@ internal sealed record NodeObservation
     public ImageProblem? ImageProblem { get; init; }
 
     /// <summary>It is too early to retry the failed pull.</summary>
-    public bool IsRegistryLeftAlone { get; init; }
+    public bool IsPullBackingOff { get; init; }
 
     /// <summary>The kubelet's files on disk are not the target's.</summary>
     public bool KubeletFilesDiffer { get; init; }

@@ -14,6 +14,6 @@ internal static class RestartSteps
             return null;
 
         var restart = new ApplyStep.Restart(component, node.Target.Pod(component) is { } pod ? node.RunOf(pod)?.ContainerId : null);
-        return component == ComponentNames.Etcd ? EtcdSteps.GoingDown(node) ?? restart with { Drains = node.Etcd.ServesAlone } : restart;
+        return component == ComponentNames.Etcd ? EtcdSteps.BeforeStop(node) ?? restart with { Drains = node.Etcd.ServesAlone } : restart;
     }
 }

@@ -18,7 +18,7 @@ internal sealed partial record StrayManifest(string FileName, string? Component)
     /// <summary>Null for a cpctl manifest under its proper name, for a user's static pod, and for files that the kubelet ignores.</summary>
     public static StrayManifest? Of(string fileName, string text)
     {
-        if (!MayBeOne(fileName))
+        if (!IsCandidate(fileName))
             return null;
 
         return ComponentLabel().Match(text) is { Success: true } match && StaticPod.Of(match.Groups["component"].Value) is { } pod
@@ -28,7 +28,7 @@ internal sealed partial record StrayManifest(string FileName, string? Component)
     }
 
     /// <summary>False if the name alone rules out a stray, so that the file need not be read.</summary>
-    public static bool MayBeOne(string fileName) =>
+    public static bool IsCandidate(string fileName) =>
         !fileName.StartsWith('.')
         && !(Path.GetExtension(fileName) == ".yaml" && ManifestFile.IsOurs(Path.GetFileNameWithoutExtension(fileName)));
 

@@ -38,7 +38,7 @@ internal sealed class RegistryCredentialsWatch : IController
         _secrets.Subscribe(change =>
         {
             if (change.Type != WatchEventType.Deleted)
-                TakeUp(change.Object);
+                Apply(change.Object);
         });
     }
 
@@ -47,7 +47,7 @@ internal sealed class RegistryCredentialsWatch : IController
     public Task RunAsync(CancellationToken cancellationToken) => _secrets.RunAsync(cancellationToken);
 
     /// <summary>Applies the Secret. An invalid Secret leaves the node's credentials unchanged.</summary>
-    internal void TakeUp(Secret secret)
+    internal void Apply(Secret secret)
     {
         try
         {

@@ -29,7 +29,7 @@ internal sealed class NodeEvents(NodeIdentity identity, Func<ControlPlaneNode?> 
                 : null;
         metrics.Gate(refusal?.Rule ?? GateRule.None);
         if (refusal is not null && refusal.Reason != _refusal)
-            Tell(EventText.Normal(EventReasons.GateWaits, wait!.Reason));
+            Enqueue(EventText.Normal(EventReasons.GateWaits, wait!.Reason));
 
         _refusal = refusal?.Reason;
     }
@@ -38,18 +38,18 @@ internal sealed class NodeEvents(NodeIdentity identity, Func<ControlPlaneNode?> 
     {
         metrics.Done(step);
         if (StepEvents.Of(step, revision, failure) is { } news)
-            Tell(news);
+            Enqueue(news);
     }
 
     public void Failed(ApplyStep step, Exception error)
     {
         metrics.Failed(step);
-        Tell(EventText.Warning(EventReasons.StepFailed, $"{step.Text}: failed and will be retried: {error.Message}"));
+        Enqueue(EventText.Warning(EventReasons.StepFailed, $"{step.Text}: failed and will be retried: {error.Message}"));
     }
 
     /// <summary>Queues an Event without blocking.</summary>
-    public void Tell(EventText news) =>
-        events.Tell(
+    public void Enqueue(EventText news) =>
+        events.Enqueue(
             look() ?? new ControlPlaneNode { Metadata = new ObjectMeta { Name = identity.Name } },
             news.Severity,
             news.Reason,

@@ -12,7 +12,7 @@ internal sealed class OperatorProbe : IDisposable
     private readonly HttpClient _http = new(new SocketsHttpHandler { UseProxy = false }) { Timeout = TimeSpan.FromSeconds(3) };
 
     /// <summary>Throws only on cancellation. An operator that does not answer is reported as a problem.</summary>
-    public async Task<OperatorStatus> AskAsync(CancellationToken cancellationToken)
+    public async Task<OperatorStatus> ProbeAsync(CancellationToken cancellationToken)
     {
         try
         {

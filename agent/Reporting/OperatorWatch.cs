@@ -51,13 +51,13 @@ public sealed partial class OperatorWatch(
     {
         while (true)
         {
-            await LookAsync(cancellationToken);
+            await CheckAsync(cancellationToken);
             await Task.Delay(Interval, time, cancellationToken);
         }
     }
 
     /// <summary>Runs one check.</summary>
-    internal async Task LookAsync(CancellationToken cancellationToken)
+    internal async Task CheckAsync(CancellationToken cancellationToken)
     {
         Status = await ask(cancellationToken);
         Note(look());

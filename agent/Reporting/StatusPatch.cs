@@ -50,7 +50,7 @@ internal static class StatusPatch
     }
 
     /// <summary>The fields whose change is reported at once: all but the heartbeat and values that grow continuously.</summary>
-    public static string Essence(ControlPlaneNodeStatus status) =>
+    public static string SignificantFields(ControlPlaneNodeStatus status) =>
         JsonSerializer.Serialize(
             status with
             {

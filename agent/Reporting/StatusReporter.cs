@@ -26,7 +26,7 @@ internal sealed class StatusReporter(IAgentApi api, TimeProvider time, ILogger l
     {
         var before = _latest;
         _latest = status;
-        if (before is null || StatusPatch.Essence(before) != StatusPatch.Essence(status))
+        if (before is null || StatusPatch.SignificantFields(before) != StatusPatch.SignificantFields(status))
             _changed.Set();
     }
 

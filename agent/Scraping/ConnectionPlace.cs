@@ -14,7 +14,7 @@ internal sealed class ConnectionPlace(IPAddress from, long since)
     public long Since => since;
 
     /// <summary>The client is authorized, and keeps the place until the response is sent.</summary>
-    public bool IsLetIn { get; set; }
+    public bool IsAuthorized { get; set; }
 
     /// <summary>Completes when another client has taken the place.</summary>
     public Task Lost => _lost.Task;

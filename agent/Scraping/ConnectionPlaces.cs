@@ -52,7 +52,7 @@ internal sealed class ConnectionPlaces(TimeProvider time)
     private bool HasItsShare(IPAddress from)
     {
         lock (_gate)
-            return _taken.Count == All && _taken.Count(place => !place.IsLetIn && place.From.Equals(from)) >= ForOneAddress;
+            return _taken.Count == All && _taken.Count(place => !place.IsAuthorized && place.From.Equals(from)) >= ForOneAddress;
     }
 
     private ConnectionPlace? TryTake(IPAddress from)
@@ -63,7 +63,7 @@ internal sealed class ConnectionPlaces(TimeProvider time)
         {
             if (_taken.Count == All)
             {
-                lost = _taken.Find(other => !other.IsLetIn && time.GetElapsedTime(other.Since) >= Least);
+                lost = _taken.Find(other => !other.IsAuthorized && time.GetElapsedTime(other.Since) >= Least);
                 if (lost is null)
                     return null;
                 _taken.Remove(lost);

@@ -101,7 +101,7 @@ internal sealed partial class ScrapeServer(
         {
             using (client)
             {
-                var serving = connection.ServeAsync(client, () => place.IsLetIn = true, end.Token);
+                var serving = connection.ServeAsync(client, () => place.IsAuthorized = true, end.Token);
                 if (await Task.WhenAny(serving, place.Lost) != serving)
                     await end.CancelAsync();
                 await serving;
@@ -116,7 +116,7 @@ internal sealed partial class ScrapeServer(
             LogFailed(logger, e);
         }
 
-        if (!place.IsLetIn)
+        if (!place.IsAuthorized)
             await Task.Delay(ConnectionPlaces.Least, time, CancellationToken.None);
         _places.GiveBack(place);
     }

@@ -106,7 +106,7 @@ internal sealed record AgentState
         };
 
     /// <summary>Records the cluster that has taken over, unless its epoch is not newer than the known ones.</summary>
-    public AgentState Hearing(Successor? successor) =>
+    public AgentState WithSuccessor(Successor? successor) =>
         successor is not null && successor.Epoch > Math.Max(Epoch, Successor?.Epoch ?? 0) ? this with { Successor = successor } : this;
 
     /// <summary>Clears the successor once the node's member is a voter in its epoch or a later one.</summary>

@@ -17,7 +17,7 @@ internal sealed class LeaderDeadline(TimeSpan timeout)
     private TimeSpan _silent;
 
     /// <param name="since">The time since the last observation.</param>
-    public LeaderVerdict Look(LeaderObservation sign, TimeSpan since)
+    public LeaderVerdict Observe(LeaderObservation sign, TimeSpan since)
     {
         if (sign == LeaderObservation.Unknown)
             return LeaderVerdict.Open;

@@ -39,13 +39,13 @@ internal sealed class LeaderWatch(
     {
         while (true)
         {
-            await LookAsync(cancellationToken);
+            await CheckAsync(cancellationToken);
             await Task.Delay(Pause, time, cancellationToken);
         }
     }
 
     /// <summary>Runs one check.</summary>
-    internal async Task LookAsync(CancellationToken cancellationToken)
+    internal async Task CheckAsync(CancellationToken cancellationToken)
     {
         if (!memory.State.IsUnconfirmed || memory.State.LastGood is not { } revision)
         {
@@ -63,7 +63,7 @@ internal sealed class LeaderWatch(
 
         var sign = await ObserveAsync(cancellationToken);
         var now = time.GetTimestamp();
-        var verdict = _deadline.Look(sign, time.GetElapsedTime(_looked, now));
+        var verdict = _deadline.Observe(sign, time.GetElapsedTime(_looked, now));
         _looked = now;
         if (verdict == LeaderVerdict.Leads)
             memory.Update(state => state.LastGood == revision ? state with { IsUnconfirmed = false } : state);

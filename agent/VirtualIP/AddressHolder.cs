@@ -108,7 +108,7 @@ public sealed class AddressHolder(
     /// <summary>
     /// Releases the address, so that another node can take it at once. Call it when the agent stops without a successor on this node.
     /// </summary>
-    public async Task LetGoAsync()
+    public async Task ReleaseAddressAsync()
     {
         if (_address is null || !HasAddress)
             return;

@@ -28,7 +28,7 @@ internal sealed class HolderLease(EtcdMemberPool pool, Func<IEnumerable<string>>
     public Task<HolderRecord> ReadAsync(CancellationToken cancellationToken)
     {
         pool.Refresh();
-        return AskAsync(async member =>
+        return QueryAsync(async member =>
             await member.GetAsync(Key, cancellationToken) is { } value
                 ? Parse(Encoding.UTF8.GetString(value.Value.Span), value.ModRevision)
                 : new HolderRecord(null, 0)
@@ -36,7 +36,7 @@ internal sealed class HolderLease(EtcdMemberPool pool, Func<IEnumerable<string>>
     }
 
     public Task<HolderRecord?> WriteAsync(HolderRecord record, CancellationToken cancellationToken) =>
-        AskAsync(async member =>
+        QueryAsync(async member =>
         {
             var value = Encoding.UTF8.GetBytes(record.Holder + (record.IsChallenged ? Challenged : ""));
             var write = await member.PutIfUnchangedAsync(Key, value, record.Revision, cancellationToken);
@@ -46,7 +46,7 @@ internal sealed class HolderLease(EtcdMemberPool pool, Func<IEnumerable<string>>
     private static HolderRecord Parse(string value, long revision) =>
         new(value.Length == 0 ? null : value.Split(' ')[0], revision, value.EndsWith(Challenged, StringComparison.Ordinal));
 
-    private async Task<T> AskAsync<T>(Func<EtcdMember, Task<T>> ask)
+    private async Task<T> QueryAsync<T>(Func<EtcdMember, Task<T>> ask)
     {
         string[] endpoints = [EtcdUrls.Local, .. others()];
         try

@@ -66,7 +66,7 @@ internal sealed class WorkerApi : IAgentApi
         };
         _controlPlanes.Subscribe(change =>
         {
-            if (!StatusRenewal.IsAll(change))
+            if (!StatusRenewal.IsOnlyRenewal(change))
             {
                 Follow(change.Object);
                 wakeup.Set();

@@ -22,7 +22,7 @@ public static class Programs
     public static Process Start(ProcessStartInfo start)
     {
         start.FileName = Resolve(start.FileName);
-#pragma warning disable RS0030 // This is what everybody else is to use in its place.
+#pragma warning disable RS0030 // This is the wrapper that all other code must use.
         return Process.Start(start)!;
 #pragma warning restore RS0030
     }

@@ -53,7 +53,7 @@ public sealed class Archive(string directory, TimeProvider time)
                 LibC.SyncDirectory(Path.GetDirectoryName(source)!);
                 break;
             case LibC.Enoent when !Path.Exists(source):
-                return null; // its owner was faster
+                return null; // Another process already removed or moved the source.
             case LibC.Exdev or LibC.Ebusy when beside is not null && Directory.Exists(source):
                 return IsIn(beside, source) ? MoveContent(source, beside, name) : MoveBeside(source, beside, name);
             case LibC.Exdev or LibC.Ebusy:

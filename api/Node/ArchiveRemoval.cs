@@ -21,7 +21,7 @@ internal static class ArchiveRemoval
             }
             else
             {
-                File.Delete(entry); // of a link the link, not what it points to
+                File.Delete(entry); // Deletes a symbolic link itself, not its target.
             }
         }
 

@@ -48,7 +48,7 @@ public static class IpAddressRules
     /// <summary>Whether a node can be reached at the address, and no verifier could mistake it for another one.</summary>
     public static bool IsUsable(IPAddress address) =>
         (address.AddressFamily == AddressFamily.InterNetwork || address.ScopeId == 0)
-        && !address.IsIPv4MappedToIPv6 // IPNetwork takes a mapped address for the one it holds
+        && !address.IsIPv4MappedToIPv6 // IPNetwork treats a mapped address as its IPv4 address.
         && !Embedding.Any(range => range.Contains(address))
         && !Unusable.Any(range => range.Contains(address));
 }

@@ -17,9 +17,9 @@ public static class KmsPlugin
     /// <summary>The protocol versions that API servers accept.</summary>
     private static readonly string[] Versions = ["v2", "v2beta1"];
 
-    /// <inheritdoc cref="AskAsync(string, string?, string?, TimeProvider, CancellationToken)"/>
-    public static Task<KmsPluginStatus> AskAsync(string endpoint, TimeProvider time, CancellationToken cancellationToken) =>
-        AskAsync(endpoint, timeout: null, triedKey: null, time, cancellationToken);
+    /// <inheritdoc cref="ProbeAsync(string, string?, string?, TimeProvider, CancellationToken)"/>
+    public static Task<KmsPluginStatus> ProbeAsync(string endpoint, TimeProvider time, CancellationToken cancellationToken) =>
+        ProbeAsync(endpoint, timeout: null, triedKey: null, time, cancellationToken);
 
     /// <summary>Throws only on cancellation. A plugin that does not respond is reported as a problem in the result.</summary>
     /// <param name="endpoint">As in <see cref="KmsEndpoint"/>.</param>
@@ -27,7 +27,7 @@ public static class KmsPlugin
     /// <param name="triedKey">
     /// The id of the key that already passed an encrypt/decrypt round trip. Each key is tested only once, because a KMS may meter requests.
     /// </param>
-    public static async Task<KmsPluginStatus> AskAsync(
+    public static async Task<KmsPluginStatus> ProbeAsync(
         string endpoint,
         string? timeout,
         string? triedKey,

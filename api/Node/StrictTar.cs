@@ -8,7 +8,7 @@ namespace Cpctl.Api.Node;
 /// </summary>
 public static class StrictTar
 {
-#pragma warning disable RS0030 // This is what everybody else is to use in their place.
+#pragma warning disable RS0030 // This is the wrapper that all other code must use.
     /// <returns>Null at the end of the archive. An entry's content is readable until the next entry is read.</returns>
     /// <exception cref="InvalidDataException">A header is damaged, or the archive ends within one.</exception>
     /// <exception cref="IOException">The stream can't be read.</exception>

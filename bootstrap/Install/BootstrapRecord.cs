@@ -68,7 +68,7 @@ public sealed record BootstrapRecord(
         }
         catch (UnauthorizedAccessException)
         {
-            return null; // only root continues an installation; preflight says so
+            return null; // Only root can resume an installation; preflight reports that.
         }
     }
 

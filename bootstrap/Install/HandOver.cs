@@ -10,7 +10,7 @@ namespace Cpctl.Bootstrap.Install;
 internal static class HandOver
 {
     /// <summary>True when the temporary etcd was started and has since been removed.</summary>
-    public static bool IsBehind(NodePaths paths, Journal journal) =>
+    public static bool IsComplete(NodePaths paths, Journal journal) =>
         journal.IsDone(PhaseNames.Kubelet, FirstNodeFiles.Step) && !File.Exists(paths.BootstrapEtcdEndpointFile);
 
     public static void Begin(NodePaths paths, NodeNaming node) =>

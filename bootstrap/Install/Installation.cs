@@ -93,7 +93,7 @@ public sealed class Installation(BootstrapRecord record, Journal journal, NodePa
     }
 
     /// <summary>True once the temporary etcd has been removed and this node's own etcd serves the cluster.</summary>
-    public bool IsHandedOver => HandOver.IsBehind(Paths, Journal);
+    public bool IsHandedOver => HandOver.IsComplete(Paths, Journal);
 
     /// <param name="pods">Name prefixes of the pods whose logs are quoted when the wait fails.</param>
     public NodeWait Wait(params string[] pods) => new(new NodeServices(Time, Host, Paths), Cri, Polling, pods);

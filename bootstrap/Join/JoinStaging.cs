@@ -36,7 +36,7 @@ public sealed class JoinStaging(NodePaths node)
         }
         catch (Exception e) when (e is JsonException or ArgumentException)
         {
-            return false; // Damaged: nobody knows what it was begun for.
+            return false; // The record is damaged, so its join is unknown.
         }
     }
 

@@ -19,7 +19,7 @@ internal sealed class KubeletStart(KubeletSupervision kubelet, ICri cri, NodePat
             "the kubelet to start a pod",
             Limit,
             MissingAsync,
-            progress.Say,
+            progress.Report,
             "Correct the problem that the kubelet's log shows, then run the same command again. "
                 + $"Without systemd, your own supervisor must start the kubelet as soon as {paths.KubeletEnvironmentFile} exists: "
                 + $". {paths.KubeletEnvironmentFile}; exec kubelet $CPCTL_KUBELET_ARGS",

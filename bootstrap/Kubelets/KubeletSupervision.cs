@@ -66,7 +66,7 @@ internal sealed class KubeletSupervision(IHost host, NodePaths paths)
         if (!host.HasSystemd)
         {
             // Request a restart: the supervisor stops the kubelet and does not start it again without a configuration.
-            KubeletRestart.Ask(paths);
+            KubeletRestart.Request(paths);
             return;
         }
 

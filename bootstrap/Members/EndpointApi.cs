@@ -23,7 +23,7 @@ public sealed class EndpointApi(NodePaths paths, NodeIdentity node, TimeProvider
     };
 
     /// <returns>etcd client URLs, https://host:port; null when no API server answers at the endpoint.</returns>
-    public async Task<IReadOnlyCollection<string>?> TryAskAsync(CancellationToken cancellationToken)
+    public async Task<IReadOnlyCollection<string>?> TryFetchEtcdUrlsAsync(CancellationToken cancellationToken)
     {
         foreach (var kubeconfig in new[] { paths.AdminKubeconfig, paths.AgentKubeconfig }.Where(File.Exists))
         {

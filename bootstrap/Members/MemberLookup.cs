@@ -36,7 +36,7 @@ internal sealed class MemberLookup(NodePaths paths, NodeIdentity node, EtcdMembe
         CancellationToken cancellationToken
     )
     {
-        var published = new EndpointApi(paths, node, time).TryAskAsync(cancellationToken);
+        var published = new EndpointApi(paths, node, time).TryFetchEtcdUrlsAsync(cancellationToken);
         var stored = await StoredMembers.TryReadAsync(paths, cancellationToken);
         return [.. stored?.ClientUrls ?? [], .. await published ?? []];
     }
@@ -45,7 +45,7 @@ internal sealed class MemberLookup(NodePaths paths, NodeIdentity node, EtcdMembe
     {
         var identity = MemberIdentity.TryLoad(paths.MembershipFile);
         ulong? own = MemberId.TryParse(identity?.ClusterId, out var id) ? id : null;
-        var choice = await _epochProbe.LookAsync(endpoints, own, identity?.Epoch ?? 1, cancellationToken);
+        var choice = await _epochProbe.ProbeAsync(endpoints, own, identity?.Epoch ?? 1, cancellationToken);
         return choice.Of(await _observer.ObserveAsync(choice.Endpoints, cancellationToken));
     }
 }

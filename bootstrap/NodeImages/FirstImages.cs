@@ -33,7 +33,7 @@ internal sealed class FirstImages(IHost host, ICri cri, NodePaths paths)
         {
             if (await cri.TryGetImageAsync(image, cancellationToken) is not null)
                 continue;
-            progress.Say($"pulling {image}");
+            progress.Report($"pulling {image}");
             try
             {
                 await puller.PullAsync(image, cancellationToken);

@@ -58,7 +58,7 @@ public static partial class RuntimeChoice
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException or InvalidDataException)
         {
-            return null; // What needs the identity itself says what is wrong with it.
+            return null; // Code that needs the identity reports the error.
         }
     }
 

@@ -240,7 +240,7 @@ public static class PreflightCatalog
     ];
 
     /// <summary>Explains why a name is not valid for --ignore; null when it is valid.</summary>
-    public static string? Objection(string ignored)
+    public static string? ValidateIgnoredName(string ignored)
     {
         if (All.FirstOrDefault(check => check.Name == ignored) is { } known)
         {

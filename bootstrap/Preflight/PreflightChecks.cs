@@ -80,7 +80,7 @@ public sealed class PreflightChecks
                 Task.Run(() => RunOneAsync(check.Description.Name, check.Check, subject, cancellationToken), cancellationToken)
             )
         );
-        return new PreflightReport([.. results.SelectMany(findings => findings).Select(Adapt)]).OfOneCause().Ignoring(subject.Ignored);
+        return new PreflightReport([.. results.SelectMany(findings => findings).Select(Adapt)]).RootCauseOnly().Ignoring(subject.Ignored);
     }
 
     private static async Task<IReadOnlyList<Finding>> RunOneAsync(

@@ -40,7 +40,7 @@ public sealed record PreflightReport(IReadOnlyList<Finding> Findings)
     /// <summary>
     /// If the machine is already a node, keeps only that finding: its used ports and existing files are consequences of it.
     /// </summary>
-    internal PreflightReport OfOneCause() =>
+    internal PreflightReport RootCauseOnly() =>
         Findings.Any(finding => finding.Check == PreflightCatalog.OtherCluster.Name)
             ? new([.. Findings.Where(finding => finding.Check == PreflightCatalog.OtherCluster.Name)])
             : this;

@@ -47,11 +47,11 @@ internal sealed class ResetSequence(NodeServices services, KubernetesClientOptio
             using var peers = await PeersAsync(identity, cancellationToken);
             var nodes = await peers.ListAllAsync(ResourceTypes.ControlPlaneNodes, null, null, cancellationToken);
             var controlPlane = await peers.TryGetAsync(ResourceTypes.ControlPlanes, null, ControlPlane.OnlyName, cancellationToken);
-            return SignerHolders.Another(own, identity.Name, nodes, controlPlane?.Status?.Etcd?.Members ?? [], services.Time.GetUtcNow());
+            return SignerHolders.FindOther(own, identity.Name, nodes, controlPlane?.Status?.Etcd?.Members ?? [], services.Time.GetUtcNow());
         }
         catch (Exception e) when (e is CpctlException or KubernetesTransportException or KubernetesApiException or CryptographicException)
         {
-            return null; // Rather kept than lost.
+            return null; // When in doubt, the keys are kept.
         }
     }
 
@@ -81,7 +81,7 @@ internal sealed class ResetSequence(NodeServices services, KubernetesClientOptio
             {
                 using var peers = await PeersAsync(situation.Identity!, cancellationToken);
                 await new ClusterLeaving(services.Paths, situation.Identity!, peers, slots, polling).RunAsync(
-                    progress.Say,
+                    progress.Report,
                     cancellationToken
                 );
             });
@@ -96,7 +96,7 @@ internal sealed class ResetSequence(NodeServices services, KubernetesClientOptio
             polling,
             services.Time
         );
-        await PhaseAsync(CleanPhase, progress, () => cleaning.RunAsync(destroyKeys, progress.Say, cancellationToken));
+        await PhaseAsync(CleanPhase, progress, () => cleaning.RunAsync(destroyKeys, progress.Report, cancellationToken));
     }
 
     private static async Task PhaseAsync(string name, IPhaseProgress progress, Func<Task> work)

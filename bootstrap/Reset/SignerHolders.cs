@@ -17,7 +17,7 @@ internal static class SignerHolders
     /// <param name="name">This node's name.</param>
     /// <param name="nodes">Every ControlPlaneNode.</param>
     /// <param name="members">The etcd members as the operator reports them.</param>
-    public static string? Another(
+    public static string? FindOther(
         SignerSet own,
         string name,
         IReadOnlyCollection<ControlPlaneNode> nodes,

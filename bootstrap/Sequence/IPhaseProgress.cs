@@ -7,7 +7,7 @@ public interface IPhaseProgress
     void Begin(string phase);
 
     /// <summary>What the phase is doing or waiting for right now.</summary>
-    void Say(string message);
+    void Report(string message);
 
     /// <summary>Something the user should know even when all ends well.</summary>
     void Warn(string message);

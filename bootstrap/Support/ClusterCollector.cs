@@ -102,7 +102,7 @@ internal sealed class ClusterCollector(KubernetesClient api)
         }
 
         if (error is not null)
-            archive.Miss(NodeCollector.Folder(node), error);
+            archive.RecordMissing(NodeCollector.Folder(node), error);
     }
 
     /// <returns>The error; null on success.</returns>

@@ -48,14 +48,14 @@ internal sealed class SupportArchive : IAsyncDisposable
         catch (Exception e) when (!cancellationToken.IsCancellationRequested)
         {
             // Keep collecting: the other items matter most when something is broken.
-            Miss(path, e);
+            RecordMissing(path, e);
             return;
         }
 
         await WriteAsync(path, text, cancellationToken);
     }
 
-    public void Miss(string path, Exception error) => _missing.Add($"{path}: {error.Message.ReplaceLineEndings(" ")}");
+    public void RecordMissing(string path, Exception error) => _missing.Add($"{path}: {error.Message.ReplaceLineEndings(" ")}");
 
     /// <summary>
     /// Copies another node's archive into this one. Its entries must be below <paramref name="folder"/>, where its index goes too.

@@ -96,7 +96,7 @@ public sealed class SupportCollection(NodeServices services, Func<KubernetesClie
         }
         catch (Exception e) when (e is CpctlException or KubernetesTransportException or KubernetesApiException)
         {
-            archive.Miss("cluster and other nodes", e);
+            archive.RecordMissing("cluster and other nodes", e);
         }
     }
 }

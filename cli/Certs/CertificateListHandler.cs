@@ -18,7 +18,7 @@ internal sealed class CertificateListHandler(CliServices services, string? kubec
     /// <returns>1 when a certificate needs attention.</returns>
     public async Task<int> RunAsync(string? node, OutputFormat format, CancellationToken cancellationToken)
     {
-        var list = await new ApiOrAgent(services, kubeconfig).AskAsync(
+        var list = await new ApiOrAgent(services, kubeconfig).QueryAsync(
             api => FromApiAsync(api, cancellationToken),
             (report, _) => CertificateList.Of(StatusSource.Agent, [report.Node], Now),
             cancellationToken

@@ -61,7 +61,7 @@ internal sealed class RotationWatch(IKubernetesClient api, TimeProvider time)
         }
 
         if (rotation.Waiting is { } waiting && now < Phases.Count)
-            progress.Say(waiting);
+            progress.Report(waiting);
 
         return shown;
     }
@@ -76,7 +76,7 @@ internal sealed class RotationWatch(IKubernetesClient api, TimeProvider time)
         }
         catch (Exception e) when (TemporaryFailure.Is(e))
         {
-            progress.Say("the API server does not answer at the moment");
+            progress.Report("the API server does not answer at the moment");
             return null;
         }
     }

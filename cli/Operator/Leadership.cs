@@ -53,7 +53,7 @@ internal sealed class Leadership(
         ).RunAsync(together.Token);
         try
         {
-            await new UsableSigners(own, state, services.Time).WhileThereAsync(
+            await new UsableSigners(own, state, services.Time).RunWhileUsableAsync(
                 competing => elector.RunAsync(LeadAsync, competing),
                 cancellationToken
             );

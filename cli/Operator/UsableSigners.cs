@@ -15,7 +15,7 @@ internal sealed class UsableSigners(OwnSigners signers, OperatorState state, Tim
     /// <summary>
     /// Runs <paramref name="compete"/> while the signers are usable: cancels it when they are lost, and restarts it when they return.
     /// </summary>
-    public async Task WhileThereAsync(Func<CancellationToken, Task> compete, CancellationToken cancellationToken)
+    public async Task RunWhileUsableAsync(Func<CancellationToken, Task> compete, CancellationToken cancellationToken)
     {
         while (true)
         {

@@ -58,7 +58,7 @@ internal static class CommonOptions
         );
         option.Validators.Add(result =>
         {
-            foreach (var objection in result.Tokens.Select(token => PreflightCatalog.Objection(token.Value)).OfType<string>())
+            foreach (var objection in result.Tokens.Select(token => PreflightCatalog.ValidateIgnoredName(token.Value)).OfType<string>())
                 result.AddError(objection);
         });
         return option;

@@ -64,7 +64,7 @@ internal sealed class LiveProgress : IPhaseProgress
             line.Started = _time.GetTimestamp();
         });
 
-    public void Say(string message)
+    public void Report(string message)
     {
         lock (_gate)
         {

@@ -24,7 +24,7 @@ internal sealed class PlainProgress(TextWriter output, TimeProvider time) : IPha
         }
     }
 
-    public void Say(string message)
+    public void Report(string message)
     {
         lock (_gate)
         {

@@ -17,7 +17,7 @@ internal sealed class ApiOrAgent(CliServices services, string? kubeconfig)
     /// <exception cref="CpctlException">
     /// Unreachable (4): neither answers. Bad input (2): no kubeconfig that can be used, and no agent.
     /// </exception>
-    public Task<T> AskAsync<T>(
+    public Task<T> QueryAsync<T>(
         Func<KubernetesClient, Task<T>> api,
         Func<NodeReport, string, T> agent,
         CancellationToken cancellationToken

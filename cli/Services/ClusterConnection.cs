@@ -80,7 +80,7 @@ internal static class ClusterConnection
             RequestTimeout = TimeSpan.FromSeconds(10),
             PluginTimeout = PluginLimit(Environment.GetEnvironmentVariable(PluginTimeoutVariable)),
             PluginMessages = console.Error,
-            PluginMayAsk = console.InIsTerminal,
+            PluginMayPrompt = console.InIsTerminal,
         };
 
     internal static TimeSpan PluginLimit(string? text) =>

@@ -18,7 +18,7 @@ internal sealed class StatusHandler(CliServices services, string? kubeconfig)
     {
         // Most of the time is spent initializing TLS and JSON for each kind of request, so run the requests in parallel.
         var local = Task.Run(() => LocalAsync(cancellationToken), cancellationToken);
-        var report = await new ApiOrAgent(services, kubeconfig).AskAsync(
+        var report = await new ApiOrAgent(services, kubeconfig).QueryAsync(
             api => FromApiAsync(api, local, cancellationToken),
             StatusAssessment.OfNode,
             cancellationToken

@@ -23,7 +23,7 @@ internal static class ReachabilityProbe
 
     /// <param name="endpoint">host:port.</param>
     /// <param name="authorities">The cluster's CAs, as PEM.</param>
-    public static async Task<EndpointStatus> AskAsync(string endpoint, string authorities, CancellationToken cancellationToken)
+    public static async Task<EndpointStatus> ProbeAsync(string endpoint, string authorities, CancellationToken cancellationToken)
     {
         var result = new EndpointStatus { Endpoint = endpoint };
         using var handler = new SocketsHttpHandler
@@ -36,7 +36,7 @@ internal static class ReachabilityProbe
         handler.SslOptions = anchors.ClientOptions();
         handler.SslOptions.RemoteCertificateValidationCallback = (_, certificate, chain, errors) =>
         {
-            if (certificate is not X509Certificate2 leaf || !anchors.Vouch(leaf, chain?.ChainPolicy.ExtraStore))
+            if (certificate is not X509Certificate2 leaf || !anchors.Trusts(leaf, chain?.ChainPolicy.ExtraStore))
                 result.Problem = Untrusted;
             else if (errors.HasFlag(SslPolicyErrors.RemoteCertificateNameMismatch))
                 result.Problem = NameMissing;

@@ -34,7 +34,7 @@ public sealed class ReachabilityWatch(
     public static ReachabilityWatch Of(Func<ControlPlane?> controlPlane, string authorityFile, TimeProvider time) =>
         new(
             controlPlane,
-            async (address, token) => await ReachabilityProbe.AskAsync(address, await File.ReadAllTextAsync(authorityFile, token), token),
+            async (address, token) => await ReachabilityProbe.ProbeAsync(address, await File.ReadAllTextAsync(authorityFile, token), token),
             time
         );
 
@@ -42,12 +42,12 @@ public sealed class ReachabilityWatch(
     {
         while (true)
         {
-            await LookAsync(cancellationToken);
+            await CheckAsync(cancellationToken);
             await Task.Delay(Interval, time, cancellationToken);
         }
     }
 
-    internal async Task LookAsync(CancellationToken cancellationToken)
+    internal async Task CheckAsync(CancellationToken cancellationToken)
     {
         if (controlPlane() is not { } cluster || cluster.Endpoint is not { } endpoint)
             return;

@@ -75,7 +75,7 @@ public sealed class RequestedMove(IKubernetesClient api, TimeProvider time, Text
         var what = $"the endpoint can't be {spec.ControlPlaneEndpoint}";
         if (ControlPlaneRules.Check(spec) is [var problem, ..])
             throw new CpctlException(ExitCode.BadInput, what, $"{problem.Path}: {problem.What}: {problem.Why}", problem.Remedy);
-        if (EndpointMove.Unsuitable(spec, nodes) is { } why)
+        if (EndpointMove.Problem(spec, nodes) is { } why)
             throw new CpctlException(ExitCode.BadInput, what, why, "Use a virtual address, a load balancer or a name.");
     }
 
@@ -88,7 +88,7 @@ public sealed class RequestedMove(IKubernetesClient api, TimeProvider time, Text
                 "ConfigMap kube-public/cluster-info contains no CA",
                 "The operator restores it within a minute: run the command again."
             );
-        var problem = (await ReachabilityProbe.AskAsync(to, authorities, cancellationToken)).Problem;
+        var problem = (await ReachabilityProbe.ProbeAsync(to, authorities, cancellationToken)).Problem;
         if (problem is null or ReachabilityProbe.NameMissing || (isPartial && problem != ReachabilityProbe.Untrusted))
             return;
 

@@ -113,6 +113,6 @@ public sealed class ClusterEventPublisher : IController
             return;
 
         foreach (var one in news)
-            _events.Tell(controlPlane, one.Severity, one.Reason, one.Message);
+            _events.Enqueue(controlPlane, one.Severity, one.Reason, one.Message);
     }
 }

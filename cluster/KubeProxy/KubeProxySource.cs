@@ -41,7 +41,7 @@ public sealed class KubeProxySource
     )
     {
         (_client, _nodes, _kubeNodes, _revisions, _cluster, _signers) = (client, nodes, kubeNodes, revisions, cluster, signers);
-        nodes.Subscribe(Hear, routineToo: true);
+        nodes.Subscribe(OnNodeChanged, routineToo: true);
     }
 
     /// <summary>Returns the kube-proxy manifest set for the manifests controller.</summary>
@@ -77,7 +77,7 @@ public sealed class KubeProxySource
     /// <summary>
     /// Tracks how long each node has lacked its local endpoint. Runs on standby operators too, so that a new leader knows it.
     /// </summary>
-    internal void Hear(InformerChange<ControlPlaneNode> change)
+    internal void OnNodeChanged(InformerChange<ControlPlaneNode> change)
     {
         var name = change.Object.Metadata.Name!;
         if (change.Type != WatchEventType.Deleted && LostEndpoint.Next(_lost.GetValueOrDefault(name), change.Object) is { } lost)

@@ -47,7 +47,7 @@ public sealed class ApiServerProbe : IDisposable
     {
         using var deadline = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         deadline.CancelAfter(_keeping.Timeout);
-        var isReady = await AskAsync(_keeping, server, deadline.Token) || await AskAsync(_connecting, server, deadline.Token);
+        var isReady = await ProbeAsync(_keeping, server, deadline.Token) || await ProbeAsync(_connecting, server, deadline.Token);
         cancellationToken.ThrowIfCancellationRequested();
         return isReady;
     }
@@ -75,7 +75,7 @@ public sealed class ApiServerProbe : IDisposable
         _connecting.Dispose();
     }
 
-    private static async Task<bool> AskAsync(HttpClient client, Uri server, CancellationToken cancellationToken)
+    private static async Task<bool> ProbeAsync(HttpClient client, Uri server, CancellationToken cancellationToken)
     {
         try
         {
@@ -108,6 +108,6 @@ public sealed class ApiServerProbe : IDisposable
         // The host name must match. The chain is verified separately, because the system does not trust the cluster's CA.
         return certificate is X509Certificate2 leaf
             && (errors & ~SslPolicyErrors.RemoteCertificateChainErrors) == SslPolicyErrors.None
-            && TrustAnchors.FromPem(File.ReadAllText(_authorityFile)).Vouch(leaf, presented?.ChainPolicy.ExtraStore);
+            && TrustAnchors.FromPem(File.ReadAllText(_authorityFile)).Trusts(leaf, presented?.ChainPolicy.ExtraStore);
     }
 }

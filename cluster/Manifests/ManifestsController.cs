@@ -97,7 +97,7 @@ public sealed partial class ManifestsController : ControlPlaneController
             {
                 var run = new ManifestRun(_client, admin);
                 report = await run.RunAsync(sets, inventory, cancellationToken);
-                report = report with { Stopped = _stopped.Tell(run.Workloads) };
+                report = report with { Stopped = _stopped.Observe(run.Workloads) };
                 waits = run.Workloads.Values.Any(pods => !pods.AreComplete);
                 if (run.Deleted.Count > 0)
                     LogDeleted(_logger, string.Join(", ", run.Deleted));

@@ -12,7 +12,7 @@ internal sealed class StoppedWorkloads(TimeProvider time)
 
     /// <param name="workloads">The current pod counts.</param>
     /// <returns>One clause for each workload that has had no pod for the whole period.</returns>
-    public IReadOnlyList<string> Tell(IReadOnlyDictionary<ManifestObjectReference, WorkloadPods> workloads)
+    public IReadOnlyList<string> Observe(IReadOnlyDictionary<ManifestObjectReference, WorkloadPods> workloads)
     {
         var now = time.GetTimestamp();
         _since = workloads

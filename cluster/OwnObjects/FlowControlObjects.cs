@@ -59,7 +59,7 @@ internal static class FlowControlObjects
         }
         catch (Exception e) when (e is JsonException or InvalidOperationException)
         {
-            return new HashSet<string>(); // nothing that an API server says
+            return new HashSet<string>(); // The response is not a valid discovery document.
         }
     }
 

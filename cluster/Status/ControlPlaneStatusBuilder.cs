@@ -36,7 +36,7 @@ internal static class ControlPlaneStatusBuilder
             ],
 
             // The generation counts as observed only once the newest revision matches the spec.
-            ObservedGeneration = inputs.Unrevised is null ? generation : previous?.ObservedGeneration,
+            ObservedGeneration = inputs.RevisionMismatch is null ? generation : previous?.ObservedGeneration,
             ProvenGeneration = isProven ? generation : previous?.ProvenGeneration,
             LatestRevision = inputs.Latest,
             Version = Version(inputs) ?? previous?.Version,
@@ -61,7 +61,7 @@ internal static class ControlPlaneStatusBuilder
     /// node must not reach them.
     /// </summary>
     private static bool IsProven(StatusInputs inputs) =>
-        inputs is { Unrevised: null, Problems.Count: 0, Latest: { } latest }
+        inputs is { RevisionMismatch: null, Problems.Count: 0, Latest: { } latest }
         && inputs.Rollout.Any(node => node.LastGood == latest)
         && inputs.Rollout.All(node => node.Failed != latest);
 

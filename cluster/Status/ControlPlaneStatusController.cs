@@ -61,7 +61,7 @@ public sealed partial class ControlPlaneStatusController : ControlPlaneControlle
         Read(caches.KubeNodes);
         Follow(caches.OtherSecrets, change => caches.Sources.IsUsed(change.Object));
         Follow(caches.ConfigMaps, change => caches.Sources.IsUsed(change.Object));
-        progress.Subscribe(LookAgain);
+        progress.Subscribe(Enqueue);
     }
 
     protected override async Task<ReconcileResult> ReconcileAsync(ControlPlane controlPlane, CancellationToken cancellationToken)
@@ -107,7 +107,7 @@ public sealed partial class ControlPlaneStatusController : ControlPlaneControlle
         var now = _time.GetUtcNow();
         var all = _caches.Nodes.List();
         IReadOnlyList<ConfigProblem> problems = [.. SpecRules.CheckInCluster(controlPlane.Spec, _caches), .. files.Problems];
-        var told = RevisionNumbers.Told(controlPlane, all);
+        var told = RevisionNumbers.HighestReferenced(controlPlane, all);
         var latest = _caches.Revisions.Latest();
         return new StatusInputs
         {
@@ -116,7 +116,7 @@ public sealed partial class ControlPlaneStatusController : ControlPlaneControlle
             Rollout = NodeReader.Read(all, controlPlane, now),
             Step = _progress.Step,
             Problems = problems,
-            Unrevised = problems.Count > 0 ? null : _ofSpec.Difference(controlPlane, latest, told, files.Files),
+            RevisionMismatch = problems.Count > 0 ? null : _ofSpec.Difference(controlPlane, latest, told, files.Files),
             Latest = Math.Max(latest?.Number ?? 0, told) is > 0 and var number ? number : null,
             CpctlImage = latest is null ? null : Images.OfAgent(latest),
             Endpoint = RevisionOfSpec.EndpointOf(latest),

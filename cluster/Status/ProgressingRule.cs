@@ -19,7 +19,7 @@ internal static class ProgressingRule
                 ConditionReasons.Starting,
                 "the operator has just started to lead"
             ),
-            { Unrevised: { } why } => Verdict.True(ConditionTypes.Progressing, ConditionReasons.RevisionPending, why),
+            { RevisionMismatch: { } why } => Verdict.True(ConditionTypes.Progressing, ConditionReasons.RevisionPending, why),
             { Step: RolloutStep.Settled } when Behind(inputs) is { Length: > 0 } names => RollingOut(inputs, $"{names} would be next"),
             { Step: RolloutStep.Settled, Problems.Count: > 0 } => Verdict.False(
                 ConditionTypes.Progressing,

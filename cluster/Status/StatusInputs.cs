@@ -24,7 +24,7 @@ internal sealed record StatusInputs
     public IReadOnlyList<ConfigProblem> Problems { get; init; } = [];
 
     /// <summary>Why the newest revision does not match the spec; null if it does, or if the spec is invalid.</summary>
-    public string? Unrevised { get; init; }
+    public string? RevisionMismatch { get; init; }
 
     /// <summary>The newest revision that was ever made; null while there is none.</summary>
     public long? Latest { get; init; }

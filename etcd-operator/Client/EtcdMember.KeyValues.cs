@@ -18,7 +18,7 @@ public sealed partial class EtcdMember
     public async Task<long> PutAsync(string key, ReadOnlyMemory<byte> value, CancellationToken cancellationToken)
     {
         var answer = await CallAsync(o => _keyValues.PutAsync(ToPut(key, value), o), _timeouts.Change, cancellationToken);
-        return Sent(answer.Header).Revision;
+        return Required(answer.Header).Revision;
     }
 
     /// <returns>False when there was no such key.</returns>
@@ -49,7 +49,7 @@ public sealed partial class EtcdMember
         );
         request.Success.Add(new RequestOp { RequestPut = ToPut(key, value) });
         var answer = await CallAsync(o => _keyValues.TxnAsync(request, o), _timeouts.Change, cancellationToken);
-        return new EtcdWrite(answer.Succeeded, Sent(answer.Header).Revision);
+        return new EtcdWrite(answer.Succeeded, Required(answer.Header).Revision);
     }
 
     private async Task<EtcdValue?> GetAsync(string key, bool fromThisMember, CancellationToken cancellationToken)

@@ -21,7 +21,7 @@ public sealed partial class EtcdMember
     public async Task<EtcdHash> HashNowAsync(CancellationToken cancellationToken)
     {
         var answer = await HashAsync(new HashKVRequest(), cancellationToken);
-        return new EtcdHash(answer.Hash, Sent(answer.Header).Revision, answer.CompactRevision);
+        return new EtcdHash(answer.Hash, Required(answer.Header).Revision, answer.CompactRevision);
     }
 
     public async Task<IReadOnlyList<EtcdAlarm>> AlarmsAsync(CancellationToken cancellationToken)

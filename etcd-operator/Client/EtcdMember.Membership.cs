@@ -16,7 +16,7 @@ public sealed partial class EtcdMember
             _timeouts.Read,
             cancellationToken
         );
-        return ToList(Sent(answer.Header), answer.Members);
+        return ToList(Required(answer.Header), answer.Members);
     }
 
     /// <summary>Lists the members from this member's local state. Use it for display without a quorum, never for a decision.</summary>
@@ -27,7 +27,7 @@ public sealed partial class EtcdMember
             _timeouts.Read,
             cancellationToken
         );
-        return ToList(Sent(answer.Header), answer.Members);
+        return ToList(Required(answer.Header), answer.Members);
     }
 
     /// <summary>
@@ -39,7 +39,7 @@ public sealed partial class EtcdMember
         var request = new MemberAddRequest { IsLearner = true };
         request.PeerURLs.Add(peerUrl);
         var answer = await CallAsync(o => _cluster.MemberAddAsync(request, o), _timeouts.Change, cancellationToken);
-        return ToInfo(Sent(answer.Member));
+        return ToInfo(Required(answer.Member));
     }
 
     /// <summary>

@@ -20,7 +20,7 @@ public sealed partial class EtcdMember
             Revision = revision,
         };
         var answer = await CallAsync(o => _keyValues.RangeAsync(request, o), _timeouts.Change, cancellationToken);
-        return new EtcdPage([.. answer.Kvs.Select(ToValue)], revision == 0 ? Sent(answer.Header).Revision : revision, answer.More);
+        return new EtcdPage([.. answer.Kvs.Select(ToValue)], revision == 0 ? Required(answer.Header).Revision : revision, answer.More);
     }
 
     /// <summary>Counts all keys with a linearizable read.</summary>

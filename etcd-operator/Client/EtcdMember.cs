@@ -48,7 +48,7 @@ public sealed partial class EtcdMember : IDisposable
     public async Task<MemberStatus> StatusAsync(CancellationToken cancellationToken)
     {
         var answer = await CallAsync(o => _maintenance.StatusAsync(new StatusRequest(), o), _timeouts.Read, cancellationToken);
-        var header = Sent(answer.Header);
+        var header = Required(answer.Header);
         return new MemberStatus(
             header.ClusterId,
             header.MemberId,
@@ -82,7 +82,7 @@ public sealed partial class EtcdMember : IDisposable
 
     /// <summary>Returns a response field that etcd always sets.</summary>
     /// <exception cref="EtcdException">The field is missing, so the server is not etcd.</exception>
-    private T Sent<T>(T? part)
+    private T Required<T>(T? part)
         where T : class =>
         part ?? throw new EtcdException(EtcdFailure.Unreachable, Endpoint, "the server is not etcd: a part of its answer is missing");
 

@@ -38,12 +38,12 @@ public sealed class ContentHasher(EtcdMemberPool pool)
     {
         var others = view.Voters.Where(m => m.Id != own && m.IsHealthy).ToList();
         var revision = others.Select(m => m.Status!.Revision).DefaultIfEmpty().Min();
-        var now = await AskAsync(others, revision, cancellationToken);
-        var then = told is null ? [] : await AskAsync(others, told.Revision, cancellationToken);
+        var now = await QueryAsync(others, revision, cancellationToken);
+        var then = told is null ? [] : await QueryAsync(others, told.Revision, cancellationToken);
         return ContentVerdict.Of(view.Voters.Count(), told, then, now);
     }
 
-    private async Task<ContentHash[]> AskAsync(IEnumerable<ObservedMember> members, long revision, CancellationToken cancellationToken)
+    private async Task<ContentHash[]> QueryAsync(IEnumerable<ObservedMember> members, long revision, CancellationToken cancellationToken)
     {
         if (revision <= 0)
             return [];

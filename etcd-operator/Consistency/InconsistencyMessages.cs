@@ -13,7 +13,7 @@ public static partial class InconsistencyMessages
     private const string Sign = "found data inconsistency with peers";
 
     /// <summary>Whether the log lines show that etcd exited on a content mismatch.</summary>
-    public static bool Are(IEnumerable<string> lines) => lines.Any(line => line.Contains(Sign, StringComparison.Ordinal));
+    public static bool AppearIn(IEnumerable<string> lines) => lines.Any(line => line.Contains(Sign, StringComparison.Ordinal));
 
     /// <summary>The member's own hash, which etcd logs once for each differing peer; null when the log has none.</summary>
     public static EtcdHash? OwnHash(IEnumerable<string> lines)

@@ -25,7 +25,7 @@ internal sealed class BoltPages(IByteSource file, BoltMeta meta)
 
     /// <summary>Reads a page without copying it if it is a leaf, as nearly all are. A leaf is valid only until the next read.</summary>
     /// <exception cref="InvalidDataException">The page does not exist, or its header has another id.</exception>
-    public BoltPage ReadBriefly(ulong id, scoped ref byte[] buffer) => Read(id, ref buffer, isBrief: true);
+    public BoltPage ReadTransient(ulong id, scoped ref byte[] buffer) => Read(id, ref buffer, isBrief: true);
 
     private BoltPage Read(ulong id, scoped ref byte[] buffer, bool isBrief)
     {

@@ -150,7 +150,7 @@ internal sealed class BoltWalk
 
         // Claim the page before reading it, because its overflow count may be damaged.
         Claim(id, 1);
-        var page = isBrief ? _pages.ReadBriefly(id, ref _buffers[depth]) : _pages.Read(id, ref _buffers[depth]);
+        var page = isBrief ? _pages.ReadTransient(id, ref _buffers[depth]) : _pages.Read(id, ref _buffers[depth]);
         Claim(id + 1, page.Overflow);
         return page.Kind is BoltPage.Leaf || (page.Kind is BoltPage.Branch && page.Count > 0)
             ? page

@@ -9,11 +9,12 @@ namespace Cpctl.Etcd.Maintenance;
 public static class Defragmentation
 {
     /// <summary>The bytes that defragmentation would reclaim.</summary>
-    public static long Holes(ObservedMember member) => member.Status is { } status ? Math.Max(0, status.DbSize - status.DbSizeInUse) : 0;
+    public static long ReclaimableBytes(ObservedMember member) =>
+        member.Status is { } status ? Math.Max(0, status.DbSize - status.DbSizeInUse) : 0;
 
     /// <summary>Share of the database that holds no data, in percent.</summary>
     public static int Percent(ObservedMember member) =>
-        member.Status is { DbSize: > 0 } status ? (int)(Holes(member) * 100 / status.DbSize) : 0;
+        member.Status is { DbSize: > 0 } status ? (int)(ReclaimableBytes(member) * 100 / status.DbSize) : 0;
 
     /// <summary>Why no member may be defragmented now; null when one may.</summary>
     public static string? Obstacle(ClusterView view)

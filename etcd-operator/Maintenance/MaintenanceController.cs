@@ -35,7 +35,7 @@ public sealed class MaintenanceController(
             var isBusy =
                 controlPlanes.Get(null, ControlPlane.OnlyName) is { } controlPlane
                 && await round.RunAsync(controlPlane, nodes.List(), cancellationToken);
-            await Task.Delay(isBusy ? _options.Busy : _options.Look, time, cancellationToken);
+            await Task.Delay(isBusy ? _options.BusyPollInterval : _options.PollInterval, time, cancellationToken);
         }
     }
 }

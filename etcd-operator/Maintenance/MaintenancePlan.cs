@@ -27,7 +27,7 @@ internal static class MaintenancePlan
     /// </summary>
     private static MaintenanceStep WinSpaceBack(ClusterView view, EtcdAlarm alarm, MaintenanceRules rules, MaintenanceMemory memory)
     {
-        if (!memory.CompactedWithin(MaintenanceRules.CompactAgain))
+        if (!memory.CompactedWithin(MaintenanceRules.CompactInterval))
             return new MaintenanceStep.Compact(view.Leader!.Status!.Revision);
 
         var answering = view.Voters.Where(m => m.IsHealthy).ToList();
@@ -41,7 +41,7 @@ internal static class MaintenancePlan
                 ),
             ],
             m =>
-                $"at least {Megabytes(Defragmentation.Holes(m))} of {Megabytes(m.Status!.DbSize)} MB would be freed, "
+                $"at least {Megabytes(Defragmentation.ReclaimableBytes(m))} of {Megabytes(m.Status!.DbSize)} MB would be freed, "
                 + "and the database has reached its quota"
         );
         if (step is not null)
@@ -62,7 +62,10 @@ internal static class MaintenancePlan
         if (rules.FragmentationPercent == 0 || view.Alarms.Count > 0)
             return new MaintenanceStep.Nothing();
 
-        List<ObservedMember> due = [.. view.Voters.Where(m => IsDue(m, rules) && !memory.DefragmentedWithin(m.Id, MaintenanceRules.Again))];
+        List<ObservedMember> due =
+        [
+            .. view.Voters.Where(m => IsDue(m, rules) && !memory.DefragmentedWithin(m.Id, MaintenanceRules.DefragmentInterval)),
+        ];
         if (due.Count == 0)
             return new MaintenanceStep.Nothing();
 

@@ -118,7 +118,7 @@ internal sealed class MaintenanceRound(
         // Compare sooner when a member has gone down or come back: the others may diverge while it is away.
         var answering = view.Voters.Where(voter => voter.IsHealthy).Select(voter => voter.Id).ToHashSet();
         var soon = _differed || !answering.SetEquals(_comparedMembers);
-        if (_compared is { } last && now - last < (soon ? options.CompareAgain : options.Compare))
+        if (_compared is { } last && now - last < (soon ? options.CompareRetryInterval : options.CompareInterval))
             return;
 
         (_compared, _comparedMembers) = (now, answering);

@@ -11,10 +11,10 @@ namespace Cpctl.Etcd.Maintenance;
 internal sealed record MaintenanceRules(int FragmentationPercent, long MinimumSizeBytes, long QuotaBytes)
 {
     /// <summary>The minimum time between two routine defragmentations of one member.</summary>
-    public static readonly TimeSpan Again = TimeSpan.FromMinutes(10);
+    public static readonly TimeSpan DefragmentInterval = TimeSpan.FromMinutes(10);
 
     /// <summary>The interval between compactions under a NOSPACE alarm. Deletions free space only after a compaction.</summary>
-    public static readonly TimeSpan CompactAgain = TimeSpan.FromSeconds(15);
+    public static readonly TimeSpan CompactInterval = TimeSpan.FromSeconds(15);
 
     /// <summary>
     /// An alarm is disarmed only when databases are at most this share of the quota, or the next write would raise it again.

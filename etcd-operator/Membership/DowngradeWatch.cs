@@ -16,7 +16,7 @@ internal sealed class DowngradeWatch(EtcdMemberPool pool, TimeProvider time)
     private (string? Target, long At)? _last;
 
     /// <returns>The target of an enabled downgrade, or null; the last known result while the cluster cannot be queried.</returns>
-    public async Task<string?> LookAsync(ClusterView view, CancellationToken cancellationToken)
+    public async Task<string?> ObserveAsync(ClusterView view, CancellationToken cancellationToken)
     {
         // Delay the next check: after the last member has returned to 3.5, the leader needs a few seconds to end the downgrade.
         if (view.Voters.Any(voter => voter.Status?.Storage is not null))

@@ -84,7 +84,7 @@ public sealed class EtcdMetrics
     [Healthy, Voter, Leader, Size, SizeInUse, Lag, Quorum, Alarms, LeaderChanges];
 
     /// <summary>Records the latest observation of the members.</summary>
-    public void Seen(ClusterView view)
+    public void Record(ClusterView view)
     {
         _view = view;
         if (view.Leader is { } leader && leader.Id != _leader)

@@ -20,8 +20,8 @@ internal static class LearnerStep
             // A running learner that is not known to have belonged to a node was added by hand, so it stays.
             var isLeftBehind =
                 clock.WasOfANode(learner.Id)
-                || (learner.Status is null && (!learner.Info.HasStarted || clock.UnhealthyFor(learner.Id) >= limits.Gone));
-            return isLeftBehind && clock.LearnerFor(learner.Id) >= limits.Gone
+                || (learner.Status is null && (!learner.Info.HasStarted || clock.UnhealthyFor(learner.Id) >= limits.MissingNodeTimeout));
+            return isLeftBehind && clock.LearnerFor(learner.Id) >= limits.MissingNodeTimeout
                 ? new MembershipStep.RemoveStaleLearner(learner.Id, "no node has this learner's peer URL")
                 : new MembershipStep.Wait($"no node has the peer URL of learner {learner.Info.Display}");
         }

@@ -58,8 +58,9 @@ internal static class LeavingStep
         return request switch
         {
             // If no node is known at all, their API objects are gone, not the machines.
-            null when unhealthy >= limits.Gone && requests is { Nodes.Count: > 0, MayLackNodes: false } => "its node no longer exists",
-            { WantsToJoin: true } when request.MemberId != member.Id && unhealthy >= limits.Returned =>
+            null when unhealthy >= limits.MissingNodeTimeout && requests is { Nodes.Count: > 0, MayLackNodes: false } =>
+                "its node no longer exists",
+            { WantsToJoin: true } when request.MemberId != member.Id && unhealthy >= limits.ArchivedDataTimeout =>
                 $"{request.NodeName} came back without its data and joins again",
             _ => null,
         };

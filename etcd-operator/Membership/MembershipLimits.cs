@@ -35,10 +35,10 @@ public sealed record MembershipLimits
     public TimeSpan JoinRetry { get; init; } = TimeSpan.FromSeconds(15);
 
     /// <summary>A member whose node reports that it archived its data is removed after being unhealthy this long.</summary>
-    public TimeSpan Returned { get; init; } = TimeSpan.FromSeconds(10);
+    public TimeSpan ArchivedDataTimeout { get; init; } = TimeSpan.FromSeconds(10);
 
     /// <summary>A member whose node no longer exists is removed after being unhealthy this long.</summary>
-    public TimeSpan Gone { get; init; } = TimeSpan.FromMinutes(1);
+    public TimeSpan MissingNodeTimeout { get; init; } = TimeSpan.FromMinutes(1);
 
     /// <summary>
     /// How long a leaving member waits for its API server to stop. The limit is needed because a dead agent never reports the stop.

@@ -19,7 +19,7 @@ internal sealed partial class MembershipReporter(IKubernetesClient client, Event
     private static readonly TimeSpan PublishWaitAfter = TimeSpan.FromSeconds(3);
 
     private string? _lastWait;
-    private (string Essence, string Reason, long Since)? _pending;
+    private (string WithoutDetails, string Reason, long Since)? _pending;
 
     internal async Task StatusAsync(
         ClusterView view,
@@ -56,7 +56,7 @@ internal sealed partial class MembershipReporter(IKubernetesClient client, Event
     /// <summary>The same reason is logged once, not four times a second.</summary>
     internal void Waiting(string reason)
     {
-        var essence = Essence(reason);
+        var essence = WithoutDetails(reason);
         if (!string.Equals(_lastWait, essence, StringComparison.Ordinal))
         {
             LogWaiting(logger, reason);
@@ -93,15 +93,15 @@ internal sealed partial class MembershipReporter(IKubernetesClient client, Event
             return null;
         }
 
-        var essence = Essence(reason);
-        if (_pending?.Essence != essence)
+        var essence = WithoutDetails(reason);
+        if (_pending?.WithoutDetails != essence)
             _pending = (essence, reason, time.GetTimestamp());
 
         return time.GetElapsedTime(_pending.Value.Since) >= PublishWaitAfter ? _pending.Value.Reason : null;
     }
 
     /// <summary>Strips parenthesized details from a reason, because the error for a powered-off machine differs on each attempt.</summary>
-    private static string Essence(string reason) => Brackets().Replace(reason, "");
+    private static string WithoutDetails(string reason) => Brackets().Replace(reason, "");
 
     [GeneratedRegex(@" \([^)]*\)", RegexOptions.NonBacktracking)]
     private static partial Regex Brackets();

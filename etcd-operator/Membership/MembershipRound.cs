@@ -77,7 +77,7 @@ internal sealed class MembershipRound
                 return RoundOutcome.Pending;
             }
 
-            view = seen.Knowing(known);
+            view = seen.WithPublishedStatus(known);
         }
         catch (Exception e) when (e is IOException or InvalidDataException)
         {
@@ -89,7 +89,7 @@ internal sealed class MembershipRound
         var requests = MemberRequestReader.Read(nodes, view) with { Release = release };
         if (view.Voters.Any(voter => !voter.IsHealthy && requests.Of(voter, view) is null))
             requests = requests with { MayLackNodes = await MayLackNodesAsync(cancellationToken) };
-        view = view with { SetByHand = ManualEtcdChangesRule.Of(view, requests, await _downgrade.LookAsync(view, cancellationToken)) };
+        view = view with { SetByHand = ManualEtcdChangesRule.Of(view, requests, await _downgrade.ObserveAsync(view, cancellationToken)) };
         var clock = _history.Observe(view, requests);
         var step = MembershipPlan.Next(view, requests, clock, _limits);
         if (step is MembershipStep.AddLearner && await DifferingAsync(view, cancellationToken) is { Count: > 0 } differing)

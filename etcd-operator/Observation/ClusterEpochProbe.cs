@@ -17,7 +17,7 @@ public sealed class ClusterEpochProbe(EtcdMemberPool pool, TimeProvider time)
 
     /// <summary>
     /// Observes the authoritative cluster. Skips the probe while members of the caller's cluster answer at all endpoints, since no other
-    /// cluster can exist then. Parameters and exceptions are those of <see cref="LookAsync"/>.
+    /// cluster can exist then. Parameters and exceptions are those of <see cref="ProbeAsync"/>.
     /// </summary>
     public async Task<(ClusterChoice Choice, ClusterView View)> ObserveAsync(
         ClusterObserver observer,
@@ -30,7 +30,7 @@ public sealed class ClusterEpochProbe(EtcdMemberPool pool, TimeProvider time)
         if (_wasAlone && await observer.ObserveAsync(endpoints, cancellationToken) is var seen && IsAlone(seen, endpoints, own))
             return (new ClusterChoice(own, epoch, [.. endpoints]), seen);
 
-        var choice = await LookAsync(endpoints, own, epoch, cancellationToken);
+        var choice = await ProbeAsync(endpoints, own, epoch, cancellationToken);
         var view = choice.Of(await observer.ObserveAsync(choice.Endpoints, cancellationToken));
         _wasAlone = IsAlone(view, endpoints, own);
         return (choice, view);
@@ -55,7 +55,7 @@ public sealed class ClusterEpochProbe(EtcdMemberPool pool, TimeProvider time)
     /// <param name="epoch">The epoch of the caller's cluster, or the highest epoch that the caller knows.</param>
     /// <exception cref="IOException">The client certificate can't be read.</exception>
     /// <exception cref="InvalidDataException">The client certificate is invalid.</exception>
-    public async Task<ClusterChoice> LookAsync(
+    public async Task<ClusterChoice> ProbeAsync(
         IReadOnlyCollection<string> endpoints,
         ulong? own,
         long epoch,
@@ -73,13 +73,13 @@ public sealed class ClusterEpochProbe(EtcdMemberPool pool, TimeProvider time)
             return last.Choice;
         }
         pool.Refresh();
-        var answers = await Task.WhenAll(endpoints.Select(endpoint => AskAsync(endpoint, own, cancellationToken)));
+        var answers = await Task.WhenAll(endpoints.Select(endpoint => QueryAsync(endpoint, own, cancellationToken)));
         var choice = ClusterChoice.Of(answers, own, epoch);
         _last = (choice, own, epoch, [.. endpoints], time.GetTimestamp());
         return choice;
     }
 
-    private async Task<EndpointAnswer> AskAsync(string endpoint, ulong? own, CancellationToken cancellationToken)
+    private async Task<EndpointAnswer> QueryAsync(string endpoint, ulong? own, CancellationToken cancellationToken)
     {
         ulong? cluster = null;
         try

@@ -52,7 +52,7 @@ public sealed class ClusterObserver(EtcdMemberPool pool)
         var asked = new List<Task<(string Endpoint, MemberList List)>>();
         foreach (var endpoint in endpoints.Distinct(StringComparer.OrdinalIgnoreCase).OrderByDescending(one => one == last))
         {
-            asked.Add(AskAsync(endpoint));
+            asked.Add(QueryAsync(endpoint));
 
             // Agents and operators poll constantly, so the other endpoints are not queried while this one answers promptly.
             if (endpoint == last && await SucceedsSoonAsync(asked[0]))
@@ -81,7 +81,7 @@ public sealed class ClusterObserver(EtcdMemberPool pool)
         _lastSource = found?.Endpoint;
         return (found is { } first ? pool.At(first.Endpoint) : null, found?.List, problem);
 
-        async Task<(string, MemberList)> AskAsync(string endpoint) => (endpoint, await ask(pool.At(endpoint), enough.Token));
+        async Task<(string, MemberList)> QueryAsync(string endpoint) => (endpoint, await ask(pool.At(endpoint), enough.Token));
     }
 
     /// <summary>Whether the call succeeds within the head start. Uses the system clock, as the calls' deadlines do.</summary>

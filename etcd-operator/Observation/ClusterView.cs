@@ -26,7 +26,7 @@ public sealed record ClusterView
 
     /// <summary>
     /// Names of members whose content differs from the majority's, or of all when there is no majority. Comes from the operator's latest
-    /// comparison, not from this observation. See <see cref="Knowing"/>.
+    /// comparison, not from this observation. See <see cref="WithPublishedStatus"/>.
     /// </summary>
     public IReadOnlyList<string> Differing { get; init; } = [];
 
@@ -75,7 +75,7 @@ public sealed record ClusterView
     public bool IsReadableBy(ReleaseVersion release) => !Members.Any(m => m.Status?.Storage?.Version.IsNewerMinorThan(release) == true);
 
     /// <summary>Returns this view with the findings that the operator published in the ControlPlane's status.</summary>
-    public ClusterView Knowing(EtcdClusterStatus? published) =>
+    public ClusterView WithPublishedStatus(EtcdClusterStatus? published) =>
         this with
         {
             Differing = published?.Comparison?.Differing ?? [],

@@ -15,7 +15,7 @@ public sealed class EndpointSurvey(EtcdMemberPool pool)
     /// <summary>Probes all addresses in parallel. Does not throw for an unreachable address or an unusable client certificate.</summary>
     /// <param name="clientUrls">https://host:port where members serve clients.</param>
     /// <param name="peerUrls">Peer URLs, which are only tested with a TCP connection.</param>
-    public async Task<IReadOnlyList<EndpointObservation>> AskAsync(
+    public async Task<IReadOnlyList<EndpointObservation>> ProbeAsync(
         IEnumerable<string> clientUrls,
         IEnumerable<string> peerUrls,
         CancellationToken cancellationToken

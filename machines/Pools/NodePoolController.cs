@@ -56,7 +56,9 @@ public sealed partial class NodePoolController : ControlPlaneController
             || change.Object.Spec.Updates is not null
         );
         Follow(caches.Pools);
-        Follow(caches.Nodes, change => change.Type == WatchEventType.Deleted || !Equals(Essence(change.Previous), Essence(change.Object)));
+        Follow(caches.Nodes, change =>
+            change.Type == WatchEventType.Deleted || !Equals(SignificantFields(change.Previous), SignificantFields(change.Object))
+        );
         Follow(caches.KubeNodes);
         Follow(caches.OtherSecrets, change =>
             _pools.List().SelectMany(MachineSecrets.NamedBy).Contains(change.Object.Metadata.Name, StringComparer.Ordinal)
@@ -83,13 +85,13 @@ public sealed partial class NodePoolController : ControlPlaneController
 
         if (changes.Count > 0)
         {
-            LookAgain();
+            Enqueue();
             return ReconcileResult.Done;
         }
 
         foreach (var node in nodes.Where(HasLeftovers))
             await MarkAsync(await GiveRegistriesAsync(node, null, cancellationToken), PoolLabelsAndTaints.None, cancellationToken);
-        foreach (var view in views.Where(view => view.Pool != PoolView.Rest))
+        foreach (var view in views.Where(view => view.Pool != PoolView.Unpooled))
         {
             var refusal = view.Problems.Count > 0 ? null : await MarkAsync(view, cancellationToken);
             await ReportAsync(view.Pool, view.Status(_kubeNodes.List(), refusal, _time.GetUtcNow()), cancellationToken);
@@ -105,7 +107,7 @@ public sealed partial class NodePoolController : ControlPlaneController
     )
     {
         var (kubeNodes, now) = (_kubeNodes.List(), _time.GetUtcNow());
-        var pools = PoolView.IsRestManaged(controlPlane, nodes) ? _pools.List().Append(PoolView.Rest) : _pools.List();
+        var pools = PoolView.IsUnpooledManaged(controlPlane, nodes) ? _pools.List().Append(PoolView.Unpooled) : _pools.List();
         var views = pools.Select(pool => PoolView.Of(pool, controlPlane, nodes, kubeNodes, secrets, now)).ToList();
         return (views, NodeChanges.Next(views, nodes, kubeNodes, now));
     }
@@ -192,7 +194,7 @@ public sealed partial class NodePoolController : ControlPlaneController
     }
 
     /// <summary>The fields of a node that matter to pools, so that frequent heartbeats do not trigger a reconcile.</summary>
-    private object? Essence(ControlPlaneNode? node) =>
+    private object? SignificantFields(ControlPlaneNode? node) =>
         node is null
             ? null
             : (

@@ -27,13 +27,13 @@ public sealed record PoolView(
 )
 {
     /// <summary>A pseudo-pool for the nodes without a pool, which get kubelets from images and packages by the same rules.</summary>
-    public static NodePool Rest { get; } = new();
+    public static NodePool Unpooled { get; } = new();
 
     /// <summary>Kubelets wait while this is true, because their settings may name a file that the machines are about to get.</summary>
     public bool AreMachinesChanging => MachineStep is PoolStep.Give || Nodes.Any(MachineProgress.IsUnderWay);
 
-    /// <summary>Whether <see cref="Rest"/> has any settings to assign or remove.</summary>
-    public static bool IsRestManaged(ControlPlane cluster, IEnumerable<ControlPlaneNode> nodes) =>
+    /// <summary>Whether <see cref="Unpooled"/> has any settings to assign or remove.</summary>
+    public static bool IsUnpooledManaged(ControlPlane cluster, IEnumerable<ControlPlaneNode> nodes) =>
         cluster.Spec.Kubelet?.Source is { Type: not KubeletSourceSpec.NoneType }
         || nodes.Any(node =>
             node.Spec.Pool is null

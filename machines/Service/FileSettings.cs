@@ -40,7 +40,7 @@ internal sealed class FileSettings(NodePaths paths, MachineLedger ledger, HostPr
         }
         catch (IOException e) when (e is FileNotFoundException or DirectoryNotFoundException)
         {
-            return null; // A link that leads nowhere.
+            return null; // A dangling symbolic link.
         }
     }
 

@@ -139,7 +139,7 @@ public sealed partial class NodeIdentityController : IController, IDisposable
 
         if (facts.Token is not null && !await _admission.ClaimTokenAsync(facts.Token, terms, cancellationToken))
         {
-            return ReconcileResult.After(TimeSpan.FromMilliseconds(100)); // judged anew, by what changed
+            return ReconcileResult.After(TimeSpan.FromMilliseconds(100)); // Decides again with the changed token.
         }
 
         if (decision is not null)

@@ -19,7 +19,7 @@ internal static class PinnedChain
             throw PinMismatch(host, port, presented, pin);
 
         var leaf = presented[0];
-        if (!new TrustAnchors([authority]).Vouch(leaf, presented))
+        if (!new TrustAnchors([authority]).Trusts(leaf, presented))
         {
             throw Refused(
                 host,

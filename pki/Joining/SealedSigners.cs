@@ -35,7 +35,7 @@ public sealed class SealedSigners(IKubernetesClient client)
         if (await GetAsync(cancellationToken) is not { } secret || GenerationOf(secret) != signers.Generation)
             return false;
 
-        var boxes = new Dictionary<string, byte[]>(Judged(secret, signers), StringComparer.Ordinal) { [node] = box };
+        var boxes = new Dictionary<string, byte[]>(VerifiedBoxes(secret, signers), StringComparer.Ordinal) { [node] = box };
         return await TryPatchAsync(secret, boxes, signers, cancellationToken);
     }
 
@@ -56,7 +56,7 @@ public sealed class SealedSigners(IKubernetesClient client)
     )
     {
         var content = next.ToJson();
-        var boxes = Recipients(Judged(read, own))
+        var boxes = Recipients(VerifiedBoxes(read, own))
             .Where(recipient => evicted.All(node => node.Sealing != recipient.Key.Fingerprint))
             .ToDictionary(
                 recipient => recipient.Name,
@@ -214,7 +214,7 @@ public sealed class SealedSigners(IKubernetesClient client)
 
     /// <summary>Returns the boxes that pass verification.</summary>
     /// <exception cref="CpctlException">Refused (3): the Secret was not written by an operator.</exception>
-    internal static IReadOnlyDictionary<string, byte[]> Judged(Secret secret, SignerSet own) =>
+    internal static IReadOnlyDictionary<string, byte[]> VerifiedBoxes(Secret secret, SignerSet own) =>
         SignersVerdict.Of(secret, own) switch
         {
             SignersVerdict.Genuine genuine => genuine.Boxes,

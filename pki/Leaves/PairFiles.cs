@@ -34,7 +34,7 @@ internal sealed class PairFiles(string directory, string name) : ILeafStore
         }
         catch (Exception e) when (e is FileNotFoundException or DirectoryNotFoundException)
         {
-            return null; // File.Exists would say yes to a link that leads nowhere
+            return null; // File.Exists would return true for a dangling link.
         }
     }
 

@@ -39,7 +39,7 @@ public sealed class RequestedRenewal(IKubernetesClient api, TimeProvider time, T
 
         var id = CompactTime.Milliseconds(time.GetUtcNow());
         foreach (var (target, _) in selected)
-            await AskAsync(target, id, name, cancellationToken);
+            await RequestAsync(target, id, name, cancellationToken);
         foreach (var (target, _) in selected)
         {
             if (wait)
@@ -49,7 +49,7 @@ public sealed class RequestedRenewal(IKubernetesClient api, TimeProvider time, T
         }
     }
 
-    private Task<ControlPlaneNode> AskAsync(string node, string id, string? name, CancellationToken cancellationToken)
+    private Task<ControlPlaneNode> RequestAsync(string node, string id, string? name, CancellationToken cancellationToken)
     {
         var names = name is null ? new JsonArray() : new JsonArray(JsonValue.Create(name));
         var request = new JsonObject { ["id"] = id, ["names"] = names };

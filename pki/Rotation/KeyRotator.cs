@@ -20,7 +20,7 @@ internal sealed partial class KeyRotator(
 )
 {
     /// <summary>The poll interval during a rotation. Nodes' reports also trigger a reconcile as they arrive.</summary>
-    internal static readonly TimeSpan LookAfter = TimeSpan.FromSeconds(2);
+    internal static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(2);
 
     private static readonly TimeSpan SlowPollInterval = TimeSpan.FromSeconds(30);
 
@@ -61,7 +61,7 @@ internal sealed partial class KeyRotator(
         if (nextSigners.Objection(next, context) is { } unready)
         {
             if (next is RotationStep.Nothing)
-                return ReconcileResult.After(LookAfter);
+                return ReconcileResult.After(PollInterval);
             next = new RotationStep.Wait(unready);
         }
 
@@ -114,11 +114,11 @@ internal sealed partial class KeyRotator(
         next is RotationStep.Wait
         && remaining.Min(use => use.Until) is { } until
         && until - time.GetUtcNow() is var left
-        && left > LookAfter
+        && left > PollInterval
             ? left < SlowPollInterval
                 ? left
                 : SlowPollInterval
-            : LookAfter;
+            : PollInterval;
 
     [LoggerMessage(2200, LogLevel.Information, "Rotation of {Name}: {Phase}, generation {Generation} of the signers is published.")]
     private static partial void LogMoved(ILogger logger, string name, string phase, long generation);

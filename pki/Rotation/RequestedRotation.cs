@@ -36,12 +36,12 @@ public sealed class RequestedRotation(IKubernetesClient api, string name, Author
     public async Task<string> SendAsync(ControlPlane controlPlane, DateTimeOffset now, CancellationToken cancellationToken)
     {
         var request = RotationRequest.At(now, name, provided?.Fingerprint);
-        await ClusterErrors.ExplainAsync(() => AskAsync(controlPlane, request, cancellationToken));
+        await ClusterErrors.ExplainAsync(() => RequestAsync(controlPlane, request, cancellationToken));
         return request.Id;
     }
 
     /// <summary>Stores a provided CA before submitting the request, and removes it again if the submission fails.</summary>
-    private async Task<ControlPlane> AskAsync(ControlPlane controlPlane, RotationRequest request, CancellationToken cancellationToken)
+    private async Task<ControlPlane> RequestAsync(ControlPlane controlPlane, RotationRequest request, CancellationToken cancellationToken)
     {
         var secret = new ProvidedAuthority(api);
         if (provided is not null)

@@ -89,18 +89,18 @@ public sealed class RotationController : ControlPlaneController
             || await _published.OpenAsync(secret, controlPlane, cancellationToken) is not { } signers
         )
         {
-            return ReconcileResult.After(KeyRotator.LookAfter);
+            return ReconcileResult.After(KeyRotator.PollInterval);
         }
 
         // The set on this disk may be older than what is published.
         queue = Queue(current, evicted, signers);
         if (!queue.HasWork(current))
-            return ReconcileResult.After(KeyRotator.LookAfter);
+            return ReconcileResult.After(KeyRotator.PollInterval);
 
         if (LostRotationStatus.Of(current, signers, _nodes.List(), _time.GetUtcNow()) is { } answered)
         {
             await _report.RecallAsync(answered, signers, LostRotationStatus.PublishedKeys(_nodes.List(), _keysOf), cancellationToken);
-            return ReconcileResult.After(KeyRotator.LookAfter);
+            return ReconcileResult.After(KeyRotator.PollInterval);
         }
 
         return await _rotator.ContinueAsync(current, queue.Next(current, signers), signers, secret, cancellationToken);

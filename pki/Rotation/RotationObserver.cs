@@ -28,7 +28,7 @@ internal sealed class RotationObserver(IKubernetesClient client, Func<long, Keys
             .ToList();
         var known = nodes.Select(node => node.Metadata.Name).ToHashSet(StringComparer.Ordinal);
         var joining = SealedSigners
-            .Judged(secret, context.Signers)
+            .VerifiedBoxes(secret, context.Signers)
             .Keys.Where(box => !known.Contains(box))
             .Select(box => new ControlPlaneNode { Metadata = new ObjectMeta { Name = box } });
         return

@@ -4,7 +4,7 @@ namespace Cpctl.Recovery.Age;
 
 /// <summary>
 /// Random access to the plaintext of an age file. Chunks are decrypted on demand, so a database inside can be inspected without a plaintext
-/// copy on disk. Up to 4 MiB of chunks are cached. Not thread-safe; <see cref="Again"/> creates a reader for another thread.
+/// copy on disk. Up to 4 MiB of chunks are cached. Not thread-safe; <see cref="CreateReader"/> creates a reader for another thread.
 /// </summary>
 internal sealed class AgePayload : IByteSource, IDisposable
 {
@@ -81,7 +81,7 @@ internal sealed class AgePayload : IByteSource, IDisposable
     }
 
     /// <summary>Creates a reader for another thread, with its own cipher and cache. The shared file must allow concurrent reads.</summary>
-    public AgePayload Again() => new(_file, _start, _openChunks);
+    public AgePayload CreateReader() => new(_file, _start, _openChunks);
 
     public void Dispose() => _chunks.Dispose();
 

@@ -55,7 +55,7 @@ internal sealed class BundleReader(IByteSource bundle, IByteSource? beside = nul
             return await new BundleReader(file, file, inspected).ReadAsync(cancellationToken);
 
         using var payload = AgePayload.Open(file, unwrap);
-        using var beside = payload.Again();
+        using var beside = payload.CreateReader();
         return await new BundleReader(payload, beside, inspected).ReadAsync(cancellationToken);
     }
 

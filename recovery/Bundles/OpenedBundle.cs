@@ -61,7 +61,7 @@ internal sealed class OpenedBundle : IDisposable
                 var payload = AgePayload.Open(file, unwrap);
                 held.Add(payload);
                 content = payload;
-                var again = payload.Again();
+                var again = payload.CreateReader();
                 held.Add(again);
                 beside = again;
             }

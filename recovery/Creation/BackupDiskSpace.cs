@@ -53,7 +53,7 @@ internal static class BackupDiskSpace
     /// <returns>
     /// A description of the shortfall; null if there is enough space, or the directory is on a disk that needs no reserve.
     /// </returns>
-    public static string? Short(string directory, IEnumerable<string> node, Func<string, FileSystemSpace> spaceOf)
+    public static string? ReserveProblem(string directory, IEnumerable<string> node, Func<string, FileSystemSpace> spaceOf)
     {
         var space = spaceOf(directory);
         return space.Free >= FileSystemSpace.ReserveForEtcd || node.All(own => spaceOf(own).Id != space.Id)
@@ -74,7 +74,7 @@ internal static class BackupDiskSpace
         {
             if (since >= BytesBetweenChecks)
             {
-                if (Short(directory, [paths.EtcdDataDirectory, paths.StateDirectory], spaceOf) is { } missing)
+                if (ReserveProblem(directory, [paths.EtcdDataDirectory, paths.StateDirectory], spaceOf) is { } missing)
                     throw Stopped(missing);
                 since = 0;
             }

@@ -7,9 +7,13 @@ namespace Cpctl.Recovery.InPlace;
 internal static class BuiltData
 {
     /// <exception cref="CpctlException">Failed (1): the data is neither prepared nor already swapped in.</exception>
-    public static void Need(RecoveryWork recovery)
+    public static void Require(RecoveryWork recovery)
     {
-        if (recovery.Files.IsRebuilt || SwappedData.IsIn(recovery) || Directory.Exists(Path.Combine(recovery.Files.Building, "member")))
+        if (
+            recovery.Files.IsRebuilt
+            || SwappedData.IsInPlace(recovery)
+            || Directory.Exists(Path.Combine(recovery.Files.Building, "member"))
+        )
             return;
         throw new CpctlException(
             ExitCode.Failed,

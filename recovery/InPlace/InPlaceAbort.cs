@@ -14,7 +14,7 @@ internal sealed class InPlaceAbort(RecoveryWork recovery)
     /// <exception cref="CpctlException">Refused (3): the backup's data is already swapped in.</exception>
     public Task RunAsync(IPhaseProgress progress, CancellationToken cancellationToken)
     {
-        if (recovery.Files.IsRebuilt || SwappedData.IsIn(recovery))
+        if (recovery.Files.IsRebuilt || SwappedData.IsInPlace(recovery))
         {
             throw new CpctlException(
                 ExitCode.Refused,
@@ -28,9 +28,9 @@ internal sealed class InPlaceAbort(RecoveryWork recovery)
             recovery,
             () =>
             {
-                progress.Say("restoring the previous data");
+                progress.Report("restoring the previous data");
                 PutBack();
-                progress.Say("removing the prepared data");
+                progress.Report("removing the prepared data");
                 if (Directory.Exists(recovery.Files.Building))
                     Directory.Delete(recovery.Files.Building, recursive: true);
                 return Task.CompletedTask;

@@ -51,7 +51,7 @@ public sealed class InPlaceRestore(BackupAccess access, IUserDialog dialog)
         using var local = await LocalBundle.OpenAsync(access, arguments.File!, cancellationToken);
         using var backup = await OpenedBackup.OpenAsync(local.Path, arguments.Identities, cancellationToken);
         if (record is not null && record.Backup != backup.Display)
-            throw record.InTheWay();
+            throw record.UnfinishedError();
         if (record is not null && arguments.DryRun)
             return Unfinished(record);
         var reader = new InPlaceReader(_services, etcd, node);

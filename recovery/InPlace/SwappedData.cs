@@ -7,6 +7,6 @@ namespace Cpctl.Recovery.InPlace;
 internal static class SwappedData
 {
     /// <summary>Whether the new cluster's data has been swapped in.</summary>
-    public static bool IsIn(RecoveryWork recovery) =>
+    public static bool IsInPlace(RecoveryWork recovery) =>
         LogMetadata.TryRead(recovery.Paths.EtcdDataDirectory)?.ClusterId == recovery.Member.ClusterId;
 }

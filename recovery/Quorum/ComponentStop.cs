@@ -20,7 +20,7 @@ internal sealed class ComponentStop(RecoveryWork recovery)
             foreach (var component in components)
             {
                 found |= manifests.TakeAway(component);
-                await recovery.Stop.UntilGoneAsync(manifests.PodsOf(component), Grace, progress.Say, cancellationToken);
+                await recovery.Stop.UntilGoneAsync(manifests.PodsOf(component), Grace, progress.Report, cancellationToken);
             }
         } while (found);
     }

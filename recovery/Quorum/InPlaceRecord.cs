@@ -50,7 +50,7 @@ internal sealed record InPlaceRecord(
     }
 
     /// <summary>The error that refuses another restore or recovery while this one is unfinished.</summary>
-    public CpctlException InTheWay() =>
+    public CpctlException UnfinishedError() =>
         new(
             ExitCode.Refused,
             "this node has an unfinished restore in place",

@@ -30,7 +30,7 @@ internal sealed record QuorumFacts(
             ?? (Ours.Any(observation => observation.ServesQuorumReads) ? "etcd's members serve reads through a majority" : null);
         return new QuorumSituation([.. members.Where(member => !member.IsLearner).Select(Voter)], serving, Log)
         {
-            Strangers = StrangersTo(members),
+            UnknownHosts = StrangersTo(members),
         };
     }
 
@@ -60,7 +60,7 @@ internal sealed record QuorumFacts(
         return new VoterObservation(member.Display, member.Id == Own.MemberId, status is not null, status?.RaftIndex, status?.Revision)
         {
             Term = status?.RaftTerm,
-            Unasked = unasked,
+            QueryProblem = unasked,
             ClientUrls = member.ClientUrls,
             PeerUrls = member.PeerUrls,
         };

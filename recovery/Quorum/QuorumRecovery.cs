@@ -26,7 +26,7 @@ public sealed class QuorumRecovery(NodeServices services, IUserDialog dialog)
         using var only = NodeWorkLock.Take(services.Paths);
         var record = RecoveryRecord.TryLoad(services.Paths);
         if (InPlaceRecord.TryLoad(services.Paths) is { } begun)
-            throw begun.InTheWay();
+            throw begun.UnfinishedError();
         if (arguments.Abort)
             return await AbortAsync(record, node, cancellationToken);
         if (AbortMarker.Objection(new RecoveryFiles(services.Paths), "the recovery", "cpctl recover quorum --abort") is { } givenUp)

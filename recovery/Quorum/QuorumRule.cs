@@ -18,7 +18,7 @@ internal static class QuorumRule
 
     private static CpctlException? NotNeeded(QuorumSituation situation)
     {
-        var there = situation.There;
+        var there = situation.Present;
         if (situation.Serving is null && (there.Count < situation.Majority || there.Count == 0))
             return null;
         return new CpctlException(
@@ -26,19 +26,19 @@ internal static class QuorumRule
             "the quorum is not lost",
             situation.Serving
                 ?? $"{string.Join(", ", there)} are present: "
-                    + $"{there.Count} voters, and {situation.Majority} of {situation.Voters.Count} are a majority{Unasked(situation)}",
+                    + $"{there.Count} voters, and {situation.Majority} of {situation.Voters.Count} are a majority{Problems(situation)}",
             "`cpctl etcd members` shows which members are missing. To replace one lost node, "
                 + "join another and run `cpctl node replace OLD NEW`. Repair a node that can't be queried, or switch it off."
         );
     }
 
     /// <summary>Explains why hosts that could not be queried count as present.</summary>
-    private static string Unasked(QuorumSituation situation)
+    private static string Problems(QuorumSituation situation)
     {
         var unasked = situation
-            .Voters.Where(voter => !voter.IsThisNode && voter.Unasked is not null)
-            .Select(voter => $"{voter.Name} accepts connections but can't be queried: {voter.Unasked}")
-            .Concat(situation.Strangers.Select(address => $"{address} accepts connections but is not in any known member list"));
+            .Voters.Where(voter => !voter.IsThisNode && voter.QueryProblem is not null)
+            .Select(voter => $"{voter.Name} accepts connections but can't be queried: {voter.QueryProblem}")
+            .Concat(situation.UnknownHosts.Select(address => $"{address} accepts connections but is not in any known member list"));
         return string.Concat(unasked.Select(about => $"; {about}"));
     }
 

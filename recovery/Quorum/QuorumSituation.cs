@@ -11,16 +11,16 @@ internal sealed record QuorumSituation(IReadOnlyList<VoterObservation> Voters, s
     /// <summary>
     /// Addresses that accept connections but are not in the member list. The list may be stale, so they count as present voters.
     /// </summary>
-    public IReadOnlyList<string> Strangers { get; init; } = [];
+    public IReadOnlyList<string> UnknownHosts { get; init; } = [];
 
     public IReadOnlyList<string> Absent =>
-        [.. Voters.Where(voter => !voter.IsThere).Select(voter => voter.Name).Order(StringComparer.Ordinal)];
+        [.. Voters.Where(voter => !voter.IsPresent).Select(voter => voter.Name).Order(StringComparer.Ordinal)];
 
     /// <summary>The present voters, including this node, and the unknown hosts.</summary>
-    public IReadOnlyList<string> There => [.. Voters.Where(voter => voter.IsThere).Select(voter => voter.Name), .. Strangers];
+    public IReadOnlyList<string> Present => [.. Voters.Where(voter => voter.IsPresent).Select(voter => voter.Name), .. UnknownHosts];
 
     /// <summary>The other voters that are present, whether or not they can be queried.</summary>
-    public IReadOnlyList<VoterObservation> OtherSurvivors => [.. Voters.Where(voter => voter is { IsThisNode: false, IsThere: true })];
+    public IReadOnlyList<VoterObservation> OtherSurvivors => [.. Voters.Where(voter => voter is { IsThisNode: false, IsPresent: true })];
 
     public IReadOnlyList<VoterObservation> Others => [.. Voters.Where(voter => !voter.IsThisNode)];
 
@@ -54,12 +54,12 @@ internal sealed record VoterObservation(string Name, bool IsThisNode, bool Answe
     /// Why the member can't be queried although one of its ports accepts connections, so it may still serve others. Null if it responds or
     /// is unreachable.
     /// </summary>
-    public string? Unasked { get; init; }
+    public string? QueryProblem { get; init; }
 
     public IReadOnlyList<string> ClientUrls { get; init; } = [];
 
     public IReadOnlyList<string> PeerUrls { get; init; } = [];
 
     /// <summary>Whether the voter may take part in a quorum, or its data is available.</summary>
-    public bool IsThere => IsThisNode || Answers || Unasked is not null;
+    public bool IsPresent => IsThisNode || Answers || QueryProblem is not null;
 }

@@ -32,8 +32,8 @@ internal sealed class RecoverAbort(RecoveryWork recovery)
 
     private async Task StopReplayAsync(IPhaseProgress progress, CancellationToken cancellationToken)
     {
-        progress.Say("stopping the temporary etcd");
+        progress.Report("stopping the temporary etcd");
         File.Delete(recovery.Paths.Manifest(ReplayEtcd.PodName));
-        await recovery.Stop.UntilGoneAsync([ReplayEtcd.PodName], Grace, progress.Say, cancellationToken);
+        await recovery.Stop.UntilGoneAsync([ReplayEtcd.PodName], Grace, progress.Report, cancellationToken);
     }
 }

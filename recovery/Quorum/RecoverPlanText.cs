@@ -15,7 +15,7 @@ internal static class RecoverPlanText
         text.AppendLine(
             TerminalLine.Of(
                 $"etcd has lost its quorum: "
-                    + $"{situation.There.Count} of {situation.Voters.Count} voters are present, {situation.Majority} are needed."
+                    + $"{situation.Present.Count} of {situation.Voters.Count} voters are present, {situation.Majority} are needed."
             )
         );
         foreach (
@@ -25,7 +25,7 @@ internal static class RecoverPlanText
             text.AppendLine(TerminalLine.Of($"  {voter.Name}: {About(voter, situation)}"));
         }
 
-        foreach (var address in situation.Strangers)
+        foreach (var address in situation.UnknownHosts)
             text.AppendLine(TerminalLine.Of($"  {address}: accepts connections but is not in any known member list"));
         text.AppendLine();
         text.AppendLine("recover quorum would make this node's member the only one, with every entry in its log:");
@@ -84,7 +84,7 @@ internal static class RecoverPlanText
                 CultureInfo.InvariantCulture,
                 $"answers; is in term {voter.Term} and knows entry {voter.Committed} as committed{Revision(voter)}"
             )
-        : voter.Unasked is { } why ? $"accepts connections but can't be queried: {why}"
+        : voter.QueryProblem is { } why ? $"accepts connections but can't be queried: {why}"
         : "does not answer";
 
     private static string Revision(VoterObservation voter) =>

@@ -60,7 +60,7 @@ internal sealed class SituationReader(NodePaths paths, NodeIdentity node, EtcdMe
         CancellationToken cancellationToken
     )
     {
-        var asking = new EndpointApi(paths, node, time).TryAskAsync(cancellationToken);
+        var asking = new EndpointApi(paths, node, time).TryFetchEtcdUrlsAsync(cancellationToken);
         var stored = await StoredMembers.TryReadAsync(paths, cancellationToken);
         var published = await asking;
         var clients = NodeAddresses.Usable([
@@ -75,7 +75,7 @@ internal sealed class SituationReader(NodePaths paths, NodeIdentity node, EtcdMe
             .. others.SelectMany(other => other.PeerUrls),
         ]);
         var survey = new EndpointSurvey(pool);
-        var observations = await survey.AskAsync(clients, peers, cancellationToken);
+        var observations = await survey.ProbeAsync(clients, peers, cancellationToken);
 
         // A member that responds may list members that this node does not know.
         var met = observations.Select(observation => observation.Url).ToHashSet(StringComparer.OrdinalIgnoreCase);
@@ -83,7 +83,7 @@ internal sealed class SituationReader(NodePaths paths, NodeIdentity node, EtcdMe
         observations =
         [
             .. observations,
-            .. await survey.AskAsync(
+            .. await survey.ProbeAsync(
                 NodeAddresses.Usable(more.SelectMany(member => member.ClientUrls)).Where(url => !met.Contains(url)),
                 NodeAddresses.Usable(more.SelectMany(member => member.PeerUrls)).Where(url => !met.Contains(url)),
                 cancellationToken
@@ -108,7 +108,7 @@ internal sealed class SituationReader(NodePaths paths, NodeIdentity node, EtcdMe
             .ToList();
         if (others.Count == 0 || cluster is null)
             return null;
-        var choice = await new ClusterEpochProbe(pool, time).LookAsync(
+        var choice = await new ClusterEpochProbe(pool, time).ProbeAsync(
             others,
             cluster,
             MemberIdentity.TryLoad(paths.MembershipFile)?.Epoch ?? 1,

@@ -61,7 +61,7 @@ internal sealed class StoppedManifests(NodePaths paths, RecoveryFiles files)
         }
         catch (Exception e) when (e is YamlFormatException or InvalidOperationException)
         {
-            return null; // somebody else's
+            return null; // The manifest is not one of cpctl's.
         }
     }
 }

@@ -132,7 +132,7 @@ public sealed class MemberMaintenance(NodeServices services, Func<string, Task> 
     private static string Holes(ObservedMember member) =>
         string.Create(
             CultureInfo.InvariantCulture,
-            $"{Defragmentation.Holes(member) / 1e6:0.0} of {member.Status!.DbSize / 1e6:0.0} MB would be freed"
+            $"{Defragmentation.ReclaimableBytes(member) / 1e6:0.0} of {member.Status!.DbSize / 1e6:0.0} MB would be freed"
         );
 
     private Task SayAsync(TerminalLine text) => tell(text.ToString());

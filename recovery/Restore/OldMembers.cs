@@ -19,14 +19,14 @@ internal static class OldMembers
     /// <param name="authorities">The cluster's etcd CAs. A server at an old address with another CA is ignored.</param>
     /// <param name="canYield">The old nodes run cpctl, so that --take-over works.</param>
     /// <exception cref="CpctlException">Refused (3): one of them answers.</exception>
-    public static async Task RefuseLivingAsync(
+    public static async Task RefuseRunningAsync(
         IEnumerable<MemberInfo> members,
         AuthorityKeyRing authorities,
         bool canYield,
         CancellationToken cancellationToken
     )
     {
-        var living = await LivingAsync(
+        var living = await RespondingUrlsAsync(
             members.Where(member => !member.IsLearner).SelectMany(member => member.ClientUrls),
             authorities,
             cancellationToken
@@ -47,7 +47,7 @@ internal static class OldMembers
     }
 
     /// <summary>Returns the URLs at which the cluster's etcd responds.</summary>
-    public static async Task<IReadOnlyList<Uri>> LivingAsync(
+    public static async Task<IReadOnlyList<Uri>> RespondingUrlsAsync(
         IEnumerable<string> clientUrls,
         AuthorityKeyRing authorities,
         CancellationToken cancellationToken

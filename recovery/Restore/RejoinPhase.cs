@@ -28,7 +28,7 @@ internal sealed class RejoinPhase(EtcdMemberPool pool, string ip, IReadOnlyList<
             Missing = Absent(view);
             if (Missing.Count == 0)
                 return;
-            progress.Say($"{string.Join(", ", Missing)} {(Missing.Count == 1 ? "has" : "have")} to join again");
+            progress.Report($"{string.Join(", ", Missing)} {(Missing.Count == 1 ? "has" : "have")} to join again");
             if (time.GetElapsedTime(started) > Limit)
             {
                 progress.Warn(

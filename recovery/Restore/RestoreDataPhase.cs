@@ -24,7 +24,7 @@ internal sealed class RestoreDataPhase(Installation installation, IRestoredClust
         // Run only once: as soon as etcd has started, its data is newer than the backup.
         if (installation.Journal.IsDone(Name, Step))
             return;
-        progress.Say("keys");
+        progress.Report("keys");
         cluster.SaveSigners(installation.Paths);
 
         // Credentials that are already on this machine may be newer than the backup's.
@@ -35,7 +35,7 @@ internal sealed class RestoreDataPhase(Installation installation, IRestoredClust
         // The data is renamed into place only when complete, and nothing starts on it before this step is recorded.
         if (!new DataDirectory(directory).HasLog)
         {
-            progress.Say("etcd's data");
+            progress.Report("etcd's data");
             var member = new FirstMember(
                 MembershipRequests.BootstrapName,
                 EtcdUrls.BootstrapPeer(installation.Record.NodeIp),

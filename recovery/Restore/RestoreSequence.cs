@@ -92,7 +92,7 @@ internal sealed class RestoreSequence(NodeServices services, ICri cri)
         // Run concurrently, since each check waits seconds for machines that are gone. The first refusal in list order is reported.
         Task[] refusals =
         [
-            OldMembers.RefuseLivingAsync(cluster.Members, cluster.EtcdAuthorities, canYield: cluster is OpenedBackup, cancellationToken),
+            OldMembers.RefuseRunningAsync(cluster.Members, cluster.EtcdAuthorities, canYield: cluster is OpenedBackup, cancellationToken),
             EndpointGuard.RefuseOccupiedAsync(request.Record, cancellationToken),
             FirstHolder.RefuseTakenAsync(request.Record, services.Time, cancellationToken),
         ];

@@ -19,7 +19,7 @@ public sealed class BackupController : ControlPlaneController
     private static readonly TimeSpan Debounce = TimeSpan.FromMilliseconds(250);
 
     /// <summary>The poll interval while a backup is open, because an agent that goes silent causes no watch event.</summary>
-    internal static readonly TimeSpan LookAfter = TimeSpan.FromSeconds(20);
+    internal static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(20);
 
     private readonly IKubernetesClient _client;
     private readonly BackupScheduler _scheduler;
@@ -63,7 +63,7 @@ public sealed class BackupController : ControlPlaneController
         var spec = controlPlane.Spec.Backup;
         var (schedule, drills) = (Schedule(spec?.Schedule, spec), Schedule(spec?.Drill?.Schedule, spec));
         await _reporter.ReportAsync(controlPlane, BackupReport.Of(controlPlane, schedule, drills, history, now), cancellationToken);
-        foreach (var litter in history.Litter(KeptFailures))
+        foreach (var litter in history.Deletable(KeptFailures))
             await _client.DeleteAsync(ResourceTypes.EtcdBackups, null, litter.Metadata.Name!, cancellationToken);
 
         if (history.UnderWay is { } underWay)
@@ -73,7 +73,7 @@ public sealed class BackupController : ControlPlaneController
 
         var isScheduled = (schedule is not null || drills is not null) && !PauseAnnotation.IsBackupPaused(controlPlane);
         return (isScheduled ? await _scheduler.CreateDueAsync(schedule, drills, history, now, cancellationToken) : null)
-            ?? (history.UnderWay is not null || history.Waiting is not null ? ReconcileResult.After(LookAfter) : ReconcileResult.Done);
+            ?? (history.UnderWay is not null || history.Waiting is not null ? ReconcileResult.After(PollInterval) : ReconcileResult.Done);
     }
 
     private static CronSchedule? Schedule(string? fields, BackupSpec? spec)

@@ -61,5 +61,5 @@ internal static class BackupDue
 /// <summary>When to make the next scheduled backup.</summary>
 /// <param name="Due">The schedule time for which a backup is due now; null if none is.</param>
 /// <param name="Attempt">The attempt number for that time, from 1.</param>
-/// <param name="LookAt">When to decide again at the latest; null when the schedule has ended.</param>
-internal sealed record BackupTiming(DateTimeOffset? Due, int Attempt, DateTimeOffset? LookAt);
+/// <param name="NextCheckAt">When to decide again at the latest; null when the schedule has ended.</param>
+internal sealed record BackupTiming(DateTimeOffset? Due, int Attempt, DateTimeOffset? NextCheckAt);

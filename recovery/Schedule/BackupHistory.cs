@@ -69,7 +69,7 @@ internal sealed class BackupHistory
     /// The scheduled EtcdBackups to delete: pruned ones, and all but the newest failed ones. Those that record the last passed drill, or
     /// failed drills since, are kept even without their bundles.
     /// </summary>
-    public IEnumerable<EtcdBackup> Litter(int keepFailed) =>
+    public IEnumerable<EtcdBackup> Deletable(int keepFailed) =>
         [
             .. _newestFirst
                 .Where(backup => backup.Spec.ScheduledFor is not null && backup.Status?.Phase == BackupPhases.Pruned)

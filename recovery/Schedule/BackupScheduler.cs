@@ -23,7 +23,7 @@ internal sealed partial class BackupScheduler(IKubernetesClient client, ILogger 
     )
     {
         if (history.HasOpenScheduled)
-            return ReconcileResult.After(BackupController.LookAfter);
+            return ReconcileResult.After(BackupController.PollInterval);
 
         // A drill's backup also counts as a scheduled backup, so one backup serves both when both are due.
         var (drill, backup) = (Drills(drills, history, now), Backups(schedule, history, now));
@@ -35,11 +35,11 @@ internal sealed partial class BackupScheduler(IKubernetesClient client, ILogger 
             )
         )
         {
-            return ReconcileResult.After(BackupController.LookAfter);
+            return ReconcileResult.After(BackupController.PollInterval);
         }
 
         // Wake up slightly late: waking just before the due time would cost another reconcile.
-        return new[] { drill?.LookAt, backup?.LookAt }.Min() is { } at
+        return new[] { drill?.NextCheckAt, backup?.NextCheckAt }.Min() is { } at
             ? ReconcileResult.After(Shorter(at - now + TimeSpan.FromMilliseconds(100), TimeSpan.FromHours(1)))
             : null;
     }

@@ -13,14 +13,14 @@ internal static class BackupTimes
     /// <summary>The same tolerance as for heartbeats; longer than a report takes to arrive.</summary>
     public static readonly TimeSpan Tolerance = TimeSpan.FromMinutes(1);
 
-    public static bool IsStillToCome(DateTimeOffset moment, DateTimeOffset now) => moment - now > Tolerance;
+    public static bool IsInFuture(DateTimeOffset moment, DateTimeOffset now) => moment - now > Tolerance;
 
     /// <returns>The same instance if nothing needs correcting.</returns>
     public static EtcdBackup Correct(EtcdBackup backup, DateTimeOffset now)
     {
         if (backup.Status is not { Phase.Length: > 0 } status)
             return backup;
-        var started = status.StartedAt is { } told && !IsStillToCome(told, now) ? told : Created(backup, now);
+        var started = status.StartedAt is { } told && !IsInFuture(told, now) ? told : Created(backup, now);
         var completed = Ended(status.CompletedAt, started, now);
         var drilled = Ended(status.Drill?.CompletedAt, started, now);
         if (started == status.StartedAt && completed == status.CompletedAt && drilled == status.Drill?.CompletedAt)
@@ -38,11 +38,11 @@ internal static class BackupTimes
 
     /// <summary>A backup never starts before its object is created, so this errs towards too old rather than too new.</summary>
     private static DateTimeOffset Created(EtcdBackup backup, DateTimeOffset now) =>
-        backup.Metadata.CreationTimestamp is { } created && !IsStillToCome(created, now) ? created : Rfc3339.WholeSecond(now);
+        backup.Metadata.CreationTimestamp is { } created && !IsInFuture(created, now) ? created : Rfc3339.WholeSecond(now);
 
     private static DateTimeOffset? Ended(DateTimeOffset? told, DateTimeOffset started, DateTimeOffset now) =>
         told is not { } moment ? null
-        : IsStillToCome(moment, now) ? Rfc3339.WholeSecond(now)
+        : IsInFuture(moment, now) ? Rfc3339.WholeSecond(now)
         : moment < started ? started
         : moment;
 }

@@ -4,12 +4,12 @@ namespace Cpctl.StaticPods.Caches;
 /// A node's last heartbeat. A node's clock may be wrong by hours, so its timestamp is trusted only while that clock agrees with the
 /// receiver's. Pure.
 /// </summary>
-/// <param name="Told">The timestamp that the node's agent wrote.</param>
-/// <param name="Heard">The time of the heartbeat by the receiver's clock.</param>
+/// <param name="SentAt">The timestamp that the node's agent wrote.</param>
+/// <param name="ReceivedAt">The time of the heartbeat by the receiver's clock.</param>
 /// <param name="Offset">
 /// How far the node's clock is ahead of the receiver's, negative when behind; null while they agree or it is unknown.
 /// </param>
-internal sealed record Heartbeat(DateTimeOffset Told, DateTimeOffset Heard, TimeSpan? Offset)
+internal sealed record Heartbeat(DateTimeOffset SentAt, DateTimeOffset ReceivedAt, TimeSpan? Offset)
 {
     /// <summary>
     /// Longer than a heartbeat takes to arrive, even over a new connection, and shorter than the silence that triggers any action.
@@ -23,7 +23,7 @@ internal sealed record Heartbeat(DateTimeOffset Told, DateTimeOffset Heard, Time
     {
         if (before is not { } last)
             return new Heartbeat(told, told - now > Tolerance ? now : told, null);
-        if (last.Told == told)
+        if (last.SentAt == told)
             return last;
         var offset = told - now;
         return offset.Duration() <= Tolerance ? new Heartbeat(told, told, null) : new Heartbeat(told, now, offset);

@@ -18,7 +18,7 @@ public sealed class NodeClocks(TimeProvider time)
         var name = node.Metadata.Name!;
         var heartbeat = Heartbeat.Next(_heard.TryGetValue(name, out var before) ? before : null, told, time.GetUtcNow());
         _heard[name] = heartbeat;
-        return node with { Status = status with { LastHeartbeat = heartbeat.Heard } };
+        return node with { Status = status with { LastHeartbeat = heartbeat.ReceivedAt } };
     }
 
     /// <summary>

@@ -47,7 +47,7 @@ public sealed record EndpointMove(string From, string To, string? Obstacle)
         return new EndpointMove(
             from,
             to,
-            Unsuitable(controlPlane.Spec, nodes)
+            Problem(controlPlane.Spec, nodes)
                 ?? lostName
                 ?? MissingCertificates(EndpointName.Host(to), latest, settings, reporting)
                 ?? Unreached(to, reporting, isPartial)
@@ -58,7 +58,7 @@ public sealed record EndpointMove(string From, string To, string? Obstacle)
     /// <summary>
     /// Why the endpoint of <paramref name="spec"/> is unusable even if every node reaches it now; null when it is usable.
     /// </summary>
-    public static string? Unsuitable(ControlPlaneSpec spec, IReadOnlyList<ControlPlaneNode> nodes)
+    public static string? Problem(ControlPlaneSpec spec, IReadOnlyList<ControlPlaneNode> nodes)
     {
         if (!Uri.TryCreate($"https://{spec.ControlPlaneEndpoint}", UriKind.Absolute, out var url))
             return "it is not host:port";

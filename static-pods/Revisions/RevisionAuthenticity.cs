@@ -27,7 +27,7 @@ internal sealed partial class RevisionAuthenticity(
 )
 {
     /// <returns>True if there was something to fix, so the cache is stale.</returns>
-    public async Task<bool> PutRightAsync(ControlPlane controlPlane, CancellationToken cancellationToken) =>
+    public async Task<bool> RepairAsync(ControlPlane controlPlane, CancellationToken cancellationToken) =>
         await SignAsync(cancellationToken) | await RefuseAsync(controlPlane, cancellationToken);
 
     /// <summary>Reads this node's copy of a revision, which came from an operator; null if it is missing or unusable.</summary>
@@ -118,7 +118,7 @@ internal sealed partial class RevisionAuthenticity(
     /// would otherwise block that revision forever.
     /// </summary>
     /// <returns>Whether such a Secret existed.</returns>
-    public async Task<bool> PutRightUnseenAsync(ControlPlane controlPlane, long number, CancellationToken cancellationToken)
+    public async Task<bool> RepairUncachedAsync(ControlPlane controlPlane, long number, CancellationToken cancellationToken)
     {
         var name = RevisionSecret.NameOf(number);
         if (await client.TryGetAsync(ResourceTypes.Secrets, RevisionSecret.Namespace, name, cancellationToken) is not { } secret)

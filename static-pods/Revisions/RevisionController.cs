@@ -70,12 +70,10 @@ public sealed partial class RevisionController : ControlPlaneController
 
     protected override async Task<ReconcileResult> ReconcileAsync(ControlPlane controlPlane, CancellationToken cancellationToken)
     {
-        if (
-            await _authenticity.PutRightAsync(controlPlane, cancellationToken) || await RestoreDeletedAsync(controlPlane, cancellationToken)
-        )
+        if (await _authenticity.RepairAsync(controlPlane, cancellationToken) || await RestoreDeletedAsync(controlPlane, cancellationToken))
         {
             // Reconcile again when the cache has caught up.
-            LookAgain();
+            Enqueue();
             return ReconcileResult.Done;
         }
 
@@ -94,7 +92,7 @@ public sealed partial class RevisionController : ControlPlaneController
         var latest = _caches.Revisions.Latest();
         _isMoving = _ofSpec.MoveOf(controlPlane, latest) is not null;
         var content = _ofSpec.Render(controlPlane, latest, files.Files);
-        var isNewest = latest is not null && latest.Number >= RevisionNumbers.Told(controlPlane, _caches.Nodes.List());
+        var isNewest = latest is not null && latest.Number >= RevisionNumbers.HighestReferenced(controlPlane, _caches.Nodes.List());
         var made =
             isNewest && latest!.Content.Hash == content.Hash ? null : await CreateAsync(controlPlane, latest, content, cancellationToken);
 
@@ -178,12 +176,12 @@ public sealed partial class RevisionController : ControlPlaneController
                 if (await TryCreateAsync(revision, cancellationToken))
                     LogBroughtBack(_logger, number);
                 else
-                    await _authenticity.PutRightUnseenAsync(controlPlane, number, cancellationToken);
+                    await _authenticity.RepairUncachedAsync(controlPlane, number, cancellationToken);
             }
-            else if (number == RevisionNumbers.Told(controlPlane, _caches.Nodes.List()))
+            else if (number == RevisionNumbers.HighestReferenced(controlPlane, _caches.Nodes.List()))
             {
                 // Confirm that the newest revision is really gone before deciding anything without it.
-                isBehind |= await _authenticity.PutRightUnseenAsync(controlPlane, number, cancellationToken);
+                isBehind |= await _authenticity.RepairUncachedAsync(controlPlane, number, cancellationToken);
             }
         }
 
@@ -226,8 +224,8 @@ public sealed partial class RevisionController : ControlPlaneController
             // Either the cache is stale, and the existing Secret may turn out to be this revision, or the cache can't see that Secret at
             // all.
             LogExists(_logger, revision.Number);
-            await _authenticity.PutRightUnseenAsync(controlPlane, revision.Number, cancellationToken);
-            LookAgain();
+            await _authenticity.RepairUncachedAsync(controlPlane, revision.Number, cancellationToken);
+            Enqueue();
             return null;
         }
 

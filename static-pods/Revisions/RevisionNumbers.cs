@@ -25,14 +25,14 @@ public static class RevisionNumbers
             )
             .OfType<long>()
             .Concat(existing)
-            .Append(Told(controlPlane, nodes))
+            .Append(HighestReferenced(controlPlane, nodes))
             .Max();
 
     /// <summary>
     /// The highest number in the ControlPlane's status or a node's target. While that revision is missing, no older one may be rolled out
     /// instead.
     /// </summary>
-    public static long Told(ControlPlane controlPlane, IEnumerable<ControlPlaneNode> nodes) =>
+    public static long HighestReferenced(ControlPlane controlPlane, IEnumerable<ControlPlaneNode> nodes) =>
         ControlPlaneNodes(nodes).Select(node => node.Spec.TargetRevision).Append(controlPlane.Status?.LatestRevision ?? 0).Max();
 
     /// <summary>

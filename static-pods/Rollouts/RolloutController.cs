@@ -132,7 +132,7 @@ public sealed partial class RolloutController : ControlPlaneController
         {
             Nodes = NodeReader.Read(current, controlPlane, _time.GetUtcNow()),
             Latest = _revisions.Latest()?.Number ?? 0,
-            Told = RevisionNumbers.Told(controlPlane, current),
+            HighestReferenced = RevisionNumbers.HighestReferenced(controlPlane, current),
             EtcdHashes = EtcdHashes(),
             Paused = PauseAnnotation.IsRolloutPaused(controlPlane),
             AllowOutage = controlPlane.Spec.Rollout.AllowOutage,
@@ -146,7 +146,7 @@ public sealed partial class RolloutController : ControlPlaneController
     ) =>
         state with
         {
-            Etcd = (await _observeEtcd(Endpoints(controlPlane, current), cancellationToken)).Knowing(controlPlane.Status?.Etcd),
+            Etcd = (await _observeEtcd(Endpoints(controlPlane, current), cancellationToken)).WithPublishedStatus(controlPlane.Status?.Etcd),
             LatestEtcd = _revisions.EtcdOf(state.Latest),
         };
 

@@ -12,7 +12,7 @@ internal static class RolloutPlan
 {
     public static RolloutStep Next(RolloutState state)
     {
-        var told = state.Nodes.Select(node => node.Target).Append(state.Told).Max();
+        var told = state.Nodes.Select(node => node.Target).Append(state.HighestReferenced).Max();
         if (state.Latest < told)
             return new RolloutStep.Wait($"revision {told} was deleted and has not been recreated yet");
 

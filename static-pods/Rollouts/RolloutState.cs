@@ -14,7 +14,7 @@ internal sealed record RolloutState
     public required long Latest { get; init; }
 
     /// <summary>The highest number in the status or a node's target; above <see cref="Latest"/> while that revision is deleted.</summary>
-    public long Told { get; init; }
+    public long HighestReferenced { get; init; }
 
     /// <summary>For each revision that still exists the hash of its etcd component: where it differs, etcd restarts.</summary>
     public required IReadOnlyDictionary<long, string> EtcdHashes { get; init; }

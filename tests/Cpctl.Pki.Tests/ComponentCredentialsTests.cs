@@ -98,7 +98,7 @@ public sealed class ComponentCredentialsTests : IDisposable
                 break;
             case "half":
                 File.Delete(Path.Combine(directory, "pki"));
-                break; // a link: killed before it was made
+                break; // killed before the link was created
         }
 
         Assert.True(_node.Ensure().Changed);

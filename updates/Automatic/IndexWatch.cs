@@ -8,15 +8,15 @@ namespace Cpctl.Updates.Automatic;
 /// <param name="read">Fetches the index; throws <see cref="InvalidDataException"/> if that fails.</param>
 internal sealed partial class IndexWatch(Func<UpdatesSpec, CancellationToken, Task<SignedIndex>> read, TimeProvider time, ILogger logger)
 {
-    internal static readonly TimeSpan Every = TimeSpan.FromHours(1);
-    internal static readonly TimeSpan Again = TimeSpan.FromMinutes(5);
+    internal static readonly TimeSpan FetchInterval = TimeSpan.FromHours(1);
+    internal static readonly TimeSpan RetryInterval = TimeSpan.FromMinutes(5);
 
     private long? _generation;
-    private IndexLook? _last;
+    private IndexFetchResult? _last;
 
     /// <param name="controlPlane">Must have spec.updates.</param>
     /// <param name="seen">The sequence of the newest index that was accepted; null before the first.</param>
-    public async Task<IndexLook> LookAsync(ControlPlane controlPlane, long? seen, CancellationToken cancellationToken)
+    public async Task<IndexFetchResult> FetchAsync(ControlPlane controlPlane, long? seen, CancellationToken cancellationToken)
     {
         var now = time.GetUtcNow();
         if (_last is { } last && _generation == controlPlane.Metadata.Generation && !IsDue(last, seen, now))
@@ -36,10 +36,10 @@ internal sealed partial class IndexWatch(Func<UpdatesSpec, CancellationToken, Ta
     }
 
     /// <summary>A fetch is also due if another leader has accepted a newer index meanwhile, or if the clock was set back.</summary>
-    private static bool IsDue(IndexLook last, long? seen, DateTimeOffset now) =>
-        now < last.At || now - last.At >= (last.Index is null ? Again : Every) || last.Index?.Sequence < seen;
+    private static bool IsDue(IndexFetchResult last, long? seen, DateTimeOffset now) =>
+        now < last.At || now - last.At >= (last.Index is null ? RetryInterval : FetchInterval) || last.Index?.Sequence < seen;
 
-    private async Task<IndexLook> ReadAsync(UpdatesSpec updates, long? seen, DateTimeOffset now, CancellationToken cancellationToken)
+    private async Task<IndexFetchResult> ReadAsync(UpdatesSpec updates, long? seen, DateTimeOffset now, CancellationToken cancellationToken)
     {
         try
         {
@@ -60,4 +60,4 @@ internal sealed partial class IndexWatch(Func<UpdatesSpec, CancellationToken, Ta
 /// <param name="At">The time of the fetch.</param>
 /// <param name="Index">The verified index; null if there is no usable one.</param>
 /// <param name="Problem">Why the index is unusable; null if it is usable.</param>
-internal sealed record IndexLook(DateTimeOffset At, ReleaseIndex? Index, string? Problem);
+internal sealed record IndexFetchResult(DateTimeOffset At, ReleaseIndex? Index, string? Problem);

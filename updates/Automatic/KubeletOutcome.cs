@@ -38,7 +38,7 @@ internal sealed record KubeletOutcome
     )
     {
         var following = pools
-            .Append(PoolView.Rest)
+            .Append(PoolView.Unpooled)
             .Where(pool => KubeletSources.Follows(pool.Spec.Kubelet, spec))
             .Select(pool => pool.Metadata.Name)
             .ToHashSet(StringComparer.Ordinal);

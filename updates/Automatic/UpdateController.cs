@@ -58,7 +58,7 @@ public sealed partial class UpdateController : ControlPlaneController
         Follow(caches.KubeNodes, _ => IsUnderWay());
         Read(caches.Pools);
         Read(caches.RevisionSecrets);
-        progress.Subscribe(LookAgain);
+        progress.Subscribe(Enqueue);
 
         bool IsUnderWay() => caches.ControlPlanes.Get(null, ControlPlane.OnlyName)?.Status?.Updates?.Target is { FinishedAt: null };
     }
@@ -75,7 +75,7 @@ public sealed partial class UpdateController : ControlPlaneController
             return ReconcileResult.Done;
 
         var known = Known(controlPlane.Status?.Updates, updates, _time.GetUtcNow());
-        var look = await _index.LookAsync(controlPlane, known.Sequence, cancellationToken);
+        var look = await _index.FetchAsync(controlPlane, known.Sequence, cancellationToken);
         if (look.Index is { } index)
             known = known with { Sequence = index.Sequence, LastLookAt = Rfc3339.WholeSecond(look.At) };
         var situation = Situation(controlPlane, known, look);
@@ -93,7 +93,7 @@ public sealed partial class UpdateController : ControlPlaneController
 
         // The next reconciliation evaluates the result, with fresh objects.
         await VerifyAsync(known.Target!, step, cancellationToken);
-        LookAgain();
+        Enqueue();
         return ReconcileResult.Done;
     }
 
@@ -115,7 +115,7 @@ public sealed partial class UpdateController : ControlPlaneController
                 Failed = status?.Failed ?? [],
             };
 
-    private UpdateSituation Situation(ControlPlane controlPlane, UpdatesStatus known, IndexLook look)
+    private UpdateSituation Situation(ControlPlane controlPlane, UpdatesStatus known, IndexFetchResult look)
     {
         var (all, now) = (_caches.Nodes.List(), _time.GetUtcNow());
         var nodes = NodeReader.Read(all, controlPlane, now);

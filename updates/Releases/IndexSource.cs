@@ -21,7 +21,7 @@ public sealed class IndexSource(IKubernetesClient client, TimeProvider time)
     /// <exception cref="InvalidDataException">The index can't be fetched; the message says why.</exception>
     public async Task<SignedIndex> ReadAsync(UpdatesSpec updates, CancellationToken cancellationToken)
     {
-        var credentials = ArtifactAddress.IsMeant(updates.Source) ? await CredentialsAsync(cancellationToken) : null;
+        var credentials = ArtifactAddress.HasOciScheme(updates.Source) ? await CredentialsAsync(cancellationToken) : null;
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         limit.CancelAfter(Limit);
         try

@@ -56,7 +56,7 @@ internal sealed class RemoteAccess(TrustAnchors? trust, CredentialsFile? credent
             : throw new CpctlException(
                 ExitCode.BadInput,
                 $"{address} is not a valid address",
-                ArtifactAddress.IsMeant(address) ? ArtifactAddress.Form : "it is no URL with http, https or oci",
+                ArtifactAddress.HasOciScheme(address) ? ArtifactAddress.Form : "it is no URL with http, https or oci",
                 "Use an address such as https://releases.example.org/index.json or oci://registry.example.org/releases:stable."
             );
     }

@@ -10,7 +10,7 @@ public sealed partial record ArtifactAddress(string Registry, string Repository,
     public const string Form = "an artifact needs a registry with a dot or a port in its name, a repository in lower case, and a tag";
 
     /// <summary>Whether a text starts with oci://, even if the rest is invalid.</summary>
-    public static bool IsMeant(string text) => text.StartsWith("oci://", StringComparison.Ordinal);
+    public static bool HasOciScheme(string text) => text.StartsWith("oci://", StringComparison.Ordinal);
 
     /// <returns>Null when the text is not a valid address.</returns>
     public static ArtifactAddress? TryParse(string text) =>

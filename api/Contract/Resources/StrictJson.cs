@@ -24,7 +24,7 @@ public static class StrictJson
             throw new JsonException("it is not UTF-8");
         if (json.IndexOf("\\u"u8) >= 0)
             CheckEscapes(json);
-#pragma warning disable RS0030 // This is what everybody else is to use in its place.
+#pragma warning disable RS0030 // This is the wrapper that all other code must use.
         return JsonNode.Parse(json, documentOptions: Options);
 #pragma warning restore RS0030
     }

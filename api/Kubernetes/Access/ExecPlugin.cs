@@ -58,9 +58,9 @@ internal sealed record ExecPlugin : ICredentialSource
         using var limited = new TimeoutToken(options.PluginTimeout, time, cancellationToken);
         try
         {
-            if (InteractiveMode == "Always" && !options.PluginMayAsk)
+            if (InteractiveMode == "Always" && !options.PluginMayPrompt)
                 throw new FormatException("it needs user input, and standard input is not a terminal");
-            var isInteractive = options.PluginMayAsk && InteractiveMode != "Never";
+            var isInteractive = options.PluginMayPrompt && InteractiveMode != "Never";
             using var process = Programs.Start(StartInfo(isInteractive));
             try
             {

@@ -37,7 +37,7 @@ public sealed record KubernetesClientOptions
     public TextWriter? PluginMessages { get; init; }
 
     /// <summary>Whether standard input is a terminal on which a credential plugin may prompt.</summary>
-    public bool PluginMayAsk { get; init; }
+    public bool PluginMayPrompt { get; init; }
 
     /// <summary>Replaces the network, for simulations with their own clock; null uses real connections.</summary>
     public HttpMessageHandler? Handler { get; init; }

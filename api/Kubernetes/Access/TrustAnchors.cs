@@ -49,10 +49,10 @@ public sealed class TrustAnchors(X509Certificate2Collection authorities)
     /// Whether a certificate chains to one of these CAs, directly or through the presented ones, and the chain is valid now.
     /// </summary>
     /// <param name="presented">The intermediates sent with the certificate; null for none.</param>
-    public bool Vouch(X509Certificate2 certificate, X509Certificate2Collection? presented = null) =>
+    public bool Trusts(X509Certificate2 certificate, X509Certificate2Collection? presented = null) =>
         ReachesAnchor(certificate, presented, Unrooted);
 
-    /// <summary>Like <see cref="Vouch"/>, but ignores validity periods.</summary>
+    /// <summary>Like <see cref="Trusts"/>, but ignores validity periods.</summary>
     public bool Signed(X509Certificate2 certificate) =>
         ReachesAnchor(certificate, presented: null, Unrooted | X509ChainStatusFlags.NotTimeValid);
 

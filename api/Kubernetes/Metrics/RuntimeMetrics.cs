@@ -113,7 +113,7 @@ public static class RuntimeMetrics
 
     internal static void NotAnswered(HttpMethod method) => Requests.Add(1, ApiRequests.Tags(method.Method, "none"));
 
-    internal static void TriedAgain(string pipeline) => TriesAgain.Add(1, CallRetries.Tags(pipeline));
+    internal static void CallRetried(string pipeline) => TriesAgain.Add(1, CallRetries.Tags(pipeline));
 
     internal static void Leads(string lease) => Acquired.Add(1, LeaseAcquired.Tags(lease));
 

@@ -73,14 +73,14 @@ public abstract class ControlPlaneController : IController, IDisposable
         Read(cache);
         cache.Subscribe(change =>
         {
-            if (change is InformerChange<ControlPlane> one && StatusRenewal.IsAll(one))
+            if (change is InformerChange<ControlPlane> one && StatusRenewal.IsOnlyRenewal(one))
                 return;
 
             if (concerns is null || concerns(change))
-                LookAgain();
+                Enqueue();
         });
     }
 
     /// <summary>Queues a reconcile, also for changes that no cache reports.</summary>
-    protected void LookAgain() => _queue.AddAfter(ControlPlane.OnlyName, _debounce);
+    protected void Enqueue() => _queue.AddAfter(ControlPlane.OnlyName, _debounce);
 }

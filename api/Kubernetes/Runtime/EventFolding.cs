@@ -6,20 +6,20 @@ namespace Cpctl.Api.Kubernetes.Runtime;
 /// </summary>
 internal sealed class EventFolding(TimeProvider time)
 {
-    public const int Apart = 10;
+    public const int MaxDistinctMessages = 10;
     public static readonly TimeSpan Window = TimeSpan.FromMinutes(10);
 
     private readonly Dictionary<string, Dictionary<string, DateTimeOffset>> _seen = new(StringComparer.Ordinal);
 
     /// <summary>Whether <paramref name="message"/> is one too many of its <paramref name="kind"/>.</summary>
-    public bool IsOneTooMany(string kind, string message)
+    public bool ShouldFold(string kind, string message)
     {
         var now = time.GetUtcNow();
         Forget(now);
         if (!_seen.TryGetValue(kind, out var messages))
             _seen[kind] = messages = new(StringComparer.Ordinal);
 
-        if (messages.Count >= Apart && !messages.ContainsKey(message))
+        if (messages.Count >= MaxDistinctMessages && !messages.ContainsKey(message))
             return true;
 
         messages[message] = now;

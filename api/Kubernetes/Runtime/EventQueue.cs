@@ -43,13 +43,13 @@ public sealed class EventQueue : IController
     /// <param name="about">The involved object.</param>
     /// <param name="reason">One word in CamelCase.</param>
     /// <param name="message">A sentence.</param>
-    public void Tell(IKubeObject about, EventSeverity severity, string reason, string message)
+    public void Enqueue(IKubeObject about, EventSeverity severity, string reason, string message)
     {
         lock (_gate)
         {
             var news = new PendingEvent(about, severity, reason, message, _time.GetUtcNow())
             {
-                IsFolded = _folding.IsOneTooMany($"{about.Kind}/{about.Metadata.Name}/{reason}", message),
+                IsFolded = _folding.ShouldFold($"{about.Kind}/{about.Metadata.Name}/{reason}", message),
             };
             var same = _pending.FindIndex(other => other.Key == news.Key);
             if (same >= 0)

@@ -136,7 +136,7 @@ internal sealed class LeaseHolder
         var held = ObservedHolder is null
             ? TimeSpan.Zero
             : TimeSpan.FromSeconds(lease.Spec?.LeaseDurationSeconds ?? _options.LeaseDuration.TotalSeconds);
-        var kept = IsLeftToNewer(lease.Metadata.Annotations?.GetValueOrDefault(ReleaseAnnotation), _options.Release)
+        var kept = YieldsToNewerRelease(lease.Metadata.Annotations?.GetValueOrDefault(ReleaseAnnotation), _options.Release)
             ? _options.NewerGoesFirst
             : TimeSpan.Zero;
         return _time.GetElapsedTime(_observedAt) < held + kept;
@@ -144,6 +144,6 @@ internal sealed class LeaseHolder
 
     /// <param name="last">The release that led last; null if it is not recorded.</param>
     /// <param name="own">Null where releases do not matter.</param>
-    internal static bool IsLeftToNewer(string? last, string? own) =>
+    internal static bool YieldsToNewerRelease(string? last, string? own) =>
         last is not null && own is not null && ReleaseOrder.Compare(last, own) > 0;
 }

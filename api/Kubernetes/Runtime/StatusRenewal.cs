@@ -22,12 +22,12 @@ public static class StatusRenewal
         status?.RenewedAt is not { } at || status.RenewedBy != node || at > now || now - at >= Every;
 
     /// <summary>Whether a change is only a status renewal, which needs no reconcile.</summary>
-    public static bool IsAll(InformerChange<ControlPlane> change) =>
+    public static bool IsOnlyRenewal(InformerChange<ControlPlane> change) =>
         change is { Type: WatchEventType.Modified, Previous: { } before, Object: var after }
         && before.Status?.RenewedAt != after.Status?.RenewedAt
-        && Essence(before) == Essence(after);
+        && SignificantFields(before) == SignificantFields(after);
 
-    private static string Essence(ControlPlane controlPlane) =>
+    private static string SignificantFields(ControlPlane controlPlane) =>
         JsonSerializer.Serialize(
             controlPlane with
             {

@@ -24,7 +24,7 @@ public static class ContainerLog
         using var reader = new StreamReader(stream);
         if (skipped)
         {
-            _ = reader.ReadLine(); // most likely the end of a line
+            _ = reader.ReadLine(); // Skips the first line, which is probably partial.
         }
 
         return Join(reader).TakeLast(count).ToList();

@@ -18,7 +18,7 @@ public sealed class ContainerdContent(string socket, TimeProvider time) : IImage
     private static readonly Metadata Namespace = new() { { "containerd-namespace", "k8s.io" } };
 
     public Task<string> TargetAsync(string name, CancellationToken cancellationToken) =>
-        AskAsync(
+        QueryAsync(
             $"image {name}",
             "Pull it again.",
             async (channel, options) =>
@@ -30,7 +30,7 @@ public sealed class ContainerdContent(string socket, TimeProvider time) : IImage
         );
 
     public Task ReadAsync(string digest, Stream target, CancellationToken cancellationToken) =>
-        AskAsync(
+        QueryAsync(
             $"layer or manifest {digest}",
             "containerd's setting discard_unpacked_layers must be false; then remove the image and pull it again. "
                 + "Or bring the image with `cpctl images load`, which keeps layers.",
@@ -44,7 +44,7 @@ public sealed class ContainerdContent(string socket, TimeProvider time) : IImage
             cancellationToken
         );
 
-    private async Task<T> AskAsync<T>(
+    private async Task<T> QueryAsync<T>(
         string what,
         string remedy,
         Func<GrpcChannel, CallOptions, Task<T>> ask,

@@ -36,7 +36,7 @@ public sealed class ImageFiles(IImageContent content, string architecture)
             {
                 await using (var file = File.Create(layer))
                     await ReadAsync(digest, file, LargestLayer, cancellationToken);
-                if (!await search.LookInAsync(layer, cancellationToken))
+                if (!await search.SearchAsync(layer, cancellationToken))
                     continue;
                 AtomicFile.Copy(found, target, FileModes.PublicDirectory);
                 return;

@@ -19,14 +19,14 @@ internal sealed class LayerSearch(IReadOnlyList<string> candidates, string copy)
 
     /// <returns>True if the layer contains a candidate, so no lower layer needs to be searched.</returns>
     /// <exception cref="ImageContentException">The file is not a valid layer.</exception>
-    public async Task<bool> LookInAsync(string layer, CancellationToken cancellationToken)
+    public async Task<bool> SearchAsync(string layer, CancellationToken cancellationToken)
     {
         try
         {
             await using var file = File.OpenRead(layer);
             await using var unpacked = Unpacked(file);
             await using var tar = new TarReader(unpacked);
-            return await LookAsync(tar, cancellationToken);
+            return await SearchEntriesAsync(tar, cancellationToken);
         }
         catch (Exception e) when (e is InvalidDataException or EndOfStreamException or ZstdException)
         {
@@ -34,7 +34,7 @@ internal sealed class LayerSearch(IReadOnlyList<string> candidates, string copy)
         }
     }
 
-    private async Task<bool> LookAsync(TarReader tar, CancellationToken cancellationToken)
+    private async Task<bool> SearchEntriesAsync(TarReader tar, CancellationToken cancellationToken)
     {
         var (best, hidden) = (_left.Count, new HashSet<string>(StringComparer.Ordinal));
         while (await StrictTar.NextEntryAsync(tar, cancellationToken) is { } entry)

@@ -7,7 +7,7 @@ namespace Cpctl.Bootstrap.Install.Endpoint;
 internal static class EndpointConflict
 {
     /// <summary>The cluster with the older CA wins. If both CAs date from the same second, the smaller pin wins.</summary>
-    public static bool WeWin(X509Certificate2 ours, X509Certificate2 theirs)
+    public static bool HasPrecedence(X509Certificate2 ours, X509Certificate2 theirs)
     {
         var age = ours.NotBefore.CompareTo(theirs.NotBefore);
         return age != 0 ? age < 0 : string.CompareOrdinal(AuthorityPin.Of(ours).Value, AuthorityPin.Of(theirs).Value) < 0;

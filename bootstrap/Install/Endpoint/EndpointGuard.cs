@@ -52,7 +52,7 @@ public sealed class EndpointGuard(Installation installation, IApiServerSlots slo
         )
         {
             using var theirs = look;
-            if (theirs is null || AuthorityPin.Of(theirs) == AuthorityPin.Of(ours) || EndpointConflict.WeWin(ours, theirs))
+            if (theirs is null || AuthorityPin.Of(theirs) == AuthorityPin.Of(ours) || EndpointConflict.HasPrecedence(ours, theirs))
                 continue;
             var stop = new PodStop(installation.Cri, installation.Node.Name, installation.Polling);
             await new InstallRollback(installation.Paths, slots, stop, installation.Archive).RunAsync(say, cancellationToken);

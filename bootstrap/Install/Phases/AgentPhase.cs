@@ -23,7 +23,7 @@ public sealed class AgentPhase(Installation installation) : IPhase
                     await installation.NodeObjectAsync(token) is { Status.AgentVersion: not null }
                         ? null
                         : await installation.Pods.DescribeAsync(podName, token),
-                progress.Say,
+                progress.Report,
                 "Correct the problem that its log shows, then run the same command again.",
                 cancellationToken
             );

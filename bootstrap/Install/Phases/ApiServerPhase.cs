@@ -37,7 +37,7 @@ public sealed class ApiServerPhase(Installation installation, IApiServerSlots sl
                     await LocalApi.FaultForAdministratorAsync(installation.Api, token) is not { } fault ? null
                     : installation.IsHandedOver ? fault
                     : await installation.Pods.DescribeAsync(podName, token),
-                progress.Say,
+                progress.Report,
                 "Correct the problem that its log shows, then run the same command again.",
                 cancellationToken
             );

@@ -15,7 +15,7 @@ public sealed class CertificatesPhase(Installation installation) : IPhase
     public Task RunAsync(IPhaseProgress progress, CancellationToken cancellationToken)
     {
         var paths = installation.Paths;
-        progress.Say("signers");
+        progress.Report("signers");
         var signers = SignerSet.TryLoad(paths) ?? SignerSet.Create(installation.PkiSettings, installation.Provided, installation.Time);
         signers.Save(paths);
         using (SealingKey.LoadOrCreate(paths))
@@ -36,7 +36,7 @@ public sealed class CertificatesPhase(Installation installation) : IPhase
             ResolverFile = HostResolver.KubeletFile(paths),
         };
         identity.Save(paths);
-        progress.Say("certificates and kubeconfigs");
+        progress.Report("certificates and kubeconfigs");
         NodeCredentials.EnsureControlPlane(signers, installation.PkiSettings, identity, paths, installation.Time);
         installation.Signers = signers;
         installation.Identity = identity;

@@ -20,10 +20,10 @@ public sealed class DonePhase(Installation installation, EndpointGuard guard) : 
                 "the API server to be ready",
                 Limit,
                 token => LocalApi.FaultAsync(installation.Api, token),
-                progress.Say,
+                progress.Report,
                 "Check `cpctl status`.",
                 cancellationToken
             );
-        await guard.RefuseRivalAsync(progress.Say, cancellationToken);
+        await guard.RefuseRivalAsync(progress.Report, cancellationToken);
     }
 }

@@ -33,7 +33,7 @@ public sealed class EtcdPhase(Installation installation) : IPhase
                         ? $"etcd at {EtcdConnection.LocalUrl} does not serve yet"
                         : await installation.Pods.DescribeAsync(TemporaryEtcd.PodName, token);
                 },
-                progress.Say,
+                progress.Report,
                 "Correct the problem that its log shows, then run the same command again.",
                 cancellationToken
             );

@@ -24,7 +24,7 @@ public sealed class HandOverPhase(Installation installation) : IPhase
                 "the temporary etcd member to leave",
                 Limit,
                 token => MissingAsync(remains, token),
-                progress.Say,
+                progress.Report,
                 "The operator removes it as soon as the node's own member serves. "
                     + "Check the operator's log and `cpctl status`, then run the same command again to continue.",
                 cancellationToken

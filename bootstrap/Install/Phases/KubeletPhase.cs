@@ -52,7 +52,7 @@ public sealed class KubeletPhase(Installation installation) : IPhase
         // Write these files only once: the agent may have changed them since, and files that it removed must not reappear.
         if (!installation.Journal.IsDone(Name, FirstNodeFiles.Step))
         {
-            progress.Say("manifests and configuration");
+            progress.Report("manifests and configuration");
             await kubelet.StopPackagedAsync(cancellationToken);
             // Skip this for a restore: the agent would start the operator too, which a restored cluster must not have yet.
             if (installation.Record.Restored is null)

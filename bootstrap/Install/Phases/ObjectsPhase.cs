@@ -15,12 +15,12 @@ public sealed class ObjectsPhase(Installation installation, EndpointGuard guard)
 
     public async Task RunAsync(IPhaseProgress progress, CancellationToken cancellationToken)
     {
-        await guard.RefuseRivalAsync(progress.Say, cancellationToken);
+        await guard.RefuseRivalAsync(progress.Report, cancellationToken);
         var objects = new ClusterObjects(installation, new ApiStartupRetry(installation.Time));
-        progress.Say("custom resource definitions, namespaces and roles");
+        progress.Report("custom resource definitions, namespaces and roles");
         await Task.WhenAll(objects.EnsureDefinitionsAsync(cancellationToken), objects.EnsureFoundationAsync(cancellationToken));
         await objects.EnsureFileObjectsAsync(cancellationToken);
-        progress.Say($"signers, revision {installation.Revision.Number} and the control plane");
+        progress.Report($"signers, revision {installation.Revision.Number} and the control plane");
         await Task.WhenAll(
             objects.EnsureRegistryCredentialsAsync(cancellationToken),
             objects.EnsureSignersAsync(cancellationToken),
@@ -29,7 +29,7 @@ public sealed class ObjectsPhase(Installation installation, EndpointGuard guard)
             objects.EnsureControlPlaneAsync(cancellationToken),
             objects.EnsureClusterInfoAsync(cancellationToken)
         );
-        progress.Say("this node");
+        progress.Report("this node");
         await objects.EnsureNodeAsync(cancellationToken);
         _token ??= await objects.CreateTokenAsync(cancellationToken);
     }

@@ -21,7 +21,7 @@ public sealed class RevisionPhase(Installation installation) : IPhase
                 $"the agent to apply revision {installation.Revision.Number}",
                 Limit,
                 async token => RevisionProgress.Missing(await installation.NodeObjectAsync(token)),
-                progress.Say,
+                progress.Report,
                 "Check `cpctl status`, then run the same command again to continue.",
                 cancellationToken
             );

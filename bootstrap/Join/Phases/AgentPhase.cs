@@ -23,7 +23,7 @@ internal sealed class AgentPhase(Joining joining) : IPhase
                 "the agent to report",
                 Limit,
                 async token => joining.IsWorker ? await LocalAsync(token) : await ReportedAsync(token),
-                progress.Say,
+                progress.Report,
                 "Correct the problem that is shown, then run the same command again.",
                 cancellationToken
             );

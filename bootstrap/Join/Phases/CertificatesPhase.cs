@@ -22,7 +22,7 @@ internal sealed class CertificatesPhase(Joining joining) : IPhase
             return;
         }
 
-        progress.Say("requesting the kubelet's certificates from the operator");
+        progress.Report("requesting the kubelet's certificates from the operator");
         var bundle = await AuthoritiesAsync(cancellationToken);
         NodeCredentials.EnsureWorkerFiles(bundle, settings, joining.Identity, joining.Paths);
         await new WorkerCertificates(joining.Api, joining.Paths, joining.Time).EnsureAllAsync(

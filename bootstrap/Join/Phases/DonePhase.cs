@@ -19,7 +19,7 @@ internal sealed class DonePhase(Joining joining) : IPhase
                 "the cluster to include this node",
                 Limit,
                 MissingAsync,
-                progress.Say,
+                progress.Report,
                 "Check `cpctl status`, then run the same command again to continue.",
                 cancellationToken
             );

@@ -70,14 +70,14 @@ internal sealed class IdentityPhase(Joining joining) : IPhase
         await RetryPipeline.JoinIdentity.RunAsync(
             async token =>
             {
-                progress.Say("requesting an identity from the cluster");
+                progress.Report("requesting an identity from the cluster");
                 await join.RequestIdentityAsync(
                     node.Name,
                     node.Ip,
                     role,
                     joining.Authority,
                     waited =>
-                        progress.Say(
+                        progress.Report(
                             waited < TimeSpan.FromSeconds(2)
                                 ? "waiting for the operator"
                                 : "waiting for the cluster's operator to answer (is the first node still being installed?)"
@@ -89,7 +89,7 @@ internal sealed class IdentityPhase(Joining joining) : IPhase
             TemporaryFailure.Is,
             joining.Time,
             cancellationToken,
-            onRetry: failure => progress.Say($"the API server does not answer: {failure.Message}")
+            onRetry: failure => progress.Report($"the API server does not answer: {failure.Message}")
         );
     }
 

@@ -55,7 +55,7 @@ internal sealed class KubeletPhase(Joining joining, Journal journal) : IPhase
         // Write these files only once: the agent owns them as soon as it runs.
         if (!journal.IsDone(Name, FilesStep))
         {
-            progress.Say("manifests and configuration");
+            progress.Report("manifests and configuration");
             await kubelet.StopPackagedAsync(cancellationToken);
             var revision = joining.IsWorker ? WorkerRevision(image!) : await RevisionAsync(progress, cancellationToken);
             var files = NodePlaceholders
@@ -150,7 +150,7 @@ internal sealed class KubeletPhase(Joining joining, Journal journal) : IPhase
                     return e.Message;
                 }
             },
-            progress.Say,
+            progress.Report,
             "Check the log of the cpctl-operator pod on a control-plane node.",
             cancellationToken
         );
@@ -170,7 +170,7 @@ internal sealed class KubeletPhase(Joining joining, Journal journal) : IPhase
                 RevisionSecret.NameOf(node.Spec.TargetRevision),
                 cancellationToken
             );
-            return secret is null ? null : RevisionSecret.ReadJudged(secret, joining.Signers);
+            return secret is null ? null : RevisionSecret.ReadVerified(secret, joining.Signers);
         }
         catch (Exception e) when (e is KubernetesTransportException or KubernetesApiException)
         {

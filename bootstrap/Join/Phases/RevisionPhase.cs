@@ -24,7 +24,7 @@ internal sealed class RevisionPhase(Joining joining) : IPhase
                 "the agent to apply the node's revision",
                 Limit,
                 token => MissingAsync(token),
-                progress.Say,
+                progress.Report,
                 "Check `cpctl status`, then run the same command again to continue.",
                 cancellationToken
             );

@@ -26,7 +26,7 @@ internal sealed class SignersPhase(Joining joining) : IPhase
             "the cluster's settings",
             Limit,
             MissingAsync,
-            progress.Say,
+            progress.Report,
             "Check `cpctl status` on a control-plane node.",
             cancellationToken
         );

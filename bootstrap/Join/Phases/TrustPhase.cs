@@ -17,7 +17,7 @@ internal sealed class TrustPhase(Joining joining) : IPhase
 
     public async Task RunAsync(IPhaseProgress progress, CancellationToken cancellationToken)
     {
-        progress.Say($"verifying the identity of {joining.Input.Endpoint}");
+        progress.Report($"verifying the identity of {joining.Input.Endpoint}");
         joining.Authority = await FetchAsync(progress, cancellationToken);
         var time = await ServerClock.ReadAsync(joining.Input.Url, joining.Authority, cancellationToken);
         var findings = ClockCheck
@@ -47,7 +47,7 @@ internal sealed class TrustPhase(Joining joining) : IPhase
             failure => failure is CpctlException { Code: ExitCode.Unreachable },
             joining.Time,
             cancellationToken,
-            onRetry: failure => progress.Say($"{joining.Input.Endpoint} does not answer yet: {((CpctlException)failure).Why}")
+            onRetry: failure => progress.Report($"{joining.Input.Endpoint} does not answer yet: {((CpctlException)failure).Why}")
         );
     }
 }

@@ -10,7 +10,7 @@ internal sealed class KmsPluginCheck(TimeProvider time) : IPreflightCheck
 {
     public async Task<IReadOnlyList<Finding>> CheckAsync(PreflightSubject subject, CancellationToken cancellationToken)
     {
-        var plugins = await Task.WhenAll(subject.KmsEndpoints.Select(endpoint => KmsPlugin.AskAsync(endpoint, time, cancellationToken)));
+        var plugins = await Task.WhenAll(subject.KmsEndpoints.Select(endpoint => KmsPlugin.ProbeAsync(endpoint, time, cancellationToken)));
         return
         [
             .. plugins

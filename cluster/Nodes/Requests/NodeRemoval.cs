@@ -50,7 +50,7 @@ public sealed class NodeRemoval(IKubernetesClient api, TimeProvider time, TextWr
             ["metadata"] = new JsonObject { ["uid"] = node.Metadata.Uid },
             ["spec"] = evict ? new JsonObject { ["leave"] = true, ["evict"] = true } : new JsonObject { ["leave"] = true },
         };
-        await AskAsync(name, patch, cancellationToken);
+        await RequestAsync(name, patch, cancellationToken);
         if (!wait)
             return await SayAsync($"{name} has been asked to leave");
         await UntilGoneAsync(name, isWorker, cancellationToken);
@@ -75,7 +75,7 @@ public sealed class NodeRemoval(IKubernetesClient api, TimeProvider time, TextWr
                     + $"{next} {(isAlive ? "votes in etcd" : "joins")}"
             );
         }
-        await AskAsync(old, new JsonObject { ["spec"] = new JsonObject { ["replacedBy"] = next } }, cancellationToken);
+        await RequestAsync(old, new JsonObject { ["spec"] = new JsonObject { ["replacedBy"] = next } }, cancellationToken);
         if (!wait)
             return await SayAsync($"{old} has been asked to leave");
         await UntilGoneAsync(old, isWorker: false, cancellationToken);
@@ -118,7 +118,7 @@ public sealed class NodeRemoval(IKubernetesClient api, TimeProvider time, TextWr
             );
         });
 
-    private Task<ControlPlaneNode> AskAsync(string name, JsonObject patch, CancellationToken cancellationToken) =>
+    private Task<ControlPlaneNode> RequestAsync(string name, JsonObject patch, CancellationToken cancellationToken) =>
         ClusterErrors.ExplainAsync(() => api.MergePatchAsync(ResourceTypes.ControlPlaneNodes, null, name, patch, cancellationToken));
 
     private async Task<ExitCode> SayAsync(TerminalLine text)

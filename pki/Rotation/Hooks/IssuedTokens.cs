@@ -57,7 +57,7 @@ internal sealed partial class IssuedTokens(IKubernetesClient client, TimeProvide
         _refused.Clear();
         await foreach (var (secret, token) in OldAsync(context, cancellationToken))
         {
-            var signed = Encoding.UTF8.GetBytes(token.SignedAnew(context.Signers.ServiceAccounts.Active));
+            var signed = Encoding.UTF8.GetBytes(token.SignWith(context.Signers.ServiceAccounts.Active));
             var patch = new JsonObject
             {
                 ["metadata"] = new JsonObject { ["resourceVersion"] = secret.Metadata.ResourceVersion },

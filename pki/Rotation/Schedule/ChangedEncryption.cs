@@ -21,7 +21,9 @@ internal static class ChangedEncryption
     {
         var (wanted, active) = (controlPlane.Spec.Encryption, keys.Active);
         return (!wanted.Resources.ToHashSet(StringComparer.Ordinal).SetEquals(active.Resources) || wanted.Kms != active.Kms)
-            && nodes.Where(node => node.Spec.Role == NodeRoles.ControlPlane).All(node => Can(node, CapabilitiesStatus.EncryptedResources))
+            && nodes
+                .Where(node => node.Spec.Role == NodeRoles.ControlPlane)
+                .All(node => HasCapability(node, CapabilitiesStatus.EncryptedResources))
             && (wanted.Kms is null || KmsReadiness.Problem([wanted.Kms.Endpoint], nodes) is null)
             && ControlPlaneRules.Check(controlPlane.Spec).Count == 0;
     }
@@ -40,7 +42,7 @@ internal static class ChangedEncryption
         && kms != context.ControlPlane.Spec.Encryption.Kms
         && kms != settings().Kms;
 
-    internal static bool Can(ControlPlaneNode node, string capability) =>
+    internal static bool HasCapability(ControlPlaneNode node, string capability) =>
         node.Status is { Capabilities: { } told } status
         && told.AgentVersion == status.AgentVersion
         && told.Names.Contains(capability, StringComparer.Ordinal);

@@ -21,7 +21,7 @@ internal sealed class BuildPhase(RecoveryWork recovery, InPlaceOrder order, Open
     {
         if (InPlaceRecord.TryLoad(recovery.Paths) is not null)
         {
-            BuiltData.Need(recovery);
+            BuiltData.Require(recovery);
             return;
         }
 
@@ -49,7 +49,7 @@ internal sealed class BuildPhase(RecoveryWork recovery, InPlaceOrder order, Open
                     + $"epoch {order.Record.Epoch}{(content.LeftOut is { } mode ? $"; left out: {mode}" : "")}"
             );
             recovery.Journal.Append(Name, Step, JournalState.Done, built);
-            progress.Say(built);
+            progress.Report(built);
             (order.Record with { Built = built }).Save(recovery.Paths);
         }
         catch (Exception e) when (e is IOException or InvalidDataException or UnauthorizedAccessException)

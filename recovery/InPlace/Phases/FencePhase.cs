@@ -26,7 +26,7 @@ internal sealed class FencePhase(RecoveryWork recovery, EtcdMemberPool pool) : I
 
     public async Task RunAsync(IPhaseProgress progress, CancellationToken cancellationToken)
     {
-        if (recovery.Files.IsRebuilt || Directory.Exists(recovery.Files.Leaving) || SwappedData.IsIn(recovery))
+        if (recovery.Files.IsRebuilt || Directory.Exists(recovery.Files.Leaving) || SwappedData.IsInPlace(recovery))
             return;
         var stop = new ComponentStop(recovery);
         if (!File.Exists(recovery.Files.Present))
@@ -79,7 +79,7 @@ internal sealed class FencePhase(RecoveryWork recovery, EtcdMemberPool pool) : I
                     return e.Message;
                 }
             },
-            progress.Say,
+            progress.Report,
             Remedy,
             cancellationToken
         );

@@ -41,7 +41,7 @@ internal sealed class FillPhase(RecoveryWork recovery, InPlaceOrder order) : IPh
                             manifests.PodsOf(ComponentNames.Etcd) is [.., var pod] ? pod : ComponentNames.Etcd,
                             token
                         ),
-                progress.Say,
+                progress.Report,
                 "Correct the problem that its log shows, then run the same command again.",
                 cancellationToken
             );

@@ -17,26 +17,26 @@ internal sealed class SwapPhase(RecoveryWork recovery, long epoch) : IPhase
     {
         var directory = recovery.Paths.EtcdDataDirectory;
         var (data, leaving) = (Path.Combine(directory, "member"), recovery.Files.Leaving);
-        if (!SwappedData.IsIn(recovery))
+        if (!SwappedData.IsInPlace(recovery))
         {
             recovery.RequireStoppedEtcd();
-            BuiltData.Need(recovery);
+            BuiltData.Require(recovery);
 
             // Plain renames suffice: the prepared data is inside the data directory, which may be a mount point.
-            progress.Say("moving the previous data away");
+            progress.Report("moving the previous data away");
             NodeDirectory.Ensure(leaving, FileModes.SecretDirectory);
             if (Directory.Exists(data))
                 Directory.Move(data, Path.Combine(leaving, "member"));
             var stamp = Path.Combine(directory, DataDirectoryStamp.FileName);
             if (File.Exists(stamp))
                 File.Move(stamp, Path.Combine(leaving, DataDirectoryStamp.FileName), overwrite: true);
-            progress.Say("moving the new data into place");
+            progress.Report("moving the new data into place");
             Directory.Move(Path.Combine(recovery.Files.Building, "member"), data);
         }
 
         if (Directory.Exists(leaving))
         {
-            progress.Say("archiving the previous data");
+            progress.Report("archiving the previous data");
             recovery.Journal.Append(
                 Name,
                 "archived",
@@ -45,7 +45,7 @@ internal sealed class SwapPhase(RecoveryWork recovery, long epoch) : IPhase
             );
         }
 
-        progress.Say("recording the identity of the new data");
+        progress.Report("recording the identity of the new data");
         if (Directory.Exists(recovery.Files.Building))
             Directory.Delete(recovery.Files.Building);
         new NewIdentity(recovery).Write(Name, epoch);

@@ -15,9 +15,9 @@ internal static class AbortPhase
         progress.Begin(Name);
         AbortMarker.Write(recovery, Name);
         await undo();
-        progress.Say("restarting what was stopped");
+        progress.Report("restarting what was stopped");
         new StoppedManifests(recovery.Paths, recovery.Files).PutBack();
-        progress.Say("done");
+        progress.Report("done");
         recovery.Journal.Append(Name, null, JournalState.Done);
         await new DonePhase(recovery).RunAsync(progress, cancellationToken);
         progress.End(Name);

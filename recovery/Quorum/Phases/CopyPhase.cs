@@ -28,7 +28,7 @@ internal sealed class CopyPhase(RecoveryWork recovery) : IPhase
                 $"last entry {log.LastIndex} of term {log.LastTerm}, recorded as committed {log.RecordedCommit}"
             );
             recovery.Journal.Append(Name, Step, JournalState.Done, found);
-            progress.Say(found);
+            progress.Report(found);
         }
         catch (InvalidDataException e)
         {

@@ -26,14 +26,14 @@ internal sealed class DataPhase(RecoveryWork recovery, long knownEpoch, Func<Can
         var epoch = await Task.Run(() => RecoveredData.NextEpoch(database, knownEpoch, cancellationToken), cancellationToken);
         if (isBefore)
         {
-            progress.Say("archiving the previous data");
+            progress.Report("archiving the previous data");
             recovery.RequireStoppedEtcd();
 
             // Also archives the remains of a move across file systems that was killed; the archive already has the full copy.
             if (Directory.Exists(Path.Combine(directory, "member")))
                 Archived(recovery.Archive.Move(directory, "etcd", recovery.Paths.EtcdArchiveDirectory));
             NodeDirectory.Ensure(directory, FileModes.SecretDirectory);
-            progress.Say("building the new cluster's data");
+            progress.Report("building the new cluster's data");
             await Task.Run(() => Build(database, epoch, cancellationToken), cancellationToken);
             Directory.Move(Path.Combine(recovery.Files.Building, "member"), Path.Combine(directory, "member"));
         }

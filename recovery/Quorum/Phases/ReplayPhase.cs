@@ -28,7 +28,7 @@ internal sealed class ReplayPhase(RecoveryWork recovery) : IPhase
             AtomicFile.Write(manifest, ReplayEtcd.Manifest(manifests.Text(node), recovery.Paths.OnNode(files.Copy)), FileModes.Secret);
             var revision = await ServeAsync(progress, cancellationToken);
             File.Delete(manifest);
-            await recovery.Stop.UntilGoneAsync([ReplayEtcd.PodName], Grace, progress.Say, cancellationToken);
+            await recovery.Stop.UntilGoneAsync([ReplayEtcd.PodName], Grace, progress.Report, cancellationToken);
             AtomicFile.Write(files.Replayed, revision.ToString(CultureInfo.InvariantCulture), FileModes.Secret);
             recovery.Journal.Append(
                 Name,
@@ -40,7 +40,7 @@ internal sealed class ReplayPhase(RecoveryWork recovery) : IPhase
 
         // An earlier run that was killed may have left the manifest or the pod behind.
         File.Delete(manifest);
-        await recovery.Stop.UntilGoneAsync([ReplayEtcd.PodName], Grace, progress.Say, cancellationToken);
+        await recovery.Stop.UntilGoneAsync([ReplayEtcd.PodName], Grace, progress.Report, cancellationToken);
     }
 
     /// <returns>The revision after the whole WAL was applied.</returns>
@@ -68,7 +68,7 @@ internal sealed class ReplayPhase(RecoveryWork recovery) : IPhase
                         return e.Message;
                     }
                 },
-                progress.Say,
+                progress.Report,
                 "Correct the problem that its log shows, then run the same command again. The node's own data is unchanged.",
                 cancellationToken
             );

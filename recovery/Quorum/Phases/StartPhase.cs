@@ -28,7 +28,7 @@ internal sealed class StartPhase(RecoveryWork recovery) : IPhase
                         ? await AboutAsync(manifests, ComponentNames.Etcd, token)
                     : await LocalApi.FaultAsync(api, token) is not null ? await AboutAsync(manifests, ComponentNames.ApiServer, token)
                     : null,
-                progress.Say,
+                progress.Report,
                 "Correct the problem that its log shows, then run the same command again to continue. "
                     + "The agent does the remaining work even without this command.",
                 cancellationToken

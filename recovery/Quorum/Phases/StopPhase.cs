@@ -15,6 +15,6 @@ internal sealed class StopPhase(RecoveryWork recovery) : IPhase
         await new ComponentStop(recovery).RunAsync(StoppedManifests.Order, progress, cancellationToken);
 
         // Pods have been crash-looping without etcd. Restarting the kubelet resets their back-off.
-        KubeletRestart.Ask(recovery.Paths);
+        KubeletRestart.Request(recovery.Paths);
     }
 }

@@ -27,7 +27,7 @@ internal sealed record OldCluster(IReadOnlyList<string> Members, IReadOnlyList<s
     /// <exception cref="CpctlException">Refused (3): the old etcd has no quorum, so its nodes can't be told to yield.</exception>
     public static async Task<OldCluster?> ReadAsync(OpenedBackup backup, TimeProvider time, CancellationToken cancellationToken)
     {
-        var living = await OldMembers.LivingAsync(
+        var living = await OldMembers.RespondingUrlsAsync(
             backup.Members.Where(member => !member.IsLearner).SelectMany(member => member.ClientUrls),
             backup.EtcdAuthorities,
             cancellationToken
@@ -53,7 +53,7 @@ internal sealed record OldCluster(IReadOnlyList<string> Members, IReadOnlyList<s
                 ];
 
                 // Members may have joined since the backup.
-                var now = await OldMembers.LivingAsync(members, backup.EtcdAuthorities, cancellationToken);
+                var now = await OldMembers.RespondingUrlsAsync(members, backup.EtcdAuthorities, cancellationToken);
                 return new OldCluster(members, [.. now.Select(one => one.Host.Trim('[', ']')).Distinct()], facts);
             }
             catch (EtcdException e)

@@ -49,7 +49,7 @@ internal sealed class TakeOverPhase(Installation installation, TakenOver old, Et
         if (wasTelling)
         {
             // Nodes that yield stop their old members. The rejoin phase names any node that missed the signal.
-            progress.Say(
+            progress.Report(
                 "the old cluster's etcd no longer answers: an earlier run was interrupted while its nodes were being told to yield"
             );
             return;
@@ -89,7 +89,7 @@ internal sealed class TakeOverPhase(Installation installation, TakenOver old, Et
                 }
                 catch (EtcdException e)
                 {
-                    progress.Say($"{step}: {e.Message}");
+                    progress.Report($"{step}: {e.Message}");
                 }
             }
 

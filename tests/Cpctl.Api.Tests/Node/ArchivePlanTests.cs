@@ -13,10 +13,10 @@ public sealed class ArchivePlanTests
     [InlineData(3, 30, 0, true, "")]
     [InlineData(1, 30, 0, true, "etcd50 etcd40 membership.json40")]
     [InlineData(1, 45, 0, true, "etcd50")]
-    [InlineData(0, 30, 0, true, "etcd50 etcd40 membership.json40")] // the newest stays all the same
-    [InlineData(1, 30, 0, false, "membership.json40")] // nothing is in etcd's own directory: who knows whether it is elsewhere
+    [InlineData(0, 30, 0, true, "etcd50 etcd40 membership.json40")] // the newest is always kept
+    [InlineData(1, 30, 0, false, "membership.json40")] // etcd has no data, so an archive may be the only copy
     [InlineData(3, 30, 250, true, "etcd50")]
-    [InlineData(3, 30, 1, true, "etcd50 membership.json40 etcd40")] // the newest of each kind are larger than that
+    [InlineData(3, 30, 1, true, "etcd50 membership.json40 etcd40")] // the newest of each kind exceed the size limit
     public void Remove_Rule_KeepsTheNewestAndTheYoung(int last, int days, long bytes, bool hasData, string gone)
     {
         ArchivedEntry[] entries =

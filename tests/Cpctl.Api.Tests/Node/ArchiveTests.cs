@@ -107,7 +107,7 @@ public sealed class ArchiveTests : IDisposable
     {
         MakeTree(_temp.At("etcd"));
         File.SetUnixFileMode(_temp.At("etcd/member/db"), UnixFileMode.None);
-        Directory.CreateDirectory(_temp.At("copy")); // a target that is there: even root can't rename onto it
+        Directory.CreateDirectory(_temp.At("copy")); // an existing target fails the rename, even for root
         File.WriteAllText(_temp.At("copy/somebodys"), "");
 
         Assert.ThrowsAny<Exception>(() => Archive.CopyThenRemove(_temp.At("etcd"), _temp.At("copy")));
@@ -196,7 +196,7 @@ public sealed class ArchiveTests : IDisposable
         Assert.Single(Directory.EnumerateFileSystemEntries(beside));
     }
 
-    private string Other => Path.Combine("/dev/shm", Path.GetFileName(_temp.Path)); // memory, on every Linux
+    private string Other => Path.Combine("/dev/shm", Path.GetFileName(_temp.Path)); // a tmpfs on every Linux
 
     private static void MakeTree(string root)
     {

@@ -34,7 +34,7 @@ public sealed class AutomaticArchivePlanTests
     [InlineData("b/1", "c/1", "")]
     [InlineData(Own, "b/1", "etcd60")]
     [InlineData(Own, Own, "etcd60 etcd50")]
-    [InlineData(null, null, "")] // nobody knows whose
+    [InlineData(null, null, "")] // the cluster is unknown
     public void Remove_Origins_NeverTheOnlyCopy(string? older, string? newer, string gone)
     {
         ArchivedEntry[] entries = [Entry("etcd", 60, older), Entry("etcd", 50, newer), Entry("etcd", 1, Own)];

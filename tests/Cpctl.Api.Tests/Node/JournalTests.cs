@@ -76,7 +76,7 @@ public sealed class JournalTests : IDisposable
             using (var journal = new Journal(File1, _time))
             {
                 journal.Append("first", null, JournalState.Done);
-                File.AppendAllText(File1, line[..length]); // what a full disk leaves
+                File.AppendAllText(File1, line[..length]); // a partial line, as after a full disk
                 journal.Append("second", null, JournalState.Done);
             }
 

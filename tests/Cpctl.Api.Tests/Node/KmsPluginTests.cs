@@ -39,7 +39,7 @@ public sealed class KmsPluginTests
         await plugin.StartAsync();
 
         var endpoint = $"unix://{temp.At("kms.sock")}";
-        var status = await KmsPlugin.AskAsync(endpoint, "3s", triedKey, TimeProvider.System, TestContext.Current.CancellationToken);
+        var status = await KmsPlugin.ProbeAsync(endpoint, "3s", triedKey, TimeProvider.System, TestContext.Current.CancellationToken);
 
         Assert.Equal(
             new KmsPluginStatus
@@ -113,5 +113,5 @@ public sealed class KmsPluginTests
         Assert.Equal(expected, KmsPlugin.Problem(version, health, keyId));
 
     private static Task<KmsPluginStatus> AskAsync(string endpoint) =>
-        KmsPlugin.AskAsync(endpoint, TimeProvider.System, TestContext.Current.CancellationToken);
+        KmsPlugin.ProbeAsync(endpoint, TimeProvider.System, TestContext.Current.CancellationToken);
 }

@@ -33,7 +33,7 @@ public sealed class KubeletGuardTests : IDisposable
         await RunAsync("before-start");
 
         Assert.Equal((Good, FileModes.Secret), (Config, File.GetUnixFileMode(Paths.KubeletConfigFile)));
-        Assert.True(Directory.Exists(Paths.KubeletProvedDirectory)); // the agent, which lives again, removes it
+        Assert.True(Directory.Exists(Paths.KubeletProvedDirectory)); // the restarted agent removes it
     }
 
     [Fact]

@@ -24,7 +24,7 @@ public sealed class PreflightCatalogTests
     [InlineData("node-name", "node-name can't be ignored: no node can work without it")]
     public void Objection_Name_SaysWhatIsWrongWithIt(string name, string? expected)
     {
-        var objection = PreflightCatalog.Objection(name);
+        var objection = PreflightCatalog.ValidateIgnoredName(name);
         if (expected is null)
             Assert.Null(objection);
         else

@@ -16,10 +16,10 @@ public sealed class SignerHoldersTests
     [InlineData(3, 10, true, true, false, "cp1")]
     [InlineData(4, 10, true, true, false, "cp1")]
     [InlineData(2, 10, true, true, false, null)] // its keys are older
-    [InlineData(3, 600, true, true, false, null)] // silent
-    [InlineData(3, 10, false, true, false, null)] // no vote
+    [InlineData(3, 600, true, true, false, null)] // no recent heartbeat
+    [InlineData(3, 10, false, true, false, null)] // not a voter
     [InlineData(3, 10, true, false, false, null)] // its etcd does not answer
-    [InlineData(3, 10, true, true, true, null)] // it leaves itself
+    [InlineData(3, 10, true, true, true, null)] // it is leaving too
     public void Another_ByTable(long generation, int silentSeconds, bool votes, bool healthy, bool leaves, string? expected)
     {
         var nodes = new[] { Node("cp1", generation, silentSeconds, leaves), Node("cp2", 9, 0, leaves: false) };
@@ -34,7 +34,7 @@ public sealed class SignerHoldersTests
             new() { Name = "cp2", Healthy = true },
         ];
 
-        Assert.Equal(expected, SignerHolders.Another(Own, "cp2", nodes, members, Now));
+        Assert.Equal(expected, SignerHolders.FindOther(Own, "cp2", nodes, members, Now));
     }
 
     /// <summary>
@@ -63,7 +63,7 @@ public sealed class SignerHoldersTests
         {
             var node = Node("cp1", 0, 0, leaves: false);
             node.Status!.Signers = signers;
-            Assert.Null(SignerHolders.Another(first, "cp2", [node], members, Now));
+            Assert.Null(SignerHolders.FindOther(first, "cp2", [node], members, Now));
         }
     }
 

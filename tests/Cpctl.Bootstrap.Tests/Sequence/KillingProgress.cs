@@ -9,7 +9,7 @@ internal sealed class KillingProgress(int calls) : IPhaseProgress
 
     public void Begin(string phase) => Count();
 
-    public void Say(string message) => Count();
+    public void Report(string message) => Count();
 
     public void Warn(string message) => Count();
 

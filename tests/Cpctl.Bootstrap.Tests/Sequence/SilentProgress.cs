@@ -7,7 +7,7 @@ internal sealed class SilentProgress : IPhaseProgress
 {
     public void Begin(string phase) { }
 
-    public void Say(string message) { }
+    public void Report(string message) { }
 
     public void Warn(string message) { }
 

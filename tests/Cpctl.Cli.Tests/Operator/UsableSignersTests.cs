@@ -29,7 +29,7 @@ public sealed class UsableSignersTests : IDisposable
         var signers = SignerSet.Create(new PkiSettings { Endpoint = "lb:6443" }, TimeProvider.System);
         signers.Save(_node.Paths);
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(TestContext.Current.CancellationToken);
-        var running = new UsableSigners(new OwnSigners(_node.Paths), _operatorState, _time).WhileThereAsync(CompeteAsync, stop.Token);
+        var running = new UsableSigners(new OwnSigners(_node.Paths), _operatorState, _time).RunWhileUsableAsync(CompeteAsync, stop.Token);
         Assert.Equal((1, 0), (_began, _ended));
 
         if (content is null)

@@ -14,8 +14,8 @@ public sealed class PlainProgressTests
         var progress = new PlainProgress(output, time);
         progress.Begin("etcd");
         time.Advance(TimeSpan.FromSeconds(1.25));
-        progress.Say("waiting for its port");
-        progress.Say("waiting for its port");
+        progress.Report("waiting for its port");
+        progress.Report("waiting for its port");
         time.Advance(TimeSpan.FromSeconds(10));
         progress.Warn("slow disk");
         progress.End("etcd");

@@ -69,7 +69,7 @@ public sealed class TerminalWriterTests : IDisposable
     [Fact]
     public void Progress_ForeignMessage_CantForgeALine()
     {
-        new PlainProgress(_terminal, TimeProvider.System).Say(Foreign);
+        new PlainProgress(_terminal, TimeProvider.System).Report(Foreign);
 
         Assert.Contains("\\u001b[2J\\u202e\n  bundle: good\n", _plain.ToString(), StringComparison.Ordinal);
     }

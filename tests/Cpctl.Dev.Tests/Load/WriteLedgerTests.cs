@@ -11,9 +11,9 @@ public sealed class WriteLedgerTests
     [InlineData("1 5 9", 0, 10, "1: 0")]
     [InlineData("1 8 9", 0, 10, "5: 3")]
     [InlineData("4 5 9", 0, 10, "1: 3")]
-    [InlineData("4 5 9", 4, 10, "5: 0")] // The late event is from before.
-    [InlineData("1 -", 0, 7, "5: 2")] // One has not come yet, and the last write is from after.
-    [InlineData("0 4 9", 0, 10, "5: 0")] // Events that were faster than the answers.
+    [InlineData("4 5 9", 4, 10, "5: 0")] // The late event precedes the window.
+    [InlineData("1 -", 0, 7, "5: 2")] // One event is pending; the last write follows the window.
+    [InlineData("0 4 9", 0, 10, "5: 0")] // Events arrive before the acknowledgements.
     [InlineData("1", 2, 4, null)]
     public void LongestDelay_Events_AreMeasuredFromTheAcknowledgement(string seen, int from, int to, string? expected)
     {

@@ -66,7 +66,7 @@ public sealed class InPlaceTests(FreshNodes nodes)
         List<LiveInformer> informers = [];
         try
         {
-            var node = all[0]; // where the endpoint leads
+            var node = all[0]; // the node behind the endpoint
             await FillAsync(node);
             var then = await ObjectsAsync(node);
             await BackUpAsync(node);

@@ -9,7 +9,7 @@ public sealed class ContentComparisonTests
     [Theory]
     [InlineData("7 7 7", "")]
     [InlineData("7 8 7", "cp2")]
-    [InlineData("7 8", "cp1 cp2")] // nobody can say which of two is right
+    [InlineData("7 8", "cp1 cp2")] // two members have no majority
     [InlineData("7 8 9", "cp1 cp2 cp3")]
     [InlineData("7", "")]
     public void Of_Hashes_NamesWhoDiffersFromTheMajority(string hashes, string differing)
@@ -23,7 +23,7 @@ public sealed class ContentComparisonTests
         Assert.Null(ContentComparison.Of(100, [Hash("cp1", 7, 50), Hash("cp2", 8, 60)], 2));
 
     [Theory]
-    [InlineData("7 7 8", 5, "cp1 cp2 cp3")] // those that are down may hold either
+    [InlineData("7 7 8", 5, "cp1 cp2 cp3")] // the members that are down may have either hash
     [InlineData("7 7 8 7", 5, "cp3")]
     [InlineData("7 7", 3, "")]
     public void Of_NotAllVotersAnswer_TheMajorityIsThatOfAllVoters(string hashes, int voters, string differing) =>

@@ -18,7 +18,7 @@ public sealed class ContentVerdictTests
     [InlineData("7", "- 7", "- 7", ContentSide.Majority, "it and 1 other voter hold the same keys at revision 100")]
     [InlineData(null, "- -", "8 7", ContentSide.Unknown, "did not report")]
     [InlineData("7", "- -", "- -", ContentSide.Unknown, "no other voter")]
-    [InlineData("7", "8", "8", ContentSide.Unknown, "no 2 of 2 voters")] // of two nobody can say who is wrong
+    [InlineData("7", "8", "8", ContentSide.Unknown, "no 2 of 2 voters")] // two voters have no majority
     [InlineData("7", "8 7 7 7", "8 7 7 7", ContentSide.Majority, "it and 3 other voters hold the same keys at revision 100, and cp2 not")]
     [InlineData("9", "8 7 7 7", "8 7 7 7", ContentSide.Minority, "cp3, cp4, cp5")]
     [InlineData("7", "8 8 7 -", "8 8 7 -", ContentSide.Unknown, "no 3 of 5 voters")]

@@ -29,7 +29,7 @@ public sealed class FenceStepTests
     public void Next_Alone_Closed() => Assert.IsType<FenceStep.Closed>(FenceStep.Next(View(leader: 1, Member(1)), 1));
 
     [Theory]
-    [InlineData(9)] // no member
+    [InlineData(9)] // not a member
     [InlineData(4)] // a learner
     public void Next_NoVoter_Lost(ulong own) =>
         Assert.IsType<FenceStep.Lost>(FenceStep.Next(View(leader: 1, Member(1), Member(4, learner: true)), own));

@@ -43,9 +43,9 @@ public sealed class ClusterChoiceTests
     [Theory]
     [InlineData(2, true, Old, false)]
     [InlineData(2, true, New, true)]
-    [InlineData(2, false, Old, false)] // told of epoch 2, and nobody of it answered
-    [InlineData(2, false, New, false)] // it is asked for its epoch first, the next time
-    [InlineData(1, false, Old, true)] // while a cluster is being installed nothing tells its epoch
+    [InlineData(2, false, Old, false)] // epoch 2 is known, but none of its members answered
+    [InlineData(2, false, New, false)] // the next round must query its epoch first
+    [InlineData(1, false, Old, true)] // a cluster has no recorded epoch during installation
     public void Of_ViewOfAClusterThatWasNotChosen_IsNotBelieved(long epoch, bool isNewThere, ulong answering, bool isBelieved)
     {
         EndpointAnswer[] answers = isNewThere ? [At("e1", New, 2), Silent("e2")] : [Silent("e2")];

@@ -8,9 +8,9 @@ public sealed class ClusterViewTests
     [Theory]
     [InlineData("", false)]
     [InlineData("cp2", false)]
-    [InlineData("cp1 cp2", true)] // the third was down when they were compared: it may hold either
+    [InlineData("cp1 cp2", true)] // the third was down during the comparison, so its content is unknown
     [InlineData("cp1 cp2 cp3", true)]
-    [InlineData("cp4", false)] // one that has left
+    [InlineData("cp4", false)] // a member that has left
     public void HasNoMajority_OfThreeVoters_WhenTooFewAreLeftThatCouldHoldTheSame(string differing, bool expected) =>
         Assert.Equal(
             expected,

@@ -34,7 +34,7 @@ public sealed class EndpointSurveyTests
         {
             observations =
             [
-                .. await new EndpointSurvey(cluster.Pool).AskAsync(
+                .. await new EndpointSurvey(cluster.Pool).ProbeAsync(
                     [first.ClientUrl, elsewhere.ClientUrl, nobody],
                     [first.PeerUrl],
                     Cancellation
@@ -56,7 +56,7 @@ public sealed class EndpointSurveyTests
         await using var cluster = await TestCluster.StartAsync("testing", "cp1");
         using var pool = new EtcdMemberPool(cluster.Certificates.Client with { Key = cluster.Scratch("missing.key") });
 
-        var observation = Assert.Single(await new EndpointSurvey(pool).AskAsync([cluster.Node("cp1").ClientUrl], [], Cancellation));
+        var observation = Assert.Single(await new EndpointSurvey(pool).ProbeAsync([cluster.Node("cp1").ClientUrl], [], Cancellation));
 
         Assert.True(observation is { Connects: true, Status: null });
         Assert.Contains("can't be used", observation.Problem, StringComparison.Ordinal);
@@ -74,7 +74,7 @@ public sealed class EndpointSurveyTests
         EndpointObservation[] observations = [];
         await Eventually.TrueAsync("another leader", TimeSpan.FromSeconds(30), async () =>
         {
-            observations = [.. await new EndpointSurvey(cluster.Pool).AskAsync(cluster.Endpoints, [], Cancellation)];
+            observations = [.. await new EndpointSurvey(cluster.Pool).ProbeAsync(cluster.Endpoints, [], Cancellation)];
             return observations.Count(observation => observation.ServesQuorumReads) == 2;
         });
         Assert.Single(observations, observation => !observation.Connects && observation.Url == cluster.Node("cp1").ClientUrl);

@@ -67,7 +67,7 @@ public sealed class InconsistentMemberTests
             return Task.FromResult(node.Process.HasExited);
         });
         var lines = node.Process.Log.Split('\n');
-        Assert.True(InconsistencyMessages.Are(lines), node.Process.Log);
+        Assert.True(InconsistencyMessages.AppearIn(lines), node.Process.Log);
         ContentVerdict? verdict = null;
         await Eventually.TrueAsync("the others serve", WaitLimit, async () =>
         {

@@ -79,7 +79,7 @@ public sealed class MaintenanceRoundTests
                 rounds[leader] = round = new MaintenanceRound(cluster.Pool, leader, reporter, MaintenanceOptions.Default, _time);
             }
 
-            _time.Advance(MaintenanceOptions.Default.CompareAgain);
+            _time.Advance(MaintenanceOptions.Default.CompareRetryInterval);
             await round.RunAsync(_kubernetes.Get(ResourceTypes.ControlPlanes, null, "cluster"), [], Cancellation);
             return Comparison is { } found && holds(found);
         });

@@ -12,7 +12,7 @@ public sealed class StepsOnRealMembersTests
         JoinRetry = TimeSpan.FromSeconds(60),
     };
 
-    private static readonly MembershipLimits SoonGone = new() { Gone = TimeSpan.FromSeconds(1) };
+    private static readonly MembershipLimits SoonGone = new() { MissingNodeTimeout = TimeSpan.FromSeconds(1) };
 
     [Theory]
     [InlineData("bookworm")]

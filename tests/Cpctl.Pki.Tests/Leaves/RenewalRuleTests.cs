@@ -14,11 +14,11 @@ public sealed class RenewalRuleTests
 
     [Theory]
     [InlineData(525600, 0, 420480)] // a year: at 80 %
-    [InlineData(525600, 43200, 420480)] // a month before is later than 80 %
+    [InlineData(525600, 43200, 420480)] // renewing a month before expiry would be later than 80 %
     [InlineData(525600, 144000, 381600)] // a hundred days before
     [InlineData(525600, 500000, 262800)] // never in the first half
     [InlineData(60, 0, 48)] // an hour: 80 % leaves enough
-    [InlineData(20, 0, 14)] // everybody needs six minutes to read it
+    [InlineData(20, 0, 14)] // components need six minutes to reload it
     [InlineData(10, 0, 5)] // never in the first half
     [InlineData(3, 1, 1.5)]
     public void DueAt_ByLifeAndMargin_IsTheEarlierOne(double lifeMinutes, int renewBeforeMinutes, double dueMinutes) =>

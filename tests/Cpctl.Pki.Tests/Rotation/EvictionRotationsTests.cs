@@ -43,7 +43,7 @@ public sealed class EvictionRotationsTests
     [InlineData(5, 5, true)]
     [InlineData(6, 5, true)]
     [InlineData(4, 5, false)] // its next key was sealed to the node
-    [InlineData(null, 5, false)] // nobody knows when it began
+    [InlineData(null, 5, false)] // its start is unknown
     public void Left_GenerationsAreKnown_NoClockCounts(int? began, int evictedAt, bool counts)
     {
         foreach (var minutes in new[] { -1440, 1440 })

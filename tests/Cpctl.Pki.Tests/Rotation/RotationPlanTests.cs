@@ -28,7 +28,7 @@ public sealed class RotationPlanTests
         );
 
     [Theory]
-    [InlineData("old", "new")] // it signs with the old one: the next leaf could be
+    [InlineData("old", "new")] // it still signs new leaves with the old key
     [InlineData("new", "old")]
     [InlineData("new", "new old")]
     [InlineData(null, "old")] // a worker

@@ -37,10 +37,10 @@ public sealed class TrustStateReaderTests
 
     [Theory]
     [InlineData("new", true, "new")]
-    [InlineData("new", null, "new")] // no server's, or a server that does not answer
-    [InlineData("new", false, "new old")] // issued and not served yet: the one before is shown
+    [InlineData("new", null, "new")] // not a serving certificate, or the server does not answer
+    [InlineData("new", false, "new old")] // issued, but the previous certificate is still served
     [InlineData("old", true, "old")]
-    [InlineData("other", false, "")] // another authority's
+    [InlineData("other", false, "")] // signed by another CA
     public void Read_Certificate_UsesWhatIsShown(string signedBy, bool? served, string uses)
     {
         var status = Status(current: 2);
@@ -60,7 +60,7 @@ public sealed class TrustStateReaderTests
     }
 
     [Theory]
-    [InlineData(null, false)] // it has not told
+    [InlineData(null, false)] // the node has not reported yet
     [InlineData("old", false)]
     [InlineData("new", true)]
     public void Read_IssuesWith_HasMovedOnlyWithTheNewOne(string? active, bool moved)
@@ -77,7 +77,7 @@ public sealed class TrustStateReaderTests
     public void OfComponents_CommittedRevision_TellsWhatTheyWereStartedWith(long revision, string accepts, string with)
     {
         var status = Status(revision);
-        status.Keys = Keys("newest"); // on the disk: nobody has read it yet
+        status.Keys = Keys("newest"); // on disk, but not loaded yet
         var standing = Components(status);
         Assert.Equal(accepts.Split(' ', StringSplitOptions.RemoveEmptyEntries), standing.Accepts!.Order(StringComparer.Ordinal));
         Assert.Equal(with, standing.ProducesWith);

@@ -17,7 +17,7 @@ namespace Cpctl.Pki.Tests.Trust;
 [Trait("Category", "Unit")]
 public sealed class TrustAnchorsTests
 {
-    private static readonly DateTimeOffset Now = TimeProvider.System.GetUtcNow(); // TLS judges by the real clock
+    private static readonly DateTimeOffset Now = TimeProvider.System.GetUtcNow(); // TLS validates against the real clock
 
     [Theory]
     [InlineData("the anchor signed", true)]
@@ -64,7 +64,7 @@ public sealed class TrustAnchorsTests
         };
         var anchors = new TrustAnchors([anchor.Certificate]);
 
-        Assert.Equal(expected, anchors.Vouch(leaf, AuthorityBundle.Read(presented)));
+        Assert.Equal(expected, anchors.Trusts(leaf, AuthorityBundle.Read(presented)));
         Assert.Equal(expected && presented == anchor.Pem || which == "expired", anchors.Signed(leaf));
         if (which is not ("signed itself" or "is the anchor"))
         {

@@ -43,7 +43,7 @@ public sealed class NodeBackupTests : IDisposable
     [Theory]
     [InlineData("aa", 2L, "bb", 2L)] // both were restored from the same bundle
     [InlineData("aa", 1L, "aa", 2L)]
-    [InlineData(null, null, null, null)] // of an earlier release: nobody knows
+    [InlineData(null, null, null, null)] // an earlier release recorded neither
     public async Task Prune_OfAnotherEtcdOrEpoch_Stays(string? otherEtcd, long? otherEpoch, string? etcd, long? epoch)
     {
         await AddAsync(0, otherEtcd, otherEpoch);
@@ -55,7 +55,7 @@ public sealed class NodeBackupTests : IDisposable
     public async Task Prune_RecordThatSaysToBeNewerAndIsNotSigned_TakesNoSignedOnesPlace()
     {
         var other = SignerSet.Create(new PkiSettings { Endpoint = "10.0.0.9:6443" }, TimeProvider.System);
-        await AddAsync(0, "aa", epoch: 1, other); // of before a rotation, say
+        await AddAsync(0, "aa", epoch: 1, other); // for example, from before a rotation
         var made = await AddAsync(1, "aa", epoch: 1);
         await AddAsync(2, "aa", epoch: 1, other);
 

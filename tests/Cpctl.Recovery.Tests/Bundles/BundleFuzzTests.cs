@@ -84,7 +84,7 @@ public sealed class BundleFuzzTests : IDisposable
                     try
                     {
                         using var payload = AgePayload.Open(new MemoryBytes(damaged), [key]);
-                        using var beside = payload.Again();
+                        using var beside = payload.CreateReader();
                         await new BundleReader(payload, beside).ReadAsync(Cancellation);
                         Assert.Fail(
                             $"read all the same, with {changes.Length} changes and {damaged.Length} of {sealedBundle.Length} bytes"

@@ -42,7 +42,7 @@ public sealed class BundleOriginTests : IDisposable
 
     [Theory]
     [InlineData("\"signatures\": {", "\"signatures\": 5, \"signatures\": 5, \"x\": {")]
-    [InlineData("\"cpctlVersion\"", "\"epoch\": 7, \"cpctlVersion\"")] // of a field that this release does not know
+    [InlineData("\"cpctlVersion\"", "\"epoch\": 7, \"cpctlVersion\"")] // adds a field unknown to this release
     [InlineData("\"cpctlVersion\"", "\"formatVersion\": 1, \"cpctlVersion\"")]
     public async Task Read_SomethingAddedToWhatWasSigned_IsNotGood(string from, string to) =>
         Assert.False((await ReadAsync(await ForgedAsync(from, to))).IsGood);

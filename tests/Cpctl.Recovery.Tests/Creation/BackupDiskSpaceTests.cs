@@ -14,7 +14,7 @@ public sealed class BackupDiskSpaceTests
 
     [Theory]
     [InlineData(600, 100, null)]
-    [InlineData(600, 99, "100.0 MB are needed in /share/backups, 99.0 MB are free")] // nothing of the node lies there: no reserve
+    [InlineData(600, 99, "100.0 MB are needed in /share/backups, 99.0 MB are free")] // no node data there, so no reserve
     [InlineData(599, 1000, "100.0 MB are needed in /state, 599.0 MB are free, and 500 MB must stay free for etcd")]
     public void Missing_AShare_NeedsRoomAndNoReserve(long free, long share, string? missing) =>
         Assert.Equal(missing, Missing([("/state", 100), ("/share/backups", 100)], free, share));

@@ -69,7 +69,7 @@ public sealed class BackupMakerTests : IDisposable
     }
 
     [Theory]
-    [InlineData(510_000_000, false)] // two and a half times 5 MB behind the reserve
+    [InlineData(510_000_000, false)] // needs 2.5 times 5 MB on top of the reserve
     [InlineData(520_000_000, true)]
     public async Task Make_ReserveOfTheNodesDisk_IsKept(long free, bool isMade)
     {

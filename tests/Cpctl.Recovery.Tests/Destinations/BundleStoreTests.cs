@@ -89,7 +89,7 @@ public sealed class BundleStoreTests : IDisposable
         }
 
         Assert.True(await IsSignedAsync(good));
-        Assert.True(await IsSignedAsync(good.Replace("\n", "", StringComparison.Ordinal))); // the same, written otherwise
+        Assert.True(await IsSignedAsync(good.Replace("\n", "", StringComparison.Ordinal))); // only the formatting differs
         Assert.False(await IsSignedAsync(good.Replace("616", "999616", StringComparison.Ordinal)));
         Assert.False(await IsSignedAsync(good, SignerSet.Create(new PkiSettings { Endpoint = "10.0.0.9:6443" }, TimeProvider.System)));
         Assert.False(await IsSignedAsync(good.Replace("\"signatures\"", "\"other\"", StringComparison.Ordinal)));

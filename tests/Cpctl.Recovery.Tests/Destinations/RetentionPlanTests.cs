@@ -33,7 +33,7 @@ public sealed class RetentionPlanTests
 
     [Theory]
     [InlineData(3, 0, 0, 0, "9 8 7")]
-    [InlineData(0, 2, 0, 0, "9 5")] // six bundles an hour and a half: the newest of two hours
+    [InlineData(0, 2, 0, 0, "9 5")] // keeps the newest bundle of each of the last two hours
     [InlineData(0, 0, 5, 0, "9")]
     [InlineData(1, 3, 0, 0, "9 5 1")]
     [InlineData(0, 0, 0, 0, "9 8 7 6 5 4 3 2 1 0")]

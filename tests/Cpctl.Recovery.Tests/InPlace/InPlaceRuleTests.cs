@@ -62,7 +62,7 @@ public sealed class InPlaceRuleTests
     }
 
     [Theory]
-    [InlineData("3.5.30", "v1.21.0", null)] // upgraded since: releases stay
+    [InlineData("3.5.30", "v1.21.0", null)] // upgraded since the backup: the versions are kept
     [InlineData("3.5.1", "v1.20.2", null)]
     [InlineData("3.4.23", "v1.20.2", "newer etcd")]
     [InlineData("3.5.30", "v1.19.9", "newer Kubernetes")]

@@ -56,7 +56,7 @@ internal sealed class SimulatedInPlaceRestore : IDisposable
     public async Task RestoreAsync(IPhaseProgress progress, CancellationToken cancellationToken)
     {
         if (HasNewData && !IsBegun)
-            return; // a finished one; the next would have another token
+            return; // already finished; a new restore would have another token
         if (AbortMarker.Objection(_recovery.Files, "the restore in place", "--abort") is { } givenUp)
             throw givenUp;
         progress.Begin(InPlacePhaseNames.Data);
@@ -65,16 +65,16 @@ internal sealed class SimulatedInPlaceRestore : IDisposable
             if (Directory.Exists(_recovery.Files.Building))
                 Directory.Delete(_recovery.Files.Building, recursive: true);
             Data(_recovery.Files.Building, _recovery.Member);
-            progress.Say("built");
+            progress.Report("built");
             new InPlaceRecord("backup", "new", 5, [], "built", DateTimeOffset.UnixEpoch).Save(_node.Paths);
         }
 
-        BuiltData.Need(_recovery);
+        BuiltData.Require(_recovery);
         progress.Begin(InPlacePhaseNames.Fence);
         if (!_recovery.Files.IsRebuilt && !Directory.Exists(_recovery.Files.Leaving) && !HasNewData)
         {
             await new ComponentStop(_recovery).RunAsync([.. StoppedManifests.Order.Take(2)], progress, cancellationToken);
-            progress.Say("fenced");
+            progress.Report("fenced");
             await new ComponentStop(_recovery).RunAsync(StoppedManifests.Order, progress, cancellationToken);
         }
 
@@ -82,7 +82,7 @@ internal sealed class SimulatedInPlaceRestore : IDisposable
         await new SwapPhase(_recovery, epoch: 5).RunAsync(progress, cancellationToken);
         progress.Begin(InPlacePhaseNames.Objects);
         new StoppedManifests(_node.Paths, _recovery.Files).PutBack();
-        progress.Say("serves");
+        progress.Report("serves");
         await new DonePhase(_recovery).RunAsync(progress, cancellationToken);
     }
 

@@ -90,7 +90,7 @@ public sealed class QuorumFactsTests
                 }
             )
                 .ToSituation()
-                .Strangers
+                .UnknownHosts
         );
     }
 

@@ -43,7 +43,7 @@ public sealed class QuorumRuleTests
     [Theory]
     [InlineData(4, 3, 1209, 3, 1209, false)]
     [InlineData(4, 3, 1209, 3, 1210, true)]
-    [InlineData(4, 3, 1209, 5, 1200, true)] // entries behind 1200 may have been overwritten by a leader of term 4 or 5
+    [InlineData(4, 3, 1209, 5, 1200, true)] // a leader of term 4 or 5 may have overwritten the entries after 1200
     [InlineData(4, 5, 1200, 3, 1209, false)]
     [InlineData(5, 3, 1209, 3, 1200, false)]
     [InlineData(5, 3, 1209, 4, 1, true)]
@@ -123,13 +123,13 @@ public sealed class QuorumRuleTests
                     ];
                     var names = others.Select((_, i) => $"o{i}").Where((_, i) => (named >> i & 1) == 1).ToArray();
                     var acts = Confirm(Of(voters, serves), names) is null;
-                    var there = voters.Count(voter => voter.IsThere);
+                    var there = voters.Count(voter => voter.IsPresent);
                     return acts
                         == (
                             !serves
                             && there * 2 <= voters.Length
                             && !others.Contains(2)
-                            && names.ToHashSet().SetEquals(voters.Where(voter => !voter.IsThere).Select(voter => voter.Name))
+                            && names.ToHashSet().SetEquals(voters.Where(voter => !voter.IsPresent).Select(voter => voter.Name))
                         );
                 }
             );

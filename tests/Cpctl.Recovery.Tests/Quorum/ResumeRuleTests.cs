@@ -19,7 +19,7 @@ public sealed class ResumeRuleTests
     [Theory]
     [InlineData("", "", null)]
     [InlineData("cp4", "", null)] // another survivor, which answered from the beginning
-    [InlineData("cp2", "", "cp2 is up again")] // answers or not: its port takes connections
+    [InlineData("cp2", "", "cp2 is up again")] // an open port counts, even without an answer
     [InlineData("cp3 cp2", "", "cp2, cp3 are up again")]
     [InlineData("cp2 cp3", "cp2", "the other voters serve again")]
     [InlineData("cp4 cp5", "cp5", "the other voters serve again")]

@@ -43,7 +43,7 @@ public sealed class SituationReaderTests : IDisposable
 
         var situation = await Reader.ReadAsync(Cancellation);
 
-        Assert.Equal([new Uri(Url).Authority], situation.Strangers);
+        Assert.Equal([new Uri(Url).Authority], situation.UnknownHosts);
         Assert.Equal(ExitCode.Refused, QuorumRule.Objection(situation, new QuorumOrder(true, []))?.Code);
     }
 
@@ -53,7 +53,7 @@ public sealed class SituationReaderTests : IDisposable
         var situation = await Reader.ReadAsync(Cancellation);
 
         Assert.Equal(["cp1"], situation.Voters.Select(voter => voter.Name));
-        Assert.Empty(situation.Strangers);
+        Assert.Empty(situation.UnknownHosts);
         Assert.Null(situation.Serving);
     }
 

@@ -11,14 +11,14 @@ public sealed class BackupDueTests
     private static readonly CronSchedule Hourly = CronSchedule.Parse("0 * * * *", "UTC");
 
     [Theory]
-    [InlineData(null, 0, null, "10:30", "10:30", 1, "11:00")] // none yet: at once
+    [InlineData(null, 0, null, "10:30", "10:30", 1, "11:00")] // the first backup is due at once
     [InlineData("10:00:05", 0, null, "10:30", null, 0, "11:00")]
     [InlineData("10:00:05", 0, null, "11:00", "11:00", 1, "12:00")]
     [InlineData("06:00:05", 0, null, "10:30", "07:00", 1, "11:00")] // four were missed: one makes up for them
-    [InlineData("10:00:05", 1, "11:00:01", "11:00:30", null, 0, "11:01:01")] // failed: again after a minute
+    [InlineData("10:00:05", 1, "11:00:01", "11:00:30", null, 0, "11:01:01")] // retries a minute after a failure
     [InlineData("10:00:05", 1, "11:00:01", "11:01:01", "11:00", 2, "12:00")]
-    [InlineData("10:00:05", 4, "11:10", "11:15", null, 0, "11:18")] // then after two, four, eight
-    [InlineData("10:00:05", 9, "11:50", "11:59", null, 0, "12:00")] // a new moment ends the pause
+    [InlineData("10:00:05", 4, "11:10", "11:15", null, 0, "11:18")] // then after 2, 4 and 8 minutes
+    [InlineData("10:00:05", 9, "11:50", "11:59", null, 0, "12:00")] // the next scheduled time ends the back-off
     [InlineData("10:00:05", 9, "11:50", "12:00", "11:00", 10, "13:00")]
     public void Decide_Situation_SaysWhetherAndWhen(
         string? verified,
@@ -32,7 +32,7 @@ public sealed class BackupDueTests
     {
         var timing = BackupDue.Decide(Hourly, TryAt(verified), failures, TryAt(failed), At(now));
 
-        Assert.Equal((TryAt(due), attempt, At(look)), (timing.Due, timing.Attempt, timing.LookAt));
+        Assert.Equal((TryAt(due), attempt, At(look)), (timing.Due, timing.Attempt, timing.NextCheckAt));
     }
 
     /// <summary>The condition BackupCurrent, the metric and its alert all take this time.</summary>
@@ -58,8 +58,8 @@ public sealed class BackupDueTests
                         start.AddSeconds(Math.Max(now, Math.Max(failed, verified)))
                     );
                     var clock = start.AddSeconds(Math.Max(now, Math.Max(failed, verified)));
-                    Assert.True(timing.LookAt > clock);
-                    Assert.True(timing.LookAt <= Hourly.Next(clock));
+                    Assert.True(timing.NextCheckAt > clock);
+                    Assert.True(timing.NextCheckAt <= Hourly.Next(clock));
                     Assert.True(timing.Due is null || (timing.Due > start.AddSeconds(verified) && timing.Due <= clock));
                 }
             );
@@ -92,7 +92,7 @@ public sealed class BackupDueTests
                             last = now;
                         }
 
-                        now = timing.LookAt!.Value;
+                        now = timing.NextCheckAt!.Value;
                     }
                 }
             );

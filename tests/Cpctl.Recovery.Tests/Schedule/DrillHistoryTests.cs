@@ -81,7 +81,7 @@ public sealed class DrillHistoryTests
             Backup("c", BackupPhases.Succeeded)
         );
 
-        Assert.Equal(["a"], new BackupHistory([older, last, newest], Now).Litter(10).Select(backup => backup.Metadata.Name));
+        Assert.Equal(["a"], new BackupHistory([older, last, newest], Now).Deletable(10).Select(backup => backup.Metadata.Name));
     }
 
     [Fact]

@@ -47,7 +47,7 @@ public sealed class ReleasedNodeTests
         using var release = new ReleaseFixture(commit);
         var secrets = release.List(ResourceTypes.Secrets, RevisionSecret.Namespace).Where(secret => secret.Type == RevisionSecret.Type);
 
-        var revisions = secrets.Select(secret => RevisionSecret.ReadJudged(secret, SignerSet.TryLoad(release.Paths))).ToList();
+        var revisions = secrets.Select(secret => RevisionSecret.ReadVerified(secret, SignerSet.TryLoad(release.Paths))).ToList();
 
         Assert.Equal([1, 2], revisions.Select(revision => revision.Number));
         Assert.All(revisions, revision =>

@@ -15,7 +15,7 @@ public class HeartbeatTests
     {
         var first = Heartbeat.Next(null, At(told), Now);
 
-        Assert.True(first.Heard == At(heard), why);
+        Assert.True(first.ReceivedAt == At(heard), why);
         Assert.Null(first.Offset);
     }
 
@@ -28,7 +28,7 @@ public class HeartbeatTests
     {
         var next = Heartbeat.Next(Heartbeat.Next(null, At(told - 30), Now.AddSeconds(-30)), At(told), Now);
 
-        Assert.Equal((At(heard), offset), (next.Heard, (int?)next.Offset?.TotalSeconds));
+        Assert.Equal((At(heard), offset), (next.ReceivedAt, (int?)next.Offset?.TotalSeconds));
     }
 
     [Fact]

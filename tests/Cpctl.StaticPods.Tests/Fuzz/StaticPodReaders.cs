@@ -45,7 +45,7 @@ internal sealed class StaticPodReaders : IDisposable
                     if (Parsed(input, ApiJson.Default.Secret) is not { } secret)
                         return;
                     _ = RevisionSecret.NumberOf(secret);
-                    _ = RevisionSecret.ReadJudged(secret, own: null);
+                    _ = RevisionSecret.ReadVerified(secret, own: null);
                 },
                 typeof(InvalidDataException)
             ),
@@ -78,7 +78,7 @@ internal sealed class StaticPodReaders : IDisposable
                     Write(_paths.AgentStateFile, input);
                     _ = LastSeenEndpoints.Read(_paths).Count;
                     var state = AgentState.Load(_paths);
-                    _ = state.Hearing(state.Successor).Arrived(1).FailedWith(5, "why").Effective;
+                    _ = state.WithSuccessor(state.Successor).Arrived(1).FailedWith(5, "why").Effective;
                 },
                 typeof(InvalidDataException)
             )

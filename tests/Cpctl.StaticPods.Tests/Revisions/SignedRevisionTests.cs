@@ -67,7 +67,7 @@ public sealed class SignedRevisionTests : IDisposable
         Assert.IsType<RevisionVerdict.Foreign>(RevisionVerdict.Of(stolen, Forged, Signers));
         Assert.Contains(
             "revision-1 is not used",
-            Assert.Throws<InvalidDataException>(() => RevisionSecret.ReadJudged(stolen, Signers)).Message,
+            Assert.Throws<InvalidDataException>(() => RevisionSecret.ReadVerified(stolen, Signers)).Message,
             StringComparison.Ordinal
         );
     }
@@ -90,7 +90,7 @@ public sealed class SignedRevisionTests : IDisposable
     {
         await _cluster.ReconcileRevisionsAsync();
 
-        Assert.Equal(1, RevisionSecret.ReadJudged(Secret(1), Signers).Number);
+        Assert.Equal(1, RevisionSecret.ReadVerified(Secret(1), Signers).Number);
     }
 
     [Theory]
@@ -106,7 +106,7 @@ public sealed class SignedRevisionTests : IDisposable
         await _cluster.ReconcileRevisionsAsync();
 
         Assert.Equal([1L, 2L], _cluster.Revisions().Select(revision => revision.Number));
-        Assert.Equal(2, RevisionSecret.ReadJudged(Secret(2), Signers).Number);
+        Assert.Equal(2, RevisionSecret.ReadVerified(Secret(2), Signers).Number);
         var told = await _cluster.Kubernetes.ListAsync(ResourceTypes.Events, null, null, TestContext.Current.CancellationToken);
         Assert.Contains(told.Items, one =>
             one.Reason == "RevisionRefused" && one.Message!.Contains($"revision-{number}", StringComparison.Ordinal)
@@ -125,7 +125,7 @@ public sealed class SignedRevisionTests : IDisposable
         await _cluster.ReconcileRevisionsAsync();
         await _cluster.ReconcileRevisionsAsync();
 
-        Assert.Equal(First.Content.Hash, RevisionSecret.ReadJudged(Secret(1), Signers).Content.Hash);
+        Assert.Equal(First.Content.Hash, RevisionSecret.ReadVerified(Secret(1), Signers).Content.Hash);
     }
 
     [Fact]
@@ -140,7 +140,7 @@ public sealed class SignedRevisionTests : IDisposable
 
         await _cluster.ReconcileRevisionsAsync();
 
-        Assert.Equal(1, RevisionSecret.ReadJudged(Secret(1), Signers).Number);
+        Assert.Equal(1, RevisionSecret.ReadVerified(Secret(1), Signers).Number);
     }
 
     /// <summary>
@@ -193,7 +193,7 @@ public sealed class SignedRevisionTests : IDisposable
 
                     await cluster.ReconcileRevisionsAsync();
                     await cluster.ReconcileRevisionsAsync();
-                    Assert.All(await SecretsAsync(cluster), secret => RevisionSecret.ReadJudged(secret, cluster.Signers));
+                    Assert.All(await SecretsAsync(cluster), secret => RevisionSecret.ReadVerified(secret, cluster.Signers));
                 },
                 iter: 60
             );

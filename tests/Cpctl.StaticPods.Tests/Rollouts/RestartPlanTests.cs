@@ -12,7 +12,7 @@ public sealed class RestartPlanTests
     [Theory]
     [InlineData("- - -", null)]
     [InlineData("- e -", "cp2")]
-    [InlineData("e e -", "cp1")] // two at once: one of them
+    [InlineData("e e -", "cp1")] // of two requests, only one is granted
     [InlineData("e* e -", null)]
     [InlineData("e* s -", null)]
     [InlineData("s* e -", null)]

@@ -146,7 +146,7 @@ internal sealed class RotatingNode : IDisposable
     }
 
     /// <summary>The agent's look at its certificates.</summary>
-    public async Task LookAsync()
+    public async Task CheckCertificatesAsync()
     {
         if (Runs)
         {

@@ -167,7 +167,7 @@ public sealed class RotationControllerTests
             {
                 simulation.Target(node);
                 await node.ApplyAsync();
-                await node.LookAsync();
+                await node.CheckCertificatesAsync();
             }
         }
 

@@ -61,7 +61,7 @@ public sealed class RotationProperties
                 await node.ApplyAsync();
                 break;
             case 7:
-                await node.LookAsync();
+                await node.CheckCertificatesAsync();
                 break;
             case 8 when simulation.Nodes.Count < 4:
                 await simulation.JoinAsync();

@@ -17,7 +17,7 @@ public sealed class RotationToKmsTests
         using var simulation = await SimulatedRotation.CreateAsync(3, "v1.33.0");
         simulation.Use(simulation.Nodes[0], 1);
         simulation.Nodes[1].KmsProblem = "it does not answer";
-        await simulation.Nodes[1].LookAsync();
+        await simulation.Nodes[1].CheckCertificatesAsync();
 
         simulation.EncryptBy(new KmsSpec { Name = "vault", Endpoint = RotatingNode.KmsEndpoint });
         await simulation.WorkAsync(rounds: 3);
@@ -47,7 +47,7 @@ public sealed class RotationToKmsTests
                 await simulation.RotateAsync();
                 foreach (var node in simulation.Nodes)
                 {
-                    await node.LookAsync();
+                    await node.CheckCertificatesAsync();
                     node.RestartApiServer();
                 }
 
@@ -68,7 +68,7 @@ public sealed class RotationToKmsTests
         foreach (var node in simulation.Nodes)
         {
             node.KmsProblem = "it does not answer";
-            await node.LookAsync();
+            await node.CheckCertificatesAsync();
         }
 
         await simulation.WorkAsync(rounds: 1);

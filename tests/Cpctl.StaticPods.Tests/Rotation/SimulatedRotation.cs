@@ -260,7 +260,7 @@ internal sealed class SimulatedRotation : IDisposable
             {
                 Target(node);
                 await node.ApplyAsync();
-                await node.LookAsync();
+                await node.CheckCertificatesAsync();
                 AssertTrust();
             }
         }

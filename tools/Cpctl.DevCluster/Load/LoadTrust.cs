@@ -27,7 +27,7 @@ public sealed class LoadTrust(string authorityPem)
         options.RemoteCertificateValidationCallback = (_, certificate, presented, errors) =>
             certificate is X509Certificate2 server
             && (errors & ~SslPolicyErrors.RemoteCertificateChainErrors) == SslPolicyErrors.None
-            && ((errors == SslPolicyErrors.None && first == _anchors) || _anchors.Vouch(server, presented?.ChainPolicy.ExtraStore));
+            && ((errors == SslPolicyErrors.None && first == _anchors) || _anchors.Trusts(server, presented?.ChainPolicy.ExtraStore));
         return options;
     }
 }

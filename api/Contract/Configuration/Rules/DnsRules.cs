@@ -26,7 +26,7 @@ internal static class DnsRules
     )
     {
         var (field, domain, own) = ($"{path}.domain", stub.Domain, spec.Networking.DnsDomain);
-        if ((IpRange.TryParseAddress(domain, out _) ? "it is an address" : HostNames.Complaint(domain)) is { } complaint)
+        if ((IpRange.TryParseAddress(domain, out _) ? "it is an address" : HostNames.Problem(domain)) is { } complaint)
         {
             yield return new(field, $"\"{domain}\" is not a domain", complaint, "Use a name such as corp.example.org or 10.in-addr.arpa.");
         }

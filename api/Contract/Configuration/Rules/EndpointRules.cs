@@ -20,7 +20,7 @@ internal static class EndpointRules
         {
             var name = spec.CertSANs[i];
             var field = $"spec.certSANs[{i}]";
-            if (HostNames.Complaint(name.StartsWith("*.", StringComparison.Ordinal) ? name[2..] : name) is { } complaint)
+            if (HostNames.Problem(name.StartsWith("*.", StringComparison.Ordinal) ? name[2..] : name) is { } complaint)
             {
                 yield return new ConfigProblem(
                     field,
@@ -55,7 +55,7 @@ internal static class EndpointRules
             yield break;
         }
 
-        if (HostNames.Complaint(host) is { } complaint)
+        if (HostNames.Problem(host) is { } complaint)
         {
             yield return new ConfigProblem(
                 EndpointField,

@@ -10,7 +10,7 @@ public static partial class HostNames
     public static bool IsWithin(string name, string domain) => $".{name}".EndsWith($".{domain}", StringComparison.Ordinal);
 
     /// <summary>Explains why a text is neither a DNS name nor an IP address; returns null if it is valid.</summary>
-    public static string? Complaint(string text)
+    public static string? Problem(string text)
     {
         if (IpRange.TryParseAddress(text, out _))
             return null;

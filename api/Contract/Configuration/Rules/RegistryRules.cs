@@ -15,7 +15,7 @@ public static class RegistryRules
 
     private static IEnumerable<ConfigProblem> Check(string field, RegistrySpec registry, IEnumerable<RegistrySpec> earlier)
     {
-        if (Complaint(registry.Host) is { } complaint)
+        if (Problem(registry.Host) is { } complaint)
         {
             yield return new(
                 $"{field}.host",
@@ -61,7 +61,7 @@ public static class RegistryRules
     /// Explains why a host is not a valid registry, or returns null. In an image name, a first part without a dot or a port is a Docker Hub
     /// user.
     /// </summary>
-    private static string? Complaint(string host)
+    private static string? Problem(string host)
     {
         if (host != "localhost" && !host.AsSpan().ContainsAny('.', ':'))
             return $"images named {host}/NAME are images of docker.io";
@@ -69,7 +69,7 @@ public static class RegistryRules
             ? (host[..colon], host[(colon + 1)..])
             : (host, "443");
         return ushort.TryParse(port, NumberStyles.None, CultureInfo.InvariantCulture, out _)
-            ? HostNames.Complaint(name)
+            ? HostNames.Problem(name)
             : $"{port} is no port";
     }
 }

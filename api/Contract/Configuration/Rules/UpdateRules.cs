@@ -37,7 +37,7 @@ internal static class UpdateRules
                 "Use an address such as https://releases.example.org/index.json."
             );
         }
-        else if (ArtifactAddress.IsMeant(updates.Source) && ArtifactAddress.TryParse(updates.Source) is null)
+        else if (ArtifactAddress.HasOciScheme(updates.Source) && ArtifactAddress.TryParse(updates.Source) is null)
         {
             yield return new ConfigProblem(
                 $"{Path}.source",

@@ -12,7 +12,7 @@ public sealed class CronScheduleTests
     [InlineData("0 2 * * *", "Europe/Berlin", "2026-07-01T12:00:00Z", "2026-07-02T00:00:00Z")]
     [InlineData("0 2 * * *", "Europe/Berlin", "2026-12-01T12:00:00Z", "2026-12-02T01:00:00Z")]
     [InlineData("30 2 * * *", "Europe/Berlin", "2026-03-28T12:00:00Z", "2026-03-29T01:00:00Z")] // half past two does not exist that night
-    [InlineData("30 2 * * *", "Europe/Berlin", "2026-10-25T00:30:00Z", "2026-10-26T01:30:00Z")] // comes twice that night, counts once
+    [InlineData("30 2 * * *", "Europe/Berlin", "2026-10-25T00:30:00Z", "2026-10-26T01:30:00Z")] // occurs twice that night, runs once
     [InlineData("0 0 29 2 *", "UTC", "2026-01-01T00:00:00Z", "2028-02-29T00:00:00Z")]
     public void Next_OfASchedule_IsByItsOwnClock(string fields, string zone, string after, string next) =>
         Assert.Equal(At(next), CronSchedule.Parse(fields, zone).Next(At(after)));
@@ -24,7 +24,7 @@ public sealed class CronScheduleTests
     [InlineData("0 3 30 2 MON", "1 8 15 22")]
     [InlineData("0 3 1-7 * 7", "1 2 3 4 5 6 7 14 21 28")]
     [InlineData("0 3 1-31/10 * 1", "1 8 11 15 21 22")]
-    [InlineData("0 3 */10 * 1", "1")] // a field that begins with a star makes both count
+    [InlineData("0 3 */10 * 1", "1")] // a leading star means both day fields must match
     [InlineData("0 3 */2 * 1", "1 15")]
     [InlineData("0 3 1-7 * */7", "7")]
     [InlineData("0 3 ? * 0", "7 14 21 28")]

@@ -13,7 +13,7 @@ public sealed class EventFoldingTests
     {
         var sut = new EventFolding(_time);
 
-        Assert.All(Enumerable.Range(0, 100), _ => Assert.False(sut.IsOneTooMany("gate", "the same")));
+        Assert.All(Enumerable.Range(0, 100), _ => Assert.False(sut.ShouldFold("gate", "the same")));
     }
 
     [Fact]
@@ -21,10 +21,10 @@ public sealed class EventFoldingTests
     {
         var sut = new EventFolding(_time);
 
-        var folded = Enumerable.Range(1, 15).Select(number => sut.IsOneTooMany("gate", $"{number} entries behind")).ToArray();
+        var folded = Enumerable.Range(1, 15).Select(number => sut.ShouldFold("gate", $"{number} entries behind")).ToArray();
 
         Assert.Equal(Enumerable.Repeat(false, 10).Concat(Enumerable.Repeat(true, 5)), folded);
-        Assert.False(sut.IsOneTooMany("other", "another kind"));
+        Assert.False(sut.ShouldFold("other", "another kind"));
     }
 
     [Fact]
@@ -32,10 +32,10 @@ public sealed class EventFoldingTests
     {
         var sut = new EventFolding(_time);
         for (var i = 0; i < 20; i++)
-            sut.IsOneTooMany("gate", $"{i}");
+            sut.ShouldFold("gate", $"{i}");
 
         _time.Advance(EventFolding.Window + TimeSpan.FromSeconds(1));
 
-        Assert.False(sut.IsOneTooMany("gate", "new"));
+        Assert.False(sut.ShouldFold("gate", "new"));
     }
 }

@@ -25,7 +25,7 @@ public sealed class EventQueueTests
         await RunAsync(async queue =>
         {
             for (var i = 0; i < 50; i++)
-                queue.Tell(_about, EventSeverity.Normal, "GateWaits", "cp1 waits");
+                queue.Enqueue(_about, EventSeverity.Normal, "GateWaits", "cp1 waits");
 
             await Eventually.TrueAsync(() => _stored.Values.Sum(CountOf) == 50, "counting to 50");
         });
@@ -39,7 +39,7 @@ public sealed class EventQueueTests
         await RunAsync(async queue =>
         {
             for (var i = 0; i < 60; i++)
-                queue.Tell(_about, EventSeverity.Normal, "GateWaits", $"cp1 is {i} entries behind");
+                queue.Enqueue(_about, EventSeverity.Normal, "GateWaits", $"cp1 is {i} entries behind");
 
             await Eventually.TrueAsync(() => _stored.Values.Sum(CountOf) == 60, "counting to 60");
         });
@@ -54,7 +54,7 @@ public sealed class EventQueueTests
         _down = true;
         await RunAsync(async queue =>
         {
-            queue.Tell(_about, EventSeverity.Warning, "RevisionFailed", "it did not start");
+            queue.Enqueue(_about, EventSeverity.Warning, "RevisionFailed", "it did not start");
             await Eventually.TrueAsync(() => _asked > 0, "the first attempt");
             _down = false;
             await Eventually.TrueAsync(() => _stored.Count == 1, "writing it");
@@ -68,7 +68,7 @@ public sealed class EventQueueTests
         await RunAsync(async queue =>
         {
             for (var i = 0; i < EventQueue.Capacity + 20; i++)
-                queue.Tell(_about, EventSeverity.Normal, $"Reason{i}", "happened");
+                queue.Enqueue(_about, EventSeverity.Normal, $"Reason{i}", "happened");
 
             _down = false;
             await Eventually.TrueAsync(

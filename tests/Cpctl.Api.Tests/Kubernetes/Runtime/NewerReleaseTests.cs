@@ -34,10 +34,10 @@ public sealed class NewerReleaseTests
     }
 
     [Theory]
-    [InlineData("0.3.0", "0.2.0", 58, 65)] // a return to an older release: no newer one lives
+    [InlineData("0.3.0", "0.2.0", 58, 65)] // a downgrade: no newer release is running
     [InlineData("0.2.0", "0.2.0", 0, 3)]
     [InlineData("0.2.0", "0.3.0", 0, 3)]
-    [InlineData(null, "0.2.0", 0, 3)] // one that knows nothing of releases led
+    [InlineData(null, "0.2.0", 0, 3)] // the last leader recorded no release
     public async Task Run_TheLastLeaderIsGone_LeadsAfter(string? last, string own, int from, int to)
     {
         await LeadOnceAsync("last", last);

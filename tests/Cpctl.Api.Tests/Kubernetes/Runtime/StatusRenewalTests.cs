@@ -15,8 +15,8 @@ public sealed class StatusRenewalTests
     {
         var (without, with) = (new ControlPlane(), new ControlPlane { Status = new ControlPlaneStatus { RenewedAt = Now } });
 
-        Assert.False(StatusRenewal.IsAll(new InformerChange<ControlPlane>(WatchEventType.Modified, with, without)));
-        Assert.False(StatusRenewal.IsAll(new InformerChange<ControlPlane>(WatchEventType.Modified, without, with)));
+        Assert.False(StatusRenewal.IsOnlyRenewal(new InformerChange<ControlPlane>(WatchEventType.Modified, with, without)));
+        Assert.False(StatusRenewal.IsOnlyRenewal(new InformerChange<ControlPlane>(WatchEventType.Modified, without, with)));
     }
 
     [Theory]
@@ -33,6 +33,6 @@ public sealed class StatusRenewalTests
             Status = new ControlPlaneStatus { RenewedAt = Now.AddSeconds(10), LatestRevision = latest },
         };
 
-        Assert.Equal(isAll, StatusRenewal.IsAll(new InformerChange<ControlPlane>(WatchEventType.Modified, after, before)));
+        Assert.Equal(isAll, StatusRenewal.IsOnlyRenewal(new InformerChange<ControlPlane>(WatchEventType.Modified, after, before)));
     }
 }

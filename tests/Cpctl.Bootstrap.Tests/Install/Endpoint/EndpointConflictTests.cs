@@ -12,8 +12,8 @@ public sealed class EndpointConflictTests
     public void WeWin_OlderAuthority_Keeps()
     {
         var (older, younger) = (Make(0), Make(5));
-        Assert.True(EndpointConflict.WeWin(older.Certificate, younger.Certificate));
-        Assert.False(EndpointConflict.WeWin(younger.Certificate, older.Certificate));
+        Assert.True(EndpointConflict.HasPrecedence(older.Certificate, younger.Certificate));
+        Assert.False(EndpointConflict.HasPrecedence(younger.Certificate, older.Certificate));
     }
 
     [Fact]
@@ -21,8 +21,8 @@ public sealed class EndpointConflictTests
     {
         var (one, other) = (Make(0), Make(0));
         Assert.NotEqual(
-            EndpointConflict.WeWin(one.Certificate, other.Certificate),
-            EndpointConflict.WeWin(other.Certificate, one.Certificate)
+            EndpointConflict.HasPrecedence(one.Certificate, other.Certificate),
+            EndpointConflict.HasPrecedence(other.Certificate, one.Certificate)
         );
     }
 

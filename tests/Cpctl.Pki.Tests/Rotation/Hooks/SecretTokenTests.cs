@@ -23,7 +23,7 @@ public sealed class SecretTokenTests
         using var nextPublic = TokenKey.FromPem(next.PublicKeyPem());
         var before = SecretToken.Of(Secret(Token(Claims, old)))!;
 
-        var text = before.SignedAnew(next);
+        var text = before.SignWith(next);
 
         var after = SecretToken.Of(Secret(text))!;
         Assert.True(before.IsSignedBy(oldPublic) && !before.IsSignedBy(nextPublic));

@@ -14,7 +14,7 @@ public sealed class ChangedEncryptionTests
     [InlineData("", "configmaps", Can, true)]
     [InlineData("configmaps", "", Can, true)]
     [InlineData("configmaps pods", "pods configmaps", Can, false)]
-    [InlineData("", "configmap", Can, false)] // no revision is made of a spec that breaks a rule
+    [InlineData("", "configmap", Can, false)] // an invalid spec gets no revision
     [InlineData("", "configmaps", "", false)] // an agent of an earlier release
     public void IsDue_OtherResourcesThanTheKeyEncrypts_WhenEveryNodeCanReadThem(
         string encrypted,
@@ -31,7 +31,7 @@ public sealed class ChangedEncryptionTests
     /// <summary>A KMS is written as its name, and what an agent says of its plugin as NAME or NAME!PROBLEM.</summary>
     [Theory]
     [InlineData(null, "a", "a", true)]
-    [InlineData(null, "a", "", false)] // not asked yet
+    [InlineData(null, "a", "", false)] // not probed yet
     [InlineData(null, "a", "a!connection refused", false)]
     [InlineData("a", "a", "a", false)]
     [InlineData("a", "b", "a b", true)]

@@ -43,9 +43,9 @@ public sealed class SwapPhaseTests : IDisposable
 
     [Theory]
     [InlineData(0)] // not killed
-    [InlineData(1)] // the data of before is on its way
+    [InlineData(1)] // the old data is being moved
     [InlineData(2)] // the new data is in its place
-    [InlineData(3)] // the data of before is archived
+    [InlineData(3)] // the old data is archived
     public async Task Run_KilledAnywhere_EndsWithTheNewDataAndTheOldArchivedWhole(int done)
     {
         var (data, leaving) = (Path.Combine(_node.Paths.EtcdDataDirectory, "member"), _recovery.Files.Leaving);

@@ -54,7 +54,7 @@ public sealed class ArchiveKeeperTests : IDisposable
         foreach (var days in new[] { 60, 50, 2, 1 })
             Put(days, ClusterId, 1);
         var other = Put(70, "00000000000000bb", 1);
-        Sut().Look(TestContext.Current.CancellationToken);
+        Sut().Prune(TestContext.Current.CancellationToken);
 
         Assert.Equal([Name(70), Name(2), Name(1)], Left);
         Assert.True(File.Exists(Path.Combine(other, DataDirectoryStamp.FileName)));
@@ -72,7 +72,7 @@ public sealed class ArchiveKeeperTests : IDisposable
         foreach (var days in new[] { 20, 15, 10, 2, 1 })
             Put(days, ClusterId, 1, bytes: 1000);
         _capacity = FileSystemSpace.ReserveForEtcd + Used - 1500;
-        Sut().Look(TestContext.Current.CancellationToken);
+        Sut().Prune(TestContext.Current.CancellationToken);
 
         Assert.Equal([Name(10), Name(2), Name(1)], Left);
     }
@@ -83,7 +83,7 @@ public sealed class ArchiveKeeperTests : IDisposable
         foreach (var days in new[] { 60, 50, 2, 1 })
             Put(days, ClusterId, 1);
         _controlPlane.Spec.Archives.Prune = false;
-        Sut().Look(TestContext.Current.CancellationToken);
+        Sut().Prune(TestContext.Current.CancellationToken);
 
         Assert.Equal(4, Left.Count());
     }
@@ -94,7 +94,7 @@ public sealed class ArchiveKeeperTests : IDisposable
         foreach (var days in new[] { 60, 50, 2, 1 })
             Put(days, ClusterId, 1);
         using (NodeWorkLock.Take(_paths))
-            Sut().Look(TestContext.Current.CancellationToken);
+            Sut().Prune(TestContext.Current.CancellationToken);
 
         Assert.Equal(4, Left.Count());
     }
@@ -104,7 +104,7 @@ public sealed class ArchiveKeeperTests : IDisposable
     {
         Directory.Move(Put(60, ClusterId, 1), Path.Combine(_paths.EtcdArchiveDirectory, Name(60) + ".removing"));
         Put(1, ClusterId, 1);
-        Sut().Look(TestContext.Current.CancellationToken);
+        Sut().Prune(TestContext.Current.CancellationToken);
 
         Assert.Equal([Name(1)], Left);
     }
@@ -144,7 +144,7 @@ public sealed class ArchiveKeeperTests : IDisposable
         foreach (var days in new[] { 60, 50, 2, 1 })
             Put(days, ClusterId, 1);
         Changes[obstacle](this);
-        Sut().Look(TestContext.Current.CancellationToken);
+        Sut().Prune(TestContext.Current.CancellationToken);
 
         Assert.Equal(4, Left.Count());
         Assert.Empty(_news);

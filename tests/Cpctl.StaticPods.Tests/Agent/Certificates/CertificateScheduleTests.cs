@@ -15,17 +15,17 @@ public sealed class CertificateScheduleTests
     [Fact]
     public void IsTime_WithoutNews_IsEachMinute()
     {
-        Assert.True(IsTime());
+        Assert.True(TryBeginCheck());
         Assert.False(IsTimeAfter(59));
         Assert.True(IsTimeAfter(1));
-        Assert.False(IsTime());
+        Assert.False(TryBeginCheck());
     }
 
     [Fact]
     public void IsTime_OneBecomesDue_IsThenAndOnce()
     {
         var due = new CertificateStatus { RenewAt = _time.GetUtcNow().AddSeconds(10) };
-        Assert.True(IsTime(due));
+        Assert.True(TryBeginCheck(due));
         Assert.False(IsTimeAfter(9, due));
         Assert.True(IsTimeAfter(1, due));
 
@@ -37,18 +37,18 @@ public sealed class CertificateScheduleTests
     [Fact]
     public void IsTime_SomebodyAsks_IsAtOnceAndOncePerRequest()
     {
-        Assert.True(IsTime());
-        Assert.True(_sut.IsTime([], "1"));
-        Assert.False(_sut.IsTime([], "1"));
-        Assert.True(_sut.IsTime([], "2"));
-        Assert.False(IsTime());
+        Assert.True(TryBeginCheck());
+        Assert.True(_sut.TryBeginCheck([], "1"));
+        Assert.False(_sut.TryBeginCheck([], "1"));
+        Assert.True(_sut.TryBeginCheck([], "2"));
+        Assert.False(TryBeginCheck());
     }
 
     private bool IsTimeAfter(int seconds, params CertificateStatus[] known)
     {
         _time.Advance(TimeSpan.FromSeconds(seconds));
-        return IsTime(known);
+        return TryBeginCheck(known);
     }
 
-    private bool IsTime(params CertificateStatus[] known) => _sut.IsTime(known, asked: null);
+    private bool TryBeginCheck(params CertificateStatus[] known) => _sut.TryBeginCheck(known, asked: null);
 }

@@ -29,7 +29,7 @@ public sealed class ServedPreparationTests : IDisposable
         _shown["apiserver"] = "old";
         _shown["etcd/peer"] = "new";
 
-        await LookAsync(0);
+        await CheckAsync(0);
 
         Assert.Equal([false, true, null, null], _sut.Certificates.Select(certificate => certificate.Served));
         Assert.False(KubeletIsRestarted);
@@ -41,10 +41,10 @@ public sealed class ServedPreparationTests : IDisposable
         _files.Certificates = [Of("kubelet", "new")];
         _shown["kubelet"] = "old";
 
-        await LookAsync(0);
-        await LookAsync(60);
+        await CheckAsync(0);
+        await CheckAsync(60);
         Assert.False(KubeletIsRestarted);
-        await LookAsync(60);
+        await CheckAsync(60);
         Assert.True(KubeletIsRestarted);
     }
 
@@ -53,12 +53,12 @@ public sealed class ServedPreparationTests : IDisposable
     {
         _files.Certificates = [Of("kubelet", "new")];
         _shown["kubelet"] = "old";
-        await LookAsync(0);
+        await CheckAsync(0);
         _shown["kubelet"] = "new";
-        await LookAsync(60);
+        await CheckAsync(60);
         _files.Certificates = [Of("kubelet", "newer")];
-        await LookAsync(60);
-        await LookAsync(60);
+        await CheckAsync(60);
+        await CheckAsync(60);
 
         Assert.False(KubeletIsRestarted);
     }
@@ -68,7 +68,7 @@ public sealed class ServedPreparationTests : IDisposable
     {
         _files.Certificates = [Of("kubelet", "new")];
         for (var minute = 0; minute < 5; minute++)
-            await LookAsync(60);
+            await CheckAsync(60);
 
         Assert.False(KubeletIsRestarted);
     }
@@ -76,7 +76,7 @@ public sealed class ServedPreparationTests : IDisposable
     private Task<string?> FingerprintAsync(string name, CancellationToken cancellationToken) =>
         Task.FromResult(_shown.GetValueOrDefault(name));
 
-    private Task LookAsync(int afterSeconds)
+    private Task CheckAsync(int afterSeconds)
     {
         _time.Advance(TimeSpan.FromSeconds(afterSeconds));
         return _sut.RenewCertificatesAsync(asked: null, TestContext.Current.CancellationToken);

@@ -37,7 +37,7 @@ public sealed class SignersFollowerTests : IDisposable
     public void Dispose() => Directory.Delete(_paths.Root, recursive: true);
 
     [Fact]
-    public async Task TakeUp_NodeHasNoSigners_HasNone() => Assert.Null(await _sut.TakeUpAsync(0, Cancellation));
+    public async Task TakeUp_NodeHasNoSigners_HasNone() => Assert.Null(await _sut.SyncAsync(0, Cancellation));
 
     /// <summary>Every node had them when it joined: what is sealed to it brings them back, judged by the authority on its disk.</summary>
     [Theory]
@@ -50,7 +50,7 @@ public sealed class SignersFollowerTests : IDisposable
         if (content is not null)
             File.WriteAllText(_paths.SignersFile, content);
 
-        var restored = await _sut.TakeUpAsync(0, Cancellation);
+        var restored = await _sut.SyncAsync(0, Cancellation);
 
         Assert.Equal(_own.Cluster.Active.Fingerprint, restored!.Cluster.Active.Fingerprint);
         Assert.Equal(_own.ClusterId, SignerSet.TryLoad(_paths)!.ClusterId);
@@ -67,7 +67,7 @@ public sealed class SignersFollowerTests : IDisposable
         File.WriteAllText(Path.Combine(Directory.CreateDirectory(_paths.PkiDirectory).FullName, "ca.crt"), other.Cluster.Bundle);
         await OfferAsync(_own);
 
-        Assert.Null(await _sut.TakeUpAsync(0, Cancellation));
+        Assert.Null(await _sut.SyncAsync(0, Cancellation));
         Assert.False(File.Exists(_paths.SignersFile));
     }
 
@@ -75,7 +75,7 @@ public sealed class SignersFollowerTests : IDisposable
     public async Task TakeUp_NothingIsPublished_AsksNobody()
     {
         _own.Save(_paths);
-        Assert.Equal(0, (await _sut.TakeUpAsync(0, Cancellation))!.Generation);
+        Assert.Equal(0, (await _sut.SyncAsync(0, Cancellation))!.Generation);
     }
 
     [Fact]
@@ -85,7 +85,7 @@ public sealed class SignersFollowerTests : IDisposable
         await OfferAsync(_own.With(AuthorityKind.Etcd, _own.Etcd));
         _published = 1;
 
-        Assert.Equal(1, (await _sut.TakeUpAsync(0, Cancellation))!.Generation);
+        Assert.Equal(1, (await _sut.SyncAsync(0, Cancellation))!.Generation);
         Assert.Equal(1, SignerSet.TryLoad(_paths)!.Generation);
     }
 
@@ -96,7 +96,7 @@ public sealed class SignersFollowerTests : IDisposable
         await OfferAsync(_own);
         _published = 5;
 
-        Assert.Equal(1, (await _sut.TakeUpAsync(1, Cancellation))!.Generation);
+        Assert.Equal(1, (await _sut.SyncAsync(1, Cancellation))!.Generation);
     }
 
     [Fact]
@@ -107,14 +107,14 @@ public sealed class SignersFollowerTests : IDisposable
         await OfferAsync(other.With(AuthorityKind.Etcd, other.Etcd));
         _published = 1;
 
-        Assert.Equal(_own.ClusterId, (await _sut.TakeUpAsync(0, Cancellation))!.ClusterId);
+        Assert.Equal(_own.ClusterId, (await _sut.SyncAsync(0, Cancellation))!.ClusterId);
     }
 
     [Fact]
     public async Task TakeUp_ARevisionNeedsWhatIsNotToBeHad_DoesNotBegin()
     {
         _own.Save(_paths);
-        var error = await Assert.ThrowsAsync<IOException>(() => _sut.TakeUpAsync(1, Cancellation));
+        var error = await Assert.ThrowsAsync<IOException>(() => _sut.SyncAsync(1, Cancellation));
         Assert.Equal("this revision needs generation 1 of the signers; the copy sealed to cp1 has generation 0", error.Message);
     }
 
@@ -129,8 +129,8 @@ public sealed class SignersFollowerTests : IDisposable
         await OfferAsync(SignerSet.FromJson(Encoding.UTF8.GetBytes(json.ToJsonString())));
         _published = 1;
 
-        Assert.Equal(_own.ToJson(), (await _sut.TakeUpAsync(0, Cancellation))!.ToJson());
-        await Assert.ThrowsAsync<IOException>(() => _sut.TakeUpAsync(1, Cancellation));
+        Assert.Equal(_own.ToJson(), (await _sut.SyncAsync(0, Cancellation))!.ToJson());
+        await Assert.ThrowsAsync<IOException>(() => _sut.SyncAsync(1, Cancellation));
         Assert.Equal(0, SignerSet.TryLoad(_paths)!.Generation);
     }
 
@@ -141,11 +141,11 @@ public sealed class SignersFollowerTests : IDisposable
         var json = JsonNode.Parse(_own.ToJson())!.AsObject();
         json.Remove("authenticated");
         SignerSet.FromJson(Encoding.UTF8.GetBytes(json.ToJsonString())).Save(_paths);
-        Assert.False((await _sut.TakeUpAsync(0, Cancellation))!.IsAuthenticated);
+        Assert.False((await _sut.SyncAsync(0, Cancellation))!.IsAuthenticated);
 
         await OfferAsync(_own);
 
-        Assert.True((await _sut.TakeUpAsync(0, Cancellation))!.IsAuthenticated);
+        Assert.True((await _sut.SyncAsync(0, Cancellation))!.IsAuthenticated);
         Assert.True(SignerSet.TryLoad(_paths)!.IsAuthenticated);
     }
 

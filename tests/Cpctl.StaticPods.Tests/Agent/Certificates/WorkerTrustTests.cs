@@ -30,11 +30,11 @@ public sealed class WorkerTrustTests : IDisposable
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task TakeUp_NothingWanted_IsWhatIsHere() => Assert.Equal(_old.CertificatePem, await _sut.TakeUpAsync(null, Cancellation));
+    public async Task TakeUp_NothingWanted_IsWhatIsHere() => Assert.Equal(_old.CertificatePem, await _sut.SyncAsync(null, Cancellation));
 
     [Fact]
     public async Task TakeUp_WhatIsHereIsWanted_AsksNobody() =>
-        Assert.Equal(_old.CertificatePem, await _sut.TakeUpAsync(new KeyRingStatus { Active = _old.Fingerprint }, Cancellation));
+        Assert.Equal(_old.CertificatePem, await _sut.SyncAsync(new KeyRingStatus { Active = _old.Fingerprint }, Cancellation));
 
     [Fact]
     public async Task TakeUp_ThePublishedIsWanted_IsThat()
@@ -43,7 +43,7 @@ public sealed class WorkerTrustTests : IDisposable
         Publish(published);
         Assert.Equal(
             published,
-            await _sut.TakeUpAsync(new KeyRingStatus { Active = _old.Fingerprint, Next = _next.Fingerprint }, Cancellation)
+            await _sut.SyncAsync(new KeyRingStatus { Active = _old.Fingerprint, Next = _next.Fingerprint }, Cancellation)
         );
     }
 
@@ -51,13 +51,13 @@ public sealed class WorkerTrustTests : IDisposable
     public async Task TakeUp_NothingOrSomethingElseIsPublished_Refuses()
     {
         var wanted = new KeyRingStatus { Active = _next.Fingerprint, Retired = _old.Fingerprint };
-        await Assert.ThrowsAsync<IOException>(() => _sut.TakeUpAsync(wanted, Cancellation));
+        await Assert.ThrowsAsync<IOException>(() => _sut.SyncAsync(wanted, Cancellation));
         Publish(_next.CertificatePem);
-        await Assert.ThrowsAsync<IOException>(() => _sut.TakeUpAsync(wanted, Cancellation));
+        await Assert.ThrowsAsync<IOException>(() => _sut.SyncAsync(wanted, Cancellation));
 
         // The same authorities, but the old one still signs.
         Publish(_old.CertificatePem + _next.CertificatePem);
-        await Assert.ThrowsAsync<IOException>(() => _sut.TakeUpAsync(wanted, Cancellation));
+        await Assert.ThrowsAsync<IOException>(() => _sut.SyncAsync(wanted, Cancellation));
     }
 
     public void Dispose() => _root.Delete(recursive: true);

@@ -56,7 +56,7 @@ public sealed class LocalEndpointTests : IDisposable
         await ConnectAsync(endpoint);
         Own(await _second.AcceptAsync(Cancellation));
 
-        Assert.Equal([false, true], endpoint.Servers.Select(known => known.IsIn));
+        Assert.Equal([false, true], endpoint.Servers.Select(known => known.IsInRotation));
     }
 
     /// <summary>spec.controlPlaneEndpoint is a name in most clusters.</summary>
@@ -79,7 +79,7 @@ public sealed class LocalEndpointTests : IDisposable
     {
         var endpoint = Start();
         _unready[UrlOf(_first)] = _unready[UrlOf(_second)] = true;
-        await endpoint.LookAsync(Cancellation);
+        await endpoint.ProbeAsync(Cancellation);
 
         await ConnectAsync(endpoint);
 
@@ -109,13 +109,13 @@ public sealed class LocalEndpointTests : IDisposable
         var server = Own(new NetworkStream(await _first.AcceptAsync(Cancellation), ownsSocket: true));
 
         _unready[UrlOf(_first)] = true;
-        await endpoint.LookAsync(Cancellation);
+        await endpoint.ProbeAsync(Cancellation);
         await ConnectAsync(endpoint);
         Own(await _second.AcceptAsync(Cancellation));
         await PassAsync(server, client);
 
         _time.Advance(ServerHealth.LostAfter);
-        await endpoint.LookAsync(Cancellation);
+        await endpoint.ProbeAsync(Cancellation);
 
         Assert.Equal(0, await ReadToEndAsync(client));
     }
@@ -129,9 +129,9 @@ public sealed class LocalEndpointTests : IDisposable
         await PassAsync(server, client);
         _unready[UrlOf(_first)] = _unready[UrlOf(_second)] = true;
 
-        await endpoint.LookAsync(Cancellation);
+        await endpoint.ProbeAsync(Cancellation);
         _time.Advance(ServerHealth.LostAfter);
-        await endpoint.LookAsync(Cancellation);
+        await endpoint.ProbeAsync(Cancellation);
 
         await PassAsync(server, client);
     }

@@ -20,7 +20,7 @@ public sealed class ServerHealthTests
         for (var second = 0; second < answers.Length; second++)
         {
             health = health.After(answers[second] == '+', TimeSpan.FromSeconds(second));
-            seen += health.IsIn ? '+' : '-';
+            seen += health.IsInRotation ? '+' : '-';
         }
 
         Assert.Equal(isIn, seen);

@@ -85,7 +85,7 @@ public sealed class EtcdRelayTests : IDisposable
         await member.WriteAsync(Settings, Cancellation);
         await ReadAsync(client, Settings.Length);
 
-        var returning = _relay.ComeHomeAsync();
+        var returning = _relay.DrainAsync();
 
         Assert.Equal(Http2Frame.GoAway.ToArray(), await ReadAsync(client, Http2Frame.GoAway.Length));
         await member.WriteAsync(Answer, Cancellation);
@@ -104,7 +104,7 @@ public sealed class EtcdRelayTests : IDisposable
     public async Task ComeHome_BeforeTheMembersSettings_WaitsForThem()
     {
         var (client, member) = await ConnectAsync(_relay, _member);
-        _ = _relay.ComeHomeAsync();
+        _ = _relay.DrainAsync();
         await member.WriteAsync(Settings, Cancellation);
 
         byte[] all = [.. Settings, .. Http2Frame.GoAway.ToArray()];
@@ -119,7 +119,7 @@ public sealed class EtcdRelayTests : IDisposable
         await member.WriteAsync(HeadersToBeContinued, Cancellation);
         await ReadAsync(client, Settings.Length + HeadersToBeContinued.Length);
 
-        _ = _relay.ComeHomeAsync();
+        _ = _relay.DrainAsync();
         await member.WriteAsync(EndOfHeaders, Cancellation);
 
         byte[] all = [.. EndOfHeaders, .. Http2Frame.GoAway.ToArray()];

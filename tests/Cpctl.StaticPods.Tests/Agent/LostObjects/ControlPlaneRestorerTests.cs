@@ -43,8 +43,8 @@ public sealed class ControlPlaneRestorerTests : IDisposable
     }
 
     [Theory]
-    [InlineData("alone")] // by somebody who will make it anew
-    [InlineData("long ago")] // this node was off: others may know a newer one
+    [InlineData("alone")] // deleted by a user who will recreate it
+    [InlineData("long ago")] // this node was off, so others may have a newer copy
     [InlineData("being deleted")]
     public async Task Ensure_ItIsNotThisNodesToMake_StaysAway(string how)
     {

@@ -20,7 +20,7 @@ public sealed class InconsistentMemberTests
     public void Find_ItsWords_AreNoDamage()
     {
         Assert.Null(CorruptionMessages.Find([Mismatch, Words]));
-        Assert.True(InconsistencyMessages.Are([Mismatch, Words]));
+        Assert.True(InconsistencyMessages.AppearIn([Mismatch, Words]));
         Assert.Equal(new EtcdHash(2882343476, 12, -1), InconsistencyMessages.OwnHash([Mismatch, Words]));
     }
 

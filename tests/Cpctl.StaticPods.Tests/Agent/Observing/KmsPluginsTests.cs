@@ -25,17 +25,17 @@ public sealed class KmsPluginsTests
     [Fact]
     public async Task Look_EachPlugin_IsAskedAgainAfterAWhileAndOnlyThatOfTheSpecByItsTimeout()
     {
-        await LookAsync();
-        await LookAsync();
+        await ObserveAsync();
+        await ObserveAsync();
         Assert.Equal(["unix:///run/old/socket for ?, tried nothing", "unix:///run/kms/socket for 7s, tried nothing"], _asked);
 
         _time.Advance(TimeSpan.FromSeconds(10));
-        await LookAsync();
+        await ObserveAsync();
         Assert.Equal(["unix:///run/old/socket for ?, tried key", "unix:///run/kms/socket for 7s, tried key"], _asked.Skip(2));
     }
 
-    private Task<IReadOnlyList<KmsPluginStatus>> LookAsync() =>
-        _sut.LookAsync(
+    private Task<IReadOnlyList<KmsPluginStatus>> ObserveAsync() =>
+        _sut.ObserveAsync(
             ["unix:///run/old/socket", "unix:///run/kms/socket"],
             new KmsSpec { Endpoint = "unix:///run/kms/socket", Timeout = "7s" },
             TestContext.Current.CancellationToken

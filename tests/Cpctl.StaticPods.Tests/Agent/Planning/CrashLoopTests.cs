@@ -9,16 +9,16 @@ public sealed class CrashLoopTests
 
     [Theory]
     [InlineData("", false)]
-    [InlineData("1@0-1 1@11-12", false)] // two may be bad luck
+    [InlineData("1@0-1 1@11-12", false)] // two exits are not yet a loop
     [InlineData("1@0-1 1@11-12 1@32-33", true)]
-    [InlineData("0@0-1 0@11-12 0@32-33", true)] // a server that is done at once does not serve
+    [InlineData("0@0-1 0@11-12 0@32-33", true)] // an immediate exit counts, even with code 0
     [InlineData("2@0-9 1@20-21 1@31-32 1@52-53", true)] // the last three count
-    [InlineData("1@0-1 1@2-3 1@4-5", false)] // what it needs may come up within half a minute
-    [InlineData("1@0-1 2@11-12 1@32-33", false)] // it gets somewhere else each time
-    [InlineData("1@0-1 1@11-12 1@32-95", false)] // it ran for a minute: something came after the start
-    [InlineData("137@0-40 137@50-90 137@110-150", false)] // a probe, or the memory's limit: a slow start
-    [InlineData("143@0-1 143@11-12 143@32-33", false)] // somebody stops it
-    [InlineData("1@0-25 1@35-60 1@80-105", true)] // waits 25 s for what never comes
+    [InlineData("1@0-1 1@2-3 1@4-5", false)] // a dependency may still start within 30 s
+    [InlineData("1@0-1 2@11-12 1@32-33", false)] // the exit codes differ
+    [InlineData("1@0-1 1@11-12 1@32-95", false)] // it ran for a minute, so the start succeeded
+    [InlineData("137@0-40 137@50-90 137@110-150", false)] // killed by a probe or the memory limit: a slow start
+    [InlineData("143@0-1 143@11-12 143@32-33", false)] // stopped by SIGTERM
+    [InlineData("1@0-25 1@35-60 1@80-105", true)] // times out after 25 s on every start
     public void Of_Ends_TellsALoopFromASlowStart(string ends, bool isLoop) => Assert.Equal(isLoop, CrashLoop.Of(Parse(ends)) is not null);
 
     [Fact]

@@ -11,7 +11,7 @@ public sealed class StartBackOffTests
     [Theory]
     [InlineData(29, 2L, true, false)]
     [InlineData(30, 2L, true, true)]
-    [InlineData(30, 1L, true, false)] // a revision on trial is judged by its ends
+    [InlineData(30, 1L, true, false)] // an unverified revision needs its exits counted
     [InlineData(30, null, true, true)] // the first one has nothing to fall back to
     [InlineData(30, 2L, false, false)] // removed already: the kubelet is about to start it
     public void Next_ApiServerEnded_StartsAgainWithinHalfAMinute(int seconds, long? lastGood, bool isKept, bool endsBackOff)

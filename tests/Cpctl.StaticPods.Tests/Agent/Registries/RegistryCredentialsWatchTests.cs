@@ -24,8 +24,8 @@ public sealed class RegistryCredentialsWatchTests : IDisposable
     public void TakeUp_Credentials_AreOnTheNodeAndToldOnce()
     {
         var secret = RegistryCredentialsSecret.Of(CredentialsFile.Parse(Credentials)).Deserialize(ApiJson.Default.Secret)!;
-        TakeUp(secret);
-        TakeUp(secret);
+        Apply(secret);
+        Apply(secret);
         Assert.Equal(1, _changes);
         Assert.Equal("dTpw", CredentialsFile.Read(Paths.RegistryCredentialsFile).For("registry.example.org/etcd:1")?.Auth);
     }
@@ -36,17 +36,17 @@ public sealed class RegistryCredentialsWatchTests : IDisposable
     [InlineData(".dockerconfigjson", """{"auths":{}}""")]
     public void TakeUp_SecretThatHoldsNone_LeavesTheNodeAsItIs(string key, string text)
     {
-        TakeUp(new Secret { Data = new Dictionary<string, byte[]> { [key] = System.Text.Encoding.UTF8.GetBytes(text) } });
+        Apply(new Secret { Data = new Dictionary<string, byte[]> { [key] = System.Text.Encoding.UTF8.GetBytes(text) } });
         Assert.Equal(0, _changes);
         Assert.False(File.Exists(Paths.RegistryCredentialsFile));
     }
 
-    private void TakeUp(Secret secret) =>
+    private void Apply(Secret secret) =>
         new RegistryCredentialsWatch(
             new FakeKubernetes(),
             new KubeletCredentials(Paths, TimeProvider.System),
             () => _changes++,
             TimeProvider.System,
             NullLogger.Instance
-        ).TakeUp(secret);
+        ).Apply(secret);
 }

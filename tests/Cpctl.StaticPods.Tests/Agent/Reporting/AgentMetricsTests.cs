@@ -73,7 +73,7 @@ public sealed class AgentMetricsTests : IDisposable
     {
         using var sut = new MetricExporter(_meter);
         var etcd = new EtcdMetrics(_meter);
-        etcd.Seen(Rollout.Members(true, true, false));
+        etcd.Record(Rollout.Members(true, true, false));
 
         var text = sut.Write();
 

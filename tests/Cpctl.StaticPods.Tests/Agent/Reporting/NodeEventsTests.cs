@@ -40,7 +40,7 @@ public sealed class NodeEventsTests
     private static async Task<IReadOnlyList<KubeEvent>> ToldAsync(Simulation simulation)
     {
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(TestContext.Current.CancellationToken);
-        simulation.Events.Tell(
+        simulation.Events.Enqueue(
             new ConfigMap
             {
                 Metadata = new ObjectMeta { Name = "last", Namespace = "elsewhere" },

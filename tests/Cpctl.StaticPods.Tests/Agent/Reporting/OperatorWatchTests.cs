@@ -137,7 +137,7 @@ public class OperatorWatchTests
         for (var passed = TimeSpan.Zero; passed < span; passed += TimeSpan.FromSeconds(5))
         {
             _time.Advance(TimeSpan.FromSeconds(5));
-            await _sut.LookAsync(TestContext.Current.CancellationToken);
+            await _sut.CheckAsync(TestContext.Current.CancellationToken);
         }
     }
 

@@ -76,8 +76,8 @@ public sealed class StatusPatchTests
             Etcd = new EtcdNodeStatus { RaftIndex = 2, DbSize = 2 },
         };
 
-        Assert.Equal(StatusPatch.Essence(one), StatusPatch.Essence(other));
-        Assert.NotEqual(StatusPatch.Essence(one), StatusPatch.Essence(one with { Phase = "Applying" }));
+        Assert.Equal(StatusPatch.SignificantFields(one), StatusPatch.SignificantFields(other));
+        Assert.NotEqual(StatusPatch.SignificantFields(one), StatusPatch.SignificantFields(one with { Phase = "Applying" }));
     }
 
     [Fact]

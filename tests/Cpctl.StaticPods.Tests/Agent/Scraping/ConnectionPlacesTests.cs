@@ -21,7 +21,7 @@ public sealed class ConnectionPlacesTests
     public async Task Take_AllAreTaken_GetsThatOfTheOldestWhoIsNotLetInOnceItHadItsTime()
     {
         var places = await FillAsync();
-        places[0].IsLetIn = true;
+        places[0].IsAuthorized = true;
 
         var next = _sut.TakeAsync(Prometheus, Cancellation);
         Assert.False(next.IsCompleted);
@@ -47,7 +47,7 @@ public sealed class ConnectionPlacesTests
     {
         var places = await FillAsync();
         foreach (var place in places)
-            place.IsLetIn = true;
+            place.IsAuthorized = true;
         var next = _sut.TakeAsync(Prometheus, Cancellation);
         _time.Advance(TimeSpan.FromMinutes(1));
         Assert.False(next.IsCompleted);

@@ -21,7 +21,7 @@ public sealed class ScrapeAccessTests
     [InlineData(null, "other", 403)]
     [InlineData(null, "good", null)]
     [InlineData("somebody", null, 403)]
-    [InlineData("somebody", "good", 403)] // the certificate says who it is
+    [InlineData("somebody", "good", 403)] // the certificate takes precedence over the token
     [InlineData(SimulatedReviews.Reader, null, null)]
     public async Task Refusal_ByWhoAsks(string? certificate, string? token, int? status) =>
         Assert.Equal(status, await AskAsync(certificate, token));

@@ -12,7 +12,7 @@ public sealed class ScrapeTlsTests
     [Theory]
     [InlineData("CN=alice", "alice", "system:authenticated")]
     [InlineData("O=b, O=a, CN=alice", "alice", "a,b,system:authenticated")]
-    [InlineData("CN=alice, CN=admin", "alice", "system:authenticated")] // the text begins with what is written last
+    [InlineData("CN=alice, CN=admin", "alice", "system:authenticated")] // the string lists the last encoded name first
     public void Holder_OfASubject_IsWhomApiServersSee(string subject, string user, string groups)
     {
         var holder = HolderOf(new X500DistinguishedName(subject));

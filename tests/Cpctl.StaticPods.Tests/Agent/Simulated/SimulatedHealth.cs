@@ -6,10 +6,10 @@ namespace Cpctl.StaticPods.Tests.Agent.Simulated;
 
 internal sealed class SimulatedHealth(SimulatedNode node) : IPodHealth
 {
-    public Task<PodHealth> AskAsync(TargetPod pod, int slot, bool prove, int? present, CancellationToken cancellationToken) =>
+    public Task<PodHealth> ProbeAsync(TargetPod pod, int slot, bool prove, int? present, CancellationToken cancellationToken) =>
         Task.FromResult(node.IsHealthy(pod.PodName) ? PodHealth.Good : PodHealth.Bad("not yet"));
 
-    public Task<PodHealth> AskKubeletAsync(string? configuration, CancellationToken cancellationToken) =>
+    public Task<PodHealth> ProbeKubeletAsync(string? configuration, CancellationToken cancellationToken) =>
         Task.FromResult(
             node.KubeletIsDown || node.KubeletFailsWith(configuration ?? "") ? PodHealth.Bad("it does not answer") : PodHealth.Good
         );

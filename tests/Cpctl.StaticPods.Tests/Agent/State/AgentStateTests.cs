@@ -12,7 +12,7 @@ public sealed class AgentStateTests
     [InlineData(1L, null, null, null, null, 1L)]
     [InlineData(2L, 1L, null, null, null, 2L)]
     [InlineData(2L, 1L, 2L, null, 0, 1L)] // failed: back to the last good one
-    [InlineData(2L, 1L, 2L, 1, 0, 2L)] // asked to try again
+    [InlineData(2L, 1L, 2L, 1, 0, 2L)] // a retry was requested
     [InlineData(2L, 1L, 2L, 1, 1, 1L)] // tried again, failed again
     [InlineData(3L, 1L, 2L, null, 0, 3L)] // another target
     [InlineData(2L, null, 2L, null, 0, 2L)] // nothing to go back to
@@ -137,15 +137,15 @@ public sealed class AgentStateTests
 
     [Theory]
     [InlineData(1, null, true)]
-    [InlineData(3, null, false)] // of an epoch that was heard of already
+    [InlineData(3, null, false)] // the epoch is already known
     [InlineData(1, 3L, false)]
     [InlineData(1, 2L, true)]
     public void Hearing_OfALaterEpochThanAnyBefore_TakesItUp(long epoch, long? before, bool isNews)
     {
         var state = new AgentState { Epoch = epoch, Successor = before is { } known ? Successor(known) : null };
 
-        Assert.Equal(isNews ? Successor(3) : state.Successor, state.Hearing(Successor(3)).Successor);
-        Assert.Same(state, state.Hearing(null));
+        Assert.Equal(isNews ? Successor(3) : state.Successor, state.WithSuccessor(Successor(3)).Successor);
+        Assert.Same(state, state.WithSuccessor(null));
     }
 
     [Theory]

@@ -13,8 +13,8 @@ public sealed class LeaderDeadlineTests
     {
         var trial = new LeaderDeadline(WaitLimit);
 
-        Assert.Equal(LeaderVerdict.Open, trial.Look(LeaderObservation.Silent, WaitLimit - TimeSpan.FromSeconds(1)));
-        Assert.Equal(LeaderVerdict.NobodyLeads, trial.Look(LeaderObservation.Silent, TimeSpan.FromSeconds(1)));
+        Assert.Equal(LeaderVerdict.Open, trial.Observe(LeaderObservation.Silent, WaitLimit - TimeSpan.FromSeconds(1)));
+        Assert.Equal(LeaderVerdict.NobodyLeads, trial.Observe(LeaderObservation.Silent, TimeSpan.FromSeconds(1)));
     }
 
     [Fact]
@@ -22,13 +22,13 @@ public sealed class LeaderDeadlineTests
     {
         var trial = new LeaderDeadline(WaitLimit);
 
-        Assert.Equal(LeaderVerdict.Open, trial.Look(LeaderObservation.Renewed, TimeSpan.FromMinutes(1)));
-        Assert.Equal(LeaderVerdict.NobodyLeads, trial.Look(LeaderObservation.Silent, WaitLimit));
+        Assert.Equal(LeaderVerdict.Open, trial.Observe(LeaderObservation.Renewed, TimeSpan.FromMinutes(1)));
+        Assert.Equal(LeaderVerdict.NobodyLeads, trial.Observe(LeaderObservation.Silent, WaitLimit));
     }
 
     [Fact]
     public void Look_RenewedLater_Leads() =>
-        Assert.Equal(LeaderVerdict.Leads, new LeaderDeadline(WaitLimit).Look(LeaderObservation.Renewed, LeaderDeadline.Draining));
+        Assert.Equal(LeaderVerdict.Leads, new LeaderDeadline(WaitLimit).Observe(LeaderObservation.Renewed, LeaderDeadline.Draining));
 
     [Fact]
     public void Look_ApiSaysNothing_NeverDecides() =>
@@ -37,7 +37,7 @@ public sealed class LeaderDeadlineTests
             .Sample(seconds =>
             {
                 var trial = new LeaderDeadline(WaitLimit);
-                return seconds.All(second => trial.Look(LeaderObservation.Unknown, TimeSpan.FromSeconds(second)) == LeaderVerdict.Open);
+                return seconds.All(second => trial.Observe(LeaderObservation.Unknown, TimeSpan.FromSeconds(second)) == LeaderVerdict.Open);
             });
 
     [Fact]
@@ -56,7 +56,7 @@ public sealed class LeaderDeadlineTests
                         LeaderObservation.Silent => silent + TimeSpan.FromSeconds(seconds),
                         _ => silent,
                     };
-                    var verdict = trial.Look(sign, TimeSpan.FromSeconds(seconds));
+                    var verdict = trial.Observe(sign, TimeSpan.FromSeconds(seconds));
                     Assert.Equal(sign == LeaderObservation.Silent && silent >= WaitLimit, verdict == LeaderVerdict.NobodyLeads);
                     if (verdict != LeaderVerdict.Open)
                         return;

@@ -177,7 +177,7 @@ public sealed class RevisionUndoTests : IDisposable
         for (var look = 0; look <= minutes * 4; look++)
         {
             eachLook(look);
-            await watch.LookAsync(TestContext.Current.CancellationToken);
+            await watch.CheckAsync(TestContext.Current.CancellationToken);
             _time.Advance(TimeSpan.FromSeconds(15));
         }
     }

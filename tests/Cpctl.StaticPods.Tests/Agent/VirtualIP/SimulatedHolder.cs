@@ -92,7 +92,7 @@ internal sealed class SimulatedHolder : IVirtualAddress, IHolderLease
         _turn = _holder.TurnAsync(CancellationToken.None);
     }
 
-    public Task EndAsync() => _holder.LetGoAsync();
+    public Task EndAsync() => _holder.ReleaseAddressAsync();
 
     public string? Locate() => IsConnected ? null : "10.0.0.10 is outside this machine's networks";
 

@@ -13,33 +13,33 @@ public sealed class ReachabilityWatchTests
     private string? _problem;
     private int _asked;
 
-    public ReachabilityWatchTests() => _watch = new ReachabilityWatch(() => _controlPlane, AskAsync, _time);
+    public ReachabilityWatchTests() => _watch = new ReachabilityWatch(() => _controlPlane, ProbeAsync, _time);
 
     [Fact]
     public async Task Look_EndpointFailsAfterTwoMinutes_AsksOnceAMinuteAndReportsTheThirdFailure()
     {
-        await LookAsync(24);
+        await CheckAsync(24);
         Assert.Equal(2, _asked);
 
         _problem = "refused";
-        Assert.Null(await LookAsync(2));
-        Assert.Equal("refused", await LookAsync(1));
+        Assert.Null(await CheckAsync(2));
+        Assert.Equal("refused", await CheckAsync(1));
         _problem = null;
-        Assert.Null(await LookAsync(1));
+        Assert.Null(await CheckAsync(1));
     }
 
     [Fact]
     public async Task Look_RequestedEndpoint_IsReportedAtOnceWithItsCertificate()
     {
         _controlPlane.Spec.ControlPlaneEndpoint = "api:6443";
-        await LookAsync(1);
+        await CheckAsync(1);
         Assert.Equal([null, "abc"], _watch.Status.Select(report => report.Fingerprint));
 
         _problem = "refused";
-        Assert.Equal("refused", await LookAsync(1));
+        Assert.Equal("refused", await CheckAsync(1));
     }
 
-    private Task<EndpointStatus> AskAsync(string endpoint, CancellationToken cancellationToken)
+    private Task<EndpointStatus> ProbeAsync(string endpoint, CancellationToken cancellationToken)
     {
         _asked++;
         return Task.FromResult(
@@ -52,11 +52,11 @@ public sealed class ReachabilityWatchTests
         );
     }
 
-    private async Task<string?> LookAsync(int times)
+    private async Task<string?> CheckAsync(int times)
     {
         for (var look = 0; look < times; look++)
         {
-            await _watch.LookAsync(TestContext.Current.CancellationToken);
+            await _watch.CheckAsync(TestContext.Current.CancellationToken);
             _time.Advance(TimeSpan.FromSeconds(5));
         }
 

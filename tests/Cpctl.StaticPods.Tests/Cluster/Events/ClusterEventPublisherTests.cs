@@ -76,7 +76,7 @@ public sealed class ClusterEventPublisherTests
             await happens();
 
             // One that comes last shows that all before it have been written.
-            queue.Tell(
+            queue.Enqueue(
                 new ConfigMap
                 {
                     Metadata = new ObjectMeta { Name = "last", Namespace = "elsewhere" },

@@ -114,7 +114,7 @@ public class KubeProxySourceTests
                 signers
             );
             for (var ago = lostFor; ago > TimeSpan.Zero; ago -= TimeSpan.FromSeconds(30))
-                source.Hear(new(WatchEventType.Modified, HeardOf("cp2", _cluster.Time.GetUtcNow() - ago), null));
+                source.OnNodeChanged(new(WatchEventType.Modified, HeardOf("cp2", _cluster.Time.GetUtcNow() - ago), null));
             set = await source.ReadAsync(_cluster.ControlPlane, TestContext.Current.CancellationToken);
         });
         return set;

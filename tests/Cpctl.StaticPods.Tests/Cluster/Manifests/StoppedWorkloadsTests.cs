@@ -53,25 +53,25 @@ public sealed class StoppedWorkloadsTests
     public void Tell_PodsStartInTime_SaysNothing()
     {
         var stopped = new StoppedWorkloads(_time);
-        Assert.Empty(Tell(stopped, Proxy));
+        Assert.Empty(Observe(stopped, Proxy));
         _time.Advance(TimeSpan.FromSeconds(90));
-        Assert.Empty(Tell(stopped));
+        Assert.Empty(Observe(stopped));
         _time.Advance(TimeSpan.FromSeconds(90));
 
         // A later fault has its own time.
-        Assert.Empty(Tell(stopped, Proxy));
+        Assert.Empty(Observe(stopped, Proxy));
     }
 
     [Fact]
     public void Tell_NoPodForLong_NamesTheWorkload()
     {
         var stopped = new StoppedWorkloads(_time);
-        Tell(stopped, Proxy);
+        Observe(stopped, Proxy);
         _time.Advance(TimeSpan.FromMinutes(2));
 
-        Assert.Equal(["DaemonSet kube-system/kube-proxy has 0 of 3 pods available"], Tell(stopped, Proxy));
+        Assert.Equal(["DaemonSet kube-system/kube-proxy has 0 of 3 pods available"], Observe(stopped, Proxy));
     }
 
-    private static IReadOnlyList<string> Tell(StoppedWorkloads stopped, params IEnumerable<ManifestObjectReference> found) =>
-        stopped.Tell(found.ToDictionary(one => one, _ => new WorkloadPods(Desired: 3, Available: 0, IsUpdated: true)));
+    private static IReadOnlyList<string> Observe(StoppedWorkloads stopped, params IEnumerable<ManifestObjectReference> found) =>
+        stopped.Observe(found.ToDictionary(one => one, _ => new WorkloadPods(Desired: 3, Available: 0, IsUpdated: true)));
 }

@@ -9,7 +9,7 @@ public sealed class AddressPlanTests
     private static readonly ControlPlaneNode Other = Node("cp2", "10.0.0.2", "10.0.0.2");
 
     [Theory]
-    [InlineData(null, null)] // its agent is older and says nothing
+    [InlineData(null, null)] // an older agent reports no address
     [InlineData("10.0.0.1", null)]
     [InlineData("10.0.0.9", "10.0.0.9")]
     public void For_WhatTheAgentSays_IsTakenOver(string? said, string? expected) =>

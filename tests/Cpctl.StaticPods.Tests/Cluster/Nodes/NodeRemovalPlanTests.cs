@@ -29,10 +29,10 @@ public sealed class NodeRemovalPlanTests
     }
 
     [Theory]
-    [InlineData(true, 10, false)] // its Node is there
-    [InlineData(false, 10, false)] // deleted by mistake: its agent lives
+    [InlineData(true, 10, false)] // its Node exists
+    [InlineData(false, 10, false)] // deleted by mistake: its agent is alive
     [InlineData(false, 300, true)]
-    [InlineData(true, 300, false)] // dead, but nobody said that it does not come back
+    [InlineData(true, 300, false)] // dead, but its Node was not deleted
     public void Next_ItsNodeIsDeleted_LeavesWhenItIsSilentToo(bool registered, int silentSeconds, bool leaves) =>
         Assert.Equal(leaves, Next(Node(3, silentSeconds), registered, View(1, 2, -3)) is NodeRemovalStep.Leave);
 

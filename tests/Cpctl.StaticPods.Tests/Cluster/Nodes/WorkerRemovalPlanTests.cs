@@ -9,8 +9,8 @@ public sealed class WorkerRemovalPlanTests
     private static readonly DateTimeOffset Now = new(2026, 1, 1, 0, 0, 0, TimeSpan.Zero);
 
     [Theory]
-    [InlineData(true, 600, false)] // away, but nobody said that it does not come back
-    [InlineData(false, 60, false)] // its Node was deleted by mistake: its agent lives
+    [InlineData(true, 600, false)] // silent, but its Node was not deleted
+    [InlineData(false, 60, false)] // its Node was deleted by mistake: its agent is alive
     [InlineData(false, 600, true)]
     public void IsGone_HeardOf_WhenItsNodeIsDeletedAndItIsSilent(bool registered, int silentSeconds, bool gone) =>
         Assert.Equal(gone, WorkerRemovalPlan.IsGone(Worker(Now.AddDays(-1), Now.AddSeconds(-silentSeconds)), registered, Now));

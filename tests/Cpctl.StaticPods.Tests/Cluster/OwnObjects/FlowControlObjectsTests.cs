@@ -34,7 +34,7 @@ public sealed class FlowControlObjectsTests
             made[1]["spec"]!["rules"]![0]!["subjects"]!.AsArray().Select(subject => (string?)subject!["group"]!["name"])
         );
         foreach (var manifest in made)
-            Assert.Null(await _api.TryGetAsync(manifest, TestContext.Current.CancellationToken)); // a kind that is known
+            Assert.Null(await _api.TryGetAsync(manifest, TestContext.Current.CancellationToken)); // the kind is served
     }
 
     [Theory]

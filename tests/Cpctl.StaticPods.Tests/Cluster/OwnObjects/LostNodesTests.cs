@@ -14,8 +14,8 @@ public sealed class LostNodesTests
     [InlineData("cp1=4", "cp1 cp2 cp3", "cp2=4 cp3=4")]
     [InlineData("cp1=4 cp2=4 cp3=4", "cp1 cp2 cp3", "")]
     [InlineData("cp1=4", "cp1 bootstrap", "")] // the temporary member of an install
-    [InlineData("cp1=4", "cp1 cp2*", "")] // a learner is on its way in, or left there
-    [InlineData("", "cp1 cp2 cp3", "")] // no agent has made its own yet: nothing says which revision to run
+    [InlineData("cp1=4", "cp1 cp2*", "")] // a learner is still joining, or was abandoned
+    [InlineData("", "cp1 cp2 cp3", "")] // no agent has recreated its object, so the revision is unknown
     public void Of_Voters_AreThoseWithoutAnObject(string nodes, string members, string expected)
     {
         var lost = LostNodes.Of(

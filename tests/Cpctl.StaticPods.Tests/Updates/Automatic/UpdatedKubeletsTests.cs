@@ -53,7 +53,7 @@ public sealed class UpdatedKubeletsTests
     private static string? Next(ControlPlane cluster, params (ControlPlaneNode Node, string Kubelet)[] nodes)
     {
         var pool = PoolView.Of(
-            PoolView.Rest,
+            PoolView.Unpooled,
             cluster,
             [.. nodes.Select(one => one.Node)],
             [.. nodes.Select(one => KubeNode(one.Node.Metadata.Name!, one.Kubelet))],

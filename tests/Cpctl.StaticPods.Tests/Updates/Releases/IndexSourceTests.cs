@@ -62,7 +62,7 @@ public sealed class IndexSourceTests : IDisposable
     [InlineData("oci://{0}/releases:stable")]
     public async Task Read_ServerSlowOrAway_SaysSo(string address)
     {
-        var server = new TestServer(_ => null, ArtifactAddress.IsMeant(address) ? TestRegistry.Certificate : null);
+        var server = new TestServer(_ => null, ArtifactAddress.HasOciScheme(address) ? TestRegistry.Certificate : null);
         var source = string.Format(null, address, server.Host);
         using (server)
         {
