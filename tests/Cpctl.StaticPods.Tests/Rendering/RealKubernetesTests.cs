@@ -6,11 +6,11 @@ using Cpctl.StaticPods.Versions;
 
 namespace Cpctl.StaticPods.Tests.Rendering;
 
-/// <summary>The table of flags against the binaries themselves, which tools/binaries/fetch-kubernetes.sh builds once.</summary>
+/// <summary>The table of flags against the binaries themselves, which tools/binaries/fetch-release.sh fetches once.</summary>
 [Trait("Category", "Nodes")]
 public partial class RealKubernetesTests
 {
-    private const string Version = "v1.20.2";
+    private const string Version = "v1.20.3";
 
     /// <summary>Leads nowhere: the scheduler opens its ports before it asks anybody.</summary>
     private const string Kubeconfig = """
@@ -109,7 +109,7 @@ public partial class RealKubernetesTests
             : Path.Combine(Environment.GetFolderPath(Environment.SpecialFolder.UserProfile), ".cache");
         var directory = Path.Combine(cache, "cpctl", "kubernetes", Version);
         if (!File.Exists(Path.Combine(directory, ComponentNames.Kubelet)))
-            await RunAsync(Path.Combine(RepositoryRoot(), "tools/binaries/fetch-kubernetes.sh"), directory);
+            await RunAsync(Path.Combine(RepositoryRoot(), "tools/binaries/fetch-release.sh"), "kubernetes", Version, directory);
 
         return directory;
     }
@@ -123,10 +123,10 @@ public partial class RealKubernetesTests
         return directory.FullName;
     }
 
-    private static async Task<string> RunAsync(string program, string argument)
+    private static async Task<string> RunAsync(string program, params string[] arguments)
     {
         using var process = Process.Start(
-            new ProcessStartInfo(program, [argument])
+            new ProcessStartInfo(program, arguments)
             {
                 RedirectStandardOutput = true,
                 RedirectStandardError = true,
@@ -136,7 +136,7 @@ public partial class RealKubernetesTests
         var error = process.StandardError.ReadToEndAsync(TestContext.Current.CancellationToken);
         var output = await process.StandardOutput.ReadToEndAsync(TestContext.Current.CancellationToken);
         await process.WaitForExitAsync(TestContext.Current.CancellationToken);
-        Assert.True(process.ExitCode == 0, $"{program} {argument}: {await error}");
+        Assert.True(process.ExitCode == 0, $"{program} {string.Join(' ', arguments)}: {await error}");
         return output + await error;
     }
 
