@@ -10,7 +10,7 @@ namespace Cpctl.Agent.Archiving;
 /// </summary>
 internal static class ArchiveObstacle
 {
-    /// <summary>The agent reports every few seconds, so an older report is stale.</summary>
+    /// <summary>The age at which an agent's report counts as stale. Agents report every few seconds.</summary>
     private static readonly TimeSpan Stale = TimeSpan.FromMinutes(1);
 
     /// <summary>The tolerated skew between this node's clock and the operator's, including the interval between status renewals.</summary>

@@ -84,7 +84,7 @@ internal sealed class LocalEndpoint(
         }
     }
 
-    /// <summary>Probes the servers until cancelled.</summary>
+    /// <summary>Probes the API servers until cancelled, so that connections go to a ready one.</summary>
     public async Task RunAsync(CancellationToken cancellationToken)
     {
         using var timer = new PeriodicTimer(BetweenRounds, time);

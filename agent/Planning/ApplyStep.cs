@@ -165,7 +165,7 @@ internal abstract record ApplyStep
         public override string Text => $"delete the encryption configuration {Name}, which no API server uses any more";
     }
 
-    /// <summary>Releases the node's lock, so that the agent's successor takes over.</summary>
+    /// <summary>Releases the lock file of the node's active agent, so that the newer agent beside it takes over.</summary>
     public sealed record HandOver(string PodName) : ApplyStep
     {
         public override string Text => $"hand over to {PodName}";

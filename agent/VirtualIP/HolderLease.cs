@@ -3,7 +3,7 @@ using Cpctl.Etcd.Client;
 
 namespace Cpctl.Agent.VirtualIP;
 
-/// <summary>Stores the holder's record in an etcd key, so that access needs a quorum but no API server.</summary>
+/// <summary>Records in an etcd key which node holds the virtual IP, so that access needs a quorum but no API server.</summary>
 /// <param name="pool">Connections that use <see cref="Deadlines"/>.</param>
 /// <param name="others">The client URLs of other members, used while this node's member restarts.</param>
 internal sealed class HolderLease(EtcdMemberPool pool, Func<IEnumerable<string>> others) : IHolderLease

@@ -16,7 +16,7 @@ internal sealed class NextSigners(IKubernetesClient client, Informer<ControlPlan
 {
     private readonly ProvidedAuthority _provided = new(client);
 
-    /// <summary>Why the step has to wait for a KMS plugin; null when it need not.</summary>
+    /// <summary>Why the next key rotation step has to wait for a KMS plugin; null when it need not.</summary>
     public string? Objection(RotationStep next, RotationContext context) =>
         KmsReadiness.Objection(next, context, () => Settings(context), nodes.List());
 

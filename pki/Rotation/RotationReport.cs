@@ -89,7 +89,7 @@ internal sealed class RotationReport(IKubernetesClient client, EventRecorder rec
         );
     }
 
-    /// <summary>Reports progress during a long replacement.</summary>
+    /// <summary>Reports the progress of a long key rotation step.</summary>
     internal Task ProgressAsync(string phrase, CancellationToken cancellationToken) =>
         client.MergePatchStatusAsync(
             ResourceTypes.ControlPlanes,

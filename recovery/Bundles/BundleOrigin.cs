@@ -21,7 +21,7 @@ public sealed class BundleOrigin
     /// <summary>The pin of the CA that is active in a cluster restored from this bundle.</summary>
     public AuthorityPin Pin => _held.Active.Pin;
 
-    /// <summary>Whether the bundle is signed by a CA whose key it contains.</summary>
+    /// <summary>Whether the backup is signed by the CA of the cluster that it holds.</summary>
     internal bool IsSignedByItsOwn => IsSignedBy(_held);
 
     /// <summary>Whether the bundle is signed by a CA that the key ring trusts.</summary>

@@ -4,7 +4,7 @@ using Cpctl.Recovery.Bundles;
 
 namespace Cpctl.Recovery.Restore;
 
-/// <summary>Decides whether to trust that a bundle comes from the cluster that it claims. Pure.</summary>
+/// <summary>Decides whether to trust that a backup bundle comes from the cluster that it claims. Pure.</summary>
 internal static class OriginRule
 {
     /// <summary>The check on a bare machine, where the user's pin is the only trust anchor.</summary>

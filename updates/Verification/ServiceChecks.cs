@@ -18,7 +18,7 @@ internal sealed class ServiceChecks(IKubernetesClient api, PodProbes probes, Tes
     /// <summary>The limit for a target that already exists, and so should answer at once.</summary>
     private static readonly TimeSpan ExistingLimit = TimeSpan.FromSeconds(2);
 
-    /// <summary>A new Service takes a moment to reach every node: on busy ones, kube-proxy needs more than ten seconds.</summary>
+    /// <summary>How long a new Service may take to work on every node. On busy ones, kube-proxy needs more than ten seconds.</summary>
     private static readonly TimeSpan NewLimit = TimeSpan.FromSeconds(30);
 
     /// <summary>Tests exec by running a probe in every pod against that pod's own address.</summary>

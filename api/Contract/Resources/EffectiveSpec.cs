@@ -29,7 +29,7 @@ public static class EffectiveSpec
                 : controlPlane
         );
 
-    /// <summary>Raises the spec's versions to the target's where those are later, and pins their images to the target's digests.</summary>
+    /// <summary>Raises the spec's versions to those of the automatic update's target release, and pins that release's images.</summary>
     /// <param name="spec">The user's spec.</param>
     /// <param name="target">The release that the operator has chosen; null for none.</param>
     public static ControlPlaneSpec Of(ControlPlaneSpec spec, UpdateTarget? target)

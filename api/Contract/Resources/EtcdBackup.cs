@@ -127,7 +127,7 @@ public sealed record BackupStatus
     /// <summary>Why the last attempt failed; null when it did not.</summary>
     public string? Message { get; set; }
 
-    /// <summary>The state of drills; null if none is scheduled and none has run.</summary>
+    /// <summary>The state of drills (test restores of backups); null if none is scheduled and none has run.</summary>
     public DrillStatus? Drill { get; set; }
 }
 
