@@ -1,292 +1,85 @@
-using System.Diagnostics.Metrics;
-using System.Net;
-using Cpctl.Agent.Addresses;
 using Cpctl.Agent.Archiving;
 using Cpctl.Agent.Certificates;
-using Cpctl.Agent.ClusterApi;
 using Cpctl.Agent.Endpoint;
 using Cpctl.Agent.Etcd;
 using Cpctl.Agent.Execution;
-using Cpctl.Agent.Failover;
 using Cpctl.Agent.LocalApi;
-using Cpctl.Agent.Logging;
 using Cpctl.Agent.Machine;
 using Cpctl.Agent.MainLoop;
 using Cpctl.Agent.Observing;
 using Cpctl.Agent.Registries;
 using Cpctl.Agent.Reporting;
-using Cpctl.Agent.Scraping;
 using Cpctl.Agent.Shutdown;
-using Cpctl.Agent.Slots;
-using Cpctl.Agent.State;
-using Cpctl.Agent.Undoing;
 using Cpctl.Agent.VirtualIP;
-using Cpctl.Agent.Worker;
 using Cpctl.Api.Contract.Configuration;
-using Cpctl.Api.Kubernetes.Access;
-using Cpctl.Api.Kubernetes.Http;
-using Cpctl.Api.Kubernetes.Metrics;
 using Cpctl.Api.Kubernetes.Runtime;
 using Cpctl.Api.Node;
 using Cpctl.Api.Node.Cri;
 using Cpctl.Api.Node.Registries;
 using Cpctl.Cluster.Endpoint;
-using Cpctl.Cluster.KubernetesService;
-using Cpctl.Etcd.Client;
-using Cpctl.Etcd.Membership;
-using Cpctl.Pki.Signers;
-using Cpctl.StaticPods.Rendering;
 
 namespace Cpctl.Agent;
 
-/// <summary>
-/// Composes and runs the parts of the active agent. A worker runs the same loop without etcd and API server, and requests its certificates
-/// instead of signing them.
-/// </summary>
+/// <summary>Runs the main loop, the local API and the duties of the active agent, with the parts of the node's role.</summary>
 internal sealed class ActiveAgent : IDisposable
 {
-    /// <summary>
-    /// An API server that has lost its etcd accepts requests but never answers. After this timeout the client tries another.
-    /// </summary>
-    private static readonly KubernetesClientOptions Requests = new() { RequestTimeout = TimeSpan.FromSeconds(10) };
-
-    /// <summary>The journal rotates at 1 MiB (about 7,000 steps); one old file is kept.</summary>
-    private const long JournalLimit = 1 << 20;
-
-    private readonly Stack<IDisposable> _owned = new();
-    private readonly IAgentApi _api;
-    private readonly StatusReporter _reporter;
+    private readonly AgentCore _core;
     private readonly LocalApiServer _local;
     private readonly AgentLoop _loop;
-    private readonly EventQueue _events;
     private readonly ControllerHost _duties;
-    private readonly OperatorWatch? _operators;
-    private readonly AddressWatch? _address;
-    private readonly LeaderWatch? _leader;
-    private readonly ServiceRouteWatch? _serviceRoute;
-    private readonly AddressHolder? _virtualIP;
+
+    /// <param name="core">This agent disposes it.</param>
+    public ActiveAgent(AgentCore core, AgentRole role)
+    {
+        _core = core;
+        Role = role;
+        var (paths, time, node, api, view) = (core.Options.Paths, core.Options.Time, core.Node, core.Api, core.View);
+        var pods = new PodObserver(core.Cri, node.Name);
+        var parts = Parts(pods);
+        var proof = new MachineProof(node.Name, parts.Manifests, view, core.Connect, time);
+        var machine = new MachineKeeper(paths, node, api, view, proof, core.Wakeup.Set, time);
+        var reachability = ReachabilityWatch.Of(() => api.ControlPlane, Path.Combine(paths.PkiDirectory, "ca.crt"), time);
+        var hook = new PreStopHook(paths, pods, core.Cri, core.Shutdown, view, time);
+        _local = new LocalApiServer(
+            paths,
+            view,
+            core.Exporter.Write,
+            Leave,
+            Undo,
+            core.Shutdown.RenewAsync,
+            hook.RunAsync,
+            time,
+            core.Logger
+        );
+        var sources = new AgentStatusSources(
+            () => role.Operators?.Status,
+            () => role.VirtualIP?.Status,
+            () => reachability.Status,
+            () => machine.Status,
+            core.Capabilities,
+            core.Options.Version
+        );
+        _loop = Loop(parts, pods, sources);
+
+        // A worker declares these metrics too, without values.
+        OperatorWatch.Age.Observe(core.Meter, () => role.Operators?.Silence.TotalSeconds);
+        ArchiveKeeper.Bytes.Observe(core.Meter, () => role.Archives?.TotalBytes);
+        AddressHolder.Held.Observe(core.Meter, () => role.VirtualIP?.Status is { } status ? Convert.ToDouble(status.Held) : null);
+
+        var credentials = new RegistryCredentialsWatch(core.Client, new KubeletCredentials(paths, time), PullAgain, time, core.ApiLogger);
+        Duties = [credentials, new ServersKeeper(paths, node, () => api.ControlPlane, time), reachability, machine, .. role.Duties];
+        foreach (var duty in Duties.OfType<IDisposable>())
+            core.Own(duty);
+        _duties = new ControllerHost(Duties, time, core.Logger);
+    }
+
+    public AgentRole Role { get; }
+
+    public IReadOnlyList<IController> Duties { get; }
 
     /// <param name="endpoint">Owned by the process: it outlives this agent.</param>
-    public ActiveAgent(AgentOptions options, NodeIdentity node, LocalEndpoint endpoint)
-    {
-        var (paths, time) = (options.Paths, options.Time);
-        var logger = options.Loggers.CreateLogger("Cpctl.Agent");
-        var isWorker = node.Role == NodeRole.Worker;
-        var wakeup = new Wakeup(time);
-        var memory = new AgentMemory(paths);
-        var view = new LocalView(time);
-        var staged = new StagedRevisions(paths, node);
-        var journal = Own(new Journal(paths.AgentJournal, time, JournalLimit));
-        if (journal.Torn > 0)
-            AgentLog.JournalTorn(logger, journal.Torn);
-        var cri = Own(new CriClient(paths.WithRuntime(node.RuntimeSocket).RuntimeSocket, time));
-        var apiLogger = options.Loggers.CreateLogger("Cpctl.Agent.Api");
-        var client = Own(Connect());
-        var slotClients = Own(new ApiServerClients(paths, time, logger));
-        var manifests = new ManifestDirectory(paths, time);
-        var health = Own(
-            new PodHealthProbe(
-                new ApiServerProof(node.Name, slotClients.Agent, slotClients.Operator, time),
-                TokenProof.Of(manifests.Read, slotClients.Agent)
-            )
-        );
-
-        _api = isWorker
-            ? new WorkerApi(client, node, staged, memory, Capabilities, wakeup, time, apiLogger)
-            : new AgentApi(client, node, new OwnSigners(paths).Current, wakeup, time, apiLogger);
-        var meter = Own(new Meter("Cpctl.Agent"));
-        INodeEtcd etcd = isWorker ? new NoEtcd() : Own(new NodeEtcd(paths, node, cri, new EtcdMetrics(meter), time));
-        var redirect = isWorker ? null : new ApiServerSlots(paths, time);
-        IApiServerSlots slots = redirect is null ? new NoSlots() : redirect;
-        _serviceRoute = redirect is null
-            ? null
-            : new ServiceRouteWatch(
-                () => view.Report?.Node.Status?.Components.FirstOrDefault(component => component.Name == ComponentNames.ApiServer)?.Ready,
-                redirect.RenewAsync,
-                time
-            );
-        IEtcdFailover failover = isWorker ? new NoFailover() : Own(new EtcdFailover(paths, time, logger));
-        var pods = new PodObserver(cri, node.Name);
-        var expired = new ExpiredClients(pods, cri, paths, logger);
-        var preparation = ServedPreparation.Of(
-            client,
-            paths,
-            node,
-            _api,
-            () => memory.State.LastGood is { } good ? staged.TryLoad(good) : null,
-            expired,
-            time,
-            logger
-        );
-        var shutdown = new ShutdownRequest(() => _virtualIP?.Status?.Held == true, wakeup, time);
-        var machine = new MachineKeeper(
-            paths,
-            node,
-            _api,
-            view,
-            new MachineProof(node.Name, manifests, view, Connect, time),
-            wakeup.Set,
-            time
-        );
-        _reporter = new StatusReporter(_api, time, logger);
-        AgentMetrics.Observe(meter, () => view.Report);
-        EndpointMetrics.Observe(meter, endpoint);
-        _operators = isWorker
-            ? null
-            : new OperatorWatch(client, () => _api.ControlPlane, Own(new OperatorProbe()).ProbeAsync, time, logger);
-        OperatorWatch.Age.Observe(meter, () => _operators?.Silence.TotalSeconds);
-        var exporter = Own(new MetricExporter(meter, RuntimeMetrics.Meter, Own(ProcessMetrics.Of(options.Version, time))));
-        var undo = new RevisionUndo(memory, new StagedRevisions(paths, node));
-        var hook = new PreStopHook(paths, pods, cri, shutdown, view, time);
-        _local = new LocalApiServer(paths, view, exporter.Write, Leave, Undo, shutdown.RenewAsync, hook.RunAsync, time, logger);
-        _events = new EventQueue(new EventRecorder(client, "cpctl-agent", node.Name, time, apiLogger), time);
-        var news = new NodeEvents(node, () => _api.Node, _events, new WorkMetrics(meter, time));
-        var parts = new NodeParts
-        {
-            Paths = paths,
-            Manifests = manifests,
-            Cri = cri,
-            Preparation = preparation,
-            Etcd = etcd,
-            Slots = slots,
-            Failover = failover,
-            Leftovers = new BootstrapLeftovers(paths, node, cri, time),
-            KmsPlugins = new KmsPlugins(
-                (endpoint, timeout, triedKey, token) => KmsPlugin.ProbeAsync(endpoint, timeout, triedKey, time, token),
-                time
-            ),
-            KubeletTrial = new KubeletTrial(paths, KubeletTrial.HostUptime),
-            KubeletPrograms = new KubeletPrograms(
-                paths,
-                cri,
-                new ContainerdContent(paths.WithRuntime(node.RuntimeSocket).RuntimeSocket, time),
-                time
-            ),
-            Registries = new RegistryHostsKeeper(new RegistryHosts(paths, time), cri, time, logger),
-            Shutdown = shutdown,
-            Memory = memory,
-            Journal = journal,
-        };
-        var reachability = ReachabilityWatch.Of(() => _api.ControlPlane, Path.Combine(paths.PkiDirectory, "ca.crt"), time);
-        _loop = new AgentLoop(
-            parts,
-            new RevisionSource(staged, _api, slots, manifests, memory, logger),
-            new NodeObserver(parts, pods, health, new StandbyMarker(paths), options.PodName),
-            new StepExecutor(parts, staged, new ExitedContainers(cri, node.Name), new FailureReport(cri, paths)),
-            _api,
-            new NodeStatusReporter(
-                node,
-                parts,
-                _reporter,
-                view,
-                news,
-                new AgentStatusSources(
-                    () => _operators?.Status,
-                    () => _virtualIP?.Status,
-                    () => reachability.Status,
-                    () => machine.Status,
-                    Capabilities,
-                    options.Version
-                ),
-                time,
-                logger
-            ),
-            wakeup,
-            time,
-            logger
-        );
-
-        _address = isWorker ? null : new AddressWatch(paths, node, () => memory.State.EtcdEndpoints, journal, time, logger);
-        _leader = isWorker ? null : new LeaderWatch(client, memory, undo, Rank, () => _reporter.Problem is null, wakeup.Set, time, logger);
-        var archives = isWorker
-            ? null
-            : new ArchiveKeeper(paths, () => view.Report, () => _api.ControlPlane, journal, news.Enqueue, meter, time, logger);
-        ArchiveKeeper.Bytes.Observe(meter, () => archives?.TotalBytes);
-        _virtualIP = isWorker ? null : Holder();
-        AddressHolder.Held.Observe(meter, () => _virtualIP?.Status is { } status ? Convert.ToDouble(status.Held) : null);
-        var credentials = new RegistryCredentialsWatch(client, new KubeletCredentials(paths, time), PullAgain, time, apiLogger);
-        var servers = new ServersKeeper(paths, node, () => _api.ControlPlane, time);
-        List<IController> duties = [credentials, servers, reachability, machine];
-        if (!isWorker)
-        {
-            duties.AddRange([
-                _operators!,
-                archives!,
-                _virtualIP!,
-                NodeMetrics(),
-                .. options.Duties(new(client, node, () => _api.ControlPlane)),
-            ]);
-        }
-
-        foreach (var duty in duties.OfType<IDisposable>())
-            Own(duty);
-        _duties = new ControllerHost(duties, time, logger);
-
-        // Workers can't sign a serving certificate, so they have no metrics port. The operators export their key metrics.
-        ScrapeServer NodeMetrics() =>
-            new(
-                new IPEndPoint(IPAddress.Parse(node.Ip), ComponentPorts.NodeMetrics),
-                () => _api.ControlPlane?.Spec.Metrics.Enabled == true,
-                new ScrapeConnection(paths, new AccessReviews(client), exporter.Write, time),
-                time,
-                logger
-            );
-
-        AddressHolder Holder()
-        {
-            var probe = Own(new ApiServerProbe(Path.Combine(paths.PkiDirectory, "ca.crt"), ServerEligibility.ProbeTimeout));
-            var pool = Own(new EtcdMemberPool(EtcdCredentialFiles.Agent(paths), HolderLease.Deadlines));
-            return new AddressHolder(
-                node.Name,
-                new AddressSettings(paths).Read,
-                spec => new VirtualAddress(spec, node.Addresses.Split(','), time),
-                new HolderLease(pool, () => memory.State.EtcdEndpoints),
-                new ServerEligibility(
-                    probe.IsReadyAsync,
-                    probe.IsListeningAsync,
-                    OtherNodes,
-                    () => shutdown is { IsActive: true, HoldsAddress: true },
-                    time
-                ),
-                () => memory.State.IsLeaving,
-                news.Enqueue,
-                time,
-                logger
-            );
-        }
-
-        IEnumerable<string> OtherNodes() =>
-            memory
-                .State.EtcdEndpoints.Select(url => new Uri(url))
-                .Where(url => !url.IsLoopback)
-                .Select(url => url.IdnHost)
-                .Except([node.Ip], StringComparer.Ordinal);
-
-        KubernetesClient Connect() => new(AgentAccess.Of(paths, node, memory.State.Successor), time, apiLogger, Requests);
-
-        IReadOnlyList<string> Capabilities() => AgentCapabilities.OnNode(endpoint.IsOpen);
-
-        void PullAgain()
-        {
-            memory.ImageProblem = null;
-            wakeup.Set();
-        }
-
-        void Leave()
-        {
-            memory.Update(state => state with { IsLeaving = true });
-            wakeup.Set();
-        }
-
-        string? Undo()
-        {
-            var refusal = undo.Undo("an administrator returned this node to the previous revision");
-            wakeup.Set();
-            return refusal;
-        }
-
-        int Rank() => (_api.ControlPlane?.Status?.Etcd?.Members ?? []).Count(member => string.CompareOrdinal(member.Name, node.Name) < 0);
-    }
+    public static ActiveAgent Of(AgentOptions options, NodeIdentity node, LocalEndpoint endpoint) =>
+        node.Role == NodeRole.Worker ? WorkerAgent.Compose(options, node, endpoint) : ControlPlaneAgent.Compose(options, node, endpoint);
 
     /// <summary>
     /// Returns when another agent or cluster takes over, or the node's identity changes. The caller must then create a new instance.
@@ -297,12 +90,12 @@ internal sealed class ActiveAgent : IDisposable
         Task[] all =
         [
             _loop.RunAsync(stop.Token),
-            _api.RunAsync(stop.Token),
-            _reporter.RunAsync(stop.Token),
-            _events.RunAsync(stop.Token),
+            _core.Api.RunAsync(stop.Token),
+            _core.Reporter.RunAsync(stop.Token),
+            _core.Events.RunAsync(stop.Token),
             _local.RunAsync(ComponentPorts.Agent, stop.Token),
             _duties.RunAsync(stop.Token),
-            .. new[] { _address?.RunAsync(stop.Token), _leader?.RunAsync(stop.Token), _serviceRoute?.RunAsync(stop.Token) }.OfType<Task>(),
+            .. Role.Watches.Select(watch => watch(stop.Token)),
         ];
         try
         {
@@ -315,21 +108,93 @@ internal sealed class ActiveAgent : IDisposable
             await Task.WhenAll(all).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
 
             // After a hand-over the next agent on this node keeps the virtual address. A stopped agent may have no successor.
-            if (_virtualIP is not null && cancellationToken.IsCancellationRequested)
-                await _virtualIP.ReleaseAddressAsync();
+            if (Role.VirtualIP is not null && cancellationToken.IsCancellationRequested)
+                await Role.VirtualIP.ReleaseAddressAsync();
         }
     }
 
-    public void Dispose()
+    public void Dispose() => _core.Dispose();
+
+    private NodeParts Parts(PodObserver pods)
     {
-        while (_owned.TryPop(out var owned))
-            owned.Dispose();
+        var (paths, time, node, cri) = (_core.Options.Paths, _core.Options.Time, _core.Node, _core.Cri);
+        var preparation = ServedPreparation.Of(
+            _core.Client,
+            paths,
+            node,
+            _core.Api,
+            () => _core.Memory.State.LastGood is { } good ? _core.Staged.TryLoad(good) : null,
+            new ExpiredClients(pods, cri, paths, _core.Logger),
+            time,
+            _core.Logger
+        );
+        return new NodeParts
+        {
+            Paths = paths,
+            Manifests = new ManifestDirectory(paths, time),
+            Cri = cri,
+            Preparation = preparation,
+            Etcd = Role.Etcd,
+            Slots = Role.Slots,
+            Failover = Role.Failover,
+            Leftovers = new BootstrapLeftovers(paths, node, cri, time),
+            KmsPlugins = new KmsPlugins(
+                (endpoint, timeout, triedKey, token) => KmsPlugin.ProbeAsync(endpoint, timeout, triedKey, time, token),
+                time
+            ),
+            KubeletTrial = new KubeletTrial(paths, KubeletTrial.HostUptime),
+            KubeletPrograms = new KubeletPrograms(
+                paths,
+                cri,
+                new ContainerdContent(paths.WithRuntime(node.RuntimeSocket).RuntimeSocket, time),
+                time
+            ),
+            Registries = new RegistryHostsKeeper(new RegistryHosts(paths, time), cri, time, _core.Logger),
+            Shutdown = _core.Shutdown,
+            Memory = _core.Memory,
+            Journal = _core.Journal,
+        };
     }
 
-    private T Own<T>(T disposable)
-        where T : IDisposable
+    private AgentLoop Loop(NodeParts parts, PodObserver pods, AgentStatusSources sources)
     {
-        _owned.Push(disposable);
-        return disposable;
+        var (paths, time, node, cri, logger) = (_core.Options.Paths, _core.Options.Time, _core.Node, _core.Cri, _core.Logger);
+        var slotClients = _core.Own(new ApiServerClients(paths, time, logger));
+        var health = _core.Own(
+            new PodHealthProbe(
+                new ApiServerProof(node.Name, slotClients.Agent, slotClients.Operator, time),
+                TokenProof.Of(parts.Manifests.Read, slotClients.Agent)
+            )
+        );
+        return new AgentLoop(
+            parts,
+            new RevisionSource(_core.Staged, _core.Api, parts.Slots, parts.Manifests, _core.Memory, logger),
+            new NodeObserver(parts, pods, health, new StandbyMarker(paths), _core.Options.PodName),
+            new StepExecutor(parts, _core.Staged, new ExitedContainers(cri, node.Name), new FailureReport(cri, paths)),
+            _core.Api,
+            new NodeStatusReporter(node, parts, _core.Reporter, _core.View, _core.News, sources, time, logger),
+            _core.Wakeup,
+            time,
+            logger
+        );
+    }
+
+    private void PullAgain()
+    {
+        _core.Memory.ImageProblem = null;
+        _core.Wakeup.Set();
+    }
+
+    private void Leave()
+    {
+        _core.Memory.Update(state => state with { IsLeaving = true });
+        _core.Wakeup.Set();
+    }
+
+    private string? Undo()
+    {
+        var refusal = _core.Undo.Undo("an administrator returned this node to the previous revision");
+        _core.Wakeup.Set();
+        return refusal;
     }
 }

@@ -76,7 +76,7 @@ public static class NodeAgent
                     // Reload the identity: the node's address may have changed.
                     var node = await IdentityAsync(options, cancellationToken);
                     AgentLog.Active(logger);
-                    using var active = new ActiveAgent(options, node, endpoint);
+                    using var active = ActiveAgent.Of(options, node, endpoint);
                     await active.RunAsync(cancellationToken);
                 }
                 catch (Exception e) when (!cancellationToken.IsCancellationRequested)

@@ -5,12 +5,21 @@ using Cpctl.Api.Kubernetes.Http;
 using Cpctl.Api.Kubernetes.Runtime;
 using Cpctl.Api.Node;
 using Cpctl.Cli.Services;
+using Cpctl.Cluster.Dns;
+using Cpctl.Cluster.Endpoint;
+using Cpctl.Cluster.Events;
+using Cpctl.Cluster.KubeProxy;
+using Cpctl.Cluster.KubernetesService;
+using Cpctl.Cluster.Manifests;
+using Cpctl.Cluster.Monitoring;
 using Cpctl.Cluster.Nodes;
 using Cpctl.Cluster.OwnObjects;
 using Cpctl.Cluster.Status;
 using Cpctl.Etcd.Client;
 using Cpctl.Etcd.Membership;
 using Cpctl.Etcd.Observation;
+using Cpctl.Machines.Drains;
+using Cpctl.Machines.Pools;
 using Cpctl.Pki.Joining;
 using Cpctl.Pki.Rotation;
 using Cpctl.Pki.Rotation.Hooks;
@@ -20,92 +29,86 @@ using Cpctl.Recovery.Schedule;
 using Cpctl.Recovery.Status;
 using Cpctl.StaticPods.Caches;
 using Cpctl.StaticPods.Rendering;
+using Cpctl.StaticPods.Revisions;
+using Cpctl.StaticPods.RevisionStorage;
+using Cpctl.StaticPods.Rollouts;
+using Cpctl.Updates.Automatic;
+using Cpctl.Updates.Releases;
 using Microsoft.Extensions.Logging;
 
 namespace Cpctl.Cli.Operator;
 
 /// <summary>Composes the controllers that the leading operator runs. The controllers themselves live with their features.</summary>
-internal sealed class LeaderControllers : IDisposable
+/// <param name="caches">The caller runs these, even while the operator does not lead.</param>
+internal sealed class LeaderControllers(
+    IKubernetesClient client,
+    ClusterCaches caches,
+    OperatorMetrics metrics,
+    OperatorState state,
+    CliServices services,
+    NodeIdentity identity,
+    ILoggerFactory loggers
+) : IDisposable
 {
-    private readonly NodeIdentityController _identities;
-    private readonly ClusterControllers _controlPlane;
-    private readonly EtcdMemberPool _members;
-    private readonly NodeRemovalController _removal;
-    private readonly RotationController _rotation;
-    private readonly BackupController _backup;
+    private readonly List<IDisposable> _disposables = [];
 
-    public LeaderControllers(
-        IKubernetesClient client,
-        ClusterCaches caches,
-        OperatorMetrics metrics,
-        OperatorState state,
-        CliServices services,
-        NodeIdentity identity,
-        ILoggerFactory loggers
-    )
+    /// <summary>Creates the controllers, which subscribe to the caches. Call it once, before the caches run.</summary>
+    public IReadOnlyList<IController> Compose()
     {
         var (paths, time) = (services.Paths, services.Time);
-        SignerSet Signers() => SignerSet.TryLoad(paths) ?? throw new InvalidOperationException($"{paths.SignersFile} is missing");
-        Task AdministrateAsync(string user, Func<KubernetesClient, Task> work) =>
-            new ClusterOfNode(paths, identity).AdministrateAsync(OperatorAccess.Of(paths, identity), user, work, time, loggers);
-        _identities = new NodeIdentityController(client, Signers, identity.Endpoint, time, loggers.CreateLogger<NodeIdentityController>());
-
-        // The image stays empty here, because bootstrap writes it into the ControlPlane object.
-        var facts = new ClusterFacts(identity.ClusterId, identity.Endpoint, CpctlImage: "");
+        var identities = Owned(
+            new NodeIdentityController(client, Signers, identity.Endpoint, time, loggers.CreateLogger<NodeIdentityController>())
+        );
         var recorder = new EventRecorder(client, ComponentNames.Operator, identity.Name, time, loggers.CreateLogger<EventRecorder>());
-        _controlPlane = new ClusterControllers(
-            client,
-            caches,
-            new OperatorReporting(recorder, metrics.Meter, metrics.Leads, state),
-            BackupController.Conditions,
-            facts,
-            AdministrateAsync,
-            paths,
-            time,
-            loggers
+        var cluster = ComposeCluster(recorder);
+        var members = Owned(new EtcdMemberPool(EtcdCredentialFiles.Operator(paths)));
+        var removal = Owned(
+            new NodeRemovalController(
+                client,
+                recorder,
+                caches,
+                new ClusterObserver(members).ObserveAsync,
+                Signers,
+                time,
+                loggers.CreateLogger<NodeRemovalController>()
+            )
         );
-        _members = new EtcdMemberPool(EtcdCredentialFiles.Operator(paths));
-        _removal = new NodeRemovalController(
-            client,
-            recorder,
-            caches,
-            new ClusterObserver(_members).ObserveAsync,
-            Signers,
-            time,
-            loggers.CreateLogger<NodeRemovalController>()
-        );
-        _rotation = new RotationController(
-            client,
-            recorder,
-            caches.ControlPlanes,
-            caches.Nodes,
-            new EncryptedStorage(
-                new StoredValues(EtcdCredentialFiles.Operator(paths), () =>
-                    KnownEndpoints.Of(caches.Nodes.List(), caches.ControlPlanes.Get(null, ControlPlane.OnlyName))
+        var rotation = Owned(
+            new RotationController(
+                client,
+                recorder,
+                caches.ControlPlanes,
+                caches.Nodes,
+                new EncryptedStorage(
+                    new StoredValues(EtcdCredentialFiles.Operator(paths), () =>
+                        KnownEndpoints.Of(caches.Nodes.List(), caches.ControlPlanes.Get(null, ControlPlane.OnlyName))
+                    ),
+                    work => AdministrateAsync("encryption", work)
                 ),
-                work => AdministrateAsync("encryption", work)
-            ),
-            number => caches.Revisions.Find(number) is { } revision ? RevisionKeys.Of(revision) : null,
-            new OperatorNode(identity.Name, () => SealingKey.LoadOrCreate(paths), Signers, identity.Endpoint),
-            time,
-            loggers.CreateLogger<RotationController>()
+                number => caches.Revisions.Find(number) is { } revision ? RevisionKeys.Of(revision) : null,
+                new OperatorNode(identity.Name, () => SealingKey.LoadOrCreate(paths), Signers, identity.Endpoint),
+                time,
+                loggers.CreateLogger<RotationController>()
+            )
         );
         BackupMetrics.Observe(metrics.Meter, caches.ControlPlanes, metrics.Leads);
-        _backup = new BackupController(
-            client,
-            recorder,
-            caches.ControlPlanes,
-            caches.Nodes,
-            caches.Backups,
-            time,
-            loggers.CreateLogger<BackupController>()
+        var backup = Owned(
+            new BackupController(
+                client,
+                recorder,
+                caches.ControlPlanes,
+                caches.Nodes,
+                caches.Backups,
+                time,
+                loggers.CreateLogger<BackupController>()
+            )
         );
-        All =
+        return
         [
-            _identities,
-            _rotation,
-            _removal,
-            _backup,
+            identities,
+            rotation,
+            removal,
+            backup,
             new MembershipController(
                 client,
                 recorder,
@@ -122,19 +125,137 @@ internal sealed class LeaderControllers : IDisposable
                 time,
                 loggers.CreateLogger<StorageMigrationController>()
             ),
-            .. _controlPlane.All,
+            .. cluster,
         ];
     }
 
-    public IReadOnlyList<IController> All { get; }
+    public void Dispose() => _disposables.ForEach(disposable => disposable.Dispose());
 
-    public void Dispose()
+    /// <summary>Composes the controllers for revisions, rollouts, status, updates, manifests, nodes and the Service kubernetes.</summary>
+    private IController[] ComposeCluster(EventRecorder recorder)
     {
-        _controlPlane.Dispose();
-        _removal.Dispose();
-        _rotation.Dispose();
-        _backup.Dispose();
-        _members.Dispose();
-        _identities.Dispose();
+        var (paths, time) = (services.Paths, services.Time);
+        var meter = metrics.Meter;
+        var leads = metrics.Leads;
+
+        // The image stays empty here, because bootstrap writes it into the ControlPlane object.
+        var facts = new ClusterFacts(identity.ClusterId, identity.Endpoint, CpctlImage: "");
+        var signers = new OwnSigners(paths);
+        var ofSpec = new RevisionOfSpec(facts, caches.Nodes.List, time);
+        var progress = new RolloutProgress();
+        _ = new ClusterMetrics(meter, caches.ControlPlanes, caches.Nodes, caches.Clocks, caches.Revisions, leads);
+        _ = new RolloutMetrics(meter, progress, leads, time);
+        UpdateMetrics.Observe(meter, caches.ControlPlanes, leads);
+        var pool = Owned(new EtcdMemberPool(EtcdCredentialFiles.Operator(paths)));
+        var probe = Owned(new ApiServerProbe(Path.Combine(paths.PkiDirectory, "ca.crt")));
+
+        var kubeProxy = new KubeProxySource(client, caches.Nodes, caches.KubeNodes, caches.Revisions, facts, signers.Current);
+        var dns = new DnsSource(caches, signers.Current);
+        var manifests = Owned(
+            new ManifestsController(
+                client,
+                caches,
+                work => AdministrateAsync("manifests", work),
+                async (wanted, token) => [.. await kubeProxy.ReadSetsAsync(wanted, token), .. dns.ReadSets(wanted.Spec)],
+                time,
+                loggers.CreateLogger<ManifestsController>()
+            )
+        );
+        return
+        [
+            Owned(
+                new RevisionController(
+                    client,
+                    recorder,
+                    caches,
+                    ofSpec,
+                    new RevisionFiles(paths),
+                    signers.Current,
+                    time,
+                    loggers.CreateLogger<RevisionController>()
+                )
+            ),
+            Owned(
+                new RolloutController(
+                    client,
+                    caches,
+                    new ClusterObserver(pool).ObserveAsync,
+                    progress,
+                    time,
+                    loggers.CreateLogger<RolloutController>()
+                )
+            ),
+            Owned(
+                new ControlPlaneStatusController(
+                    client,
+                    caches,
+                    ofSpec,
+                    progress,
+                    [
+                        new EndpointReachableRule(caches.Nodes.List),
+                        .. BackupController.Conditions,
+                        new ManifestsRule(() => manifests.Report),
+                        new NodePoolsRule(() => caches.Pools.HasSynced ? caches.Pools.List() : null, caches.Nodes.List),
+                        new UpdateAvailableRule(),
+                        new UpdateBlockedRule(),
+                    ],
+                    state,
+                    time,
+                    loggers.CreateLogger<ControlPlaneStatusController>()
+                )
+            ),
+            manifests,
+            Owned(
+                new UpdateController(
+                    client,
+                    recorder,
+                    caches,
+                    progress,
+                    UpdateSources.Of(new IndexSource(client, time).ReadAsync, work => AdministrateAsync("updates", work), time),
+                    time,
+                    loggers.CreateLogger<UpdateController>()
+                )
+            ),
+            Owned(new NodePoolController(client, caches, facts.ClusterId, time, loggers.CreateLogger<NodePoolController>())),
+            Owned(new DrainController(client, caches, time, loggers.CreateLogger<DrainController>())),
+            Owned(new NodeLabelController(client, caches.Nodes, caches.KubeNodes, time, loggers.CreateLogger<NodeLabelController>())),
+            Owned(new NodeAddressController(client, recorder, caches.Nodes, time, loggers.CreateLogger<NodeAddressController>())),
+            new ServiceEndpointsController(
+                client,
+                caches.ControlPlanes,
+                caches.Nodes,
+                probe.IsReadyAsync,
+                time,
+                loggers.CreateLogger<ServiceEndpointsController>()
+            ),
+            new ServerAnnouncer(caches.Nodes.List, ComponentPorts.ServerAnnouncements, time),
+            new ClusterEventPublisher(
+                caches.ControlPlanes,
+                caches.RevisionSecrets,
+                caches.Revisions,
+                progress,
+                new EventQueue(recorder, time)
+            ),
+        ];
+    }
+
+    private SignerSet Signers() =>
+        SignerSet.TryLoad(services.Paths) ?? throw new InvalidOperationException($"{services.Paths.SignersFile} is missing");
+
+    /// <summary>Runs work with a short-lived administrator client. The user's name appears in audit logs.</summary>
+    private Task AdministrateAsync(string user, Func<KubernetesClient, Task> work) =>
+        new ClusterOfNode(services.Paths, identity).AdministrateAsync(
+            OperatorAccess.Of(services.Paths, identity),
+            user,
+            work,
+            services.Time,
+            loggers
+        );
+
+    private T Owned<T>(T disposable)
+        where T : IDisposable
+    {
+        _disposables.Add(disposable);
+        return disposable;
     }
 }

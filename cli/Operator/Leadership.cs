@@ -42,7 +42,8 @@ internal sealed class Leadership(
 
         // Create the controllers once and reuse them in every term: they stay subscribed to the caches, so a second set would duplicate the
         // subscriptions.
-        using var controllers = new LeaderControllers(client, caches, metrics, state, services, identity, loggers);
+        using var composition = new LeaderControllers(client, caches, metrics, state, services, identity, loggers);
+        var controllers = composition.Compose();
         using var together = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
 
         // etcd maintenance follows etcd's leader, not the lease: a full database rejects all writes, including lease renewals.
@@ -67,7 +68,7 @@ internal sealed class Leadership(
         Task LeadAsync(CancellationToken leading)
         {
             state.Begins();
-            return new ControllerHost(controllers.All, services.Time, loggers.CreateLogger<ControllerHost>()).RunAsync(leading);
+            return new ControllerHost(controllers, services.Time, loggers.CreateLogger<ControllerHost>()).RunAsync(leading);
         }
     }
 

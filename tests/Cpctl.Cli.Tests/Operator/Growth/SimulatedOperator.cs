@@ -111,8 +111,9 @@ internal sealed class SimulatedOperator : IDisposable
         var state = new OperatorState(_identity.Name, _time);
         var metrics = new OperatorMetrics(() => true, _time);
         _caches = new ClusterCaches(_client, new NodeClocks(_time), new OwnSigners(_node.Paths).Current, _time, loggers);
-        var controllers = new LeaderControllers(_client, _caches, metrics, state, services, _identity, loggers);
-        _owned.AddRange([controllers, metrics]);
+        var composition = new LeaderControllers(_client, _caches, metrics, state, services, _identity, loggers);
+        var controllers = composition.Compose();
+        _owned.AddRange([composition, metrics]);
         var own = new OwnObjectsController(
             _client,
             work => work(_client),
@@ -126,7 +127,7 @@ internal sealed class SimulatedOperator : IDisposable
         // Caches first: who waits for one is woken through the thread pool.
         _running.AddRange(_caches.All.Select(cache => cache.RunAsync(_stop.Token)));
         _thread.RunWhatIsReady();
-        _running.AddRange(controllers.All.Append(own).Where(runs).Select(controller => controller.RunAsync(_stop.Token)));
+        _running.AddRange(controllers.Append(own).Where(runs).Select(controller => controller.RunAsync(_stop.Token)));
         _thread.RunWhatIsReady();
     }
 

@@ -1,0 +1,25 @@
+using Cpctl.Agent.Archiving;
+using Cpctl.Agent.Etcd;
+using Cpctl.Agent.Failover;
+using Cpctl.Agent.Reporting;
+using Cpctl.Agent.Slots;
+using Cpctl.Agent.VirtualIP;
+using Cpctl.Api.Kubernetes.Runtime;
+
+namespace Cpctl.Agent;
+
+/// <summary>The parts in which the agent of a control-plane node differs from that of a worker.</summary>
+internal sealed record AgentRole(INodeEtcd Etcd, IApiServerSlots Slots, IEtcdFailover Failover)
+{
+    public OperatorWatch? Operators { get; init; }
+
+    public ArchiveKeeper? Archives { get; init; }
+
+    public AddressHolder? VirtualIP { get; init; }
+
+    /// <summary>Controllers that run beside those of every node. One that fails is restarted.</summary>
+    public IReadOnlyList<IController> Duties { get; init; } = [];
+
+    /// <summary>Loops that run beside the main loop. The agent ends when one of them ends.</summary>
+    public IReadOnlyList<Func<CancellationToken, Task>> Watches { get; init; } = [];
+}

@@ -1,0 +1,124 @@
+using System.Net;
+using Cpctl.Agent.Addresses;
+using Cpctl.Agent.Archiving;
+using Cpctl.Agent.ClusterApi;
+using Cpctl.Agent.Endpoint;
+using Cpctl.Agent.Etcd;
+using Cpctl.Agent.Failover;
+using Cpctl.Agent.Reporting;
+using Cpctl.Agent.Scraping;
+using Cpctl.Agent.Slots;
+using Cpctl.Agent.Undoing;
+using Cpctl.Agent.VirtualIP;
+using Cpctl.Api.Contract.Configuration;
+using Cpctl.Api.Node;
+using Cpctl.Cluster.KubernetesService;
+using Cpctl.Etcd.Client;
+using Cpctl.Etcd.Membership;
+using Cpctl.Pki.Signers;
+
+namespace Cpctl.Agent;
+
+/// <summary>Composes the agent of a control-plane node, which also manages etcd, the API server and the virtual address.</summary>
+internal static class ControlPlaneAgent
+{
+    public static ActiveAgent Compose(AgentOptions options, NodeIdentity node, LocalEndpoint endpoint)
+    {
+        var (paths, time) = (options.Paths, options.Time);
+
+        // The shutdown request and the holder of the virtual address read each other's state.
+        AddressHolder? virtualIP = null;
+        var core = new AgentCore(options, node, endpoint, Api, () => virtualIP?.Status?.Held == true);
+        var (api, logger) = (core.Api, core.Logger);
+        var etcd = core.Own(new NodeEtcd(paths, node, core.Cri, new EtcdMetrics(core.Meter), time));
+        var slots = new ApiServerSlots(paths, time);
+        var failover = core.Own(new EtcdFailover(paths, time, logger));
+        var operators = new OperatorWatch(core.Client, () => api.ControlPlane, core.Own(new OperatorProbe()).ProbeAsync, time, logger);
+        var address = new AddressWatch(paths, node, () => core.Memory.State.EtcdEndpoints, core.Journal, time, logger);
+        var archives = new ArchiveKeeper(
+            paths,
+            () => core.View.Report,
+            () => api.ControlPlane,
+            core.Journal,
+            core.News.Enqueue,
+            core.Meter,
+            time,
+            logger
+        );
+        virtualIP = Holder(core);
+        var role = new AgentRole(etcd, slots, failover)
+        {
+            Operators = operators,
+            Archives = archives,
+            VirtualIP = virtualIP,
+            Duties = [operators, archives, virtualIP, NodeMetrics(core), .. options.Duties(new(core.Client, node, () => api.ControlPlane))],
+            Watches = [address.RunAsync, Leader(core).RunAsync, Route(core, slots).RunAsync],
+        };
+        return new(core, role);
+    }
+
+    private static AgentApi Api(AgentCore core) =>
+        new(core.Client, core.Node, new OwnSigners(core.Options.Paths).Current, core.Wakeup, core.Options.Time, core.ApiLogger);
+
+    private static ServiceRouteWatch Route(AgentCore core, ApiServerSlots slots) =>
+        new(
+            () => core.View.Report?.Node.Status?.Components.FirstOrDefault(component => component.Name == ComponentNames.ApiServer)?.Ready,
+            slots.RenewAsync,
+            core.Options.Time
+        );
+
+    private static LeaderWatch Leader(AgentCore core) =>
+        new(
+            core.Client,
+            core.Memory,
+            core.Undo,
+            () => Rank(core),
+            () => core.Reporter.Problem is null,
+            core.Wakeup.Set,
+            core.Options.Time,
+            core.Logger
+        );
+
+    private static int Rank(AgentCore core) =>
+        (core.Api.ControlPlane?.Status?.Etcd?.Members ?? []).Count(member => string.CompareOrdinal(member.Name, core.Node.Name) < 0);
+
+    private static ScrapeServer NodeMetrics(AgentCore core) =>
+        new(
+            new IPEndPoint(IPAddress.Parse(core.Node.Ip), ComponentPorts.NodeMetrics),
+            () => core.Api.ControlPlane?.Spec.Metrics.Enabled == true,
+            new ScrapeConnection(core.Options.Paths, new AccessReviews(core.Client), core.Exporter.Write, core.Options.Time),
+            core.Options.Time,
+            core.Logger
+        );
+
+    private static AddressHolder Holder(AgentCore core)
+    {
+        var (paths, time, node, memory) = (core.Options.Paths, core.Options.Time, core.Node, core.Memory);
+        var probe = core.Own(new ApiServerProbe(Path.Combine(paths.PkiDirectory, "ca.crt"), ServerEligibility.ProbeTimeout));
+        var pool = core.Own(new EtcdMemberPool(EtcdCredentialFiles.Agent(paths), HolderLease.Deadlines));
+        return new AddressHolder(
+            node.Name,
+            new AddressSettings(paths).Read,
+            spec => new VirtualAddress(spec, node.Addresses.Split(','), time),
+            new HolderLease(pool, () => memory.State.EtcdEndpoints),
+            new ServerEligibility(
+                probe.IsReadyAsync,
+                probe.IsListeningAsync,
+                OtherNodes,
+                () => core.Shutdown is { IsActive: true, HoldsAddress: true },
+                time
+            ),
+            () => memory.State.IsLeaving,
+            core.News.Enqueue,
+            time,
+            core.Logger
+        );
+
+        IEnumerable<string> OtherNodes() =>
+            memory
+                .State.EtcdEndpoints.Select(url => new Uri(url))
+                .Where(url => !url.IsLoopback)
+                .Select(url => url.IdnHost)
+                .Except([node.Ip], StringComparer.Ordinal);
+    }
+}
