@@ -5,6 +5,7 @@ using Cpctl.Agent.Logging;
 using Cpctl.Agent.Planning;
 using Cpctl.Agent.State;
 using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Kubernetes.Runtime;
 using Cpctl.Api.Node.Images;
 using Cpctl.Api.Node.Registries;
 using Cpctl.Etcd.Membership;
@@ -45,7 +46,7 @@ internal sealed class AgentLoop(
 
     private readonly WaitClock _clock = new(time);
     private readonly CertificateSchedule _certificates = new(time);
-    private TimeSpan _retry = FirstRetry;
+    private int _failures;
     private ApplyStep? _step;
 
     /// <summary>Runs until another agent or another cluster takes over, or cancelled.</summary>
@@ -130,7 +131,7 @@ internal sealed class AgentLoop(
         _clock.WaitFor((step as ApplyStep.Wait)?.Key);
         var outcome = await executor.ExecuteAsync(step, node, cancellationToken);
         statusReporter.Done(step, number);
-        _retry = FirstRetry;
+        _failures = 0;
         return (
             outcome,
             outcome switch
@@ -250,8 +251,7 @@ internal sealed class AgentLoop(
             AgentLog.StepFailed(logger, "tell what failed", $"{error.Message}; {e.Message}");
         }
 
-        var pause = _retry;
-        _retry = TimeSpan.FromTicks(Math.Min(LastRetry.Ticks, _retry.Ticks * 2));
+        var pause = Backoff.Delay(_failures++, FirstRetry, LastRetry);
         if (error is ImagePullException or ImageContentException && parts.Memory.ImageProblem is { } problem)
         {
             // The plan waits until RetryAt and keeps track of the time waited.

@@ -1,5 +1,4 @@
 using Cpctl.Agent.Etcd;
-using Cpctl.Agent.Failover;
 using Cpctl.Agent.Observing;
 using Cpctl.Agent.Planning;
 using Cpctl.Agent.State;
@@ -95,7 +94,7 @@ internal sealed class NodeObserver(NodeParts parts, PodObserver pods, IPodHealth
     private async Task<IReadOnlyDictionary<string, PodHealth>> AskAllAsync(NodeObservation node, CancellationToken cancellationToken)
     {
         // Skip the probes: a starting API server blocks them for seconds, which would delay the identity of a first install's etcd.
-        if (node.Failover == EtcdFailoverState.Temporary && !File.Exists(parts.Paths.MembershipFile))
+        if (node.IsFirstInstall && !File.Exists(parts.Paths.MembershipFile))
             return new Dictionary<string, PodHealth>(StringComparer.Ordinal);
 
         var asked = node

@@ -1,4 +1,3 @@
-using Cpctl.Agent.Failover;
 using Cpctl.Agent.State;
 using Cpctl.Api.Contract.Configuration;
 using Cpctl.Etcd.Consistency;
@@ -35,7 +34,7 @@ internal static class EtcdSteps
     /// server starts.
     /// </summary>
     private static ApplyStep.WriteManifest? Early(NodeObservation node, TargetPod pod) =>
-        node is { LastGood: null, Failover: EtcdFailoverState.Temporary, Etcd: { HasIdentity: false, HasData: false } }
+        node is { LastGood: null, IsFirstInstall: true, Etcd: { HasIdentity: false, HasData: false } }
         && !node.ManifestsOf(ComponentNames.Etcd).Any()
         && !node.HasLiveRunOf(ComponentNames.Etcd)
             ? new ApplyStep.WriteManifest(pod)
@@ -144,7 +143,7 @@ internal static class EtcdSteps
     /// install depends on it.
     /// </summary>
     private static ApplyStep.RemoveManifest? WithoutMember(NodeObservation node) =>
-        node.Failover != EtcdFailoverState.Temporary && node.ManifestsOf(ComponentNames.ApiServer).FirstOrDefault() is { } manifest
+        !node.IsFirstInstall && node.ManifestsOf(ComponentNames.ApiServer).FirstOrDefault() is { } manifest
             ? new ApplyStep.RemoveManifest(manifest.PodName)
             : null;
 
@@ -210,7 +209,7 @@ internal static class EtcdSteps
                 ? Waits.ForComponent(ComponentNames.Etcd, $"{pod.PodName} is not healthy: {node.Etcd.Health.Message}")
             : node.Etcd.State == MemberState.Learner
                 ? Waits.ForOthers("the operator has not promoted this node's learner yet", ComponentNames.Etcd)
-            : node.Failover != EtcdFailoverState.Temporary ? null
+            : !node.IsFirstInstall ? null
             : node.Etcd.BootstrapMemberLeads
                 ? Waits.ForOthers("the operator has not moved leadership away from the temporary etcd yet", ComponentNames.Etcd)
             : ApiServerSteps.Unready(node) ?? Waits.ForOthers("the API server still stores in the temporary etcd", ComponentNames.Etcd);

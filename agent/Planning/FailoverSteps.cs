@@ -63,5 +63,5 @@ internal static class FailoverSteps
         && node.RunOf(pod) is not null
         && !node.OldManifestsOf(pod).Any()
         && node.StoppingRunOf(ComponentNames.Etcd) is null
-        && (node.RestartNext != ComponentNames.Etcd || node.Failover == EtcdFailoverState.Temporary);
+        && (node.RestartNext != ComponentNames.Etcd || node.IsFirstInstall);
 }

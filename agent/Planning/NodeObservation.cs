@@ -88,6 +88,9 @@ internal sealed record NodeObservation
     /// <summary>Where the etcd connections of this node's API server go.</summary>
     public EtcdFailoverState Failover { get; init; }
 
+    /// <summary>A first install is under way: this node's API server still uses the temporary etcd.</summary>
+    public bool IsFirstInstall => Failover == EtcdFailoverState.Temporary;
+
     /// <summary>The status of each of <see cref="TargetRevision.KnownKmsEndpoints"/>, in the same order.</summary>
     public IReadOnlyList<KmsPluginStatus> KmsPlugins { get; init; } = [];
 

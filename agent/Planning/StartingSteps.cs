@@ -30,7 +30,7 @@ internal static class StartingSteps
             ComponentNames.Etcd => false,
 
             // An API server exits if its etcd does not answer, and the kubelet then backs off.
-            ComponentNames.ApiServer => node.Failover == EtcdFailoverState.Temporary
+            ComponentNames.ApiServer => node.IsFirstInstall
                 || node is { LastGood: null, Failover: EtcdFailoverState.Open, Etcd.Refusal: EtcdRefusal.None }
                 || node.Etcd is { State: MemberState.Voter or MemberState.Unknown, Health.IsHealthy: true },
 
@@ -39,8 +39,7 @@ internal static class StartingSteps
 
             // A starting controller manager exits at the first failed write, and the next one waits 15 s for the lease. Writes fail when
             // etcd's leader changes, and when the API server leaves the temporary etcd, which is the step after this one.
-            ComponentNames.ControllerManager when node.Failover == EtcdFailoverState.Temporary => node.Etcd
-                is { IsHealthyVoter: true, BootstrapMemberLeads: false }
+            ComponentNames.ControllerManager when node.IsFirstInstall => node.Etcd is { IsHealthyVoter: true, BootstrapMemberLeads: false }
                 && ApiServerSteps.Unready(node) is null,
 
             // They exit when this node's API server does not answer within some seconds.
@@ -49,7 +48,7 @@ internal static class StartingSteps
 
     /// <summary>Whether the API server is running and is not waiting for a learner, which can take minutes.</summary>
     private static bool IsAboutToServe(NodeObservation node) =>
-        (node.LastGood is not null || node.Failover == EtcdFailoverState.Temporary || node.Etcd.State == MemberState.Voter)
+        (node.LastGood is not null || node.IsFirstInstall || node.Etcd.State == MemberState.Voter)
         && node.Target.Pod(ComponentNames.ApiServer) is { } server
         && node.RunOf(server) is not null;
 }

@@ -1,5 +1,4 @@
 using System.Net;
-using System.Text;
 using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Kubernetes;
@@ -53,7 +52,7 @@ internal sealed class CertificateRequester(IKubernetesClient client, TimeProvide
                 }
 
                 lastAnswer = time.GetTimestamp();
-                if (Answer(stored) is { } chain)
+                if (RequestAnswers.Certificate(stored, "the cluster does not admit this node", Remedy) is { } chain)
                     return chain;
             }
             catch (Exception e) when (IsPassing(e) && time.GetElapsedTime(lastAnswer) < Limit)
@@ -82,23 +81,6 @@ internal sealed class CertificateRequester(IKubernetesClient client, TimeProvide
             "Create a new token on a control-plane node: cpctl token create",
             error
         );
-
-    private static string? Answer(CertificateSigningRequest request)
-    {
-        if (request.Status?.Certificate is { Length: > 0 } chain)
-            return Encoding.ASCII.GetString(chain);
-
-        return
-            request.Status?.Conditions?.FirstOrDefault(condition => condition.Type is RequestAnswers.Denied or RequestAnswers.Failed)
-                is { } refusal
-            ? throw new CpctlException(
-                ExitCode.Refused,
-                "the cluster does not admit this node",
-                refusal.Message ?? refusal.Reason ?? refusal.Type,
-                Remedy(refusal.Reason)
-            )
-            : null;
-    }
 
     private static string Remedy(string? reason) =>
         reason switch

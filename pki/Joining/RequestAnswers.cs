@@ -1,5 +1,6 @@
 using System.Security.Cryptography.X509Certificates;
 using System.Text;
+using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Kubernetes;
 using Cpctl.Pki.Leaves;
@@ -7,7 +8,7 @@ using Cpctl.Pki.Signers;
 
 namespace Cpctl.Pki.Joining;
 
-/// <summary>Writes the operator's answers into certificate requests.</summary>
+/// <summary>Reads and writes the answers to certificate requests.</summary>
 internal sealed class RequestAnswers(IKubernetesClient client, TimeProvider time)
 {
     internal const string Approved = "Approved";
@@ -16,6 +17,20 @@ internal sealed class RequestAnswers(IKubernetesClient client, TimeProvider time
 
     internal static bool Has(CertificateSigningRequest request, string type) =>
         request.Status?.Conditions?.Any(condition => condition.Type == type && condition.Status != ConditionStatus.False) == true;
+
+    /// <summary>Returns the issued certificate, PEM; null while the request is unanswered.</summary>
+    /// <param name="refused">The error's first line, if the request was refused.</param>
+    /// <param name="remedy">Gives the remedy for the reason of a refusal.</param>
+    /// <exception cref="CpctlException">Refused: the request is denied or has failed.</exception>
+    internal static string? Certificate(CertificateSigningRequest request, string refused, Func<string?, string> remedy)
+    {
+        if (request.Status?.Certificate is { Length: > 0 } certificate)
+            return Encoding.ASCII.GetString(certificate);
+
+        return request.Status?.Conditions?.FirstOrDefault(condition => condition.Type is Denied or Failed) is { } refusal
+            ? throw new CpctlException(ExitCode.Refused, refused, refusal.Message ?? refusal.Reason ?? refusal.Type, remedy(refusal.Reason))
+            : null;
+    }
 
     /// <summary>Adds the condition, unless the request is approved already.</summary>
     internal async Task<CertificateSigningRequest> ApproveAsync(

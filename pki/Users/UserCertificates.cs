@@ -36,7 +36,8 @@ internal sealed class UserCertificates(IKubernetesClient client, TimeProvider ti
             try
             {
                 request = await answers.ApproveAsync(request, JoinDecision.Approve($"kubeconfig of user {user.Name}"), cancellationToken);
-                if (Answer(request) is { } certificate)
+                var remedy = $"`kubectl describe csr {request.Metadata.Name}` shows who refused it.";
+                if (RequestAnswers.Certificate(request, "the cluster does not sign this certificate", _ => remedy) is { } certificate)
                     return certificate;
             }
             catch (Exception e) when (IsPassing(e) && time.GetElapsedTime(started) < Limit)
@@ -66,23 +67,6 @@ internal sealed class UserCertificates(IKubernetesClient client, TimeProvider ti
                 ExpirationSeconds = (int)user.Life.TotalSeconds,
             },
         };
-
-    private static string? Answer(CertificateSigningRequest request)
-    {
-        if (request.Status?.Certificate is { Length: > 0 } certificate)
-            return Encoding.ASCII.GetString(certificate);
-
-        return
-            request.Status?.Conditions?.FirstOrDefault(condition => condition.Type is RequestAnswers.Denied or RequestAnswers.Failed)
-                is { } refusal
-            ? throw new CpctlException(
-                ExitCode.Refused,
-                "the cluster does not sign this certificate",
-                refusal.Message ?? refusal.Reason ?? refusal.Type,
-                $"`kubectl describe csr {request.Metadata.Name}` shows who refused it."
-            )
-            : null;
-    }
 
     private static CpctlException Unsigned(string? name) =>
         new(

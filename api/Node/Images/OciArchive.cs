@@ -8,7 +8,7 @@ namespace Cpctl.Api.Node.Images;
 
 /// <summary>
 /// Writes an image as an OCI layout in a tar: what `ctr images import` reads, without an engine or a registry. Equal content gives an equal
-/// file: entries are in the format ustar, as .NET puts the writer's process id into pax headers.
+/// file.
 /// </summary>
 public sealed class OciArchive
 {
@@ -17,15 +17,12 @@ public sealed class OciArchive
     private const string Config = "application/vnd.oci.image.config.v1+json";
     private const string Layer = "application/vnd.oci.image.layer.v1.tar";
 
-    private readonly TarWriter _tar;
+    private readonly OciLayoutWriter _layout;
     private readonly string _work;
     private readonly CancellationToken _cancellation;
 
-    /// <summary>The digests already written, since architectures may share a layer.</summary>
-    private readonly HashSet<string> _written = new(StringComparer.Ordinal);
-
     private OciArchive(TarWriter tar, string work, CancellationToken cancellationToken) =>
-        (_tar, _work, _cancellation) = (tar, work, cancellationToken);
+        (_layout, _work, _cancellation) = (new OciLayoutWriter(tar), work, cancellationToken);
 
     /// <summary>Writes <paramref name="path"/> atomically.</summary>
     public static Task<string> WriteAsync(ImageRecipe recipe, string path, CancellationToken cancellationToken) =>
@@ -76,8 +73,10 @@ public sealed class OciArchive
             ["org.opencontainers.image.ref.name"] = recipes[0].Name[(recipes[0].Name.LastIndexOf(':') + 1)..],
         };
         var digest = image["digest"]!.GetValue<string>();
-        await AddTextAsync("oci-layout", """{"imageLayoutVersion":"1.0.0"}""");
-        await AddTextAsync("index.json", new JsonObject { ["schemaVersion"] = 2, ["manifests"] = new JsonArray(image) }.ToJsonString());
+        await _layout.CompleteAsync(
+            new JsonObject { ["schemaVersion"] = 2, ["manifests"] = new JsonArray(image) }.ToJsonString(),
+            _cancellation
+        );
         return digest;
     }
 
@@ -148,7 +147,7 @@ public sealed class OciArchive
     {
         var digest = await DigestAsync(path);
         await using var stream = File.OpenRead(path);
-        await AddBlobAsync(digest, stream);
+        await _layout.AddBlobAsync(digest, stream, _cancellation);
         return Descriptor(type, digest, stream.Length);
     }
 
@@ -162,19 +161,8 @@ public sealed class OciArchive
     {
         var bytes = Encoding.UTF8.GetBytes(content.ToJsonString());
         var digest = "sha256:" + Convert.ToHexStringLower(SHA256.HashData(bytes));
-        await AddBlobAsync(digest, new MemoryStream(bytes));
+        await _layout.AddBlobAsync(digest, new MemoryStream(bytes), _cancellation);
         return Descriptor(type, digest, bytes.Length);
-    }
-
-    private Task AddBlobAsync(string digest, Stream content) =>
-        _written.Add(digest) ? AddAsync("blobs/" + digest.Replace(':', '/'), content) : Task.CompletedTask;
-
-    private Task AddTextAsync(string name, string text) => AddAsync(name, new MemoryStream(Encoding.UTF8.GetBytes(text)));
-
-    private async Task AddAsync(string name, Stream content)
-    {
-        var entry = new UstarTarEntry(TarEntryType.RegularFile, name) { ModificationTime = DateTimeOffset.UnixEpoch, DataStream = content };
-        await _tar.WriteEntryAsync(entry, _cancellation);
     }
 
     private static JsonObject Descriptor(string type, string digest, long size) =>

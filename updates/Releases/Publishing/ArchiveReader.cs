@@ -4,6 +4,7 @@ using System.Text.Json;
 using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Node;
+using Cpctl.Api.Node.Images;
 using Cpctl.Updates.Releases.Oci;
 
 namespace Cpctl.Updates.Releases.Publishing;
@@ -35,7 +36,7 @@ internal sealed class ArchiveReader(string path) : IIndexPlace, IImageSource
             await using var tar = new TarReader(stream);
             while (await StrictTar.NextEntryAsync(tar, cancellationToken) is { } entry)
                 _files[entry.Name] = (entry.DataOffset, entry.Length);
-            var layout = StrictJson.Parse(await NeededAsync(ArchiveWriter.LayoutIndex));
+            var layout = StrictJson.Parse(await NeededAsync(OciLayoutWriter.IndexFile));
             foreach (var image in layout?["manifests"]?.AsArray() ?? [])
             {
                 if ((string?)image?["annotations"]?[ArchiveWriter.ImageAnnotation] is not { } name)
@@ -76,13 +77,13 @@ internal sealed class ArchiveReader(string path) : IIndexPlace, IImageSource
 
     public async Task<OciManifest?> ManifestAsync(string name, string reference, CancellationToken cancellationToken) =>
         (OciPart.IsDigest(reference) ? reference : _tags.GetValueOrDefault($"{name}:{reference}")) is { } digest
-        && await FileAsync(ArchiveWriter.FileOf(digest), cancellationToken) is { } content
+        && await FileAsync(OciLayoutWriter.FileOf(digest), cancellationToken) is { } content
             ? OciManifest.Read(Describe(name), digest, content)
             : null;
 
     public async Task ReadBlobAsync(string name, OciPart blob, Stream target, CancellationToken cancellationToken)
     {
-        if (!_files.TryGetValue(ArchiveWriter.FileOf(blob.Digest), out var file))
+        if (!_files.TryGetValue(OciLayoutWriter.FileOf(blob.Digest), out var file))
             throw OciPart.Damaged(Describe(name), $"its part {blob.Digest} is missing");
         await CopyAsync(file, target, cancellationToken);
         await blob.VerifyAsync(Describe(name), target, cancellationToken);

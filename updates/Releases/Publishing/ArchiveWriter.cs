@@ -1,8 +1,8 @@
 using System.Formats.Tar;
-using System.Text;
 using System.Text.Json.Nodes;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Node;
+using Cpctl.Api.Node.Images;
 using Cpctl.Api.Node.Registries;
 using Cpctl.Updates.Releases.Oci;
 
@@ -14,18 +14,14 @@ namespace Cpctl.Updates.Releases.Publishing;
 internal sealed class ArchiveWriter : IImageTarget
 {
     public const string IndexFile = "releases/" + SignedIndex.FileName;
-    public const string LayoutIndex = "index.json";
     public const string ImageAnnotation = "io.containerd.image.name";
     public const string ReleasesAnnotation = "dev.cpctl.releases";
 
-    private readonly TarWriter _tar;
+    private readonly OciLayoutWriter _layout;
     private readonly string _repository;
-    private readonly HashSet<string> _written = new(StringComparer.Ordinal);
     private readonly Dictionary<string, OciPart> _images = new(StringComparer.Ordinal);
 
-    private ArchiveWriter(TarWriter tar, string repository) => (_tar, _repository) = (tar, repository);
-
-    public static string FileOf(string digest) => "blobs/" + digest.Replace(':', '/');
+    private ArchiveWriter(OciLayoutWriter layout, string repository) => (_layout, _repository) = (layout, repository);
 
     /// <param name="path">The archive, which appears only once it is complete.</param>
     /// <param name="index">The index with its signature.</param>
@@ -46,22 +42,21 @@ internal sealed class ArchiveWriter : IImageTarget
             async stream =>
             {
                 await using var tar = new TarWriter(stream, TarEntryFormat.Ustar, leaveOpen: true);
-                var archive = new ArchiveWriter(tar, repository);
-                await archive.AddAsync(IndexFile, new MemoryStream(index.Content), cancellationToken);
-                await archive.AddAsync(IndexFile + SignedIndex.SignatureSuffix, index.Signature, cancellationToken);
+                var layout = new OciLayoutWriter(tar);
+                var archive = new ArchiveWriter(layout, repository);
+                await layout.AddAsync(IndexFile, new MemoryStream(index.Content), cancellationToken);
+                await layout.AddAsync(IndexFile + SignedIndex.SignatureSuffix, index.Signature, cancellationToken);
                 await addImages(archive);
-                await archive.AddAsync("oci-layout", """{"imageLayoutVersion":"1.0.0"}""", cancellationToken);
-                // Written last, so that any truncated archive lacks it.
-                await archive.AddAsync(LayoutIndex, archive.Layout(releases), cancellationToken);
+                await layout.CompleteAsync(archive.Layout(releases), cancellationToken);
             },
             _ => Task.CompletedTask
         );
 
     public Task<bool> HasBlobAsync(string name, OciPart blob, CancellationToken cancellationToken) =>
-        Task.FromResult(_written.Contains(blob.Digest));
+        Task.FromResult(_layout.HasBlob(blob.Digest));
 
     public Task WriteBlobAsync(string name, OciPart blob, Stream content, CancellationToken cancellationToken) =>
-        _written.Add(blob.Digest) ? AddAsync(FileOf(blob.Digest), content, cancellationToken) : Task.CompletedTask;
+        _layout.AddBlobAsync(blob.Digest, content, cancellationToken);
 
     public Task WriteManifestAsync(string name, OciManifest manifest, string? tag, CancellationToken cancellationToken)
     {
@@ -92,13 +87,4 @@ internal sealed class ArchiveWriter : IImageTarget
             ["annotations"] = new JsonObject { [ReleasesAnnotation] = string.Join(',', releases) },
         }.ToJsonString();
     }
-
-    private Task AddAsync(string name, string text, CancellationToken cancellationToken) =>
-        AddAsync(name, new MemoryStream(Encoding.UTF8.GetBytes(text)), cancellationToken);
-
-    private Task AddAsync(string name, Stream content, CancellationToken cancellationToken) =>
-        _tar.WriteEntryAsync(
-            new UstarTarEntry(TarEntryType.RegularFile, name) { ModificationTime = DateTimeOffset.UnixEpoch, DataStream = content },
-            cancellationToken
-        );
 }
