@@ -11,20 +11,15 @@ public sealed class BenchmarkGroupsTests
     [Fact]
     public void All_Rows_HaveIdsOfTheirOwnAndARivalWhereTheGoalNeedsOne()
     {
-        var rows = BenchmarkGroups.All(Options, 20).SelectMany(group => group.Rows).ToArray();
+        var rows = BenchmarkGroups.All(Options).SelectMany(group => group.Rows).ToArray();
 
         Assert.Distinct(rows.Select(row => row.Id));
         Assert.All(rows.Where(row => row.Goal is { Kind: not GoalKind.AtMost }), row => Assert.NotNull(row.Rival));
     }
 
-    [Theory]
-    [InlineData(20, 0.4)]
-    [InlineData(36, 0.7)]
-    public void All_ThreeNodes_HaveTheGoalOfTheRelease(int minor, double factor) =>
-        Assert.Equal(
-            Goal.TimesRival(factor),
-            BenchmarkGroups.All(Options, minor).Single(group => group.Name == "install-three").Rows[0].Goal
-        );
+    [Fact]
+    public void All_ThreeNodes_HaveOneGoalForEveryRelease() =>
+        Assert.Equal(Goal.TimesRival(0.7), BenchmarkGroups.All(Options).Single(group => group.Name == "install-three").Rows[0].Goal);
 
     [Theory]
     [InlineData("install", "install-one install-three")]
@@ -34,7 +29,7 @@ public sealed class BenchmarkGroupsTests
         Assert.Equal(
             expected.Split(' '),
             BenchmarkGroups
-                .Chosen(BenchmarkGroups.All(Options, 20), names.Split(' ', StringSplitOptions.RemoveEmptyEntries))
+                .Chosen(BenchmarkGroups.All(Options), names.Split(' ', StringSplitOptions.RemoveEmptyEntries))
                 .Select(group => group.Name)
         );
 
@@ -42,7 +37,7 @@ public sealed class BenchmarkGroupsTests
     public void Chosen_UnknownName_ListsTheGroups() =>
         Assert.Contains(
             "install-one, ",
-            Assert.Throws<InvalidOperationException>(() => BenchmarkGroups.Chosen(BenchmarkGroups.All(Options, 20), ["inst"])).Message,
+            Assert.Throws<InvalidOperationException>(() => BenchmarkGroups.Chosen(BenchmarkGroups.All(Options), ["inst"])).Message,
             StringComparison.Ordinal
         );
 

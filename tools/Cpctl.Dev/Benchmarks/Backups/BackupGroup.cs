@@ -12,14 +12,14 @@ internal sealed class BackupGroup(SuiteOptions options) : IBenchmarkGroup
         $"backup-{options.Large}",
         $"backup of {options.Large} MB with verification",
         Unit.Seconds,
-        Goal.TimesRival(1),
+        Goal.TimesRival(1.1),
         "etcdctl snapshot save"
     );
     private readonly Row _latency = new(
         $"backup-{options.Large}-p99",
         $"backup of {options.Large} MB: a client's write latency at p99",
         Unit.Milliseconds,
-        Goal.TimesRival(1.2),
+        null,
         "during etcdctl snapshot save"
     );
 

@@ -16,21 +16,8 @@ internal sealed class InstallGroup(SuiteOptions options, int size, Row row) : IB
     public static InstallGroup OneNode(SuiteOptions options) =>
         new(options, 1, new Row("install-one", "one node, handed over", Unit.Seconds, Goal.TimesRival(1), "kubeadm init"));
 
-    /// <summary>
-    /// Creates the three-node group. kubeadm 1.20 joins nodes much more slowly than later releases, so the goal ratio is lower there.
-    /// </summary>
-    public static InstallGroup ThreeNodes(SuiteOptions options, int kubernetesMinor) =>
-        new(
-            options,
-            3,
-            new Row(
-                "install-three",
-                "three nodes",
-                Unit.Seconds,
-                Goal.TimesRival(kubernetesMinor <= 20 ? 0.4 : 0.7),
-                "kubeadm init and two joins"
-            )
-        );
+    public static InstallGroup ThreeNodes(SuiteOptions options) =>
+        new(options, 3, new Row("install-three", "three nodes", Unit.Seconds, Goal.TimesRival(0.7), "kubeadm init and two joins"));
 
     public async Task MeasureAsync(SharedCluster shared, Measurements measured, CancellationToken cancellationToken)
     {

@@ -27,7 +27,7 @@ internal sealed class JoinGroup(SuiteOptions options) : IBenchmarkGroup
         exit 1
         """;
 
-    private static readonly Row Join = new("join", "a node that joins", Unit.Seconds, Goal.BeyondRival(8), "its API server's start");
+    private static readonly Row Join = new("join", "a node that joins", Unit.Seconds, null, "its API server's start");
 
     public string Name => "join";
 

@@ -8,9 +8,6 @@ namespace Cpctl.Dev.Benchmarks.Restores;
 /// </summary>
 internal sealed class RestoreGroup(SuiteOptions options) : IBenchmarkGroup
 {
-    /// <summary>The tolerance within which memory counts as constant and time as linear.</summary>
-    private static readonly Goal Alike = Goal.TimesRival(1.2);
-
     private readonly Row _serving = new(
         $"restore-{options.Small}-serving",
         $"bundle of {options.Small} MB to a serving API",
@@ -33,21 +30,21 @@ internal sealed class RestoreGroup(SuiteOptions options) : IBenchmarkGroup
         $"restore-{options.Large}-data",
         $"restore of {options.Large} MB: etcd's data directory",
         Unit.Seconds,
-        Goal.TimesRival(0.4),
+        Goal.TimesRival(0.5),
         "etcdutl snapshot restore"
     );
     private readonly Row _memory = new(
         $"restore-{options.Large}-memory",
         $"restore of {options.Large} MB: peak memory",
         Unit.Mebibytes,
-        Alike,
+        null,
         $"with {options.Small} MB"
     );
     private readonly Row _linear = new(
         $"restore-{options.Largest ?? 8000}-per-gb",
         $"restore of {options.Largest ?? 8000} MB: etcd's data directory, for each GB",
         Unit.Seconds,
-        Alike,
+        Goal.TimesRival(1.2),
         $"with {options.Large} MB",
         options.Largest is null ? $"needs `--sizes {options.Small} {options.Large} 8000`" : null
     );

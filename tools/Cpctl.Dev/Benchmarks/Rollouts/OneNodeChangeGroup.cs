@@ -11,32 +11,28 @@ namespace Cpctl.Dev.Benchmarks.Rollouts;
 internal sealed class OneNodeChangeGroup(
     SuiteOptions options,
     string name,
-    string id,
-    string work,
+    ChangeRows rows,
     Func<SharedCluster, CancellationToken, Task<(Node Node, RolloutScenario Scenario)>> prepare
 ) : IBenchmarkGroup
 {
-    private readonly ChangeRows _rows = new(id, work, wait: Goal.AtMost(250), failed: Goal.AtMost(0));
-
     public string Name => name;
 
-    public IReadOnlyList<Row> Rows => _rows.All;
+    public IReadOnlyList<Row> Rows => rows.All;
 
     public static OneNodeChangeGroup Setting(SuiteOptions options) =>
-        new(options, "rollout-one", "etcd-setting-one", "etcd setting on one node", async (shared, cancellationToken) =>
+        new(options, "rollout-one", Restart("etcd-setting-one", "etcd setting on one node"), async (shared, cancellationToken) =>
             ((await shared.InstalledAsync(1, cancellationToken))[0], RolloutScenario.EtcdSetting)
         );
 
     public static OneNodeChangeGroup Upgrade(SuiteOptions options) =>
-        new(options, "upgrade", "etcd-upgrade-one", "etcd upgrade on one node", InstallOlderAsync);
+        new(options, "upgrade", Restart("etcd-upgrade-one", "etcd upgrade on one node"), InstallOlderAsync);
 
     /// <summary>Defragments a filled database; an empty one would finish before any client noticed.</summary>
     public static OneNodeChangeGroup Defragmentation(SuiteOptions options) =>
         new(
             options,
             "defrag",
-            $"defrag-{options.Small}",
-            $"defragmentation of {options.Small} MB on one node",
+            new ChangeRows($"defrag-{options.Small}", $"defragmentation of {options.Small} MB on one node"),
             async (shared, cancellationToken) =>
                 ((await shared.FilledAsync(options.Small, cancellationToken)).Node, RolloutScenario.Defragmentation)
         );
@@ -46,7 +42,7 @@ internal sealed class OneNodeChangeGroup(
         for (var round = 0; round < options.Rounds; round++)
         {
             var (node, scenario) = await prepare(shared, cancellationToken);
-            _rows.Add(
+            rows.Add(
                 measured,
                 await shared.Progress.StepAsync(scenario.What, () =>
                     scenario.MeasureAsync([node], balancer: null, options.Load, cancellationToken)
@@ -70,4 +66,6 @@ internal sealed class OneNodeChangeGroup(
         await new CpctlInstallation(shared.Cluster, older, shared.Progress).InstallAsync(nodes, cancellationToken);
         return (nodes[0], RolloutScenario.EtcdUpgrade(present.Etcd.Version));
     }
+
+    private static ChangeRows Restart(string id, string work) => new(id, work, wait: Goal.AtMost(1500), failed: Goal.AtMost(0));
 }

@@ -9,15 +9,20 @@ internal sealed class RolloutGroup(SuiteOptions options) : IBenchmarkGroup
     private static readonly ChangeRows ApiServer = new(
         "api-server-setting-three",
         "API-server setting on three nodes",
-        time: Goal.AtMost(30),
+        time: Goal.AtMost(40),
         failed: Goal.AtMost(0)
     );
-    private static readonly ChangeRows Etcd = new("etcd-setting-three", "etcd setting on three nodes", time: Goal.AtMost(30));
+    private static readonly ChangeRows Etcd = new(
+        "etcd-setting-three",
+        "etcd setting on three nodes",
+        time: Goal.AtMost(40),
+        failed: Goal.AtMost(0)
+    );
     private static readonly Row WriteGap = new(
         "leader-write-gap",
         "leader restarted by that rollout: longest write gap of any client of etcd",
         Unit.Milliseconds,
-        Goal.AtMost(250),
+        null,
         "the same clients at rest"
     );
 

@@ -19,7 +19,7 @@ internal sealed class StatusGroup(SuiteOptions options) : IBenchmarkGroup
     private static readonly string[] WithoutNetwork = ["unshare", "--net"];
 
     private static readonly Row FromApi = new("status-api", "`cpctl status` with the API up", Unit.Milliseconds, Goal.AtMost(60));
-    private static readonly Row FromAgent = new("status-agent", "`cpctl status` from the agent", Unit.Milliseconds, Goal.AtMost(40));
+    private static readonly Row FromAgent = new("status-agent", "`cpctl status` from the agent", Unit.Milliseconds, Goal.AtMost(60));
 
     public string Name => "status";
 

@@ -13,13 +13,13 @@ internal static class BenchmarkGroups
     /// <summary>
     /// Returns all groups in run order. Neighbours share a cluster, and a group that makes it unusable comes last among them.
     /// </summary>
-    public static IReadOnlyList<IBenchmarkGroup> All(SuiteOptions options, int kubernetesMinor) =>
+    public static IReadOnlyList<IBenchmarkGroup> All(SuiteOptions options) =>
         [
             InstallGroup.OneNode(options),
             new StatusGroup(options),
             OneNodeChangeGroup.Setting(options),
             new JoinGroup(options),
-            InstallGroup.ThreeNodes(options, kubernetesMinor),
+            InstallGroup.ThreeNodes(options),
             new IdleGroup(options),
             new RolloutGroup(options),
             OneNodeChangeGroup.Upgrade(options),

@@ -1,5 +1,4 @@
 using System.Globalization;
-using Cpctl.Api.Contract.Resources;
 using Cpctl.Dev.Benchmarks.Installs;
 using Cpctl.Dev.Benchmarks.Results;
 using Cpctl.DevCluster;
@@ -24,8 +23,8 @@ internal sealed class SuiteBenchmark(
         var earlier = earlierFile is null
             ? null
             : SuiteResults.Parse(await File.ReadAllTextAsync(earlierFile, cancellationToken), earlierFile);
-        var kubernetes = await KubernetesRelease.FindAsync(version, progress, cancellationToken);
-        var groups = BenchmarkGroups.All(options, ReleaseVersion.TryParse(kubernetes.Version)?.Minor ?? 0);
+        await KubernetesRelease.FindAsync(version, progress, cancellationToken);
+        var groups = BenchmarkGroups.All(options);
         var chosen = BenchmarkGroups.Chosen(groups, only);
         if (chosen.Any(group => group is InstallGroup))
             await KubeadmBaseline.CheckAsync(version, progress, cancellationToken);
