@@ -11,6 +11,7 @@ namespace Cpctl.EndToEnd.Tests.Certificates;
 /// </summary>
 [Collection(SharedCluster.Collection)]
 [Trait("Category", "Nodes")]
+[Trait("Category", "Full")]
 public sealed class KmsEncryptionTests(SharedCluster cluster)
 {
     private const int FirstMinor = 29;

@@ -11,6 +11,7 @@ namespace Cpctl.EndToEnd.Tests.Certificates;
 /// <summary>An external signer takes over the tokens of service accounts, and gives them back: no token becomes invalid.</summary>
 [Collection(SharedCluster.Collection)]
 [Trait("Category", "Nodes")]
+[Trait("Category", "Full")]
 public sealed class TokenSignerTests(SharedCluster cluster)
 {
     private const int FirstMinor = 34;

@@ -9,6 +9,7 @@ namespace Cpctl.EndToEnd.Tests.FirstInstall;
 /// </summary>
 [Collection(FreshNodes.Collection)]
 [Trait("Category", "Nodes")]
+[Trait("Category", "Full")]
 public sealed class RivalTests(FreshNodes nodes)
 {
     [Fact]

@@ -7,6 +7,7 @@ namespace Cpctl.EndToEnd.Tests.Machines;
 /// </summary>
 [Collection(SharedCluster.Collection)]
 [Trait("Category", "Nodes")]
+[Trait("Category", "Full")]
 public sealed class NodePoolTests(SharedCluster cluster)
 {
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(4);

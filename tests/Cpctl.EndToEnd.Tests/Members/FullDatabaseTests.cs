@@ -5,6 +5,7 @@ namespace Cpctl.EndToEnd.Tests.Members;
 /// </summary>
 [Collection(FreshNodes.Collection)]
 [Trait("Category", "Nodes")]
+[Trait("Category", "Full")]
 public sealed class FullDatabaseTests(FreshNodes nodes)
 {
     [Fact]

@@ -6,6 +6,7 @@ namespace Cpctl.EndToEnd.Tests.Members;
 /// <summary>A member that is away for a while costs no acknowledged write, and is back by itself.</summary>
 [Collection(SharedCluster.Collection)]
 [Trait("Category", "Nodes")]
+[Trait("Category", "Full")]
 public sealed class InterruptionTests(SharedCluster cluster)
 {
     private static readonly LoadOptions Load = new()

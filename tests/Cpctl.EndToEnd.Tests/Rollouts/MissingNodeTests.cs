@@ -10,6 +10,7 @@ namespace Cpctl.EndToEnd.Tests.Rollouts;
 /// </summary>
 [Collection(SharedCluster.Collection)]
 [Trait("Category", "Nodes")]
+[Trait("Category", "Full")]
 public sealed class MissingNodeTests(SharedCluster cluster)
 {
     private const string Quota = "--quota-backend-bytes=3221225472";
