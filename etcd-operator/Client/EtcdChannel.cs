@@ -7,8 +7,9 @@ namespace Cpctl.Etcd.Client;
 internal static class EtcdChannel
 {
     /// <summary>
-    /// dotnet-etcd's own client is not used because it retries every call, MemberAdd and Txn too, spreads calls over all endpoints and
-    /// stops at 4 MB: a decision about one member needs an answer from that member, and a change must be sent once.
+    /// Creates a gRPC channel to one etcd member. dotnet-etcd's own client is not used because it retries every call, MemberAdd and Txn
+    /// too, spreads calls over all endpoints and stops at 4 MB: a decision about one member needs an answer from that member, and a change
+    /// must be sent once.
     /// </summary>
     /// <param name="forLongCall">
     /// Enables keep-alive pings, which detect a frozen member whose machine still responds. Their timer wakes the process about once a

@@ -17,7 +17,7 @@ public sealed partial class EtcdMember : IDisposable
     private readonly KV.KVClient _keyValues;
     private readonly EtcdTimeouts _timeouts;
 
-    /// <summary>Connects at the first call, not here.</summary>
+    /// <summary>Creates a client for one etcd member. It connects at the first call.</summary>
     /// <param name="endpoint">https://host:port; the host must be in the member's certificate.</param>
     /// <param name="credentials">Owned by the caller, who must dispose it after this object.</param>
     public EtcdMember(Uri endpoint, EtcdCredentials credentials, EtcdTimeouts? timeouts = null)

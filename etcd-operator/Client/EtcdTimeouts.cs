@@ -23,8 +23,8 @@ public sealed record EtcdTimeouts
     public TimeSpan Silence { get; init; } = TimeSpan.FromSeconds(30);
 
     /// <summary>
-    /// A connection is closed when the member's machine is silent for about this long. A call that reads the whole database also fails when
-    /// the etcd process is. Whole seconds, at least three.
+    /// How long a member's machine may be silent, roughly, before its connection is closed. A call that reads the whole database also fails
+    /// when only the etcd process is silent that long. Whole seconds, at least three.
     /// </summary>
     public TimeSpan Lost { get; init; } = TimeSpan.FromSeconds(15);
 }

@@ -12,7 +12,9 @@ namespace Cpctl.Etcd.Client;
 /// <param name="lostAfter">See <see cref="EtcdTimeouts.Lost"/>.</param>
 internal sealed class MemberConnector(TimeSpan timeout, TimeSpan lostAfter)
 {
-    /// <summary>The wait for a machine that did not answer last time. A powered-off machine must not slow every observation.</summary>
+    /// <summary>
+    /// The connect timeout for a machine that did not answer last time, so that a powered-off one does not slow every observation.
+    /// </summary>
     private static readonly TimeSpan ShortWait = TimeSpan.FromMilliseconds(100);
 
     private volatile SocketError _last;

@@ -3,7 +3,7 @@ namespace Cpctl.Etcd.Database;
 /// <summary>Random-access bytes: a database file, or a database embedded in another file.</summary>
 public interface IByteSource
 {
-    /// <summary>In bytes.</summary>
+    /// <summary>The length in bytes.</summary>
     long Length { get; }
 
     /// <returns>How many bytes were read: fewer than asked for only at the end.</returns>

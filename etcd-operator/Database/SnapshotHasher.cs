@@ -11,7 +11,7 @@ public sealed class SnapshotHasher : IDisposable
 {
     private const int Alignment = 512;
 
-    /// <summary>Small enough to stay in the processor's cache between reading and hashing.</summary>
+    /// <summary>The size of the read buffer, small enough to stay in the processor's cache between reading and hashing.</summary>
     private const int Chunk = 1 << 18;
 
     private readonly IncrementalHash _hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);

@@ -16,7 +16,7 @@ internal readonly ref struct StoredPair
 
     public int ValueSize => Value.Length;
 
-    /// <summary>0 for none.</summary>
+    /// <summary>The id of the key's etcd lease; 0 for none.</summary>
     public ulong Lease { get; private init; }
 
     private ulong CreateRevision { get; init; }

@@ -11,8 +11,8 @@ namespace Cpctl.Etcd.Launch;
 internal static class CatchUpRun
 {
     /// <summary>
-    /// The last occurrence of a flag wins. These hide the run from clients, so that a member about to stop is not promoted, and send its
-    /// log to stderr.
+    /// The etcd flags appended for the catch-up run; the last occurrence of a flag wins. They hide the run from clients, so that a member
+    /// about to stop is not promoted, and send its log to stderr.
     /// </summary>
     private static readonly string[] Overrides = ["--listen-client-urls=https://127.0.0.1:0", "--log-level=info", "--log-outputs=stderr"];
 

@@ -19,7 +19,10 @@ internal sealed record LaunchOptions(
     public const string Usage =
         "cpctl etcd-launch --data-dir DIR --identity FILE [--wait-ports P,P…] [--wait-timeout SECONDS] -- ETCD [ARGUMENT…]";
 
-    /// <summary>The default is long because a new etcd container may start well before the old one is stopped.</summary>
+    /// <summary>
+    /// The default wait for the previous etcd to stop. It is long because a new etcd container may start well before the old one is
+    /// stopped.
+    /// </summary>
     public static readonly TimeSpan DefaultWait = TimeSpan.FromMinutes(5);
 
     /// <summary>Parses the arguments by hand, because this runs while etcd is down and before the rest of cpctl is loaded.</summary>

@@ -6,7 +6,10 @@ namespace Cpctl.Etcd.Launch;
 /// <summary>Waits for the previous etcd process to release its ports and its database.</summary>
 internal sealed class Predecessor(TimeProvider time, TextWriter log)
 {
-    /// <summary>The interval is short because the node has no etcd during the wait. One poll costs 30 µs.</summary>
+    /// <summary>
+    /// The interval between checks whether the previous etcd has stopped. It is short because the node has no etcd meanwhile. One check
+    /// costs 30 µs.
+    /// </summary>
     internal static readonly TimeSpan Poll = TimeSpan.FromMilliseconds(10);
 
     private static readonly TimeSpan LogEvery = TimeSpan.FromSeconds(10);

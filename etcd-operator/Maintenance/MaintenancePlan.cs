@@ -106,7 +106,7 @@ public abstract record MaintenanceStep
         public override string Text => "nothing to do";
     }
 
-    /// <summary>Something is due that cannot be done now.</summary>
+    /// <summary>A maintenance step is due but cannot run yet, for the given reason.</summary>
     public sealed record Wait(string Reason) : MaintenanceStep
     {
         public override string Text => Reason;

@@ -2,7 +2,7 @@ using Cpctl.Api.Contract.Resources;
 
 namespace Cpctl.Etcd.Maintenance;
 
-/// <summary>The numbers behind <see cref="MaintenancePlan"/>.</summary>
+/// <summary>The thresholds and intervals by which <see cref="MaintenancePlan"/> defragments, compacts and disarms alarms.</summary>
 /// <param name="FragmentationPercent">
 /// The share of free space at which a database is defragmented; 0 disables routine defragmentation.
 /// </param>

@@ -3,7 +3,7 @@ namespace Cpctl.Etcd.Membership;
 /// <summary>Why a gate refuses. The names are values of a metric label and must not change.</summary>
 public enum GateRule
 {
-    /// <summary>It does not refuse.</summary>
+    /// <summary>The gate allows the action.</summary>
     None,
 
     /// <summary>Any other reason.</summary>

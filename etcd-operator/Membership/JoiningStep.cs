@@ -35,8 +35,8 @@ internal static class JoiningStep
     }
 
     /// <summary>
-    /// Keeps a learner from copying a leader whose content differs, which could give the wrong content a majority. Null when the leader's
-    /// content is correct.
+    /// Blocks a join while the leader's content differs from other members': the learner would copy it, which could give the wrong content
+    /// a majority. Null when the leader's content is correct.
     /// </summary>
     private static MembershipStep? Source(ClusterView view, string joining)
     {

@@ -7,8 +7,8 @@ namespace Cpctl.Etcd.Membership;
 public static class KnownEndpoints
 {
     /// <summary>
-    /// Returns the client URLs of the known members, of every control-plane node, of a cluster that has taken over, and of the temporary
-    /// bootstrap member while it may exist.
+    /// Returns the client URLs of the known members, of every control-plane node, of a restored cluster that has replaced this one, and of
+    /// the temporary bootstrap member while it may exist.
     /// </summary>
     public static IReadOnlyCollection<string> Of(IEnumerable<ControlPlaneNode> nodes, ControlPlane? controlPlane)
     {

@@ -2,7 +2,9 @@ using Cpctl.Etcd.Observation;
 
 namespace Cpctl.Etcd.Membership;
 
-/// <summary>Decides which voter to remove: the temporary member, the member of a leaving node, or one whose node or data is gone.</summary>
+/// <summary>
+/// Decides which voter to remove: the temporary bootstrap member, the member of a leaving node, or one whose node or data is gone.
+/// </summary>
 internal static class LeavingStep
 {
     internal static MembershipStep? Next(ClusterView view, MembershipRequests requests, MembershipClock clock, MembershipLimits limits)
@@ -27,9 +29,9 @@ internal static class LeavingStep
     }
 
     /// <summary>
-    /// Moves leadership off the temporary member as soon as another can lead, while the API server still writes to it directly. During a
-    /// transfer the leader rejects a write at once, but a write that a follower forwards is lost and its client waits seven seconds for the
-    /// error.
+    /// Moves leadership off the temporary bootstrap member as soon as another can lead, while the API server still writes to it directly.
+    /// During a transfer the leader rejects a write at once, but a write that a follower forwards is lost and its client waits seven
+    /// seconds for the error.
     /// </summary>
     private static MembershipStep.MoveLeader? FromBootstrap(ClusterView view) =>
         view.Leader is { } leader && IsBootstrap(leader) && view.SuccessorOf(leader.Id) is { } successor

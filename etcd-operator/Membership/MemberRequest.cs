@@ -1,6 +1,6 @@
 namespace Cpctl.Etcd.Membership;
 
-/// <summary>What one control-plane node wants of the etcd cluster, from its ControlPlaneNode.</summary>
+/// <summary>A control-plane node's request to join or leave the etcd cluster, read from its ControlPlaneNode.</summary>
 /// <param name="NodeName">The node, and the name its member will have.</param>
 /// <param name="PeerUrl">https://ip:2380 of its member.</param>
 /// <param name="WantsToJoin">Its agent is ready to start a member as soon as it is in the list.</param>

@@ -4,7 +4,7 @@ using Cpctl.Etcd.Observation;
 
 namespace Cpctl.Etcd.Membership;
 
-/// <summary>Reads what the nodes want from their ControlPlaneNode objects.</summary>
+/// <summary>Reads the nodes' requests to join or leave etcd from their ControlPlaneNode objects.</summary>
 internal static class MemberRequestReader
 {
     internal static MembershipRequests Read(IEnumerable<ControlPlaneNode> nodes, ClusterView view)
@@ -33,8 +33,8 @@ internal static class MemberRequestReader
     }
 
     /// <summary>
-    /// Whether the temporary member can be removed. The first API server uses it until its node has committed a revision, and uses the
-    /// node's own member after that.
+    /// Whether the temporary etcd member of the first install can be removed. The first API server uses it until its node runs a
+    /// control-plane revision successfully, and uses the node's own member after that.
     /// </summary>
     private static bool BootstrapMayGo(List<ControlPlaneNode> nodes, ClusterView view)
     {

@@ -1,6 +1,6 @@
 namespace Cpctl.Etcd.Membership;
 
-/// <summary>The numbers behind <see cref="MembershipPlan"/>.</summary>
+/// <summary>The lag limits and timeouts by which <see cref="MembershipPlan"/> promotes and removes etcd members.</summary>
 public sealed record MembershipLimits
 {
     public static MembershipLimits Default { get; } = new();

@@ -3,12 +3,14 @@ using Cpctl.Etcd.Observation;
 
 namespace Cpctl.Etcd.Membership;
 
-/// <summary>What all nodes want, and whether the temporary member has done its work.</summary>
+/// <summary>All nodes' requests to join or leave etcd, and whether the temporary member of the first install can be removed.</summary>
 /// <param name="Nodes">One per control-plane node that exists.</param>
 /// <param name="BootstrapMayGo">The first node runs its revision on its own etcd: nothing depends on the temporary member any more.</param>
 public sealed record MembershipRequests(IReadOnlyList<MemberRequest> Nodes, bool BootstrapMayGo)
 {
-    /// <summary>Machines may exist whose ControlPlaneNode objects are missing; see <see cref="NodeDefinition"/>.</summary>
+    /// <summary>
+    /// Whether ControlPlaneNode objects may be missing because their CRD was just recreated; see <see cref="NodeDefinition"/>.
+    /// </summary>
     public bool MayLackNodes { get; init; }
 
     /// <summary>The etcd release that every node should run; null while that is unknown.</summary>

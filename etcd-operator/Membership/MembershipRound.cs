@@ -167,7 +167,7 @@ internal sealed class MembershipRound
     }
 }
 
-/// <summary>How soon the next round is due.</summary>
+/// <summary>The result of a membership round, which decides how soon the next round runs.</summary>
 internal enum RoundOutcome
 {
     /// <summary>The members match the nodes' requests.</summary>

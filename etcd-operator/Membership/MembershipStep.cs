@@ -2,7 +2,7 @@ using Cpctl.Api.Contract.Resources;
 
 namespace Cpctl.Etcd.Membership;
 
-/// <summary>The one thing to do next. Every step can be repeated: it is decided anew from a fresh view.</summary>
+/// <summary>The next change to etcd's membership. Every step can be repeated: it is decided anew from a fresh observation.</summary>
 internal abstract record MembershipStep
 {
     private MembershipStep() { }

@@ -4,8 +4,9 @@ using Cpctl.Api.Kubernetes;
 namespace Cpctl.Etcd.Membership;
 
 /// <summary>
-/// Deleting the ControlPlaneNode CRD deletes all its objects. The operator then recreates the CRD, each agent its node's object, and the
-/// operator the objects of machines that are off. Until then a missing object does not mean that its machine is gone.
+/// Tracks the age of the ControlPlaneNode CRD, whose deletion deletes all its objects. The operator then recreates the CRD, each agent its
+/// node's object, and the operator the objects of machines that are off. Until then a missing object does not mean that its machine is
+/// gone.
 /// </summary>
 public static class NodeDefinition
 {

@@ -95,7 +95,7 @@ public static class QuorumGate
     }
 }
 
-/// <summary>Whether something may be done now, and why (not); the reason is shown to users.</summary>
+/// <summary>The result of a safety check before a component restarts: whether it is allowed, and a reason for users.</summary>
 /// <param name="IsAllowed">It may be done.</param>
 /// <param name="Reason">An explanation for users.</param>
 /// <param name="Rule">Which rule refused, for metrics and events.</param>

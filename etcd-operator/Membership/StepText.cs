@@ -2,7 +2,7 @@ using Cpctl.Etcd.Client;
 
 namespace Cpctl.Etcd.Membership;
 
-/// <summary>Steps in words, for logs and Events.</summary>
+/// <summary>Describes etcd membership steps for logs and Events.</summary>
 internal static class StepText
 {
     internal static string Of(MembershipStep step) =>

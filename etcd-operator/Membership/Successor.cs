@@ -14,7 +14,7 @@ namespace Cpctl.Etcd.Membership;
 /// <param name="ApiEndpoint">host:port of its first API server; the cluster's endpoint may still lead to the old nodes.</param>
 public sealed record Successor(long Epoch, string EtcdEndpoint, string ApiEndpoint)
 {
-    /// <summary>On ControlPlane/cluster.</summary>
+    /// <summary>The annotation on the old cluster's ControlPlane that describes the restored cluster which replaced it.</summary>
     public const string Annotation = "cpctl.dev/taken-over-by";
 
     /// <returns>Null when the cluster was not taken over, or the annotation is not one of cpctl's.</returns>

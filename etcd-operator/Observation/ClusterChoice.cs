@@ -9,7 +9,10 @@ namespace Cpctl.Etcd.Observation;
 /// <param name="Endpoints">The endpoints of the chosen cluster's members, and those that did not answer.</param>
 public sealed record ClusterChoice(ulong? ClusterId, long Epoch, IReadOnlyList<string> Endpoints)
 {
-    /// <summary>The epoch of a cluster that was never restored or recovered. During installation it is not yet stored in etcd.</summary>
+    /// <summary>
+    /// The epoch (a counter that each restore or recovery increases) of a cluster that was never restored or recovered. During installation
+    /// it is not yet stored in etcd.
+    /// </summary>
     private const long FirstEpoch = 1;
 
     /// <param name="answers">The answers of all endpoints.</param>
@@ -41,8 +44,8 @@ public sealed record ClusterChoice(ulong? ClusterId, long Epoch, IReadOnlyList<s
     }
 
     /// <summary>
-    /// Checks a view that was taken afterwards at <see cref="Endpoints"/>: a node that did not answer during the choice may since have
-    /// booted with its old etcd.
+    /// Checks that a later observation at <see cref="Endpoints"/> still shows the chosen etcd cluster: a node that did not answer during
+    /// the choice may since have booted with its old etcd.
     /// </summary>
     /// <returns>The view, or an unknown view when it belongs to another cluster.</returns>
     public ClusterView Of(ClusterView view) =>

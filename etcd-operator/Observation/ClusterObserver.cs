@@ -7,10 +7,12 @@ namespace Cpctl.Etcd.Observation;
 /// </summary>
 public sealed class ClusterObserver(EtcdMemberPool pool)
 {
-    /// <summary>How long the last responsive endpoint is queried alone. A healthy member returns its list in milliseconds.</summary>
+    /// <summary>
+    /// How long the endpoint that answered last is queried before the others. A healthy member returns its list in milliseconds.
+    /// </summary>
     private static readonly TimeSpan HeadStart = TimeSpan.FromMilliseconds(100);
 
-    /// <summary>The endpoint that gave the last list.</summary>
+    /// <summary>The endpoint that returned the last member list.</summary>
     private volatile string? _lastSource;
 
     /// <summary>Observes the cluster. A member that does not answer is recorded in the view and causes no exception.</summary>

@@ -6,7 +6,7 @@ namespace Cpctl.Etcd.Observation;
 /// <summary>One observation of an etcd cluster, taken from the members themselves. All decisions are functions of it.</summary>
 public sealed record ClusterView
 {
-    /// <summary>No member answered anything.</summary>
+    /// <summary>Creates the empty view for an observation in which no member answered.</summary>
     public static ClusterView Unknown(string problem) => new() { Problem = problem };
 
     /// <summary>0 when no member answered.</summary>

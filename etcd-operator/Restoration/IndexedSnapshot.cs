@@ -11,7 +11,7 @@ public sealed class IndexedSnapshot(IByteSource snapshot) : IByteSource
 {
     public long Length => snapshot.Length;
 
-    /// <summary>Null until a whole pass has ended without damage.</summary>
+    /// <summary>The cached index of live keys; null until a whole pass over the snapshot has found no damage.</summary>
     internal PresentKeys? Present { get; set; }
 
     public int Read(Span<byte> buffer, long offset) => snapshot.Read(buffer, offset);

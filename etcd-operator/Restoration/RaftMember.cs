@@ -9,7 +9,7 @@ internal static class RaftMember
     /// <summary>Escapes only what is necessary, as etcd's tools do, so that the outputs can be compared.</summary>
     private static readonly JsonWriterOptions AsEtcd = new() { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
 
-    /// <summary>A membership.Member.</summary>
+    /// <summary>Serializes the member as etcd's membership.Member.</summary>
     public static byte[] Json(FirstMember member) =>
         Write(json =>
         {
@@ -18,7 +18,7 @@ internal static class RaftMember
             json.WriteString("name", member.Name);
         });
 
-    /// <summary>Its membership.RaftAttributes alone.</summary>
+    /// <summary>Serializes only the member's peer URL, as etcd's membership.RaftAttributes.</summary>
     public static byte[] AddressJson(FirstMember member) => Write(json => WriteAddress(json, member));
 
     public static byte[] Write(Action<Utf8JsonWriter> fields)

@@ -1,6 +1,6 @@
 namespace Cpctl.Etcd.Restoration;
 
-/// <summary>What revisions a restored database begins with.</summary>
+/// <summary>How a restore raises the etcd revision of the database and of its keys.</summary>
 /// <param name="Bump">The amount added to the revision, so that it exceeds every revision that a client has seen.</param>
 /// <param name="RenewsKeys">
 /// Rewrites every key at the new revision. Needed when clients have seen later states of the keys: a restored object must never compare as

@@ -4,7 +4,7 @@ using Cpctl.Api.Contract.Resources;
 namespace Cpctl.Etcd.Versions;
 
 /// <summary>
-/// etcd's arguments that follow from the cluster's spec and the release; addresses, certificates and identity are added by others.
+/// Builds the etcd flags that depend on the cluster's spec and the etcd release, without addresses, certificates or identity.
 /// </summary>
 public static class EtcdFlags
 {
@@ -31,7 +31,7 @@ public static class EtcdFlags
         (VersionRange.Of("3.6.0", Newest), "--watch-progress-notify-interval=5s"),
     ];
 
-    /// <summary>In a fixed order, so that equal settings render equal manifests.</summary>
+    /// <summary>Returns the flags for an etcd release and spec, in a fixed order so that equal settings render equal manifests.</summary>
     /// <exception cref="FormatException">A duration in the spec is invalid, which the schema prevents.</exception>
     public static IReadOnlyList<string> For(ReleaseVersion version, EtcdSpec spec)
     {

@@ -15,7 +15,7 @@ namespace Cpctl.Machines.Configuration;
 [JsonSerializable(typeof(MachineReport))]
 public sealed partial class MachineJson : JsonSerializerContext
 {
-    /// <summary>Null when the file does not exist.</summary>
+    /// <summary>Reads a JSON file; null when it does not exist.</summary>
     /// <exception cref="InvalidDataException">The file is malformed.</exception>
     public static T? Load<T>(string file, JsonTypeInfo<T> type)
         where T : class

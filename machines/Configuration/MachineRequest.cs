@@ -11,10 +11,12 @@ public sealed record MachineRequest
     /// <summary>How long the agent has to confirm a new configuration.</summary>
     public TimeSpan VerifyTimeout { get; set; }
 
-    /// <summary>The <see cref="MachineReport.Trial"/> in which the node has proved healthy.</summary>
+    /// <summary>
+    /// The <see cref="MachineReport.Trial"/> (the test period of a new machine configuration) in which the agent found the node healthy.
+    /// </summary>
     public long? Confirmed { get; set; }
 
-    /// <summary>Why the agent has not confirmed the present trial yet.</summary>
+    /// <summary>Why the agent has not yet confirmed that the node is healthy with the new machine configuration.</summary>
     public string? Objection { get; set; }
 
     /// <summary>Id of the reboot that may happen now.</summary>

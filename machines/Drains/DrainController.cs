@@ -25,7 +25,7 @@ public sealed partial class DrainController : ControlPlaneController
     private readonly TimeProvider _time;
     private readonly ILogger _logger;
 
-    /// <summary>Creates the controller. The caller runs the caches.</summary>
+    /// <summary>Creates the controller. The caller runs the informer caches.</summary>
     public DrainController(IKubernetesClient client, ClusterCaches caches, TimeProvider time, ILogger<DrainController> logger)
         : base("drains", caches.ControlPlanes, TimeSpan.FromMilliseconds(250), time, logger)
     {

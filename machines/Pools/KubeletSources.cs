@@ -24,7 +24,7 @@ public static class KubeletSources
         return source is null && pool is null ? null : (pool ?? new KubeletSpec()) with { Source = source };
     }
 
-    /// <summary>The version of kubelets that follow the API servers.</summary>
+    /// <summary>The kubelet version that the ControlPlane's spec selects: the kubelet image's tag if set, otherwise spec.version.</summary>
     public static ReleaseVersion? Version(ControlPlaneSpec cluster) =>
         ReleaseVersion.TryParse(cluster.KubeletTag()?.Split('@')[0] ?? cluster.Version);
 

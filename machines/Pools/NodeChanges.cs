@@ -72,7 +72,9 @@ internal static class NodeChanges
         }
     }
 
-    /// <summary>Whether the kubelet has not finished applying its previous settings, which may be blocking the machine's change.</summary>
+    /// <summary>
+    /// Whether the node's kubelet does not run its assigned settings yet. Those settings may be blocking a machine configuration change.
+    /// </summary>
     private static bool IsCorrection(ControlPlaneNode node) => PoolKubelet.IdOf(node.Spec.PoolKubelet) != node.Status?.PoolKubeletId;
 
     private static bool IsTurnOf(ControlPlaneNode node, PoolStep step) =>

@@ -19,7 +19,7 @@ public sealed partial class NodePoolController : ControlPlaneController
 {
     private static readonly TimeSpan Debounce = TimeSpan.FromMilliseconds(250);
 
-    /// <summary>The resync interval, because an agent that goes silent causes no event.</summary>
+    /// <summary>The interval between periodic reconciles, which are needed because an agent that goes silent causes no event.</summary>
     private static readonly TimeSpan ResyncInterval = TimeSpan.FromMinutes(1);
 
     private readonly IKubernetesClient _client;
@@ -31,7 +31,7 @@ public sealed partial class NodePoolController : ControlPlaneController
     private readonly TimeProvider _time;
     private readonly ILogger _logger;
 
-    /// <summary>Creates the controller. The caller runs the caches.</summary>
+    /// <summary>Creates the controller. The caller runs the informer caches.</summary>
     public NodePoolController(
         IKubernetesClient client,
         ClusterCaches caches,

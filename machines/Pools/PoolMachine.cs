@@ -24,8 +24,8 @@ public sealed record PoolMachine(MachineConfiguration Configuration, Dictionary<
     }
 
     /// <summary>
-    /// The node as input to <see cref="PoolPlan"/> for its machine. Control-plane nodes take turns like workers, because no revision
-    /// carries the change; each then waits for the same approval as a restart of etcd.
+    /// Builds the <see cref="PoolPlan"/> input for rolling out a machine configuration to a node. Control-plane nodes take turns like
+    /// workers, because no control-plane rollout carries the change; each then waits for the same approval as a restart of etcd.
     /// </summary>
     /// <param name="node">The node's object.</param>
     /// <param name="kubelet">The same node as input to the plan for kubelets.</param>
@@ -38,7 +38,9 @@ public sealed record PoolMachine(MachineConfiguration Configuration, Dictionary<
             Failure = MachineProgress.Failure(node),
         };
 
-    /// <summary>Whether the node has this configuration with Secrets sealed to a key that it no longer has.</summary>
+    /// <summary>
+    /// Whether the Secrets in the node's machine configuration must be encrypted again, because the node's key has changed.
+    /// </summary>
     public bool NeedsSealing(ControlPlaneNode node) =>
         node is { Spec.PoolMachine: { SealedTo: { } sealedTo } given, Status.Machine.SealingKey: { } key }
         && given.Id == Configuration.Id

@@ -29,7 +29,10 @@ public sealed record PoolView(
     /// <summary>A pseudo-pool for the nodes without a pool, which get kubelets from images and packages by the same rules.</summary>
     public static NodePool Unpooled { get; } = new();
 
-    /// <summary>Kubelets wait while this is true, because their settings may name a file that the machines are about to get.</summary>
+    /// <summary>
+    /// Whether a machine configuration is being rolled out in the pool. Kubelet changes wait meanwhile, because their settings may name a
+    /// file that the machines are about to get.
+    /// </summary>
     public bool AreMachinesChanging => MachineStep is PoolStep.Give || Nodes.Any(MachineProgress.IsUnderWay);
 
     /// <summary>Whether <see cref="Unpooled"/> has any settings to assign or remove.</summary>
@@ -113,8 +116,8 @@ public sealed record PoolView(
             : null;
 
     /// <summary>
-    /// Plans during an automatic update, whose gate is checked between nodes, so control-plane nodes take turns like workers. A node that
-    /// has just joined bypasses the gate.
+    /// Plans a pool's next step during an automatic cluster update, which may pause between nodes, so control-plane nodes take turns like
+    /// workers. A node that has just joined does not wait for the update.
     /// </summary>
     private static PoolStep DuringUpdate(Func<PoolMember[], PoolStep> plan, PoolMember[] members, string? gate)
     {

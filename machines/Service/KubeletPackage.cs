@@ -27,13 +27,15 @@ internal sealed class KubeletPackage(NodePaths paths, MachineLedger ledger, Host
             : [new("package kubelet is not held", () => HoldAsync(cancellationToken))];
     }
 
-    /// <summary>Reinstalls the previous package during a fallback, if the good configuration names no version.</summary>
+    /// <summary>
+    /// Returns the change that reinstalls the previous kubelet package, when reverting to a configuration that names no version.
+    /// </summary>
     public async Task<IReadOnlyList<MachineChange>> BeforeAsync(MachineConfiguration good, CancellationToken cancellationToken) =>
         good.KubeletPackage is null && ledger.Entries.KubeletBefore is { } before && before != await InstalledAsync(cancellationToken)
             ? [new($"package kubelet was {before}", () => InstallAsync(before, cancellationToken))]
             : [];
 
-    /// <summary>A package's version is the release with a revision after it, as in 1.20.2-1.1.</summary>
+    /// <summary>Whether a package version, such as 1.20.2-1.1, belongs to the given Kubernetes release.</summary>
     private static bool IsRelease(string? package, string release) => package?.Split('-', '+')[0] == release;
 
     private async Task<string?> InstalledAsync(CancellationToken cancellationToken) =>

@@ -21,6 +21,6 @@ internal sealed class LedgerEntries
     /// <summary>Whether cpctl placed the hold on the kubelet package.</summary>
     public bool HoldsKubelet { get; set; }
 
-    /// <summary>The package's version before the configuration that is on trial changed it.</summary>
+    /// <summary>The kubelet package's version before a new, still unconfirmed machine configuration changed it.</summary>
     public string? KubeletBefore { get; set; }
 }

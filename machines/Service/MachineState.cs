@@ -23,10 +23,12 @@ internal sealed record MachineState
     /// <summary>The id of the boot in which this state was written.</summary>
     public string? Boot { get; set; }
 
-    /// <summary>The machine has booted with an unconfirmed target, so reverting may need another reboot.</summary>
+    /// <summary>
+    /// Whether the machine has booted with a new, unconfirmed configuration, so that reverting it may need another reboot.
+    /// </summary>
     public bool BootedWithTarget { get; set; }
 
-    /// <summary>The reboot that reverts such a target has begun.</summary>
+    /// <summary>Whether the reboot that reverts an unconfirmed configuration has begun.</summary>
     public bool RebootsBack { get; set; }
 
     /// <summary>Id of the reboot that has begun.</summary>

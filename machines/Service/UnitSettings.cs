@@ -46,7 +46,9 @@ internal sealed class UnitSettings(MachineLedger ledger, Systemd systemd)
 
     private static bool IsOtherActivity(UnitState state, bool runs) => runs ? !state.IsActive() : !state.IsStopped();
 
-    /// <summary>A unit without a section [Install] is neither enabled nor disabled.</summary>
+    /// <summary>
+    /// Whether a unit is disabled when it should be enabled, or the reverse. A unit without an [Install] section is neither.
+    /// </summary>
     private static bool IsOtherEnablement(UnitState state, bool isEnabled) => state.Enablement == (isEnabled ? "disabled" : "enabled");
 
     private async Task SetAsync(string unit, UnitState state, bool runs, bool isEnabled, CancellationToken cancellationToken)

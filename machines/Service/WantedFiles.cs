@@ -18,7 +18,7 @@ internal static class WantedFiles
 
     private const string Header = "# Written by cpctl from the node's NodePool.\n";
 
-    /// <summary>On Debian and Ubuntu, and on Fedora and its relatives.</summary>
+    /// <summary>chrony's configuration file and unit: first on Debian and Ubuntu, then on Fedora and its relatives.</summary>
     private static readonly (string Path, string Unit)[] Chrony =
     [
         ("/etc/chrony/chrony.conf", "chrony.service"),
@@ -113,7 +113,7 @@ internal static class WantedFiles
 /// <param name="Effects">The restarts or reboot that a change requires.</param>
 internal sealed record WantedFile(string Path, byte[] Content, UnixFileMode? Mode, string? Owner, FileEffects Effects);
 
-/// <summary>What makes a change of a file take effect.</summary>
+/// <summary>The unit restarts or the reboot that a changed file needs to take effect.</summary>
 /// <param name="Restart">The units to restart.</param>
 /// <param name="Reboot">A reboot is required if the file's <see cref="WantedFiles.BootPart"/> changes.</param>
 internal sealed record FileEffects(IReadOnlyList<string> Restart, bool Reboot)

@@ -8,9 +8,7 @@ namespace Cpctl.Pki.Credentials;
 /// <summary>A node's kubeconfigs except admin.conf. They refer to certificate files, which clients reload by themselves.</summary>
 internal static class KubeconfigCatalog
 {
-    /// <summary>
-    /// The node's own API server, in whichever slot it runs. Local components use it, so its failure affects only this node.
-    /// </summary>
+    /// <summary>The URL of the node's own API server. Local components use it, so its failure affects only this node.</summary>
     private static string LocalServer { get; } = $"https://127.0.0.1:{ComponentPorts.ApiServer}";
 
     /// <summary>

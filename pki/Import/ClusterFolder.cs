@@ -88,7 +88,7 @@ public static class ClusterFolder
 /// <param name="Problems">One sentence per problem, with the file's name. The import must not proceed unless this is empty.</param>
 public sealed record ClusterImport(AuthorityImport Authorities, ServiceAccountKeys? ServiceAccounts, IReadOnlyList<string> Problems)
 {
-    /// <summary>The cluster's signers under cpctl, with a new cluster id.</summary>
+    /// <summary>Builds cpctl's set of CAs and keys from the imported ones, with a new cluster id.</summary>
     /// <param name="read">The existing encryption keys. They are kept for decryption; a new key encrypts.</param>
     /// <param name="settings">The settings for the new encryption key.</param>
     public SignerSet ToSigners(IReadOnlyList<EncryptionKey> read, PkiSettings settings, TimeProvider time)

@@ -86,6 +86,6 @@ public static class EncryptionFile
 /// <param name="Problems">One sentence per problem. The import must not proceed unless this is empty.</param>
 public sealed record EncryptionImport(IReadOnlyList<EncryptionKey> Keys, IReadOnlyList<string> Problems)
 {
-    /// <summary>No file was given.</summary>
+    /// <summary>The empty result, used when no EncryptionConfiguration was given.</summary>
     public static EncryptionImport None { get; } = new([], []);
 }

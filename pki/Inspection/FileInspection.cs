@@ -10,7 +10,7 @@ public sealed record FileInspection
     /// </summary>
     public required string Kind { get; init; }
 
-    /// <summary>In the file's order.</summary>
+    /// <summary>The certificates found, in the file's order.</summary>
     public IReadOnlyList<InspectedCertificate> Certificates { get; init; } = [];
 
     /// <summary>One sentence each; empty when nothing is wrong.</summary>

@@ -15,7 +15,7 @@ public sealed record InspectedCertificate
     /// <summary>Whether the certificate is a CA.</summary>
     public required bool IsAuthority { get; init; }
 
-    /// <summary>ECDSA-P256, RSA-2048 and the like.</summary>
+    /// <summary>The key's algorithm and size, such as ECDSA-P256 or RSA-2048.</summary>
     public required string Key { get; init; }
 
     /// <summary>Client, Server, both, or None.</summary>

@@ -75,7 +75,7 @@ internal sealed class KubeconfigInspection
         where entry is not null
         select (item["name"]?.ToString() ?? "", entry);
 
-    /// <summary>Inline data wins over the file, as with kubectl.</summary>
+    /// <summary>Reads a certificate or key of a kubeconfig entry. Inline data wins over a file path, as with kubectl.</summary>
     private string? Material(JsonObject owner, string field, string name)
     {
         try

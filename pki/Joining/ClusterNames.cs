@@ -1,6 +1,6 @@
 namespace Cpctl.Pki.Joining;
 
-/// <summary>Names in the cluster that joining, tokens and RBAC share.</summary>
+/// <summary>The names of Kubernetes objects, annotations and groups that joining, tokens and RBAC share.</summary>
 public static class ClusterNames
 {
     public const string SystemNamespace = "cpctl-system";
@@ -11,7 +11,9 @@ public static class ClusterNames
     /// <summary>Where bootstrap tokens live; the API server looks nowhere else.</summary>
     public const string TokenNamespace = "kube-system";
 
-    /// <summary>Secret in <see cref="SystemNamespace"/>: node name → sealed signers.</summary>
+    /// <summary>
+    /// The Secret in <see cref="SystemNamespace"/> with the cluster's CAs and keys (the signers), encrypted for each control-plane node.
+    /// </summary>
     public const string SignersSecret = "signers";
 
     /// <summary>Signs the identity of nodes: <c>cpctl:agent:&lt;node&gt;</c>.</summary>
@@ -24,13 +26,17 @@ public static class ClusterNames
 
     public const string WorkerBootstrappers = "system:bootstrappers:cpctl:worker";
 
-    /// <summary>On the signers Secret: the cluster id its boxes are bound to.</summary>
+    /// <summary>The annotation on the signers Secret with the cluster id to which its encrypted entries are bound.</summary>
     public const string ClusterIdAnnotation = "cpctl.dev/cluster-id";
 
-    /// <summary>On the signers Secret: the <see cref="Signers.SignerSet.Generation"/> of the sealed signers.</summary>
+    /// <summary>
+    /// The annotation on the signers Secret with the <see cref="Signers.SignerSet.Generation"/> of the CAs and keys in it.
+    /// </summary>
     public const string GenerationAnnotation = "cpctl.dev/generation";
 
-    /// <summary>On the signers Secret: <see cref="SignedBoxes"/>.</summary>
+    /// <summary>
+    /// The annotation on the signers Secret with the signed hashes of its encrypted entries; see <see cref="SignedBoxes"/>.
+    /// </summary>
     internal const string SignedBoxesAnnotation = "cpctl.dev/signed-boxes";
 
     /// <summary>

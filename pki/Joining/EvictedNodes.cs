@@ -6,8 +6,8 @@ using Cpctl.Api.Kubernetes;
 namespace Cpctl.Pki.Joining;
 
 /// <summary>
-/// ConfigMap cpctl-system/evicted-nodes: uid of a ControlPlaneNode → <see cref="EvictedNode"/>. Written by operators, never cleared by
-/// them.
+/// The list of nodes that `cpctl node remove --evict` shut out. ConfigMap cpctl-system/evicted-nodes maps a ControlPlaneNode's uid to an
+/// <see cref="EvictedNode"/>. Operators add entries and never remove them.
 /// </summary>
 public sealed class EvictedNodes(IKubernetesClient client)
 {
@@ -75,15 +75,16 @@ public sealed record EvictedNode
     public required DateTimeOffset EvictedAt { get; init; }
 
     /// <summary>
-    /// The signers' generation at the time when the node's box was removed. A rotation that began at or after it gave the node no keys.
-    /// Generations are compared instead of times because operators' clocks may differ. Null for a node that an earlier cpctl evicted.
+    /// The generation of the cluster's CAs and keys when the node lost access to them. A rotation that began at or after it gave the node
+    /// no keys. Generations are compared instead of times because operators' clocks may differ. Null for a node that an earlier cpctl
+    /// evicted.
     /// </summary>
     public long? Generation { get; init; }
 
     /// <summary>Fingerprint of the node's identity key, if it was recorded.</summary>
     public string? Key { get; init; }
 
-    /// <summary>Fingerprint of the key that the signers were sealed to; control-plane nodes only.</summary>
+    /// <summary>Fingerprint of the node key to which the cluster's CAs and keys were encrypted; control-plane nodes only.</summary>
     public string? Sealing { get; init; }
 
     /// <summary>

@@ -6,7 +6,7 @@ namespace Cpctl.Pki.Joining;
 /// <summary>A control-plane node's copy of <see cref="EvictedNodes"/>.</summary>
 public sealed class EvictedNodesFile(NodePaths paths)
 {
-    /// <summary>Empty when this node has never seen an eviction.</summary>
+    /// <summary>Reads the evicted nodes from disk; empty when this node has never seen an eviction.</summary>
     /// <exception cref="InvalidDataException">The file is damaged.</exception>
     public IReadOnlyList<EvictedNode> Read()
     {

@@ -107,7 +107,9 @@ internal sealed record JoinFacts
     /// <summary>The cluster's spec, used to reject node addresses within the service and pod subnets.</summary>
     public ControlPlaneSpec? Spec { get; init; }
 
-    /// <summary>Fingerprint of the key the signers are sealed to under the requested name.</summary>
+    /// <summary>
+    /// Fingerprint of the node key to which the cluster's CAs and keys are already encrypted under the requested node name.
+    /// </summary>
     public string? SealedTo { get; init; }
 
     /// <summary>Maps each address in use, in normalized form, to its node.</summary>

@@ -172,7 +172,10 @@ internal static class JoinRequestPolicy
             : null;
     }
 
-    /// <summary>Only for a node that joins: one that was admitted before this rule must still get its certificates renewed.</summary>
+    /// <summary>
+    /// Denies a joining node whose IP family does not fit the cluster. Renewals are not checked: a node that was admitted before this rule
+    /// must still get its certificates.
+    /// </summary>
     private static JoinDecision? FamilyProblem(JoinFacts facts, string text) =>
         facts.Spec is { } spec
         && IpAddressRules.TryParse(text, out var address)
@@ -183,7 +186,7 @@ internal static class JoinRequestPolicy
     private static string Word(NodeRole role) => role == NodeRole.ControlPlane ? "control-plane" : "worker";
 }
 
-/// <summary>Approve or deny, and why.</summary>
+/// <summary>The decision to approve or deny a node's certificate request, with the reason.</summary>
 /// <param name="Approved">False denies the request permanently; the node must submit a new one.</param>
 /// <param name="Reason">A CamelCase word for conditions and events.</param>
 /// <param name="Message">For the person who runs <c>cpctl join</c>.</param>

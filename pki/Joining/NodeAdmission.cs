@@ -52,7 +52,8 @@ internal sealed class NodeAdmission(IKubernetesClient client)
     }
 
     /// <summary>
-    /// Creates what a control-plane node's agent needs at its start: sealed signers, a ControlPlaneNode with a revision, and RBAC.
+    /// Creates what a control-plane node's agent needs at its start: its encrypted copy of the cluster's CAs and keys, a ControlPlaneNode
+    /// with a revision, and RBAC.
     /// </summary>
     /// <returns>False when no revision exists yet, or the given signers are no longer the published generation.</returns>
     internal async Task<bool> PrepareControlPlaneAsync(

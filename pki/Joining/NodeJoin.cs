@@ -38,7 +38,7 @@ public sealed class NodeJoin(IKubernetesClient client, NodePaths paths, TimeProv
         return SignedLeaf.Install(leaf, chain, key, LeafDefect.Missing, renewBefore: null);
     }
 
-    /// <summary>Whether this node has an identity of that name and role, signed by that authority and valid now.</summary>
+    /// <summary>Whether this node has a currently valid agent certificate for the given name and role, signed by the given CA.</summary>
     public bool HasIdentity(string node, string ip, NodeRole role, X509Certificate2 authority)
     {
         var leaf = LeafCatalog.Agent(new NodeIdentity(node, ip, role, Guid.Empty, ""), paths);

@@ -32,7 +32,7 @@ internal sealed class RequestAnswers(IKubernetesClient client, TimeProvider time
             : null;
     }
 
-    /// <summary>Adds the condition, unless the request is approved already.</summary>
+    /// <summary>Approves a CertificateSigningRequest, unless it is approved already.</summary>
     internal async Task<CertificateSigningRequest> ApproveAsync(
         CertificateSigningRequest request,
         JoinDecision decision,

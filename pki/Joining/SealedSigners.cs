@@ -22,7 +22,8 @@ public sealed class SealedSigners(IKubernetesClient client)
     public const string RefusedReason = "SignersRefused";
 
     /// <summary>
-    /// Seals the signers to a node's key, replacing that node's earlier box. Removes boxes that the signature does not cover.
+    /// Stores the cluster's CAs and keys encrypted to a node's key, replacing that node's earlier entry. Removes entries that the Secret's
+    /// signature does not cover.
     /// </summary>
     /// <returns>False when another generation has been published; nothing was written, and the caller must reload the signers.</returns>
     /// <exception cref="CpctlException">Refused (3): the Secret was written by a party that does not hold the signers.</exception>
@@ -39,7 +40,7 @@ public sealed class SealedSigners(IKubernetesClient client)
         return await TryPatchAsync(secret, boxes, signers, cancellationToken);
     }
 
-    /// <summary>Atomically replaces the published generation with the next one, for every node that has a box.</summary>
+    /// <summary>Atomically replaces the CAs and keys in the Secret with their next generation, for every node that has an entry.</summary>
     /// <param name="read">The Secret as it was read.</param>
     /// <param name="own">This node's signers, against which the Secret is verified.</param>
     /// <param name="next">What to seal.</param>
@@ -67,12 +68,12 @@ public sealed class SealedSigners(IKubernetesClient client)
         return await TryPatchAsync(read, boxes, next, cancellationToken);
     }
 
-    /// <summary>Signs boxes that an older cpctl left unsigned, so that later tampering with the Secret is detected.</summary>
+    /// <summary>Signs a signers Secret that an older cpctl left unsigned, so that later tampering is detected.</summary>
     /// <param name="own">This node's signers, which the boxes also contain.</param>
     internal Task<bool> SignAsync(Secret read, SignersVerdict.Unsigned unsigned, SignerSet own, CancellationToken cancellationToken) =>
         TryPatchAsync(read, unsigned.Boxes, own, cancellationToken);
 
-    /// <summary>Every control-plane node, and the key that it opens its box with.</summary>
+    /// <summary>Lists every control-plane node in the signers Secret, with the public key to which its entry is encrypted.</summary>
     /// <exception cref="InvalidOperationException">A box does not name the key that it is sealed to.</exception>
     internal static IReadOnlyList<(string Name, SealingPublicKey Key)> Recipients(IReadOnlyDictionary<string, byte[]> boxes) =>
         [
@@ -88,14 +89,17 @@ public sealed class SealedSigners(IKubernetesClient client)
         ];
 
     /// <summary>
-    /// Opens this node's box, or returns null when it has none yet. Does not verify the writer;
+    /// Decrypts this node's copy of the cluster's CAs and keys; null when it has none yet. Does not verify who wrote the Secret;
     /// <see cref="TryOpenAsync(string, SealingKey, SignerSet, CancellationToken)"/> does.
     /// </summary>
     /// <exception cref="CryptographicException">The box is sealed to another key, or was altered.</exception>
     public async Task<SignerSet?> TryOpenAsync(string node, SealingKey key, CancellationToken cancellationToken) =>
         await GetAsync(cancellationToken) is { } secret ? Open(secret, node, key) : null;
 
-    /// <summary>Opens this node's box after verifying the Secret against the node's own signers; null when the node has no box.</summary>
+    /// <summary>
+    /// Decrypts this node's copy of the cluster's CAs and keys, after verifying the Secret against those on the node's disk; null when the
+    /// node has no entry.
+    /// </summary>
     /// <param name="own">The signers on this node's disk.</param>
     /// <exception cref="CryptographicException">
     /// The box is sealed to another key, was altered, or was written by a party that does not hold the signers.
@@ -115,7 +119,9 @@ public sealed class SealedSigners(IKubernetesClient client)
             _ => null,
         };
 
-    /// <summary>Opens the box of a joining node, which has no signers yet and verifies the Secret against its pinned CA.</summary>
+    /// <summary>
+    /// Decrypts a joining node's copy of the cluster's CAs and keys, after verifying the Secret against the node's pinned CA.
+    /// </summary>
     /// <returns>Null when the node has no box, or the Secret is not signed yet.</returns>
     /// <exception cref="CryptographicException">The box is sealed to another key, was altered, or is signed by another CA.</exception>
     public async Task<SignerSet?> TryOpenAsync(string node, SealingKey key, X509Certificate2 pinned, CancellationToken cancellationToken)
@@ -141,15 +147,15 @@ public sealed class SealedSigners(IKubernetesClient client)
             ? SignerSet.FromJson(SealedBox.Open(box, key, clusterId, node))
             : null;
 
-    /// <summary>Fingerprint of the key a node's box is sealed to, or null when it has none.</summary>
+    /// <summary>Fingerprint of the key to which a node's entry in the signers Secret is encrypted; null when it has no entry.</summary>
     public async Task<string?> RecipientAsync(string node, CancellationToken cancellationToken) =>
         (await GetAsync(cancellationToken))?.Data?.GetValueOrDefault(node) is { } box ? SealedBox.RecipientOf(box) : null;
 
-    /// <summary>The generation that is published; null when nothing is.</summary>
+    /// <summary>The generation of the CAs and keys in the signers Secret; null when the Secret does not exist.</summary>
     public async Task<long?> GenerationAsync(CancellationToken cancellationToken) =>
         await GetAsync(cancellationToken) is { } secret ? GenerationOf(secret) : null;
 
-    /// <summary>Removes the box of a node that has left.</summary>
+    /// <summary>Removes a departed node's encrypted copy of the cluster's CAs and keys from the Secret.</summary>
     /// <param name="own">
     /// This node's signers, which re-sign the remaining boxes so that the removed one cannot be put back; null when there are none.
     /// </param>
@@ -212,7 +218,7 @@ public sealed class SealedSigners(IKubernetesClient client)
     internal static Guid? ClusterIdOf(Secret secret) =>
         Guid.TryParse(secret.Metadata.Annotations?.GetValueOrDefault(ClusterNames.ClusterIdAnnotation), out var id) ? id : null;
 
-    /// <summary>Returns the boxes that pass verification.</summary>
+    /// <summary>Returns the per-node encrypted entries of the signers Secret that pass verification.</summary>
     /// <exception cref="CpctlException">Refused (3): the Secret was not written by an operator.</exception>
     internal static IReadOnlyDictionary<string, byte[]> VerifiedBoxes(Secret secret, SignerSet own) =>
         SignersVerdict.Of(secret, own) switch
@@ -255,7 +261,7 @@ public sealed class SealedSigners(IKubernetesClient client)
 
     private static string Text(long generation) => generation.ToString(CultureInfo.InvariantCulture);
 
-    /// <summary>Replaces all boxes with these. Returns false when the Secret has changed since it was read.</summary>
+    /// <summary>Replaces all per-node entries of the signers Secret. Returns false when the Secret has changed since it was read.</summary>
     private async Task<bool> TryPatchAsync(
         Secret read,
         IReadOnlyDictionary<string, byte[]> boxes,

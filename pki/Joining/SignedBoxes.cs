@@ -9,16 +9,18 @@ using Cpctl.Pki.Signers;
 namespace Cpctl.Pki.Joining;
 
 /// <summary>
-/// The signed list of boxes in an annotation of the signers Secret. Every trusted key of the cluster CA signs it, and consecutive
-/// generations always share such a key. A node can therefore verify that the next generation comes from a holder of its own; write access
-/// to the Secret is not enough to forge it.
+/// The signed list of the sealed boxes (each node's encrypted copy of the cluster's CAs and keys) in the signers Secret, stored in an
+/// annotation. Every trusted key of the cluster CA signs it, and consecutive generations always share such a key. A node can therefore
+/// verify that the writer of the next generation holds the current one; write access to the Secret is not enough to forge it.
 /// </summary>
 internal sealed record SignedBoxes
 {
-    /// <summary>The generation of the sealed signers.</summary>
+    /// <summary>The generation of the CAs and keys in the signers Secret; each rotation step increases it.</summary>
     public required long Generation { get; init; }
 
-    /// <summary>Node → SHA-256 of its box, 64 hexadecimal digits. A box names the key that it is sealed to.</summary>
+    /// <summary>
+    /// Maps each node to the SHA-256, in hexadecimal, of its encrypted entry in the signers Secret. An entry names its key.
+    /// </summary>
     public required IReadOnlyDictionary<string, string> Boxes { get; init; }
 
     /// <summary>Maps each CA's fingerprint to its signature.</summary>
@@ -55,11 +57,11 @@ internal sealed record SignedBoxes
 
     internal string ToText() => JsonSerializer.Serialize(this, JoiningJson.Default.SignedBoxes);
 
-    /// <summary>Whether one of the authorities signed this for that cluster.</summary>
+    /// <summary>Whether one of the given CAs signed this list for the given cluster id.</summary>
     internal bool IsSignedBy(IEnumerable<X509Certificate2> authorities, Guid clusterId) =>
         AuthoritySignatures.IsSignedBy(Signatures, authorities, Content(clusterId, Generation, Boxes));
 
-    /// <summary>Returns the Secret's boxes that match the signed hashes, and ignores all others.</summary>
+    /// <summary>Returns the signers Secret's encrypted entries that match the signed hashes, and ignores all others.</summary>
     internal IReadOnlyDictionary<string, byte[]> Genuine(Secret secret) =>
         (secret.Data ?? new Dictionary<string, byte[]>(StringComparer.Ordinal))
             .Where(entry => Boxes.GetValueOrDefault(entry.Key) == Hash(entry.Value))

@@ -6,7 +6,7 @@ internal interface ILeafStore
 {
     string Path { get; }
 
-    /// <summary>Null when certificate or key is missing.</summary>
+    /// <summary>Reads the stored certificate and key; null when either is missing.</summary>
     StoredLeaf? Read();
 
     /// <summary>Replaces certificate and key together.</summary>

@@ -55,7 +55,9 @@ public static class LeafCatalog
             },
         ];
 
-    /// <summary>A worker's leaves. It has no signers and requests them from the operator (<c>WorkerCertificates</c>).</summary>
+    /// <summary>
+    /// The leaf certificates of a worker. It has no CA keys and requests them from the operator (<c>WorkerCertificates</c>).
+    /// </summary>
     public static IReadOnlyList<LeafSpec> ForWorker(NodeIdentity node, NodePaths paths) => [Agent(node, paths), .. Kubelet(node, paths)];
 
     /// <summary>The names by which the API server is reached on this node and in the cluster.</summary>
@@ -211,7 +213,9 @@ public sealed record LeafSpec
     /// <summary>The kubeconfig that holds it, when it has no files of its own.</summary>
     public string? Kubeconfig { get; init; }
 
-    /// <summary>The served chain includes the authority, so that a joining node finds what it pins.</summary>
+    /// <summary>
+    /// Whether the certificate file also includes the CA, so that a joining node can check the served chain against its CA hash.
+    /// </summary>
     public bool IncludeAuthority { get; init; }
 
     /// <summary>

@@ -2,10 +2,10 @@ using Cpctl.Pki.Signers;
 
 namespace Cpctl.Pki.Leaves;
 
-/// <summary>Issues what is missing, wrong or due, and leaves the rest alone: safe to repeat at any time.</summary>
+/// <summary>Issues the leaf certificates that are missing, wrong or due for renewal. Safe to repeat at any time.</summary>
 internal sealed class LeafIssuer(SignerSet signers, PkiSettings settings, TimeProvider time)
 {
-    /// <summary>Brings every leaf to its spec.</summary>
+    /// <summary>Checks every leaf certificate against its spec, and reissues those that need it.</summary>
     /// <param name="leaves">The expected leaves.</param>
     /// <param name="requested">Selects by name the leaves to reissue even if they are valid; null for none.</param>
     /// <returns>One outcome for each, in order; <see cref="LeafOutcome.Changed"/> tells which were issued and why.</returns>
@@ -15,7 +15,7 @@ internal sealed class LeafIssuer(SignerSet signers, PkiSettings settings, TimePr
     public IReadOnlyList<LeafOutcome> EnsureAll(IEnumerable<LeafSpec> leaves, Func<string, bool>? requested = null) =>
         [.. leaves.Select(leaf => Ensure(leaf, requested?.Invoke(leaf.Name) == true))];
 
-    /// <summary>As <see cref="EnsureAll"/>, but touches nothing.</summary>
+    /// <summary>Checks the leaf certificates like <see cref="EnsureAll"/>, but issues and writes nothing.</summary>
     public IReadOnlyList<LeafOutcome> Inspect(IEnumerable<LeafSpec> leaves) => [.. leaves.Select(leaf => Inspect(leaf, Store(leaf)))];
 
     private LeafOutcome Ensure(LeafSpec spec, bool isRequested)
@@ -72,7 +72,7 @@ internal sealed class LeafIssuer(SignerSet signers, PkiSettings settings, TimePr
 /// <param name="Certificate">The certificate that is there now; null when there is none.</param>
 public sealed record LeafOutcome(string Name, string Path, LeafDefect Found, CertificateFacts? Certificate)
 {
-    /// <summary>The end of <see cref="Certificate"/>.</summary>
+    /// <summary>When <see cref="Certificate"/> expires.</summary>
     public DateTimeOffset? NotAfter => Certificate?.NotAfter;
 
     /// <summary>

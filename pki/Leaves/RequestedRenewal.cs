@@ -14,7 +14,9 @@ namespace Cpctl.Pki.Leaves;
 /// <param name="news">Receives progress messages while waiting.</param>
 public sealed class RequestedRenewal(IKubernetesClient api, TimeProvider time, TextWriter output, TextWriter news)
 {
-    /// <summary>An agent acts within seconds, unless it is busy with a revision.</summary>
+    /// <summary>
+    /// How long to wait for the agents to renew. An agent acts within seconds, unless it is installing a control-plane revision.
+    /// </summary>
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(5);
 
     /// <param name="node">Null for every control-plane node.</param>

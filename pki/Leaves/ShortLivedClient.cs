@@ -6,7 +6,7 @@ namespace Cpctl.Pki.Leaves;
 /// <summary>Issues a short-lived client certificate directly from a CA.</summary>
 public static class ShortLivedClient
 {
-    /// <summary>Long enough for one piece of work.</summary>
+    /// <summary>The usual lifetime of a short-lived client certificate, long enough for one operation.</summary>
     public static readonly TimeSpan Usual = TimeSpan.FromMinutes(10);
 
     /// <returns>Certificate and private key, PEM.</returns>

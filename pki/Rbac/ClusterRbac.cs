@@ -11,7 +11,7 @@ public static class ClusterRbac
     private const string Prefix = "Rbac/";
     private const string NodeTemplate = Prefix + "agent-node.yaml";
 
-    /// <summary>Everything that does not depend on a node, to be applied server-side; the namespace cpctl-system must exist.</summary>
+    /// <summary>The RBAC objects that do not depend on a node, to be applied server-side; the namespace cpctl-system must exist.</summary>
     public static IReadOnlyList<JsonObject> Manifests() =>
         [
             .. Assembly

@@ -20,7 +20,8 @@ public static class EvictionRotations
     public static IReadOnlyList<string> Of(string role) => role == NodeRoles.Worker ? [RotationName.Cluster] : Order;
 
     /// <summary>
-    /// The rotations still needed after the last one. A rotation that began before the eviction does not count: the node got its key.
+    /// The key rotations that a node's eviction still requires, given the last completed rotation. A rotation that began before the
+    /// eviction does not count: the node got its key.
     /// </summary>
     internal static IReadOnlyList<string> Left(EvictedNode node, KeyRotationStatus? last) =>
         last is { Step: RotationSteps.Complete, CompletedAt: not null } && BeganAfter(node, last)

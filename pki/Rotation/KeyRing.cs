@@ -28,7 +28,7 @@ internal sealed record KeyRing(string Active, string? Next = null, string? Retir
             }
             : throw new InvalidOperationException($"no rotation can begin while one is {Phase}, nor to the key that is active");
 
-    /// <summary>The next key produces from now on; the one before is still accepted.</summary>
+    /// <summary>Makes the next key the one that signs or encrypts, and retires the previous key, which is still accepted.</summary>
     /// <exception cref="InvalidOperationException">There is no next key.</exception>
     internal KeyRing Activate() =>
         Phase == RotationPhase.Publishing

@@ -7,7 +7,7 @@ using Microsoft.Extensions.Logging;
 
 namespace Cpctl.Pki.Rotation;
 
-/// <summary>Advances a rotation when every node is ready: publishes the signers of the next step and reports it.</summary>
+/// <summary>Advances a key rotation when every node is ready: publishes the CAs and keys of the next step and reports that step.</summary>
 /// <param name="allHooks">The extra hooks that some keys need, by <see cref="RotationName"/>.</param>
 internal sealed partial class KeyRotator(
     IReadOnlyDictionary<string, IRotationHooks> allHooks,

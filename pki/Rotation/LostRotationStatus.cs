@@ -15,8 +15,8 @@ internal static class LostRotationStatus
         controlPlane.Status?.Keys is null && nodes.Any(node => node.Status?.Keys is not null);
 
     /// <summary>
-    /// The rotation to report as complete; one without a name when only the keys need reporting. Null when no status was lost, or a
-    /// rotation must continue.
+    /// Returns the completed rotation to restore in a recreated ControlPlane's status; it has no name when only the keys need reporting.
+    /// Null when no status was lost, or a rotation must continue.
     /// </summary>
     public static KeyRotationStatus? Of(
         ControlPlane controlPlane,

@@ -10,7 +10,7 @@ using Cpctl.Pki.Signers;
 namespace Cpctl.Pki.Rotation;
 
 /// <summary>
-/// Decides what the signers become by a rotation's next step: with a key that the spec describes, or a CA that was provided.
+/// Computes the cluster's CAs and keys after a rotation's next step, with a key generated from the spec or a user-supplied CA.
 /// </summary>
 internal sealed class NextSigners(IKubernetesClient client, Informer<ControlPlaneNode> nodes, OperatorNode node, TimeProvider time)
 {
@@ -77,8 +77,8 @@ internal sealed class NextSigners(IKubernetesClient client, Informer<ControlPlan
     }
 
     /// <summary>
-    /// The pending request with a provided CA, until the status reports the rotation. It must be pending, because a scheduled rotation may
-    /// reuse a completed request's id.
+    /// Returns the pending rotation request if it has a user-supplied CA, until the status reports the rotation. It must be pending,
+    /// because a scheduled rotation may reuse a completed request's id.
     /// </summary>
     private static RotationRequest? ProvidedFor(RotationContext context) =>
         RotationQueue.Running(context.ControlPlane) is null

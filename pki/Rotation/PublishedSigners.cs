@@ -8,7 +8,9 @@ using Microsoft.Extensions.Logging;
 
 namespace Cpctl.Pki.Rotation;
 
-/// <summary>The operator's access to the published signers, which it verifies against those on its own disk.</summary>
+/// <summary>
+/// The operator's access to the cluster's CAs and keys in the signers Secret, which it verifies against those on its own disk.
+/// </summary>
 /// <param name="client">A client with the operator's permissions.</param>
 /// <param name="recorder">Records an Event when the signers are rejected.</param>
 /// <param name="nodes">Every ControlPlaneNode.</param>
@@ -27,8 +29,8 @@ internal sealed partial class PublishedSigners(
     private bool _isJudged;
 
     /// <summary>
-    /// Verifies the Secret once per leadership term. Signs boxes that an older cpctl left unsigned, and restores this node's box if it was
-    /// removed.
+    /// Verifies the signers Secret once per leadership term. Signs it if an older cpctl left it unsigned, and restores this node's entry if
+    /// it was removed.
     /// </summary>
     internal async Task JudgeAsync(ControlPlane controlPlane, CancellationToken cancellationToken)
     {
@@ -58,13 +60,14 @@ internal sealed partial class PublishedSigners(
 
     internal Task<Secret?> GetAsync(CancellationToken cancellationToken) => _sealed.GetAsync(cancellationToken);
 
-    /// <summary>Publishes the next generation to every node that was not evicted.</summary>
+    /// <summary>Publishes the next generation of the cluster's CAs and keys to every control-plane node that was not evicted.</summary>
     /// <returns>False when the Secret has changed since it was read.</returns>
     internal async Task<bool> ReplaceAsync(Secret secret, SignerSet signers, SignerSet next, CancellationToken cancellationToken) =>
         await _sealed.ReplaceAsync(secret, signers, next, await _evicted.ListAsync(cancellationToken), cancellationToken);
 
     /// <summary>
-    /// Opens the published signers. Records an Event and returns null when they fail verification against this node's signers.
+    /// Decrypts the cluster's CAs and keys from the signers Secret. Records an Event and returns null when they fail verification against
+    /// those on this node's disk.
     /// </summary>
     internal async Task<SignerSet?> OpenAsync(Secret secret, ControlPlane controlPlane, CancellationToken cancellationToken)
     {

@@ -12,8 +12,9 @@ namespace Cpctl.Pki.Rotation;
 internal sealed class RotationObserver(IKubernetesClient client, Func<long, KeysStatus?> keysOf)
 {
     /// <summary>
-    /// Lists the nodes after the Secret was read and without a cache, so a node admitted later changes the Secret and makes the step's
-    /// write fail. A node with a box but no object yet is joining and is included.
+    /// Returns which keys each node accepts and uses. The nodes are listed without a cache after the signers Secret was read, so a node
+    /// admitted later changes that Secret and makes the rotation step's write fail. A joining node that has an entry in the Secret but no
+    /// object yet is included.
     /// </summary>
     internal async Task<IReadOnlyCollection<NodeTrustState>> NodesAsync(
         RotationContext context,

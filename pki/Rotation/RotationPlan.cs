@@ -46,7 +46,9 @@ internal static class RotationPlan
             _ => (RotationSteps.Complete, null),
         };
 
-    /// <summary>Delays an activation for consumers that reload the next key by themselves and report nothing.</summary>
+    /// <summary>
+    /// Delays the switch to the next key, to give time to consumers such as pods that reload it by themselves and report nothing.
+    /// </summary>
     internal static RotationStep Settled(RotationStep next, DateTimeOffset end, DateTimeOffset now) =>
         next is RotationStep.Activate && now < end
             ? new RotationStep.Wait($"pods receive the next key until {ReadableTime.TimeOfDay(end)}")

@@ -44,7 +44,9 @@ internal sealed class RotationReport(IKubernetesClient client, EventRecorder rec
             await recorder.RecordAsync(controlPlane, EventSeverity.Normal, $"Rotation{step}", rotated.Sentence(step), cancellationToken);
     }
 
-    /// <summary>Restores the status of keys and of a completed rotation from the signers, after the ControlPlane was recreated.</summary>
+    /// <summary>
+    /// Restores status.keys and a completed status.rotation from the cluster's CAs and keys, after the ControlPlane was recreated.
+    /// </summary>
     internal Task RecallAsync(KeyRotationStatus rotation, SignerSet signers, IEnumerable<string> lines, CancellationToken cancellationToken)
     {
         var names = lines.Append(rotation.Name).Where(name => name.Length > 0).Distinct(StringComparer.Ordinal);

@@ -11,25 +11,25 @@ internal abstract record RotationStep
     /// <param name="Reason">A sentence that names what the rotation waits for.</param>
     internal sealed record Wait(string Reason) : RotationStep;
 
-    /// <summary><see cref="KeyRing.Activate"/>.</summary>
+    /// <summary>Starts signing or encrypting with the next key; see <see cref="KeyRing.Activate"/>.</summary>
     internal sealed record Activate : RotationStep;
 
     /// <summary>Rewrites stored data that was produced with the retired key, such as encrypted values.</summary>
     internal sealed record Replace(string What) : RotationStep;
 
-    /// <summary><see cref="KeyRing.Drop"/>.</summary>
+    /// <summary>Stops accepting the retired key, which ends the rotation; see <see cref="KeyRing.Drop"/>.</summary>
     internal sealed record Drop : RotationStep;
 }
 
 /// <summary>How far a rotation has got.</summary>
 internal enum RotationPhase
 {
-    /// <summary>None is under way.</summary>
+    /// <summary>No rotation is under way.</summary>
     Stable,
 
-    /// <summary>Nodes are learning to accept the next key; the old key still produces.</summary>
+    /// <summary>Nodes are loading the next key so that they accept it; the old key still signs or encrypts.</summary>
     Publishing,
 
-    /// <summary>The new key produces, and what the old one has produced is replaced; both are accepted.</summary>
+    /// <summary>The new key signs or encrypts, and whatever the old key signed or encrypted is replaced; both keys are accepted.</summary>
     Replacing,
 }

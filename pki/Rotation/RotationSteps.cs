@@ -9,7 +9,7 @@ public static class RotationSteps
     /// <summary>The new key signs or encrypts; whatever the old key produced is replaced or expires.</summary>
     public const string Reissuing = "Reissuing";
 
-    /// <summary>Nothing of the old one is in use; every node stops accepting it.</summary>
+    /// <summary>Nothing uses the old CA or key any more, and every node stops accepting it.</summary>
     public const string Dropping = "Dropping";
 
     public const string Complete = "Complete";

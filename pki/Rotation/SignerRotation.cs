@@ -4,7 +4,7 @@ using Cpctl.Pki.Signers;
 
 namespace Cpctl.Pki.Rotation;
 
-/// <summary>Describes the signers for the status, with fingerprints and never keys.</summary>
+/// <summary>Describes the cluster's CAs and keys for the ControlPlane's status, by fingerprint and without key material.</summary>
 public static class SignerRotation
 {
     /// <param name="signers">The published signers, or those on this node's disk.</param>

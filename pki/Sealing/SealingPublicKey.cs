@@ -15,7 +15,7 @@ public sealed class SealingPublicKey(byte[] publicKeyInfo)
     /// <summary>sha256:&lt;hex&gt; of the key.</summary>
     public string Fingerprint => "sha256:" + Convert.ToHexStringLower(SHA256.HashData(PublicKeyInfo));
 
-    /// <summary>The URI that carries it in a join request.</summary>
+    /// <summary>The public key encoded as a URI, in which form a join request carries it.</summary>
     public string Urn => UrnPrefix + Base64Url.EncodeToString(PublicKeyInfo);
 
     /// <returns>Null when the URI is not a P-256 sealing key.</returns>

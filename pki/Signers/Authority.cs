@@ -16,7 +16,7 @@ public sealed class Authority
     private Authority(X509Certificate2 certificate, PrivateKey key, IReadOnlyList<X509Certificate2> issuers) =>
         (Certificate, Key, Issuers) = (certificate, key, issuers);
 
-    /// <summary>Without the private key.</summary>
+    /// <summary>The CA's certificate, without the private key.</summary>
     public X509Certificate2 Certificate { get; }
 
     /// <summary>The CA's issuers up to the root; empty for a self-signed CA. The cluster does not trust them.</summary>

@@ -6,7 +6,7 @@ namespace Cpctl.Pki.Signers;
 /// <summary>Reads CA bundles: concatenated PEM certificates, the signing CA first.</summary>
 public static class AuthorityBundle
 {
-    /// <summary>As <see cref="Authority.Fingerprint"/>, in the order of the bundle.</summary>
+    /// <summary>The SHA-256 fingerprint (<see cref="Authority.Fingerprint"/>) of each CA in a PEM bundle, in order.</summary>
     /// <exception cref="CryptographicException">No PEM.</exception>
     public static IReadOnlyList<string> Fingerprints(string pem) => [.. Read(pem).Select(Fingerprint)];
 

@@ -4,7 +4,7 @@ internal sealed class AuthorityDocument
 {
     public required string Certificate { get; init; }
 
-    /// <summary>Absent for a self-signed CA.</summary>
+    /// <summary>The PEM certificates of the CA's issuers; absent for a self-signed CA.</summary>
     public string? Issuers { get; init; }
     public required string Key { get; init; }
 }

@@ -5,10 +5,10 @@ public sealed class AuthorityKeyRing
 {
     public required Authority Active { get; init; }
 
-    /// <summary>Published and trusted, not signing yet.</summary>
+    /// <summary>The next CA of a rotation, which is published and trusted but does not sign yet.</summary>
     public Authority? Next { get; init; }
 
-    /// <summary>No longer signing, still trusted, newest first.</summary>
+    /// <summary>The earlier CAs, which no longer sign but are still trusted, newest first.</summary>
     public IReadOnlyList<Authority> Retired { get; init; } = [];
 
     /// <summary>Everything a verifier must trust, the signing one first.</summary>

@@ -1,6 +1,6 @@
 namespace Cpctl.Pki.Signers;
 
-/// <summary>The three authorities.</summary>
+/// <summary>The three CAs of a cluster: the cluster CA, etcd's and the front proxy's.</summary>
 public enum AuthorityKind
 {
     Cluster,

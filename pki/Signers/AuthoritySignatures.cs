@@ -18,7 +18,7 @@ public static class AuthoritySignatures
             StringComparer.Ordinal
         );
 
-    /// <summary>Whether one of the authorities signed this.</summary>
+    /// <summary>Whether one of the given CAs signed the content.</summary>
     public static bool IsSignedBy(
         IReadOnlyDictionary<string, byte[]> signatures,
         IEnumerable<X509Certificate2> authorities,

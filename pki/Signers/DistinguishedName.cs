@@ -4,11 +4,13 @@ namespace Cpctl.Pki.Signers;
 
 internal static class DistinguishedName
 {
-    /// <summary>CN and at most two O: in Kubernetes the user and its groups.</summary>
+    /// <summary>Builds a certificate subject from a common name (the Kubernetes user) and at most two organizations (its groups).</summary>
     internal static X500DistinguishedName Of(string commonName, string? organization, string? furtherOrganization = null) =>
         OfMember(commonName, new[] { organization, furtherOrganization }.OfType<string>());
 
-    /// <summary>CN and any number of O.</summary>
+    /// <summary>
+    /// Builds a certificate subject from a common name (the Kubernetes user) and any number of organizations (its groups).
+    /// </summary>
     internal static X500DistinguishedName OfMember(string commonName, IEnumerable<string> organizations)
     {
         var builder = new X500DistinguishedNameBuilder();

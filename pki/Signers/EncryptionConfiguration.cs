@@ -14,7 +14,9 @@ public static class EncryptionConfiguration
 
     private const string Plain = "  - identity: {}\n";
 
-    /// <summary>YAML with plain keys: for a file of mode 0600 only.</summary>
+    /// <summary>
+    /// Renders the EncryptionConfiguration as YAML. It contains the keys in plain text, so write it only to a file of mode 0600.
+    /// </summary>
     public static string Render(EncryptionKeys keys)
     {
         var yaml = new StringBuilder("apiVersion: apiserver.config.k8s.io/v1\nkind: EncryptionConfiguration\nresources:\n");

@@ -8,9 +8,9 @@ internal sealed class EncryptionKeyDocument
     public required EncryptionProvider Provider { get; init; }
     public required byte[] Secret { get; init; }
 
-    /// <summary>Null in what an earlier cpctl wrote, and when it encrypts only Secrets.</summary>
+    /// <summary>The resources that the key encrypts besides Secrets; null when there are none, and in files of an earlier cpctl.</summary>
     public IReadOnlyList<string>? Resources { get; init; }
 
-    /// <summary>Null for a local key.</summary>
+    /// <summary>The KMS plugin that holds the key; null for a local key.</summary>
     public KmsSpec? Kms { get; init; }
 }

@@ -7,10 +7,10 @@ public sealed class EncryptionKeys
 
     public required EncryptionKey Active { get; init; }
 
-    /// <summary>Readable by every API server, not writing yet.</summary>
+    /// <summary>The next key of a rotation, with which API servers can decrypt but do not encrypt yet.</summary>
     public EncryptionKey? Next { get; init; }
 
-    /// <summary>Still needed to read, newest first.</summary>
+    /// <summary>The earlier keys that are still needed for decryption, newest first.</summary>
     public IReadOnlyList<EncryptionKey> Retired { get; init; } = [];
 
     /// <summary>Every resource that any of the keys encrypts, Secrets first.</summary>

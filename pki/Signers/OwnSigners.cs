@@ -5,7 +5,7 @@ using Cpctl.Api.Node;
 namespace Cpctl.Pki.Signers;
 
 /// <summary>
-/// Caches the signers on this node's disk and reloads them when the file changes, because every revision check needs them.
+/// Caches the cluster's CAs and keys from this node's disk, which every revision check needs, and reloads them when the file changes.
 /// </summary>
 public sealed class OwnSigners(NodePaths paths)
 {
@@ -13,7 +13,7 @@ public sealed class OwnSigners(NodePaths paths)
     private DateTime _written;
     private SignerSet? _signers;
 
-    /// <summary>Null while this node has none.</summary>
+    /// <summary>Returns the cluster's CAs and keys from this node's disk; null while the node has none.</summary>
     /// <exception cref="CryptographicException">The file exists but is unreadable.</exception>
     public SignerSet? Current()
     {
@@ -32,7 +32,7 @@ public sealed class OwnSigners(NodePaths paths)
         }
     }
 
-    /// <summary>For the node's status: never throws for a file that is missing or damaged.</summary>
+    /// <summary>Describes the CAs and keys on this node's disk for its status. A missing or damaged file is reported, not thrown.</summary>
     public NodeSignersStatus Describe()
     {
         try

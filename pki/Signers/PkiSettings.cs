@@ -2,7 +2,7 @@ using Cpctl.Api.Contract.Resources;
 
 namespace Cpctl.Pki.Signers;
 
-/// <summary>What certificates depend on, out of <c>ControlPlane.spec</c>.</summary>
+/// <summary>The settings of <c>ControlPlane.spec</c> that certificates and keys depend on.</summary>
 public sealed record PkiSettings
 {
     /// <param name="spec">A validated spec; its durations and subnets must parse.</param>
@@ -36,16 +36,16 @@ public sealed record PkiSettings
     /// <summary>networking.serviceSubnet; its first address is the API server's own service.</summary>
     public string ServiceSubnet { get; init; } = new NetworkingSpec().ServiceSubnet;
 
-    /// <summary>networking.dnsDomain.</summary>
+    /// <summary>networking.dnsDomain: the cluster's DNS domain.</summary>
     public string DnsDomain { get; init; } = new NetworkingSpec().DnsDomain;
 
-    /// <summary>certificates.keyAlgorithm.</summary>
+    /// <summary>certificates.keyAlgorithm: the algorithm of new private keys.</summary>
     public KeyAlgorithm KeyAlgorithm { get; init; } = KeyAlgorithm.EcdsaP256;
 
-    /// <summary>certificates.authorityValidity.</summary>
+    /// <summary>certificates.authorityValidity: the lifetime of new CAs.</summary>
     public TimeSpan AuthorityValidity { get; init; } = TimeSpan.FromHours(87600);
 
-    /// <summary>certificates.leafValidity.</summary>
+    /// <summary>certificates.leafValidity: the lifetime of new leaf certificates.</summary>
     public TimeSpan LeafValidity { get; init; } = TimeSpan.FromHours(8760);
 
     /// <summary>certificates.renewBefore; leaves are renewed at 80 % of their life in any case.</summary>

@@ -1,6 +1,8 @@
 namespace Cpctl.Pki.Signers;
 
-/// <summary>The sealed content. A class, not a record: a record's ToString would print the key.</summary>
+/// <summary>
+/// A user-supplied CA with its key, as the JSON that is encrypted for each node. Not a record, whose ToString would print the key.
+/// </summary>
 internal sealed class ProvidedAuthorityDocument
 {
     /// <summary>The only request for which this CA may be used.</summary>

@@ -5,7 +5,7 @@ public sealed class ServiceAccountKeys
 {
     public required PrivateKey Active { get; init; }
 
-    /// <summary>Accepted by every API server, not signing yet.</summary>
+    /// <summary>The next key of a rotation, which API servers accept but do not sign tokens with yet.</summary>
     public PrivateKey? Next { get; init; }
 
     /// <summary>Tokens signed by these are still accepted; public halves only, PEM, newest first.</summary>

@@ -35,11 +35,12 @@ public sealed class SignerSet
     public IReadOnlyList<string> EarlierRotationIds { get; init; } = [];
 
     /// <summary>
-    /// The cluster's published signers are signed, so a holder of this set rejects unsigned ones. False in a set that predates signing.
+    /// Whether the cluster's signers Secret is known to be signed, so that a node with this set rejects an unsigned one. False in a set
+    /// that predates signing.
     /// </summary>
     public bool IsAuthenticated { get; init; }
 
-    /// <summary>A new cluster's signers, with a new cluster id.</summary>
+    /// <summary>Generates all CAs and keys of a new cluster, with a new cluster id.</summary>
     public static SignerSet Create(PkiSettings settings, TimeProvider time) => Create(settings, AuthorityImport.None, time);
 
     /// <summary>Creates a new cluster's signers with a new cluster id, using any user-supplied CAs.</summary>
@@ -103,7 +104,9 @@ public sealed class SignerSet
         return AtomicFile.Write(paths.SignersFile, ToJson(), FileModes.Secret);
     }
 
-    /// <summary>Plain keys: only for <see cref="Save"/> and for sealing.</summary>
+    /// <summary>
+    /// Serializes the set with unencrypted private keys. Use it only for <see cref="Save"/> and for encrypting to a node.
+    /// </summary>
     public byte[] ToJson() => JsonSerializer.SerializeToUtf8Bytes(SignerSetMapping.ToDocument(this), SignersJson.Default.SignerSetDocument);
 
     /// <exception cref="CryptographicException">Not a signer set, or incomplete.</exception>
@@ -125,7 +128,7 @@ public sealed class SignerSet
     /// <summary>Returns the same keys and generation, recording that the rotation with this id has begun.</summary>
     internal SignerSet BegunFor(string rotationId) => Copy(Generation, rotationId: rotationId);
 
-    /// <summary>Whether the rotation of this id was begun with these signers, or with those before them.</summary>
+    /// <summary>Whether the rotation with this id has already begun, in this generation of the set or an earlier one.</summary>
     internal bool HasBegun(string rotationId) =>
         rotationId == RotationId || EarlierRotationIds.Contains(rotationId, StringComparer.Ordinal);
 

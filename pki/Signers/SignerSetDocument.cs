@@ -1,6 +1,8 @@
 namespace Cpctl.Pki.Signers;
 
-/// <summary>signers.json. Classes, not records: a record's ToString would print the keys.</summary>
+/// <summary>
+/// The JSON format of signers.json, a node's copy of the cluster's CAs and keys. Not a record, whose ToString would print the keys.
+/// </summary>
 internal sealed class SignerSetDocument
 {
     public required int Version { get; init; }
@@ -11,15 +13,15 @@ internal sealed class SignerSetDocument
     public required ServiceAccountsDocument ServiceAccounts { get; init; }
     public required EncryptionDocument Encryption { get; init; }
 
-    /// <summary>Absent in sets from before anything was rotated.</summary>
+    /// <summary>The number of changes to the CAs and keys since bootstrap; absent in sets from before anything was rotated.</summary>
     public long Generation { get; set; }
 
-    /// <summary>Absent in sets from before anything was rotated.</summary>
+    /// <summary>The id of the last rotation that began; absent in sets from before anything was rotated.</summary>
     public string? RotationId { get; set; }
 
-    /// <summary>Absent until a second rotation.</summary>
+    /// <summary>The ids of the rotations before the last one; absent until a second rotation.</summary>
     public IReadOnlyList<string>? EarlierRotationIds { get; set; }
 
-    /// <summary>Absent in sets that predate the signing of published signers.</summary>
+    /// <summary>Whether the cluster's signers Secret is known to be signed; absent in sets that predate signing.</summary>
     public bool? Authenticated { get; set; }
 }

@@ -21,7 +21,10 @@ internal sealed class UserCertificates(IKubernetesClient client, TimeProvider ti
 
     private static readonly TimeSpan Poll = TimeSpan.FromMilliseconds(250);
 
-    /// <summary>The controller manager signs within a second; a new leader takes over within half a minute.</summary>
+    /// <summary>
+    /// How long to wait for the signed certificate. The controller manager signs within a second; a new leader takes over within half a
+    /// minute.
+    /// </summary>
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(1);
 
     /// <returns>The certificate, PEM.</returns>

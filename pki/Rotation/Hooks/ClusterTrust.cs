@@ -22,7 +22,10 @@ internal sealed class ClusterTrust(IKubernetesClient client, TimeProvider time) 
     private readonly PodTrust _pods = new(client);
     private readonly WorkerTrustStates _workers = new(client);
 
-    /// <summary>A kubelet updates a mounted ConfigMap or Secret within its syncFrequency (one minute) plus its cache delay.</summary>
+    /// <summary>
+    /// How long to wait for pods to receive the next CA. A kubelet updates a mounted ConfigMap or Secret within its syncFrequency (one
+    /// minute) plus its cache delay.
+    /// </summary>
     public TimeSpan Settling => TimeSpan.FromMinutes(2);
 
     public async Task PublishAsync(RotationContext context, CancellationToken cancellationToken)

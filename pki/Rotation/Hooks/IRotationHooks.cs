@@ -10,8 +10,8 @@ internal interface IRotationHooks
         Task.FromResult<IReadOnlyList<NodeTrustState>>([]);
 
     /// <summary>
-    /// Publishes data derived from the signers for parties that cannot open them. Runs before the status reports the step, so that readers
-    /// of the status find the data. Idempotent.
+    /// Publishes data derived from the cluster's CAs and keys for parties that do not hold them, such as workers. Runs before the status
+    /// reports the rotation step, so that readers of the status find the data. Idempotent.
     /// </summary>
     Task PublishAsync(RotationContext context, CancellationToken cancellationToken) => Task.CompletedTask;
 

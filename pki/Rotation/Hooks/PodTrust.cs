@@ -15,7 +15,9 @@ internal sealed class PodTrust(IKubernetesClient client)
     private const string TokenType = "kubernetes.io/service-account-token";
     private const string Bundle = "ca.crt";
 
-    /// <summary>Returns one state for the outdated ConfigMaps and one for the outdated Secrets; none when all are up to date.</summary>
+    /// <summary>
+    /// Reports the ConfigMaps and the token Secrets whose ca.crt is outdated, as one trust state each; empty when none is.
+    /// </summary>
     internal async Task<IReadOnlyList<NodeTrustState>> ReadAsync(KeyRing ring, CancellationToken cancellationToken)
     {
         var maps = (await ListAsync(ResourceTypes.ConfigMaps, $"metadata.name={RootMap}", cancellationToken))

@@ -17,7 +17,7 @@ internal abstract class RotatedKey(string name, string title)
 
     internal abstract KeyRing Of(SignerSet signers);
 
-    /// <summary>Adds a new key that nodes accept but do not yet produce with.</summary>
+    /// <summary>Adds a new key that nodes accept but do not yet sign or encrypt with.</summary>
     /// <exception cref="InvalidOperationException">A rotation is under way.</exception>
     internal abstract SignerSet Publish(SignerSet signers, PkiSettings settings, TimeProvider time);
 

@@ -59,7 +59,7 @@ internal sealed class ProvidedAuthority(IKubernetesClient client)
         );
     }
 
-    /// <summary>Opens what is sealed to this node for a request.</summary>
+    /// <summary>Decrypts this node's copy of the user-supplied CA for a rotation request.</summary>
     /// <exception cref="CryptographicException">The node has no box, or the box cannot be opened; the message says why.</exception>
     internal async Task<Authority> OpenAsync(RotationRequest request, string node, SealingKey key, CancellationToken cancellationToken)
     {
@@ -97,7 +97,8 @@ internal sealed class ProvidedAuthority(IKubernetesClient client)
         client.DeleteAsync(ResourceTypes.Secrets, ClusterNames.SystemNamespace, SecretName, cancellationToken);
 
     /// <summary>
-    /// Returns the boxes signed by a CA in cluster-info, so that write access to the Secret is not enough to become a recipient.
+    /// Returns the signers Secret's per-node entries that a CA in cluster-info has signed, so that write access to that Secret is not
+    /// enough to receive the user-supplied CA.
     /// </summary>
     private async Task<IReadOnlyDictionary<string, byte[]>> GenuineAsync(
         Secret signers,

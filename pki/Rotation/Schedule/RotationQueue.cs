@@ -20,7 +20,9 @@ internal sealed class RotationQueue(
     string? heldUp = null
 )
 {
-    /// <summary>A clock that is set wrong must not put a scheduled rotation off for years.</summary>
+    /// <summary>
+    /// The longest sleep before the schedule is checked again, so that a wrong clock cannot put a rotation off for years.
+    /// </summary>
     private static readonly TimeSpan MaxSleep = TimeSpan.FromHours(1);
 
     /// <summary>The running rotation; null when there is none.</summary>
@@ -77,7 +79,8 @@ internal sealed class RotationQueue(
     }
 
     /// <summary>
-    /// The generation at which a rotation began. Each transition adds one generation, and only one rotation runs at a time.
+    /// The generation of the cluster's CAs and keys at which a rotation began. Each transition adds one generation, and only one rotation
+    /// runs at a time.
     /// </summary>
     private static long BeganAt(SignerSet signers, RotationPhase phase) => signers.Generation - (phase == RotationPhase.Publishing ? 1 : 2);
 
