@@ -22,7 +22,8 @@ namespace Cpctl.Agent;
 internal sealed class AgentCore : IDisposable
 {
     /// <summary>
-    /// An API server that has lost its etcd accepts requests but never answers. After this timeout the client tries another.
+    /// The API client's options. An API server that has lost its etcd accepts requests but never answers, so after the timeout the client
+    /// tries another.
     /// </summary>
     private static readonly KubernetesClientOptions Requests = new() { RequestTimeout = TimeSpan.FromSeconds(10) };
 

@@ -14,7 +14,10 @@ public static class NodeAgent
 {
     private static readonly TimeSpan IdentityPoll = TimeSpan.FromSeconds(1);
 
-    /// <summary>Long enough for the successor to take the lock, and short enough to take it back soon if the successor dies.</summary>
+    /// <summary>
+    /// The pause after releasing the node's lock to a newer agent: long enough for that agent to take the lock, and short enough to take it
+    /// back soon if that agent dies.
+    /// </summary>
     private static readonly TimeSpan AfterHandOver = TimeSpan.FromSeconds(5);
 
     /// <summary>Runs until cancelled (then it throws <see cref="OperationCanceledException"/>).</summary>

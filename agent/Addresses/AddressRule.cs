@@ -8,7 +8,10 @@ namespace Cpctl.Agent.Addresses;
 /// </summary>
 internal static class AddressRule
 {
-    /// <summary>Longer than an interface takes at boot, or a DHCP client to get its lease back.</summary>
+    /// <summary>
+    /// How long an address must be missing to count as lost. Longer than an interface takes at boot, or a DHCP client to get its lease
+    /// back.
+    /// </summary>
     public static readonly TimeSpan Limit = TimeSpan.FromSeconds(20);
 
     /// <summary>Whether the address has been missing long enough to search for a replacement.</summary>

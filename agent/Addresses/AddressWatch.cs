@@ -66,7 +66,8 @@ internal sealed class AddressWatch(
     }
 
     /// <summary>
-    /// No other node depends on the second address, so the interface's current one is adopted. While it has none, the old one is kept.
+    /// The node's identity with the interface's current address of the other IP family, once the old one is lost; null if there is no
+    /// replacement. No other node depends on that address.
     /// </summary>
     private NodeIdentity? WithOtherSecond(IPAddress own, IReadOnlyCollection<IPAddress> present) =>
         IPAddress.TryParse(node.SecondIp, out var second) && _second.IsConfirmed(second, present) && SecondAddress.Of(own) is { } other
@@ -76,7 +77,10 @@ internal sealed class AddressWatch(
             }
             : null;
 
-    /// <summary>A single-node cluster has no other member, so its endpoint is probed instead, unless that is the missing address.</summary>
+    /// <summary>
+    /// Finds this machine's source addresses towards the other etcd members. A single-node cluster has none, so its endpoint is probed
+    /// instead, unless that is the missing address.
+    /// </summary>
     private async Task<IReadOnlyList<IPAddress>> TowardsClusterAsync(IPAddress own, CancellationToken cancellationToken)
     {
         var members = others()

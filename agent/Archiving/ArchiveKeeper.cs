@@ -126,7 +126,7 @@ public sealed partial class ArchiveKeeper(
         );
     }
 
-    /// <summary>Null when the spec's durations are invalid.</summary>
+    /// <summary>The archive's limits from the spec; null when the spec's durations are invalid.</summary>
     private static ArchiveLimits? Limits(ArchivesSpec spec) =>
         GoDuration.TryParse(spec.MinAge, out var min) && GoDuration.TryParse(spec.MaxAge, out var max)
             ? new ArchiveLimits(spec.Keep, min, max < min ? min : max, spec.MaxCount, spec.MaxTotalBytes)

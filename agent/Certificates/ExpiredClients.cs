@@ -19,7 +19,9 @@ internal sealed class ExpiredClients(PodObserver pods, ICri cri, NodePaths paths
 {
     private const string KubeletLeaf = "kubelet-client";
 
-    /// <summary>Short, because a client with an expired certificate has no work in progress.</summary>
+    /// <summary>
+    /// The grace period for stopping a client. It is short, because a client with an expired certificate has no work in progress.
+    /// </summary>
     private static readonly TimeSpan Grace = TimeSpan.FromSeconds(2);
 
     private static readonly Dictionary<string, string> ComponentOfLeaf = new(StringComparer.Ordinal)

@@ -21,7 +21,7 @@ internal interface INodePreparation
     /// <summary>The keys with which certificates were last issued; null on a worker, and before the first rotation.</summary>
     KeysStatus? Keys => null;
 
-    /// <summary>The signers currently on disk; null on a worker, which has none.</summary>
+    /// <summary>The status of the signers (the cluster's CA and signing keys) on disk; null on a worker, which has none.</summary>
     NodeSignersStatus? Signers => null;
 
     /// <summary>The node's certificates as of the last check.</summary>

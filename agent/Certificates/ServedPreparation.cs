@@ -23,7 +23,7 @@ internal sealed class ServedPreparation(
 {
     private const string Kubelet = "kubelet";
 
-    /// <summary>A server that reloads its certificate does so within this time.</summary>
+    /// <summary>How long a server gets to reload a renewed certificate by itself.</summary>
     private static readonly TimeSpan Limit = TimeSpan.FromSeconds(90);
 
     private (string Fingerprint, long Since)? _unread;
@@ -34,7 +34,10 @@ internal sealed class ServedPreparation(
 
     public IReadOnlyList<CertificateStatus> Certificates { get; private set; } = [];
 
-    /// <summary>A worker gets its certificates from the operator, a control-plane node from the signers on its disk.</summary>
+    /// <summary>
+    /// Creates the preparation for the node's role. A worker gets its certificates from the operator; a control-plane node issues them with
+    /// the CA keys on its disk.
+    /// </summary>
     /// <param name="committed">The revision that the node runs; null while there is none.</param>
     public static ServedPreparation Of(
         IKubernetesClient client,

@@ -11,8 +11,8 @@ using Microsoft.Extensions.Logging;
 namespace Cpctl.Agent.Certificates;
 
 /// <summary>
-/// Fetches the signers that the operator has sealed to this node and stores them on disk. Rejects older generations, and signers whose
-/// sender did not hold the ones on disk.
+/// Fetches the signers (the cluster's CA and signing keys) that the operator has encrypted to this node, and stores them on disk. Rejects
+/// older generations, and signers whose sender did not hold the ones on disk.
 /// </summary>
 /// <param name="published">The generation that the ControlPlane last reported; null if there is none.</param>
 /// <param name="archive">Receives a damaged signers file.</param>
@@ -126,8 +126,8 @@ internal sealed class SignersFollower(
     }
 
     /// <summary>
-    /// An authenticated copy also replaces an unauthenticated one of the same generation. After that, only authenticated copies are
-    /// accepted.
+    /// Whether the offered signers should replace the node's own. An authenticated copy also replaces an unauthenticated one of the same
+    /// generation. After that, only authenticated copies are accepted.
     /// </summary>
     private static bool IsNewer(SignerSet offered, SignerSet own) =>
         offered.Generation > own.Generation || (offered.Generation == own.Generation && offered.IsAuthenticated && !own.IsAuthenticated);

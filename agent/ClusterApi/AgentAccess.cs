@@ -7,8 +7,9 @@ using Cpctl.Etcd.Membership;
 namespace Cpctl.Agent.ClusterApi;
 
 /// <summary>
-/// Orders the agent's API endpoints: a control-plane node's own API server, the local endpoint, then the cluster's endpoint. A successor
-/// cluster's endpoint comes last, because until the old nodes have rejoined, the other endpoints may reach only them.
+/// Orders the agent's API endpoints: a control-plane node's own API server, the local endpoint, then the cluster's endpoint. The endpoint
+/// of a restored cluster that has taken over comes last, because until the old nodes have rejoined, the other endpoints may reach only
+/// them.
 /// </summary>
 internal static class AgentAccess
 {

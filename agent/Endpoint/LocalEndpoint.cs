@@ -22,7 +22,10 @@ internal sealed class LocalEndpoint(
     ILogger logger
 ) : IDisposable
 {
-    /// <summary>Together with <see cref="ProbeTimeout"/>, detects a failure within two seconds of the last successful probe.</summary>
+    /// <summary>
+    /// The interval between rounds of probes. With <see cref="ProbeTimeout"/>, a failure is detected within two seconds of the last
+    /// successful probe.
+    /// </summary>
     internal static readonly TimeSpan BetweenRounds = TimeSpan.FromSeconds(1);
 
     /// <summary>The timeout for probing or connecting to a server.</summary>
@@ -44,7 +47,7 @@ internal sealed class LocalEndpoint(
     /// <summary>False while another program has the port.</summary>
     public bool IsOpen => Port is not null;
 
-    /// <summary>Null while it is not open.</summary>
+    /// <summary>The listening port; null while the endpoint is not open.</summary>
     public int? Port { get; private set; }
 
     /// <summary>Every server, whether it receives new connections, and its number of open connections.</summary>

@@ -5,7 +5,9 @@ namespace Cpctl.Agent.Endpoint;
 /// <summary>Forwards one client's connection to an API server unchanged. TLS is end to end.</summary>
 internal sealed class ServerConnection(Socket client, Socket socket, Uri server) : IDisposable
 {
-    /// <summary>Small, because each connection has two buffers and most connections are idle watches.</summary>
+    /// <summary>
+    /// The size of a copy buffer. It is small, because each connection has two buffers and most connections are idle watches.
+    /// </summary>
     private const int BufferSize = 16 * 1024;
 
     public Uri Server => server;

@@ -17,7 +17,7 @@ internal sealed class ServerDiscovery(int port, Func<Uri, CancellationToken, Tas
 {
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(5);
 
-    /// <summary>The port closes after this time, and reopens if there is still no server.</summary>
+    /// <summary>How long to listen for announcements. The port then closes, and reopens if there is still no API server.</summary>
     private static readonly TimeSpan ListeningLimit = TimeSpan.FromSeconds(30);
 
     private Uri? _found;

@@ -6,7 +6,9 @@ namespace Cpctl.Agent.Endpoint;
 /// </summary>
 internal sealed record ServerHealth
 {
-    /// <summary>A server that has just started may crash again.</summary>
+    /// <summary>
+    /// How long an excluded API server must be ready before it gets connections again. One that has just started may crash again.
+    /// </summary>
     internal static readonly TimeSpan ReadyBeforeReturn = TimeSpan.FromSeconds(3);
 
     /// <summary>

@@ -6,7 +6,7 @@ namespace Cpctl.Agent.Etcd;
 /// </summary>
 internal static class CorruptionMessages
 {
-    /// <summary>A panic is followed by the traces of all goroutines.</summary>
+    /// <summary>How many lines to read from the end of etcd's log. A panic is followed by the traces of all goroutines.</summary>
     public const int LinesToRead = 2_000;
 
     private static readonly string[] Signs =
@@ -34,8 +34,8 @@ internal static class CorruptionMessages
     ];
 
     /// <summary>
-    /// A damaged WAL record fails in the protobuf decoder, whose many messages share this prefix (followed by a space or a no-break space).
-    /// A client's malformed request logs the same, but etcd survives it.
+    /// The log fragments that indicate a damaged WAL record. It fails in the protobuf decoder, whose many messages share a prefix (followed
+    /// by a space or a no-break space). A client's malformed request logs the same, but etcd survives it.
     /// </summary>
     private static readonly string[] DecoderErrors = ["\"error\":\"proto:", "\"error\": \"proto:", "unmarshal should never fail"];
 

@@ -5,8 +5,8 @@ using Cpctl.StaticPods.Rendering.Components;
 namespace Cpctl.Agent.Etcd;
 
 /// <summary>
-/// Stops an etcd that has no failover member as soon as its pending writes are done. After SIGTERM etcd accepts no new requests but waits
-/// for watches, which never end, so the cluster would otherwise stall for the whole grace period.
+/// Stops etcd as soon as its pending writes are done, when no other member serves the API server meanwhile. After SIGTERM etcd accepts no
+/// new requests but waits for watches, which never end, so the cluster would otherwise stall for the whole grace period.
 /// </summary>
 /// <param name="stop">As <see cref="ICri.StopContainerAsync"/>.</param>
 /// <param name="readMetrics">The member's metrics as Prometheus text; null when it does not answer.</param>
@@ -16,10 +16,12 @@ internal sealed class EtcdDrain(
     TimeProvider time
 )
 {
-    /// <summary>Time for clients to learn that they must stop sending, and for the last responses to reach them.</summary>
+    /// <summary>
+    /// The interval between checks for pending writes. It lets clients learn that they must stop sending, and receive the last responses.
+    /// </summary>
     internal static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(100);
 
-    /// <summary>Writes that take longer than this fail, as they do when the kubelet stops the pod.</summary>
+    /// <summary>The grace period for stopping etcd. Writes that take longer fail, as they do when the kubelet stops the pod.</summary>
     private static readonly TimeSpan Grace = TimeSpan.FromSeconds(EtcdManifest.GracePeriodSeconds);
 
     /// <summary>Creates a drain for this node's member, which serves its metrics until it exits.</summary>

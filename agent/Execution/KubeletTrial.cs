@@ -12,7 +12,9 @@ namespace Cpctl.Agent.Execution;
 /// <param name="uptime">The machine's uptime, so that a clock change does not move the deadline.</param>
 internal sealed class KubeletTrial(NodePaths paths, Func<TimeSpan> uptime)
 {
-    /// <summary>Added to the host's deadline, so that a running agent falls back first.</summary>
+    /// <summary>
+    /// The margin added to the deadline at which the host restores the kubelet's old files, so that a running agent falls back first.
+    /// </summary>
     private static readonly TimeSpan Slack = TimeSpan.FromMinutes(2);
 
     /// <summary>Reads the uptime from the same source as the host's guard.</summary>

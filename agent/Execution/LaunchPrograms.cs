@@ -13,7 +13,7 @@ namespace Cpctl.Agent.Execution;
 /// </summary>
 internal sealed partial class LaunchPrograms(NodePaths paths)
 {
-    /// <summary>Matches ld-linux-x86-64.so.2 and ld-linux-aarch64.so.1.</summary>
+    /// <summary>The start of the dynamic loader's file name, as in ld-linux-x86-64.so.2 and ld-linux-aarch64.so.1.</summary>
     private const string LoaderPrefix = "ld-linux";
 
     private readonly Dictionary<(string Source, string Target), FileStamps> _published = [];
@@ -67,7 +67,10 @@ internal sealed partial class LaunchPrograms(NodePaths paths)
         }
     }
 
-    /// <summary>The loader asks for libz.so.1, but the memory map names the file behind that link, libz.so.1.2.13.</summary>
+    /// <summary>
+    /// The name under which a library is copied. The loader asks for libz.so.1, but the memory map names the file behind that link,
+    /// libz.so.1.2.13.
+    /// </summary>
     [GeneratedRegex(@"^lib[\w+-]+\.so\.\d+", RegexOptions.None, RegexTimeout.Milliseconds)]
     private static partial Regex LibraryName();
 

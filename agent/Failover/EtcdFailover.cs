@@ -6,7 +6,9 @@ using Microsoft.Extensions.Logging;
 
 namespace Cpctl.Agent.Failover;
 
-/// <summary>Implements the failover with an nftables rule that redirects loopback traffic to a relay in this process.</summary>
+/// <summary>
+/// Redirects the API server to another node's etcd, with an nftables rule that sends loopback traffic to a relay in this process.
+/// </summary>
 internal sealed class EtcdFailover : IEtcdFailover, IDisposable
 {
     private readonly NodePaths _paths;

@@ -7,7 +7,9 @@ internal static class EtcdFailoverScript
 {
     internal const string Table = "cpctl-etcd";
 
-    /// <summary>The redirect expires unless it is renewed, so that a dead agent can't cut the API server off from its etcd.</summary>
+    /// <summary>
+    /// The lifetime of the redirect. It expires unless it is renewed, so that a dead agent can't cut the API server off from its etcd.
+    /// </summary>
     internal static readonly TimeSpan Lifetime = TimeSpan.FromSeconds(10);
 
     private const string Reset = "reject with tcp reset";
@@ -15,8 +17,8 @@ internal static class EtcdFailoverScript
     private static string ToTemporary => $"redirect to :{ComponentPorts.TemporaryEtcdClients}";
 
     /// <summary>
-    /// Replaces the whole table in one transaction. Only traffic to the loopback address, which the API server uses, is redirected. Agents,
-    /// operators and other members use the node's address and always reach the member itself.
+    /// The script that opens the failover; it replaces the whole table in one transaction. Only traffic to the loopback address, which the
+    /// API server uses, is redirected. Agents, operators and other members use the node's address and always reach the member itself.
     /// </summary>
     /// <param name="port">Where the relay listens on the loopback address.</param>
     internal static string Open(int port) =>
@@ -71,7 +73,7 @@ internal static class EtcdFailoverScript
 
             """;
 
-    /// <summary>Derives the state from the table, for an agent that has not opened a failover itself.</summary>
+    /// <summary>Derives the failover's state from the nftables table, for an agent that has not opened a failover itself.</summary>
     /// <param name="listing">The table as nft prints it; null when there is none.</param>
     /// <param name="hasTemporary">The temporary etcd still exists, so connections to it must still be reset.</param>
     internal static EtcdFailoverState Read(string? listing, bool hasTemporary) =>

@@ -12,7 +12,7 @@ public sealed class AgentSocketClient : IDisposable
 {
     private static readonly TimeSpan Limit = TimeSpan.FromSeconds(10);
 
-    /// <summary>Within the 90 s that systemd gives a unit to stop.</summary>
+    /// <summary>How long to wait for the agent to prepare a shutdown. It is within the 90 s that systemd gives a unit to stop.</summary>
     private static readonly TimeSpan ShutdownLimit = TimeSpan.FromSeconds(85);
 
     private readonly string _socket;

@@ -8,7 +8,7 @@ namespace Cpctl.Agent.LocalApi;
 /// <param name="Headers">Names are case-insensitive; the first of duplicate headers wins.</param>
 internal sealed record HttpRequest(string Method, string Path, IReadOnlyDictionary<string, string> Headers)
 {
-    /// <summary>A token with many groups has about 8 KiB.</summary>
+    /// <summary>The maximum size of a request's head. A token with many groups has about 8 KiB.</summary>
     private const int MaxBytes = 16 * 1024;
 
     /// <returns>Null if the input is not an HTTP/1 request, or is too long.</returns>

@@ -27,7 +27,10 @@ internal sealed class LocalApiServer(
     ILogger logger
 )
 {
-    /// <summary>The preStop hook is answered after the hand-over, which includes a shutdown delay of up to five minutes.</summary>
+    /// <summary>
+    /// The time limit for a response. The preStop hook is answered only after other nodes have taken over, which includes a shutdown delay
+    /// of up to five minutes.
+    /// </summary>
     private static readonly TimeSpan AnswerLimit = TimeSpan.FromMinutes(6);
 
     /// <summary>Serves until cancelled. Retries binding, because the previous agent may still hold the addresses.</summary>

@@ -8,7 +8,9 @@ internal sealed class LocalView(TimeProvider time)
 {
     public const int JournalLines = 20;
 
-    /// <summary>An iteration or a pause takes seconds, but an image pull can take minutes.</summary>
+    /// <summary>
+    /// The age of the last report at which the main loop counts as stalled. An iteration takes seconds, but an image pull can take minutes.
+    /// </summary>
     private static readonly TimeSpan Stalled = TimeSpan.FromMinutes(15);
 
     private volatile NodeReport? _report;

@@ -13,7 +13,7 @@ public sealed partial class MinimalHttpServer(
     ILogger logger
 )
 {
-    /// <summary>A silent client must not hold a connection open.</summary>
+    /// <summary>The time limit for reading a request, so that a silent client can't hold a connection open.</summary>
     private static readonly TimeSpan RequestLimit = TimeSpan.FromSeconds(5);
 
     /// <summary>How long the answer may take once the request is read.</summary>

@@ -9,14 +9,19 @@ namespace Cpctl.Agent.Machine;
 /// </summary>
 internal static class MachineApproval
 {
-    /// <summary>False while a revision is being applied, because a failure could not be attributed to either change.</summary>
+    /// <summary>
+    /// Whether the machine's configuration may change now. False while a revision is being applied, because a failure could not be
+    /// attributed to either change.
+    /// </summary>
     public static bool MayConfigure(ControlPlaneNodeSpec spec, NodeObservation node) =>
         spec.PoolMachine is { } given && node.IsCommitted && IsApproved(given.Id, spec, node);
 
     public static bool MayReboot(ControlPlaneNodeSpec spec, NodeObservation node) =>
         spec is { Reboot: { } reboot, Drain.State: NodeDrain.Done } && IsApproved(reboot.Id, spec, node);
 
-    /// <summary>The node must be prepared, because that step copies the service's program to the host.</summary>
+    /// <summary>
+    /// Whether the change with this id may start. The node's files must be prepared, because that copies the machine service to the host.
+    /// </summary>
     private static bool IsApproved(string id, ControlPlaneNodeSpec spec, NodeObservation node) =>
         node is { IsPrepared: true, IsLeaving: false }
         && (spec.Role == NodeRoles.Worker || (spec.AllowedRestart == id && node.Etcd.Gate.IsAllowed));

@@ -41,7 +41,7 @@ internal sealed class MachineKeeper(
 
     public string Name => "machine";
 
-    /// <summary>Null until the service has answered.</summary>
+    /// <summary>The status that the host's machine service reports; null until it has answered.</summary>
     public MachineStatus? Status => _status;
 
     public async Task RunAsync(CancellationToken cancellationToken)
@@ -131,7 +131,9 @@ internal sealed class MachineKeeper(
         };
     }
 
-    /// <summary>Writes the request. When nothing is requested or left to undo, deletes the file, which ends the service.</summary>
+    /// <summary>
+    /// Writes the request file for the machine service. When nothing is requested or left to undo, deletes it, which ends the service.
+    /// </summary>
     private void Write(MachineRequest request, MachineStatus status)
     {
         var isIdle =

@@ -23,7 +23,7 @@ internal sealed class MachineProof(
 {
     public const string PodName = "cpctl-machine-proof";
 
-    /// <summary>Two poll intervals of an idle agent.</summary>
+    /// <summary>The minimum time for which the node must stay healthy: two poll intervals of an idle agent.</summary>
     private static readonly TimeSpan LeastHealthy = TimeSpan.FromSeconds(10);
 
     private static readonly TimeSpan Outdated = TimeSpan.FromSeconds(20);
@@ -36,7 +36,7 @@ internal sealed class MachineProof(
         : status.Components.FirstOrDefault(component => !component.Ready) is { } unready ? $"{unready.Name} is not ready: {unready.Message}"
         : null;
 
-    /// <summary>Why the trial can't be confirmed yet, as a clause; null when it can.</summary>
+    /// <summary>Why the new machine configuration can't be confirmed yet, as a clause; null when it can.</summary>
     public async Task<string?> ObjectionAsync(NodeObservation node, long trial, CancellationToken cancellationToken)
     {
         manifests.Write(node.Target.ProofPod(PodName, trial));

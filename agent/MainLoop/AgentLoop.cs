@@ -166,7 +166,8 @@ internal sealed class AgentLoop(
     }
 
     /// <summary>
-    /// Whether a new successor cluster was announced. The agent must then restart, because its API clients lack that cluster's address.
+    /// Whether a restored cluster has newly announced that it takes over. The agent must then restart, because its API clients lack that
+    /// cluster's address.
     /// </summary>
     private bool DetectSuccessor()
     {

@@ -10,7 +10,7 @@ internal sealed class FailureReport(ICri cri, NodePaths paths)
 {
     private const int LogLines = 10;
 
-    /// <summary>The text is shown in tables and stored in an object of limited size.</summary>
+    /// <summary>The maximum length of the report, which is shown in tables and stored in an object of limited size.</summary>
     private const int MaxCharacters = 2048;
 
     public async Task<string> DescribeAsync(ApplyStep.FallBack failure, NodeObservation node, CancellationToken cancellationToken)

@@ -48,7 +48,7 @@ internal sealed class RevisionSource(
     }
 
     /// <summary>
-    /// The slot of the revision's API server if its manifest already exists, as it does after bootstrap started the first one.
+    /// The port (slot) of the revision's API server if its manifest already exists, as it does after bootstrap started the first one.
     /// </summary>
     private int? SlotOf(Revision revision) =>
         revision.ComponentRevisions.TryGetValue(ComponentNames.ApiServer, out var number)

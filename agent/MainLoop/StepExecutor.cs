@@ -13,10 +13,12 @@ namespace Cpctl.Agent.MainLoop;
 /// <summary>Executes one step and records it in the journal. Every step can be repeated after any interruption.</summary>
 internal sealed class StepExecutor(NodeParts parts, StagedRevisions revisions, ExitedContainers exited, FailureReport failures)
 {
-    /// <summary>The phase of all steps in the journal.</summary>
+    /// <summary>The phase name under which the journal records every step.</summary>
     public const string Phase = "apply";
 
-    /// <summary>Long enough for an API server to drain; other components stop within a second.</summary>
+    /// <summary>
+    /// The grace period for a container that is restarted. An API server needs it to drain; other components stop within a second.
+    /// </summary>
     private static readonly TimeSpan RestartGrace = TimeSpan.FromMinutes(1);
 
     public async Task<StepOutcome> ExecuteAsync(ApplyStep step, NodeObservation node, CancellationToken cancellationToken)

@@ -16,7 +16,7 @@ internal sealed partial class Nft(IReadOnlyList<string> program, TimeProvider ti
     /// <summary>The exit code of a process that a signal has ended is this plus the signal's number.</summary>
     private const int Signaled = 128;
 
-    /// <summary>nft answers in milliseconds; a hung one must not hang the agent.</summary>
+    /// <summary>The time limit for one run of nft. It answers in milliseconds, and a hung one must not hang the agent.</summary>
     private static readonly TimeSpan Limit = TimeSpan.FromSeconds(10);
 
     /// <param name="script">Changes one table of the family inet, in one transaction.</param>

@@ -7,7 +7,10 @@ using Microsoft.Extensions.Logging;
 
 namespace Cpctl.Agent.Observing;
 
-/// <summary>Clients for this node's API servers, one per slot. They bypass the redirect of port 6443 to reach a specific server.</summary>
+/// <summary>
+/// Clients for this node's API servers, one for each of the two ports (slots). They bypass the redirect of port 6443 to reach a specific
+/// server.
+/// </summary>
 internal sealed class ApiServerClients(NodePaths paths, TimeProvider time, ILogger logger) : IDisposable
 {
     private readonly KubernetesClientOptions _options = new()

@@ -23,12 +23,14 @@ internal sealed class ApiServerProof(
     TimeProvider time
 )
 {
-    /// <summary>A separate lease that all nodes share, so that the proof does not disturb the operators' leader election.</summary>
+    /// <summary>
+    /// The Lease that all nodes write to test a new API server. It is separate, so that the operators' leader election is not disturbed.
+    /// </summary>
     public const string LeaseName = "api-server-proof";
 
     private static readonly ListOptions One = new() { Limit = 1 };
 
-    /// <summary>The requests of the proof with their descriptions, most informative first.</summary>
+    /// <summary>The requests that test a new API server, with their descriptions, most informative first.</summary>
     private IEnumerable<(string What, Func<int, CancellationToken, Task> Do)> Duties =>
         [
             ("find this node's object", (slot, cancellationToken) =>

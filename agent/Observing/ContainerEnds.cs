@@ -10,7 +10,7 @@ namespace Cpctl.Agent.Observing;
 /// </summary>
 internal sealed class ContainerEnds(ICri cri)
 {
-    /// <summary>More than the detection of crash loops needs.</summary>
+    /// <summary>How many exits are kept per pod; more than the detection of crash loops needs.</summary>
     private const int Kept = 10;
 
     private readonly Dictionary<(string Pod, long Revision), List<ContainerEnd>> _ends = [];

@@ -9,7 +9,9 @@ namespace Cpctl.Agent.Observing;
 /// </param>
 internal sealed class KmsPlugins(Func<string, string?, string?, CancellationToken, Task<KmsPluginStatus>> ask, TimeProvider time)
 {
-    /// <summary>Some plugins call their KMS for each probe, and the KMS may be remote and meter requests.</summary>
+    /// <summary>
+    /// The minimum interval between probes. Some plugins call their KMS for each probe, and the KMS may be remote and meter requests.
+    /// </summary>
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(10);
 
     private readonly Dictionary<string, (KmsPluginStatus Status, long At)> _last = new(StringComparer.Ordinal);

@@ -11,7 +11,7 @@ namespace Cpctl.Agent.Observing;
 /// <summary>Probes health endpoints on this node's loopback address.</summary>
 internal sealed partial class PodHealthProbe : IPodHealth, IDisposable
 {
-    /// <summary>A healthy component answers in milliseconds; a node under load in a second or two.</summary>
+    /// <summary>The timeout of one probe. A healthy component answers in milliseconds; a node under load in a second or two.</summary>
     private static readonly TimeSpan Limit = TimeSpan.FromSeconds(5);
 
     private readonly ApiServerProof _proof;

@@ -22,7 +22,7 @@ internal sealed class TokenProof(
 {
     private const string SignerFlag = "--service-account-signing-endpoint=";
 
-    /// <summary>This service account exists in every namespace, and has no permissions in this one.</summary>
+    /// <summary>The service account whose tokens are tested. It exists in every namespace, and has no permissions in this one.</summary>
     private const string Account = "default";
 
     /// <param name="manifests">Reads the node's manifests.</param>

@@ -6,9 +6,9 @@ using Cpctl.Api.Contract.Resources;
 namespace Cpctl.Agent.Planning;
 
 /// <summary>
-/// Replaces the API server side by side: the new one starts on the free slot and passes the proof, port 6443 is redirected to it, and only
-/// then is the old manifest removed. A server that never becomes ready causes no outage. The old one drains by itself, and the next
-/// replacement waits for that.
+/// Replaces the API server side by side: the new one starts on the free one of two ports (slots) and is verified, port 6443 is redirected
+/// to it, and only then is the old manifest removed. A server that never becomes ready causes no outage. The old one drains by itself, and
+/// the next replacement waits for that.
 /// </summary>
 internal static class ApiServerSteps
 {
@@ -29,7 +29,9 @@ internal static class ApiServerSteps
         return node.OldManifestsOf(pod).FirstOrDefault() is { } old ? new ApplyStep.RemoveManifest(old.PodName) : null;
     }
 
-    /// <summary>A wait step while the target's API server runs but is unhealthy; null when it is healthy or has not started.</summary>
+    /// <summary>
+    /// A wait step while the target revision's API server runs but is unhealthy; null when it is healthy or has not started.
+    /// </summary>
     public static ApplyStep? Unready(NodeObservation node) =>
         node.Target.Pod(ComponentNames.ApiServer) is { } pod && node.IsWritten(pod) && node.RunOf(pod) is not null
             ? InPlaceSteps.Settling(node, pod)
@@ -75,8 +77,8 @@ internal static class ApiServerSteps
     }
 
     /// <summary>
-    /// The slot of a running server. Prefers one from before the target, which has passed the proof; the target's server is used only if
-    /// the older one does not start within the timeout.
+    /// The port (slot) of a running API server. Prefers one from before the target revision, which is already verified; the target's server
+    /// is used only if the older one does not start within the timeout.
     /// </summary>
     private static int? SlotThatRuns(NodeObservation node)
     {

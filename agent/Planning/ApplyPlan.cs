@@ -4,7 +4,7 @@ namespace Cpctl.Agent.Planning;
 
 /// <summary>
 /// Decides the next step that brings a node to its target revision. Invariants, tested as properties: the API server behind port 6443 is
-/// removed only after another has passed the proof and taken the port, or the node leaves while others serve, or the node's member is gone;
+/// removed only after another has been verified and taken the port, or the node leaves while others serve, or the node's member is gone;
 /// etcd's data directory has one owner and at most one waiting successor; unchanged pods are not touched; the plan converges after an
 /// interruption at any step.
 /// </summary>
@@ -85,7 +85,7 @@ internal static class ApplyPlan
         return TidyingUp(node) ?? EncryptionSteps.Next(node) ?? RestartSteps.Next(node) ?? new ApplyStep.Idle();
     }
 
-    /// <summary>Cleans up after a bootstrap that was killed after the hand-over.</summary>
+    /// <summary>Cleans up after a bootstrap that was killed after the temporary etcd member was removed.</summary>
     private static ApplyStep? TidyingUp(NodeObservation node)
     {
         if (node is not { HasBootstrapLeftovers: true, Etcd.BootstrapMemberIsGone: true })

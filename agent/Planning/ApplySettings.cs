@@ -2,7 +2,7 @@ using Cpctl.Api.Contract.Resources;
 
 namespace Cpctl.Agent.Planning;
 
-/// <summary>spec.rollout as the agent needs it.</summary>
+/// <summary>The timeouts from spec.rollout with which the agent applies a revision.</summary>
 /// <param name="VerifyTimeout">How long one component may take to become healthy.</param>
 /// <param name="MinReady">How long all components must have been healthy before a revision counts as good.</param>
 internal sealed record ApplySettings(TimeSpan VerifyTimeout, TimeSpan MinReady)

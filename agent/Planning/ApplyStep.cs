@@ -34,7 +34,7 @@ internal abstract record ApplyStep
         public override string Text => "prepare certificates and programs";
     }
 
-    /// <summary>Moves the target's API server to the other slot, because its own is in use.</summary>
+    /// <summary>Moves the target revision's API server to the other of the two ports (slots), because its own is in use.</summary>
     public sealed record Restage(int Slot) : ApplyStep
     {
         public override string Text => $"stage the API server on slot {Slot}";
@@ -130,7 +130,7 @@ internal abstract record ApplyStep
         public override string Text => "move etcd leadership away";
     }
 
-    /// <summary>Redirects port 6443 to a slot.</summary>
+    /// <summary>Redirects port 6443 to one of the API server's two ports (slots).</summary>
     public sealed record Redirect(int Slot) : ApplyStep
     {
         public override string Text => $"redirect port 6443 to {Slot}";
@@ -186,7 +186,7 @@ internal abstract record ApplyStep
         public override string Text => $"stop {Component} for the shutdown";
     }
 
-    /// <summary>Nothing depends on the machine any more.</summary>
+    /// <summary>The machine may shut down, because nothing depends on it any more.</summary>
     public sealed record ShutDown : ApplyStep
     {
         public override string Text => "the machine may shut down";
@@ -198,13 +198,13 @@ internal abstract record ApplyStep
         public override string Text => $"end the kubelet's back-off for {PodName}";
     }
 
-    /// <summary>Records the target as the last good revision.</summary>
+    /// <summary>Records the target revision as the last good revision.</summary>
     public sealed record Commit(long Revision) : ApplyStep
     {
         public override string Text => $"commit revision {Revision}";
     }
 
-    /// <summary>Records the target as failed and goes back to the last good revision.</summary>
+    /// <summary>Records the target revision as failed and goes back to the last good one.</summary>
     /// <param name="Revision">The target.</param>
     /// <param name="Component">The component that failed; null when the cause was not a component.</param>
     /// <param name="Reason">A human-readable clause.</param>

@@ -17,7 +17,9 @@ internal static class CrashLoop
     /// <summary>A container that runs for longer than this is assumed to make progress.</summary>
     internal static readonly TimeSpan LongRun = TimeSpan.FromMinutes(1);
 
-    /// <summary>SIGKILL and SIGTERM have external causes: a probe during a slow start, the memory limit, or a user.</summary>
+    /// <summary>
+    /// The exit codes of SIGKILL and SIGTERM, which have external causes: a probe during a slow start, the memory limit, or a user.
+    /// </summary>
     private static readonly int[] FromOutside = [137, 143];
 
     /// <param name="ends">The exits of one pod of one revision, oldest first.</param>

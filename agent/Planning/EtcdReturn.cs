@@ -3,8 +3,8 @@ using Cpctl.Etcd.Database;
 namespace Cpctl.Agent.Planning;
 
 /// <summary>
-/// Checks whether the target's etcd can read this node's data. An older minor release can do so only until the cluster version is raised,
-/// which happens when every member runs the newer one. An upgrade can therefore be reverted only before it completes.
+/// Checks whether the target revision's etcd can read this node's data. An older minor release can do so only until the cluster version is
+/// raised, which happens when every member runs the newer one. An upgrade can therefore be reverted only before it completes.
 /// </summary>
 internal static class EtcdReturn
 {

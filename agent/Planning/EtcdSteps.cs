@@ -18,8 +18,8 @@ internal static class EtcdSteps
             : null;
 
     /// <summary>
-    /// Keeps the current etcd, because the target's could not read its data. During a fallback all other components still revert; a new
-    /// target with this problem fails as a whole.
+    /// Keeps the current etcd, because the target revision's could not read its data. During a fallback all other components still revert;
+    /// a new target with this problem fails as a whole.
     /// </summary>
     private static ApplyStep? Staying(NodeObservation node, string problem) =>
         !node.IsCommitted && node.LastGood is not null ? new ApplyStep.FallBack(node.Target.Number, ComponentNames.Etcd, problem)
@@ -30,8 +30,8 @@ internal static class EtcdSteps
         );
 
     /// <summary>
-    /// In a first install the container starts at once and its launcher waits for the identity, so that the member catches up while the API
-    /// server starts.
+    /// Writes etcd's manifest early in a first install. The container starts at once and its launcher waits for membership.json, so that
+    /// the member catches up while the API server starts.
     /// </summary>
     private static ApplyStep.WriteManifest? Early(NodeObservation node, TargetPod pod) =>
         node is { LastGood: null, IsFirstInstall: true, Etcd: { HasIdentity: false, HasData: false } }

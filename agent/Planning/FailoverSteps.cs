@@ -42,9 +42,9 @@ internal static class FailoverSteps
     public static ApplyStep? CloseWhenDone(NodeObservation node) => !IsMember(node) || IsBack(node) ? Close(node) : null;
 
     /// <summary>
-    /// Requires that the node's own member is a voter, because no other has the data. Also waits for the controller manager's manifest,
-    /// unless the temporary member has left: the kubelet calls the API server before it starts a pod, and would wait a second while that
-    /// reconnects.
+    /// Whether the API server may stop using the temporary etcd. The node's own member must be a voter, because no other has the data. Also
+    /// waits for the controller manager's manifest, unless the temporary member has left: the kubelet calls the API server before it starts
+    /// a pod, and would wait a second while that reconnects.
     /// </summary>
     private static bool MayLeaveTemporary(NodeObservation node) =>
         node.Etcd.IsHealthyVoter && (node.ManifestsOf(ComponentNames.ControllerManager).Any() || node.Etcd.BootstrapMemberIsGone);
@@ -53,8 +53,8 @@ internal static class FailoverSteps
         !node.IsLeaving && node.Etcd.State is not (MemberState.NotListed or MemberState.Invited or MemberState.Foreign);
 
     /// <summary>
-    /// Whether the target's etcd serves and no requested restart of it is pending. In a first install such a restart is ignored: it happens
-    /// only after the commit, which needs the redirect to be gone.
+    /// Whether the target revision's etcd serves and no requested restart of it is pending. In a first install such a restart is ignored:
+    /// it happens only after the commit, which needs the redirect to be gone.
     /// </summary>
     private static bool IsBack(NodeObservation node) =>
         node.Target.Pod(ComponentNames.Etcd) is { } pod

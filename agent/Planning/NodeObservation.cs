@@ -14,7 +14,7 @@ internal sealed record NodeObservation
     /// <summary>The revision this node committed last; null before the first.</summary>
     public long? LastGood { get; init; }
 
-    /// <summary>The revision that the operator asked for has failed here, and the target is the last good one in its place.</summary>
+    /// <summary>The revision that the operator asked for has failed here, and the node runs the last good one in its place.</summary>
     public bool IsFallenBack { get; init; }
 
     /// <summary>The node was asked to leave the cluster.</summary>
@@ -28,10 +28,12 @@ internal sealed record NodeObservation
     /// <summary>The next component of a requested restart; null if there is none.</summary>
     public string? RestartNext { get; init; }
 
-    /// <summary>Certificates, encryption configuration and the launcher's files have been brought up to date for this target.</summary>
+    /// <summary>
+    /// Certificates, encryption configuration and the launcher's files have been brought up to date for the target revision.
+    /// </summary>
     public bool IsPrepared { get; init; }
 
-    /// <summary>Images of the target's pods that the node does not have.</summary>
+    /// <summary>Images of the target revision's pods that the node does not have.</summary>
     public IReadOnlyCollection<string> MissingImages { get; init; } = [];
 
     /// <summary>The last failure to pull one of the missing images; null if there was none.</summary>
@@ -40,7 +42,7 @@ internal sealed record NodeObservation
     /// <summary>It is too early to retry the failed pull.</summary>
     public bool IsPullBackingOff { get; init; }
 
-    /// <summary>The kubelet's files on disk are not the target's.</summary>
+    /// <summary>The kubelet's files on disk are not the target revision's.</summary>
     public bool KubeletFilesDiffer { get; init; }
 
     /// <summary>This revision has changed the kubelet's files, or another revision has left unproved ones.</summary>
@@ -70,17 +72,17 @@ internal sealed record NodeObservation
 
     public IReadOnlyList<PodRun> Pods { get; init; } = [];
 
-    /// <summary>Health by pod name, of the target's pods that run; a missing one counts as not healthy.</summary>
+    /// <summary>Health by pod name, of the target revision's pods that run; a missing one counts as not healthy.</summary>
     public IReadOnlyDictionary<string, PodHealth> Health { get; init; } = new Dictionary<string, PodHealth>(StringComparer.Ordinal);
 
-    /// <summary>How containers of the target's pods have ended so far, by pod name, oldest first.</summary>
+    /// <summary>How containers of the target revision's pods have ended so far, by pod name, oldest first.</summary>
     public IReadOnlyDictionary<string, IReadOnlyList<ContainerEnd>> Ends { get; init; } =
         new Dictionary<string, IReadOnlyList<ContainerEnd>>(StringComparer.Ordinal);
 
     /// <summary>The time of the observation by the node's clock, which also dates <see cref="Ends"/>.</summary>
     public DateTimeOffset ObservedAt { get; init; }
 
-    /// <summary>The slot to which port 6443 is redirected; null if there is no redirect.</summary>
+    /// <summary>The API server's port (slot) to which port 6443 is redirected; null if there is no redirect.</summary>
     public int? Redirect { get; init; }
 
     public EtcdFacts Etcd { get; init; } = new();
@@ -112,19 +114,19 @@ internal sealed record NodeObservation
     /// <summary>The temporary etcd's data directory is still there.</summary>
     public bool HasBootstrapData { get; init; }
 
-    /// <summary>How long each wait has lasted for this target, by its key; time spent on other things does not count.</summary>
+    /// <summary>How long each wait has lasted for the target revision, by its key; time spent on other things does not count.</summary>
     public IReadOnlyDictionary<string, TimeSpan> Waited { get; init; } = new Dictionary<string, TimeSpan>(StringComparer.Ordinal);
 
     public ApplySettings Settings { get; init; } = ApplySettings.Default;
 
-    /// <summary>The target has been committed on this node.</summary>
+    /// <summary>The target revision has been committed on this node.</summary>
     public bool IsCommitted => LastGood == Target.Number;
 
     public ManifestFile? Manifest(string podName) => Manifests.FirstOrDefault(manifest => manifest.PodName == podName);
 
     public IEnumerable<ManifestFile> ManifestsOf(string component) => Manifests.Where(manifest => manifest.Component == component);
 
-    /// <summary>Manifests of a component other than the target's.</summary>
+    /// <summary>Manifests of a component other than the target revision's.</summary>
     public IEnumerable<ManifestFile> OldManifestsOf(TargetPod pod) =>
         ManifestsOf(pod.Component).Where(manifest => manifest.PodName != pod.PodName);
 
@@ -145,7 +147,7 @@ internal sealed record NodeObservation
     /// <summary>A live pod of the component whose manifest is gone, and which is therefore stopping.</summary>
     public PodRun? StoppingRunOf(string component) => LiveRunsOf(component).FirstOrDefault(run => Manifest(run.PodName) is null);
 
-    /// <summary>The target's own container, not one of an earlier revision under the same name.</summary>
+    /// <summary>The pod's container from the target revision, not one of an earlier revision under the same name.</summary>
     public PodRun? RunOf(TargetPod pod) => Pods.FirstOrDefault(run => run.PodName == pod.PodName && run.IsRunning && !IsOutdated(run, pod));
 
     public PodHealth HealthOf(TargetPod pod) => Health.GetValueOrDefault(pod.PodName) ?? PodHealth.Bad("it is not running yet");

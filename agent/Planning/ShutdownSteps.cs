@@ -9,7 +9,9 @@ namespace Cpctl.Agent.Planning;
 /// </summary>
 internal static class ShutdownSteps
 {
-    /// <summary>Time for requests in flight. Watches would keep an API server running for a minute.</summary>
+    /// <summary>
+    /// The grace period for requests in flight when a container is stopped. Watches would keep an API server running for a minute.
+    /// </summary>
     private static readonly TimeSpan Grace = TimeSpan.FromSeconds(3);
 
     private static readonly string[] InOrder =

@@ -15,12 +15,12 @@ internal static class StartBackOff
     /// </summary>
     internal static readonly TimeSpan Longest = TimeSpan.FromSeconds(30);
 
-    /// <summary>These components exit when no API server answers. One that does not recover must not keep the others down.</summary>
+    /// <summary>The components that exit when no API server answers. One that does not recover must not keep the others down.</summary>
     private static readonly string[] Clients = [ComponentNames.ControllerManager, ComponentNames.Scheduler, ComponentNames.Operator];
 
     /// <summary>
-    /// The step that ends a back-off; null while none is too long. Keeps the exited containers of a revision on trial, which reveal a crash
-    /// loop, and those of etcd, which reveal problems with its data. A node's first revision is not on trial, because it has no fallback.
+    /// The step that ends a back-off; null while none is too long. Keeps the exited containers of a revision that may still fall back,
+    /// which reveal a crash loop, and those of etcd, which reveal problems with its data. A node's first revision has no fallback.
     /// </summary>
     public static ApplyStep? End(ApplyStep.Wait wait, NodeObservation node) =>
         (node.IsCommitted || node.LastGood is null) && Startable(wait, node).FirstOrDefault(pod => IsHeldBack(pod, node)) is { } held

@@ -5,20 +5,23 @@ namespace Cpctl.Agent.Planning;
 /// <summary>The keys under which waiting time is counted.</summary>
 internal static class Waits
 {
-    /// <summary>Everything is healthy and has to stay so for a while.</summary>
+    /// <summary>The key of the wait during which all components must stay healthy before a revision is committed.</summary>
     public const string Settled = "settled";
 
-    /// <summary>A wait for the operator or other members. It never fails the revision.</summary>
+    /// <summary>The key of a wait for the operator or other members. It never fails the revision.</summary>
     public const string Others = "others";
 
-    /// <summary>A wait for a kubelet whose configuration is unchanged. It never fails the revision.</summary>
+    /// <summary>The key of a wait for a kubelet whose configuration is unchanged. It never fails the revision.</summary>
     public const string Kubelet = "kubelet";
 
-    /// <summary>The pause after a restart was requested, during which the old kubelet may still be the one that answers.</summary>
+    /// <summary>
+    /// The key of the pause after a kubelet restart was requested, during which the old kubelet may still be the one that answers.
+    /// </summary>
     public const string KubeletRestart = "kubelet-restart";
 
     /// <summary>
-    /// Longer than a restart of the kubelet. After this time the node counts as blocked, and other nodes need not wait for it.
+    /// How long to wait for an unhealthy kubelet; longer than its restart. The node then counts as blocked, and other nodes need not wait
+    /// for it.
     /// </summary>
     private static readonly TimeSpan KubeletTimeout = TimeSpan.FromSeconds(30);
 

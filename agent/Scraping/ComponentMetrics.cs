@@ -39,7 +39,7 @@ internal sealed class ComponentMetrics : IDisposable
             Timeout = Timeout.InfiniteTimeSpan,
         };
 
-    /// <summary>A longer response is aborted.</summary>
+    /// <summary>The maximum size of a component's response; a longer one is aborted.</summary>
     internal long MaxBytes { get; init; } = 64 << 20;
 
     /// <summary>The URL of each component's metrics, by request path.</summary>

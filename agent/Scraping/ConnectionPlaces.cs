@@ -25,7 +25,7 @@ internal sealed class ConnectionPlaces(TimeProvider time)
 
     private readonly Lock _gate = new();
 
-    /// <summary>Oldest first.</summary>
+    /// <summary>The places that clients hold, oldest first.</summary>
     private readonly List<ConnectionPlace> _taken = [];
 
     /// <summary>Waits until there is a place.</summary>

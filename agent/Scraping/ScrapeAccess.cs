@@ -12,7 +12,7 @@ namespace Cpctl.Agent.Scraping;
 /// </summary>
 internal sealed class ScrapeAccess(IAccessReviews reviews, TimeProvider time)
 {
-    /// <summary>Only successful reviews are cached, so a newly granted role takes effect at once.</summary>
+    /// <summary>How long a review is cached. Only successful ones are, so a newly granted role takes effect at once.</summary>
     private static readonly TimeSpan Remembered = TimeSpan.FromMinutes(1);
 
     private static readonly TimeSpan ReviewLimit = TimeSpan.FromSeconds(5);

@@ -13,10 +13,10 @@ internal sealed class ScrapeConnection : IDisposable
 {
     private const string Scheme = "Bearer ";
 
-    /// <summary>For the handshake and the request: Prometheus sends both at once.</summary>
+    /// <summary>The time limit for the TLS handshake and the request. Prometheus sends both at once.</summary>
     private static readonly TimeSpan RequestLimit = TimeSpan.FromSeconds(3);
 
-    /// <summary>Prometheus's default scrape timeout is ten seconds.</summary>
+    /// <summary>The time limit for the response. Prometheus's default scrape timeout is ten seconds.</summary>
     private static readonly TimeSpan AnswerLimit = TimeSpan.FromSeconds(30);
 
     private readonly ScrapeTls _tls;

@@ -31,7 +31,8 @@ internal sealed class PreStopHook(NodePaths paths, PodObserver pods, ICri cri, S
     }
 
     /// <summary>
-    /// Ignores a record from before this agent started: the machine may have powered off before the kubelet recorded the end.
+    /// Whether the kubelet's state file records a node shutdown in progress. Ignores a record from before this agent started: the machine
+    /// may have powered off before the kubelet recorded the end.
     /// </summary>
     private bool KubeletShutsDown()
     {

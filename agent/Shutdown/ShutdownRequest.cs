@@ -12,7 +12,9 @@ namespace Cpctl.Agent.Shutdown;
 /// <param name="wakeup">Wakes the agent's loop.</param>
 internal sealed class ShutdownRequest(Func<bool> holdsAddress, Wakeup wakeup, TimeProvider time)
 {
-    /// <summary>Longer than the host's timeout for one request.</summary>
+    /// <summary>
+    /// How long a shutdown request stays active unless it is repeated. It is longer than the host's timeout for one request.
+    /// </summary>
     private static readonly TimeSpan Lapse = TimeSpan.FromSeconds(15);
 
     private long _asked;
@@ -32,8 +34,8 @@ internal sealed class ShutdownRequest(Func<bool> holdsAddress, Wakeup wakeup, Ti
     }
 
     /// <summary>
-    /// Drops connection attempts instead of refusing them until the address has moved. TCP retransmits after a second and then reaches the
-    /// next holder.
+    /// Drops connection attempts instead of refusing them until the virtual IP has moved. TCP retransmits after a second and then reaches
+    /// the node that has taken the address.
     /// </summary>
     private async Task DelayRefusalsAsync(CancellationToken cancellationToken)
     {

@@ -6,8 +6,8 @@ using Cpctl.Api.Node;
 namespace Cpctl.Agent.Slots;
 
 /// <summary>
-/// Redirects this node's API server port to one of two slots, in cpctl's own nftables table. The kernel's rules are the only state, so the
-/// agent, bootstrap and a user of nft all see the same. They are lost with the network namespace, that is at a reboot.
+/// Redirects this node's API server port to one of two ports (slots), in cpctl's own nftables table. The kernel's rules are the only state,
+/// so the agent, bootstrap and a user of nft all see the same. They are lost with the network namespace, that is at a reboot.
 /// </summary>
 public sealed class ApiServerSlots : IApiServerSlots
 {

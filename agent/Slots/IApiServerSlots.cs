@@ -2,7 +2,7 @@ using Cpctl.Agent.Nftables;
 
 namespace Cpctl.Agent.Slots;
 
-/// <summary>Controls to which of the two API server slots this node's port 6443 is redirected.</summary>
+/// <summary>Controls to which of the two API server ports (slots) this node's port 6443 is redirected.</summary>
 public interface IApiServerSlots
 {
     /// <summary>

@@ -66,7 +66,9 @@ internal sealed record ServiceRoute(IPAddress Node, IPAddress? Service)
             select WhileHere(address, node, slot),
         ];
 
-    /// <summary>A rule that applies only while this node holds the address, so that connections otherwise reach its holder.</summary>
+    /// <summary>
+    /// A rule that applies only while this node holds the virtual IP, so that connections otherwise reach the node that does.
+    /// </summary>
     private static string WhileHere(IPAddress address, IPAddress node, int slot) =>
         $"{Family(node)} daddr {address} tcp dport {ComponentPorts.ApiServer} "
         + $"fib daddr type local dnat {Family(node)} to {new IPEndPoint(node, slot)}";

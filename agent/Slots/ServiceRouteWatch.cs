@@ -10,7 +10,9 @@ namespace Cpctl.Agent.Slots;
 /// <param name="renew">Writes the rules, with or without the one for the Service.</param>
 internal sealed class ServiceRouteWatch(Func<bool?> isReady, Func<bool, CancellationToken, Task> renew, TimeProvider time)
 {
-    /// <summary>Enough polls to outlast the switch of API servers in a rollout.</summary>
+    /// <summary>
+    /// The number of consecutive unready polls after which the route is removed; enough to outlast the switch of API servers in a rollout.
+    /// </summary>
     private const int UnreadyThreshold = 3;
 
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(3);

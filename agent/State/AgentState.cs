@@ -74,10 +74,10 @@ internal sealed record AgentState
     /// <summary>The last known client URLs of the etcd members, for finding them while no API is up.</summary>
     public IReadOnlyList<string> EtcdEndpoints { get; set; } = [];
 
-    /// <summary>The epoch of the etcd cluster.</summary>
+    /// <summary>The cluster's epoch, a number that every bootstrap, restore and recovery increases.</summary>
     public long Epoch { get; set; } = 1;
 
-    /// <summary>The cluster that has taken over from this one; null when there is none, or this node has joined it.</summary>
+    /// <summary>The restored cluster that has taken over from this one; null when there is none, or this node has joined it.</summary>
     public Successor? Successor { get; init; }
 
     /// <summary>The desired revision failed before and is being retried.</summary>
@@ -105,11 +105,15 @@ internal sealed record AgentState
             IsUnconfirmed = false,
         };
 
-    /// <summary>Records the cluster that has taken over, unless its epoch is not newer than the known ones.</summary>
+    /// <summary>
+    /// Records the restored cluster that has taken over, unless its epoch (which each restore increases) is not newer than the known ones.
+    /// </summary>
     public AgentState WithSuccessor(Successor? successor) =>
         successor is not null && successor.Epoch > Math.Max(Epoch, Successor?.Epoch ?? 0) ? this with { Successor = successor } : this;
 
-    /// <summary>Clears the successor once the node's member is a voter in its epoch or a later one.</summary>
+    /// <summary>
+    /// Forgets the restored cluster that has taken over, once this node's etcd member is a voter in that cluster or a later one.
+    /// </summary>
     public AgentState Arrived(long epoch) =>
         Successor is { } successor && epoch >= successor.Epoch ? this with { Successor = null, Epoch = Math.Max(Epoch, epoch) } : this;
 

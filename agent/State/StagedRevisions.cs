@@ -13,7 +13,7 @@ namespace Cpctl.Agent.State;
 /// </summary>
 internal sealed class StagedRevisions(NodePaths paths, NodeIdentity node)
 {
-    /// <summary>Enough for troubleshooting; the API has all revisions.</summary>
+    /// <summary>How many of the newest revisions stay on disk. That is enough for troubleshooting; the API has all of them.</summary>
     private const int Kept = 10;
 
     private const string IndexName = "staged.json";
@@ -63,7 +63,7 @@ internal sealed class StagedRevisions(NodePaths paths, NodeIdentity node)
         Write(revision, slot, files);
     }
 
-    /// <summary>Restages the API server's files for another slot.</summary>
+    /// <summary>Restages the API server's files for the other of its two ports (slots).</summary>
     /// <exception cref="InvalidDataException">The revision is not here, or damaged.</exception>
     public void Restage(long number, int slot)
     {

@@ -5,7 +5,7 @@ using Cpctl.StaticPods.Rendering.Components;
 
 namespace Cpctl.Agent.State;
 
-/// <summary>A revision as staged on this node: placeholders filled, slot chosen.</summary>
+/// <summary>A revision as staged on this node: placeholders filled, API server port chosen.</summary>
 /// <param name="Number">The revision.</param>
 /// <param name="Slot">The port its API server was given when it was staged.</param>
 /// <param name="Pods">Its static pods.</param>

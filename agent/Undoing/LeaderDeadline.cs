@@ -10,7 +10,10 @@ namespace Cpctl.Agent.Undoing;
 /// </param>
 internal sealed class LeaderDeadline(TimeSpan timeout)
 {
-    /// <summary>An operator keeps using the replaced API server while that drains, so renewals before this time prove nothing.</summary>
+    /// <summary>
+    /// The time after a commit during which lease renewals prove nothing, because an operator keeps using the replaced API server while
+    /// that drains.
+    /// </summary>
     public static readonly TimeSpan Draining = TimeSpan.FromMinutes(2);
 
     private TimeSpan _counted;

@@ -27,7 +27,9 @@ internal sealed class LeaderWatch(
     private static readonly TimeSpan Pause = TimeSpan.FromSeconds(15);
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(5);
 
-    /// <summary>The delay between nodes. Reverting and taking over the lease take less than two minutes.</summary>
+    /// <summary>
+    /// The delay between the deadlines at which successive nodes revert. Reverting and taking over the lease take less than two minutes.
+    /// </summary>
     private static readonly TimeSpan Stagger = TimeSpan.FromMinutes(3);
 
     private LeaderDeadline? _deadline;

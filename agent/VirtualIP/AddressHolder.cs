@@ -45,12 +45,13 @@ public sealed class AddressHolder(
     /// <summary>The poll interval without a virtual address, and after a problem that a user has to fix.</summary>
     private static readonly TimeSpan Idle = TimeSpan.FromSeconds(5);
 
-    /// <summary>The timeout for releasing the record when the process exits.</summary>
+    /// <summary>The timeout for clearing the etcd record of who holds the virtual IP when the process exits.</summary>
     private static readonly TimeSpan FreeingLimit = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan BetweenTries = TimeSpan.FromMilliseconds(50);
 
     /// <summary>
-    /// The first renewals repeat the announcement, because frames can be lost. Later every tenth does, and checks for conflicts.
+    /// The number of first renewals that repeat the virtual IP's announcement, because frames can be lost. Later every tenth does, and
+    /// checks for conflicts.
     /// </summary>
     private const int FirstAnnouncements = 5;
     private const int BetweenAnnouncements = 10;
@@ -67,7 +68,7 @@ public sealed class AddressHolder(
 
     public string Name => "virtual-ip";
 
-    /// <summary>For the node's status; null without a virtual address.</summary>
+    /// <summary>The virtual IP's state for the node's status; null if the cluster has none.</summary>
     public VirtualIPStatus? Status { get; private set; }
 
     private bool HasAddress => _renewed is var (at, lifetime) && time.GetElapsedTime(at) < lifetime;
@@ -106,7 +107,8 @@ public sealed class AddressHolder(
     }
 
     /// <summary>
-    /// Releases the address, so that another node can take it at once. Call it when the agent stops without a successor on this node.
+    /// Releases the address, so that another node can take it at once. Call it when the agent stops and no newer agent replaces it on this
+    /// node.
     /// </summary>
     public async Task ReleaseAddressAsync()
     {
@@ -300,7 +302,9 @@ public sealed class AddressHolder(
             _conflictProbe = address.FindConflictAsync(cancellationToken);
     }
 
-    /// <summary>Removes the address before it frees the record, because another node takes a free record at once.</summary>
+    /// <summary>
+    /// Removes the virtual IP from this machine and only then frees its record in etcd, because another node takes a free record at once.
+    /// </summary>
     private async Task ReleaseAsync(IVirtualAddress address, HolderRecord record, string why, CancellationToken cancellationToken)
     {
         GiveUp(address, why);

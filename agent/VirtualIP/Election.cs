@@ -7,7 +7,7 @@ namespace Cpctl.Agent.VirtualIP;
 /// </summary>
 internal static class Election
 {
-    /// <summary>How often the holder renews its record.</summary>
+    /// <summary>How often the node that holds the virtual IP renews its record in etcd.</summary>
     public static readonly TimeSpan Renewal = TimeSpan.FromSeconds(1);
 
     /// <summary>The longest time from the start of a renewal until the address's lifetime in the kernel ends.</summary>
@@ -16,13 +16,18 @@ internal static class Election
     /// <summary>By how much the kernel may be late: it checks lifetimes once a second, and rounds its timers.</summary>
     public static readonly TimeSpan KernelDelay = TimeSpan.FromSeconds(1.25);
 
-    /// <summary>A record of this age is challenged. That does not harm a live holder, whose next renewal clears the challenge.</summary>
+    /// <summary>
+    /// The age at which other nodes challenge the virtual IP's record in etcd. That does not harm a live holder, whose next renewal clears
+    /// the challenge.
+    /// </summary>
     public static readonly TimeSpan ChallengeAfter = TimeSpan.FromSeconds(1.5);
 
-    /// <summary>After a challenge has stood for this long, the holder's kernel has removed the address.</summary>
+    /// <summary>
+    /// How long a challenge must stand before another node takes the virtual IP. By then the old holder's kernel has removed the address.
+    /// </summary>
     public static readonly TimeSpan TakeOverAfter = Term + KernelDelay;
 
-    /// <summary>The part of a term that is reserved for the call to the kernel.</summary>
+    /// <summary>The time reserved for the kernel call that extends the virtual IP's lifetime.</summary>
     private static readonly TimeSpan KernelCall = TimeSpan.FromMilliseconds(250);
 
     /// <param name="node">This node's name.</param>
@@ -47,13 +52,13 @@ internal static class Election
     }
 
     /// <summary>
-    /// What is left of the term, in the whole seconds that the kernel takes; zero or less when the renewal came too late.
+    /// The virtual IP's remaining lifetime, in the whole seconds that the kernel takes; zero or less when the renewal came too late.
     /// </summary>
     /// <param name="elapsed">Since the renewal began.</param>
     public static TimeSpan Lifetime(TimeSpan elapsed) => TimeSpan.FromSeconds(Math.Floor((Term - KernelCall - elapsed).TotalSeconds));
 }
 
-/// <summary>The record in etcd that names the holder.</summary>
+/// <summary>The record in etcd that names the node that holds the virtual IP.</summary>
 /// <param name="Holder">The node's name; null when nobody has the address.</param>
 /// <param name="Revision">The etcd revision of the last write, which changes with each renewal; 0 before the first.</param>
 /// <param name="IsChallenged">Another node takes the address unless the holder renews the record.</param>
@@ -67,18 +72,22 @@ public sealed record HolderRecord(string? Holder, long Revision, bool IsChalleng
 /// <summary>What a node does about the virtual address.</summary>
 internal enum ElectionStep
 {
-    /// <summary>Another node has it, or this one can't serve it.</summary>
+    /// <summary>Do nothing: another node has the virtual IP, or this one can't serve it.</summary>
     Wait,
 
-    /// <summary>Mark the record: from now on its holder keeps the address only if it writes the record again.</summary>
+    /// <summary>
+    /// Mark the virtual IP's record in etcd: from now on the node that holds the address keeps it only if it writes the record again.
+    /// </summary>
     Challenge,
 
-    /// <summary>Make sure that no other machine has it, write the record, and add the address.</summary>
+    /// <summary>Make sure that no other machine has the virtual IP, record this node as its holder in etcd, and add the address.</summary>
     Take,
 
-    /// <summary>Write the record again, then extend the address's lifetime.</summary>
+    /// <summary>Write the virtual IP's record in etcd again, then extend the address's lifetime.</summary>
     Renew,
 
-    /// <summary>Remove the address, and only then free the record if it is this node's: the next holder takes it at once.</summary>
+    /// <summary>
+    /// Remove the virtual IP, and only then free its record in etcd if that names this node: the next node takes it at once.
+    /// </summary>
     Release,
 }

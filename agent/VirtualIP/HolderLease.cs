@@ -8,15 +8,15 @@ namespace Cpctl.Agent.VirtualIP;
 /// <param name="others">The client URLs of other members, used while this node's member restarts.</param>
 internal sealed class HolderLease(EtcdMemberPool pool, Func<IEnumerable<string>> others) : IHolderLease
 {
-    /// <summary>Outside the API server's prefix.</summary>
+    /// <summary>The etcd key of the virtual IP's record. It is outside the API server's prefix.</summary>
     private const string Key = "cpctl.dev/virtual-ip";
 
-    /// <summary>A suffix of the holder's name, which can't contain a space.</summary>
+    /// <summary>The suffix that marks the record as challenged. It follows the holding node's name, which can't contain a space.</summary>
     private const string Challenged = " challenged";
 
     private int _failures;
 
-    /// <summary>A renewal that takes longer comes too late.</summary>
+    /// <summary>The timeouts of etcd requests for the virtual IP's record. A renewal that takes longer comes too late.</summary>
     public static EtcdTimeouts Deadlines { get; } =
         new()
         {

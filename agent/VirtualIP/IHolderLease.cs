@@ -2,7 +2,7 @@ using Cpctl.Etcd.Client;
 
 namespace Cpctl.Agent.VirtualIP;
 
-/// <summary>The record that names the holder, which all control-plane nodes share.</summary>
+/// <summary>The record, shared by all control-plane nodes, that names the node that holds the virtual IP.</summary>
 public interface IHolderLease
 {
     /// <exception cref="EtcdException">No quorum, or this member does not answer; the next call asks another one.</exception>

@@ -21,7 +21,7 @@ public sealed class ServerEligibility(
     TimeProvider time
 )
 {
-    /// <summary>Two timeouts and a hand-over take less than two seconds.</summary>
+    /// <summary>The timeout of one readiness probe. Two timeouts and moving the virtual IP take less than two seconds.</summary>
     public static readonly TimeSpan ProbeTimeout = TimeSpan.FromMilliseconds(650);
 
     private DebouncedReadiness _readiness;

@@ -4,7 +4,7 @@ using Cpctl.Api.Contract.Resources;
 
 namespace Cpctl.Agent.Worker;
 
-/// <summary>A worker has no etcd member and knows of none.</summary>
+/// <summary>The etcd access of a worker, which has no member and knows of none.</summary>
 internal sealed class NoEtcd : INodeEtcd
 {
     public EtcdClusterStatus? Cluster => null;

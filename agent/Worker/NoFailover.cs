@@ -2,7 +2,7 @@ using Cpctl.Agent.Failover;
 
 namespace Cpctl.Agent.Worker;
 
-/// <summary>A worker has no etcd that could be replaced.</summary>
+/// <summary>The etcd failover of a worker, which does nothing because a worker has no etcd.</summary>
 internal sealed class NoFailover : IEtcdFailover
 {
     public Task<EtcdFailoverState> StateAsync(CancellationToken cancellationToken) => Task.FromResult(EtcdFailoverState.Closed);

@@ -2,7 +2,7 @@ using Cpctl.Agent.Slots;
 
 namespace Cpctl.Agent.Worker;
 
-/// <summary>A worker has no API server and needs no redirect.</summary>
+/// <summary>The port 6443 redirect of a worker, which does nothing because a worker has no API server.</summary>
 internal sealed class NoSlots : IApiServerSlots
 {
     public Task<int?> CurrentAsync(CancellationToken cancellationToken) => Task.FromResult<int?>(null);

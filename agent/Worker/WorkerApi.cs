@@ -92,8 +92,9 @@ internal sealed class WorkerApi : IAgentApi
     public ControlPlane? ControlPlane => _controlPlanes.Get(null, ControlPlane.OnlyName);
 
     /// <summary>
-    /// Applied without waiting for the control plane's rollout, because containerd falls back to the registry when a mirror fails. Null
-    /// before the first status response, so that the pool's registries are not removed and then restored.
+    /// The node's registry settings. They are applied without waiting for the control plane's rollout, because containerd falls back to the
+    /// registry when a mirror fails. Null before the first status response, so that the pool's registries are not removed and then
+    /// restored.
     /// </summary>
     public NodeRegistries? Registries => _hasAnswer && ControlPlane is { } cluster ? new(cluster.Spec.Registries, _poolRegistries) : null;
 

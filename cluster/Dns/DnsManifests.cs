@@ -10,7 +10,8 @@ namespace Cpctl.Cluster.Dns;
 internal static class DnsManifests
 {
     /// <summary>
-    /// A hash of the image and configuration. Topology spread counts only pods with the same value, so it also holds in a rollout.
+    /// The label with a hash of the image and configuration. Topology spread counts only pods with the same value, so it also holds in a
+    /// rollout.
     /// </summary>
     public const string ConfigLabel = "cpctl.dev/config";
 
@@ -19,7 +20,10 @@ internal static class DnsManifests
     /// <summary>The user "nonroot" of the official images.</summary>
     private const int User = 65532;
 
-    /// <summary>From this minor on, every supported kubelet is at least v1.22, which lets a pod open low ports to non-root users.</summary>
+    /// <summary>
+    /// The Kubernetes minor from which CoreDNS runs as non-root. Every supported kubelet is then at least v1.22, which lets a pod open low
+    /// ports to non-root users.
+    /// </summary>
     private const int NonRootSince = 24;
 
     private const int PolicyV1Since = 21;

@@ -13,12 +13,14 @@ namespace Cpctl.Cluster.Endpoint;
 /// </summary>
 internal static class ReachabilityProbe
 {
-    /// <summary>The server's certificate is from this cluster but lacks the host; an endpoint move fixes this.</summary>
+    /// <summary>
+    /// The problem reported when the server's certificate is from this cluster but lacks the host; an endpoint move fixes this.
+    /// </summary>
     public const string NameMissing = "the server's certificate does not include this host";
 
     public const string Untrusted = "the server has no valid certificate of this cluster's CA";
 
-    /// <summary>Longer than a resolver's timeout for its first DNS server.</summary>
+    /// <summary>The timeout of one probe. It is longer than a resolver's timeout for its first DNS server.</summary>
     private static readonly TimeSpan Limit = TimeSpan.FromSeconds(8);
 
     /// <param name="endpoint">host:port.</param>

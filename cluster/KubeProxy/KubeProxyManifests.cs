@@ -15,7 +15,9 @@ internal static class KubeProxyManifests
     public const string Name = ManifestsReference.KubeProxy;
     public const string Namespace = "kube-system";
 
-    /// <summary>A hash of the configuration, so that a change restarts every pod. It also marks the DaemonSet as cpctl's.</summary>
+    /// <summary>
+    /// The annotation with a hash of the configuration, so that a change restarts every pod. It also marks the DaemonSet as cpctl's.
+    /// </summary>
     public const string ConfigAnnotation = "cpctl.dev/config";
 
     /// <summary>
@@ -63,7 +65,8 @@ internal static class KubeProxyManifests
     }
 
     /// <summary>
-    /// A kube-proxy that lags behind spec.version keeps its current image, because the spec names only the new version's image.
+    /// Chooses kube-proxy's image. A kube-proxy that lags behind spec.version keeps its current image, because the spec names only the new
+    /// version's image.
     /// </summary>
     private static string Image(ControlPlaneSpec spec, KubeProxyFacts facts, string version) =>
         version != spec.Version && version == facts.Running && facts.RunningImage is { } running

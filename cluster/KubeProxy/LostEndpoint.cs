@@ -13,7 +13,7 @@ namespace Cpctl.Cluster.KubeProxy;
 /// <param name="Last">The time of the latest such report, on the same clock.</param>
 internal sealed record LostEndpoint(DateTimeOffset Since, DateTimeOffset Last)
 {
-    /// <summary>Longer than the replacement of an agent takes.</summary>
+    /// <summary>How long a node may lack its local endpoint before kube-proxy stops using it. Replacing an agent takes less.</summary>
     public static readonly TimeSpan Limit = TimeSpan.FromMinutes(3);
 
     /// <param name="before">The node's previous record; null if it had its endpoint.</param>

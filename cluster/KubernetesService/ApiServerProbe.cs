@@ -14,13 +14,14 @@ namespace Cpctl.Cluster.KubernetesService;
 public sealed class ApiServerProbe : IDisposable
 {
     /// <summary>
-    /// Only API server certificates contain this name. The CA alone proves too little, because it also signs kubelet certificates.
+    /// The name that a probed server's certificate must contain; only those of API servers do. The CA alone proves too little, because it
+    /// also signs kubelet certificates.
     /// </summary>
     private const string ServiceName = "kubernetes.default.svc";
 
     private static readonly TimeSpan DefaultTimeout = TimeSpan.FromSeconds(2);
 
-    /// <summary>Bounds the time to detect a server that no longer accepts new connections.</summary>
+    /// <summary>How long a connection is reused. This bounds the time to detect a server that no longer accepts new connections.</summary>
     private static readonly TimeSpan ConnectionLifetime = TimeSpan.FromSeconds(30);
 
     private readonly string _authorityFile;

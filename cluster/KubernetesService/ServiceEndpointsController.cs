@@ -15,7 +15,7 @@ public sealed partial class ServiceEndpointsController : IController
     private const string FieldManager = ComponentNames.Operator;
     private static readonly TimeSpan ProbeInterval = TimeSpan.FromSeconds(3);
 
-    /// <summary>The objects are rewritten at this interval, in case another client has changed them.</summary>
+    /// <summary>The interval at which the Endpoints and EndpointSlice are rewritten, in case another client has changed them.</summary>
     private static readonly TimeSpan RewriteInterval = TimeSpan.FromMinutes(1);
 
     private readonly IKubernetesClient _client;
@@ -26,7 +26,7 @@ public sealed partial class ServiceEndpointsController : IController
     private readonly ILogger _logger;
     private readonly ReadyServers _servers = new();
 
-    /// <summary>The caller runs the informers.</summary>
+    /// <summary>Creates the controller. The caller runs the informers.</summary>
     /// <param name="client">Writes Endpoints and EndpointSlice.</param>
     /// <param name="controlPlanes">Supplies the Kubernetes version.</param>
     /// <param name="nodes">Supplies the addresses.</param>

@@ -5,7 +5,7 @@ using Cpctl.Pki.Joining;
 
 namespace Cpctl.Cluster.Manifests;
 
-/// <summary>The sets that spec.manifests names, from their ConfigMaps.</summary>
+/// <summary>Loads the manifest sets that spec.manifests names from their ConfigMaps.</summary>
 internal static class ConfiguredSets
 {
     public static async Task<IReadOnlyList<LoadedManifestSet>> ReadAsync(
@@ -55,7 +55,7 @@ internal static class ConfiguredSets
         }
     }
 
-    /// <summary>As UTF-8, unless a byte order mark names another encoding.</summary>
+    /// <summary>Decodes a file as UTF-8, unless a byte order mark names another encoding.</summary>
     private static string Decode(byte[] content)
     {
         using var reader = new StreamReader(new MemoryStream(content));

@@ -18,7 +18,7 @@ internal sealed record ManifestInventory(IReadOnlyList<(string Set, ManifestObje
     public static ManifestInventory Of(ConfigMap? map) =>
         new([.. (map?.Data?.GetValueOrDefault(Key) ?? "").Split('\n').Select(Parse).OfType<(string, ManifestObjectReference)>()]);
 
-    /// <summary>The ConfigMap, to be applied.</summary>
+    /// <summary>Renders the inventory as a ConfigMap manifest.</summary>
     public JsonObject ToManifest() =>
         new()
         {

@@ -19,7 +19,7 @@ internal sealed class ManifestRun(IKubernetesClient client, IObjectClient admin)
     private readonly List<string> _kept = [];
     private bool _isSilent;
 
-    /// <summary>What was deleted.</summary>
+    /// <summary>The objects that this run has pruned.</summary>
     public List<string> Deleted { get; } = [];
 
     /// <summary>The applied workloads and their pod counts.</summary>

@@ -130,7 +130,9 @@ public sealed class ClusterMetrics
     public static IReadOnlyList<MetricDefinition> All { get; } =
     [Latest, Retained, Nodes, Target, Current, LastGood, Failed, Heartbeat, ClockOffset, Expiry, Unreachable, EtcdQuota, ConditionMetric];
 
-    /// <summary>Control-plane nodes only: workers have no revisions, and there may be thousands of them.</summary>
+    /// <summary>
+    /// Registers a metric with one value per control-plane node. Workers have no revisions, and there may be thousands of them.
+    /// </summary>
     private void EachNode(Meter meter, MetricDefinition metric, Func<ControlPlaneNode, double?> value) =>
         metric.Observe(meter, () =>
             from node in _leads() ? _nodes.List() : []

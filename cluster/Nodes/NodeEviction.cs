@@ -7,8 +7,8 @@ using Cpctl.Pki.Signers;
 namespace Cpctl.Cluster.Nodes;
 
 /// <summary>
-/// Evicts a node whose machine may be compromised: records its identity and keys first, then revokes its access to the signers and deletes
-/// the bootstrap tokens.
+/// Evicts a node whose machine may be compromised: records its identity and keys first, then revokes its access to the cluster's CA and
+/// signing keys and deletes the bootstrap tokens.
 /// </summary>
 internal sealed class NodeEviction(IKubernetesClient client, Func<SignerSet> signers, TimeProvider time)
 {

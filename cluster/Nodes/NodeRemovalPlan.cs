@@ -7,13 +7,14 @@ namespace Cpctl.Cluster.Nodes;
 
 /// <summary>
 /// Decides when a control-plane node leaves and when its objects are deleted. Invariants: nothing is decided without an etcd quorum; the
-/// objects are deleted only after the etcd member is removed; a replaced node leaves only when its successor is a voter, or when it is
+/// objects are deleted only after the etcd member is removed; a replaced node leaves only when its replacement is a voter, or when it is
 /// dead.
 /// </summary>
 internal static class NodeRemovalPlan
 {
     /// <summary>
-    /// One and a half heartbeats. Shorter than usual, because the deleted Node and the dead member already indicate a dead machine.
+    /// How long an agent must be silent for its machine to count as dead: one and a half heartbeats. That is shorter than usual, because
+    /// the deleted Node and the dead member already indicate a dead machine.
     /// </summary>
     private static readonly TimeSpan Silence = TimeSpan.FromSeconds(45);
 

@@ -8,7 +8,7 @@ namespace Cpctl.Cluster.Nodes;
 /// </summary>
 internal static class WorkerRemovalPlan
 {
-    /// <summary>Four heartbeats.</summary>
+    /// <summary>How long a worker's agent must be silent to count as gone: four heartbeats.</summary>
     private static readonly TimeSpan Silence = TimeSpan.FromMinutes(2);
 
     /// <summary>How long a worker that has never reported is kept, so that an interrupted join can be resumed.</summary>

@@ -14,8 +14,8 @@ using Microsoft.Extensions.Logging;
 namespace Cpctl.Cluster.OwnObjects;
 
 /// <summary>
-/// The objects other than CRDs and shared roles that a node can recreate from its disk: cluster-info, each agent's roles, and the signers
-/// sealed to this node.
+/// The objects other than CRDs and shared roles that a node can recreate from its disk: cluster-info, each agent's roles, and the cluster's
+/// CA and signing keys encrypted to this node.
 /// </summary>
 public sealed class ClusterOfNode(NodePaths paths, NodeIdentity node)
 {
@@ -76,8 +76,8 @@ public sealed class ClusterOfNode(NodePaths paths, NodeIdentity node)
         ClusterInfo.Of(controlPlane.Spec.ClusterName, controlPlane.Endpoint ?? node.Endpoint, signers.Cluster.Bundle, signers.ClusterId);
 
     /// <summary>
-    /// Seals the signers to this node again if the Secret has no entry for it. Each node does this for itself, because no other node has
-    /// its key.
+    /// Encrypts the cluster's CA and signing keys to this node again if the Secret has no entry for it. Each node does this for itself,
+    /// because no other node has its key.
     /// </summary>
     /// <returns>Whether the Secret was changed.</returns>
     public async Task<bool> EnsureSealedAsync(

@@ -64,8 +64,8 @@ internal static class FlowControlObjects
     }
 
     /// <summary>
-    /// The level gets 10 shares, next to about 240 of Kubernetes' own levels. Requests are queued per user, so that one node's agent can't
-    /// delay the others.
+    /// Builds the PriorityLevelConfiguration. It gets 10 shares, next to about 240 of Kubernetes' own levels. Requests are queued per user,
+    /// so that one node's agent can't delay the others.
     /// </summary>
     private static JsonObject Level(string version, string shares) =>
         Manifest(
@@ -92,8 +92,8 @@ internal static class FlowControlObjects
         );
 
     /// <summary>
-    /// The schema takes precedence over Kubernetes' suggested schemas (100 and above), so that it also matches the operators' lease
-    /// requests.
+    /// Builds the FlowSchema. It takes precedence over Kubernetes' suggested schemas (100 and above), so that it also matches the
+    /// operators' lease requests.
     /// </summary>
     private static JsonObject Schema(string version) =>
         Manifest(

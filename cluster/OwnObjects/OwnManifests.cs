@@ -10,7 +10,10 @@ namespace Cpctl.Cluster.OwnObjects;
 /// <summary>The resource definitions and roles that this cpctl works with.</summary>
 public static class OwnManifests
 {
-    /// <summary>Shared by bootstrap and the operators, so that a later apply removes fields that an earlier one set.</summary>
+    /// <summary>
+    /// The server-side apply field manager. Bootstrap and the operators share it, so that a later apply removes fields that an earlier one
+    /// set.
+    /// </summary>
     public const string FieldManager = "cpctl-bootstrap";
 
     /// <summary>The CRDs, then the roles, which may refer to them.</summary>

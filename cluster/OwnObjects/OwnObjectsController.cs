@@ -107,7 +107,10 @@ public sealed partial class OwnObjectsController(
         await admin.ApplyAsync(own.ToManifest(), OwnManifests.FieldManager, cancellationToken);
     }
 
-    /// <summary>Cached, because the hash covers all CRDs, and building them allocates megabytes.</summary>
+    /// <summary>
+    /// The version and hash of this cpctl's CRDs and roles. It is cached, because the hash covers all CRDs, and building them allocates
+    /// megabytes.
+    /// </summary>
     private OwnObjectsVersion OwnVersion(ReleaseVersion? server)
     {
         if (_own is not { } known || known.Server != server)
@@ -206,7 +209,7 @@ public sealed partial class OwnObjectsController(
     public static string NameOf(JsonObject manifest) =>
         $"{manifest["kind"]} {(manifest["metadata"]!["namespace"] is { } ns ? $"{ns}/" : "")}{manifest["metadata"]!["name"]}";
 
-    /// <summary>Null when it is not there, may not be read, or its kind is not known.</summary>
+    /// <summary>Reads an object; null when it does not exist, may not be read, or its kind is not known.</summary>
     private static async Task<T?> TryReadAsync<T>(Func<Task<T?>> read)
         where T : class
     {

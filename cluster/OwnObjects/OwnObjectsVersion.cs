@@ -18,7 +18,7 @@ internal sealed record OwnObjectsVersion(string Version, string Fingerprint)
             ? new OwnObjectsVersion(version, fingerprint)
             : null;
 
-    /// <summary>The ConfigMap, to be applied.</summary>
+    /// <summary>Renders this version as a ConfigMap manifest.</summary>
     public JsonObject ToManifest() =>
         new()
         {

@@ -10,13 +10,13 @@ namespace Cpctl.Cluster.Registries;
 /// <summary>Secret cpctl-system/registry-credentials: credentials for registries, for every node of the cluster.</summary>
 public static class RegistryCredentialsSecret
 {
-    /// <summary>The workers' role also names this Secret; it is the only one that they may read.</summary>
+    /// <summary>The Secret's name. The workers' role also contains it, because this is the only Secret that they may read.</summary>
     public const string Name = "registry-credentials";
 
     /// <summary>The key that kubectl create secret docker-registry uses.</summary>
     private const string Key = ".dockerconfigjson";
 
-    /// <summary>The object to apply.</summary>
+    /// <summary>Builds the Secret's manifest.</summary>
     public static JsonObject Of(CredentialsFile credentials) =>
         new()
         {

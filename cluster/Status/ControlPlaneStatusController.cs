@@ -34,7 +34,7 @@ public sealed partial class ControlPlaneStatusController : ControlPlaneControlle
     private readonly TimeProvider _time;
     private readonly ILogger _logger;
 
-    /// <summary>The caller runs the caches.</summary>
+    /// <summary>Creates the controller. The caller runs the caches.</summary>
     public ControlPlaneStatusController(
         IKubernetesClient client,
         ClusterCaches caches,

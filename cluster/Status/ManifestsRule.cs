@@ -52,7 +52,7 @@ public sealed class ManifestsRule(Func<ManifestsReport?> lastReport) : IConditio
         };
     }
 
-    /// <summary>Manifest problems never degrade the control plane.</summary>
+    /// <summary>Returns no problems, because manifests never degrade the control plane.</summary>
     public IEnumerable<(string Reason, string Message)> Problems(ControlPlane controlPlane, DateTimeOffset now) => [];
 
     /// <summary>A new leader repeats the previous leader's condition until it has its own report.</summary>

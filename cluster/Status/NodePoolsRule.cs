@@ -74,6 +74,6 @@ public sealed class NodePoolsRule(Func<IReadOnlyList<NodePool>?> listPools, Func
         node is { Spec: { Pool: null, PoolKubelet: { } given }, Status: { Phase: AgentPhases.Failed or AgentPhases.FallingBack } status }
         && status.PoolKubeletId != PoolKubelet.IdOf(given);
 
-    /// <summary>Pool problems never degrade the control plane.</summary>
+    /// <summary>Returns no problems, because node pools never degrade the control plane.</summary>
     public IEnumerable<(string Reason, string Message)> Problems(ControlPlane controlPlane, DateTimeOffset now) => [];
 }

@@ -118,7 +118,10 @@ internal static class NodeRules
                 + $"ready{(component.Message is { Length: > 0 } message ? $": {message}" : "")}{LeaseLoss.Note(component.Name, cause)}"
         );
 
-    /// <summary>Skips nodes in a rollout: an agent gets the capability to probe the network only when it is replaced.</summary>
+    /// <summary>
+    /// Reports the nodes' problems with the virtual IP. Skips nodes in a rollout: an agent gets the capability to probe the network only
+    /// when it is replaced.
+    /// </summary>
     private static IEnumerable<(string, string)> VirtualAddress(StatusInputs inputs) =>
         from node in inputs.Rollout
         where node.Reachable && !node.IsNew && !node.IsBusy

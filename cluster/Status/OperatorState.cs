@@ -6,7 +6,9 @@ namespace Cpctl.Cluster.Status;
 /// <param name="node">The name of its node.</param>
 public sealed class OperatorState(string node, TimeProvider time)
 {
-    /// <summary>A healthy new leader writes its first status well within this time.</summary>
+    /// <summary>
+    /// How long a new leader may take to write its first status before that counts as a problem. A healthy one is much faster.
+    /// </summary>
     private static readonly TimeSpan FirstStatus = TimeSpan.FromSeconds(15);
 
     private long _ledSince;

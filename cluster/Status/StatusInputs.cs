@@ -14,7 +14,7 @@ internal sealed record StatusInputs
     /// <summary>The control-plane nodes as their agents report.</summary>
     public required IReadOnlyList<ControlPlaneNode> Nodes { get; init; }
 
-    /// <summary>The same nodes, as the rollout sees them.</summary>
+    /// <summary>The control-plane nodes, as the rollout sees them.</summary>
     public required IReadOnlyList<RolloutNode> Rollout { get; init; }
 
     /// <summary>What the rollout decided last; null before its first decision.</summary>
@@ -35,7 +35,7 @@ internal sealed record StatusInputs
     /// <summary>host:port in the newest revision; null while there is none.</summary>
     public string? Endpoint { get; init; }
 
-    /// <summary>Null unless the spec requests another endpoint.</summary>
+    /// <summary>The progress of the move to another API endpoint; null unless the spec requests one.</summary>
     public EndpointMove? Move { get; init; }
 
     /// <summary>The Kubernetes version of a revision; null when that revision is gone.</summary>

@@ -10,7 +10,7 @@ public sealed record StatusReport
 
     public required Health Health { get; init; }
 
-    /// <summary>Why it is not healthy, one sentence each.</summary>
+    /// <summary>Why the cluster is not healthy, one sentence each.</summary>
     public required IReadOnlyList<string> Problems { get; init; }
 
     public ClusterSummary? Cluster { get; init; }
@@ -18,7 +18,7 @@ public sealed record StatusReport
     /// <summary>When the leading operator last renewed the status, by its own clock.</summary>
     public DateTimeOffset? RenewedAt { get; init; }
 
-    /// <summary>The node of that operator.</summary>
+    /// <summary>The node of the operator that last renewed the status.</summary>
     public string? RenewedBy { get; init; }
 
     public IReadOnlyList<Condition> Conditions { get; init; } = [];

@@ -34,7 +34,7 @@ public sealed class UpdateAvailableRule : IConditionRule
                 ),
             };
 
-    /// <summary>An available update never degrades the control plane; alerts report vulnerabilities.</summary>
+    /// <summary>Returns no problems: an available update never degrades the control plane, and alerts report vulnerabilities.</summary>
     public IEnumerable<(string Reason, string Message)> Problems(ControlPlane controlPlane, DateTimeOffset now) => [];
 
     private static string Fixes(AvailableRelease release) =>

@@ -19,6 +19,6 @@ public sealed class UpdateBlockedRule : IConditionRule
                 : $"spec.updates.automatic is {updates.Automatic}: you install releases by changing the versions of the spec"
         );
 
-    /// <summary>A blocked update never degrades the control plane.</summary>
+    /// <summary>Returns no problems, because a blocked update never degrades the control plane.</summary>
     public IEnumerable<(string Reason, string Message)> Problems(ControlPlane controlPlane, DateTimeOffset now) => [];
 }

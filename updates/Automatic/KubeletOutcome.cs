@@ -16,7 +16,7 @@ internal sealed record KubeletOutcome
     /// <summary>How many kubelets, of any source, have the version of the API servers.</summary>
     public int Changed { get; init; }
 
-    /// <summary>The nodes that do not yet run a verified kubelet of that version.</summary>
+    /// <summary>The nodes that do not yet run a verified kubelet of the API servers' version.</summary>
     public IReadOnlyList<string> Behind { get; init; } = [];
 
     /// <summary>Whether a node is drained to change its kubelet, so that pods may be unschedulable.</summary>

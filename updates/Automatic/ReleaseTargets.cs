@@ -5,11 +5,15 @@ using Cpctl.Updates.Releases;
 
 namespace Cpctl.Updates.Automatic;
 
-/// <summary>Computes update targets: for a new release, for the state before it, and for the fallback after a failure. Pure.</summary>
+/// <summary>
+/// Computes the versions that an update installs (its target): for a new release, for the state before it, and for the fallback after a
+/// failure. Pure.
+/// </summary>
 internal static class ReleaseTargets
 {
     /// <summary>
-    /// The target for a release. A component keeps its running version if the release has no later one, or if etcd would skip a step.
+    /// The versions to install for a release. A component keeps its running version if the release has no later one, or if etcd would skip
+    /// a step.
     /// </summary>
     /// <param name="controlPlane">Must carry the effective spec, with spec.updates.</param>
     public static UpdateTarget Of(Release release, ControlPlane controlPlane, DateTimeOffset now)

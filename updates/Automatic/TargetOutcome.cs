@@ -9,22 +9,22 @@ namespace Cpctl.Updates.Automatic;
 /// <summary>The progress of the effective spec's versions on the control-plane nodes.</summary>
 internal sealed record TargetOutcome
 {
-    /// <summary>The number of nodes that have committed the versions.</summary>
+    /// <summary>The number of nodes that have committed the update's versions.</summary>
     public int Changed { get; init; }
 
-    /// <summary>Whether every node has committed the newest revision with these versions.</summary>
+    /// <summary>Whether every node has committed the newest revision with the update's versions.</summary>
     public bool IsInstalled { get; init; }
 
-    /// <summary>Whether every serving node's last good revision has these versions, so that none can fall back to others.</summary>
+    /// <summary>Whether every serving node's last good revision has the update's versions, so that none can fall back to others.</summary>
     public bool IsEverywhere { get; init; }
 
-    /// <summary>Whether every serving node's target revision has these versions.</summary>
+    /// <summary>Whether every serving node's target revision has the update's versions.</summary>
     public bool HasReachedAll { get; init; }
 
     /// <summary>A node is changing right now.</summary>
     public bool IsBusy { get; init; }
 
-    /// <summary>The node on which the versions failed, and why; null if they failed on none.</summary>
+    /// <summary>The node on which the update's versions failed, and why; null if they failed on none.</summary>
     public ReleaseFailure? Failure { get; init; }
 
     /// <param name="spec">The effective spec.</param>

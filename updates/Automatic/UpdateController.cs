@@ -37,7 +37,7 @@ public sealed partial class UpdateController : ControlPlaneController
     private readonly ILogger _logger;
     private ((string Release, DateTimeOffset Look, int Kubelets) Of, long At, IReadOnlyList<UpdateObstacle> Objections)? _plan;
 
-    /// <summary>The caller runs the caches.</summary>
+    /// <summary>Creates the controller. The caller runs the caches.</summary>
     public UpdateController(
         IKubernetesClient client,
         EventRecorder recorder,
@@ -98,7 +98,8 @@ public sealed partial class UpdateController : ControlPlaneController
     }
 
     /// <summary>
-    /// Resets the status if the source has changed, because each source has its own sequence. Targets and failed releases are kept.
+    /// The update status to continue from. It is reset if the release index's source has changed, because each source has its own sequence.
+    /// Targets and failed releases are kept.
     /// </summary>
     private static UpdatesStatus Known(UpdatesStatus? status, UpdatesSpec updates, DateTimeOffset now) =>
         status is not null && UrlPasswords.Hide(status.Source) == UrlPasswords.Hide(updates.Source)

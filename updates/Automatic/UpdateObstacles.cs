@@ -13,7 +13,9 @@ internal static class UpdateObstacles
     /// <summary>The maximum age of the newest verified backup, so that a restore loses at most a day.</summary>
     private static readonly TimeSpan OldestBackup = TimeSpan.FromDays(1);
 
-    /// <summary>With this many control-plane nodes, restarting any etcd member loses quorum.</summary>
+    /// <summary>
+    /// The number of control-plane nodes at which an update needs the user's consent, because restarting any etcd member loses quorum.
+    /// </summary>
     private const int NeedsConsent = 2;
 
     private const int MostNodesNamed = 5;

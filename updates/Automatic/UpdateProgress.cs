@@ -14,7 +14,9 @@ internal static class UpdateProgress
 {
     private const int MostProblemsNamed = 3;
 
-    /// <summary>Mirrors get new images and packages within a day.</summary>
+    /// <summary>
+    /// How long to wait before retrying a release that may only have lacked an image or package. Mirrors get new ones within a day.
+    /// </summary>
     private static readonly TimeSpan RetryAfter = TimeSpan.FromDays(1);
 
     /// <summary>The number of changed nodes for which a verification is due; null if none is due.</summary>

@@ -5,25 +5,25 @@ namespace Cpctl.Updates.Automatic;
 /// <summary>Everything that the next step of an update depends on.</summary>
 internal sealed record UpdateSituation
 {
-    /// <summary>Carries the effective spec, with spec.updates.</summary>
+    /// <summary>The ControlPlane with its effective spec, which includes spec.updates.</summary>
     public required ControlPlane ControlPlane { get; init; }
 
     /// <summary>The current status for this index source, or a new one.</summary>
     public required UpdatesStatus Status { get; init; }
 
-    /// <summary>The index that may be acted on; null when there is none.</summary>
+    /// <summary>The release index that may be acted on; null when there is none.</summary>
     public ReleaseIndex? Index { get; init; }
 
     /// <summary>Why there is no usable index; null before the first fetch.</summary>
     public string? IndexProblem { get; init; }
 
-    /// <summary>As <see cref="ReleaseChoice"/> finds it; null when the cluster runs the newest.</summary>
+    /// <summary>The release to install next, as <see cref="ReleaseChoice"/> finds it; null when the cluster runs the newest.</summary>
     public Release? Release { get; init; }
 
     /// <summary>The obstacles that `cpctl upgrade plan` finds for the release.</summary>
     public IReadOnlyList<UpdateObstacle> Objections { get; init; } = [];
 
-    /// <summary>The progress of the current target.</summary>
+    /// <summary>How far the nodes are with the versions that are being installed.</summary>
     public required TargetOutcome Outcome { get; init; }
 
     public KubeletOutcome Kubelets { get; init; } = new();

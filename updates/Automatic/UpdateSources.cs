@@ -19,7 +19,8 @@ public sealed record UpdateSources(
 )
 {
     /// <summary>
-    /// Uses an administrator client: plans list objects of any kind and checks run pods, and the operator's own role allows neither.
+    /// Creates the sources with an administrator client: plans list objects of any kind and checks run pods, and the operator's own role
+    /// allows neither.
     /// </summary>
     /// <param name="readIndex">Fetches the index.</param>
     /// <param name="administrate">Runs work with a short-lived administrator client.</param>

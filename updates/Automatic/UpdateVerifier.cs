@@ -12,7 +12,7 @@ internal sealed class UpdateVerifier(Func<CancellationToken, Task<IReadOnlyList<
 {
     private (VerificationStep Step, long Began, VerificationResult Result)? _last;
 
-    /// <summary>Null when it has not run for this step.</summary>
+    /// <summary>The last result of the given verification; null when it has not run.</summary>
     public VerificationResult? ResultOf(VerificationStep step) => _last is { } last && last.Step == step ? last.Result : null;
 
     /// <param name="step">What is verified.</param>
@@ -52,7 +52,7 @@ internal sealed record VerificationStep(DateTimeOffset? SetAt, DateTimeOffset? C
     public static VerificationStep Of(UpdateTarget target, int changed) => new(target.SetAt, target.CompletedAt, changed);
 }
 
-/// <summary>What the last attempt found.</summary>
+/// <summary>What the last attempt to verify the cluster during an update found.</summary>
 /// <param name="Problems">Empty when every check passed.</param>
 /// <param name="Attempts">The number of attempts for this step.</param>
 /// <param name="Elapsed">From the beginning of the first attempt to the end of this one.</param>

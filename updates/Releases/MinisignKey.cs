@@ -15,7 +15,7 @@ internal sealed record MinisignKey(ulong Id, byte[] Key)
     /// <summary>The key id as minisign prints it.</summary>
     public string Name => NameOf(Id);
 
-    /// <summary>As in spec.updates.publicKeys.</summary>
+    /// <summary>The key in base64, as it is written in spec.updates.publicKeys.</summary>
     public string Text => Convert.ToBase64String([.. "Ed"u8, .. BytesOf(Id), .. Key]);
 
     /// <exception cref="InvalidDataException">The text is not a minisign public key.</exception>

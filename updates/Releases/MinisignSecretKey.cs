@@ -21,7 +21,7 @@ internal sealed class MinisignSecretKey
     /// <summary>scrypt's block size, which libsodium fixes at this value.</summary>
     private const int BlockSize = 8;
 
-    /// <summary>minisign's default limits, which are also the highest that it accepts.</summary>
+    /// <summary>minisign's default scrypt limits for work and memory, which are also the highest that it accepts.</summary>
     private const ulong MostOperations = 1 << 25;
     private const ulong MostMemory = 1 << 30;
 

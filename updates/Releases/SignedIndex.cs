@@ -8,7 +8,7 @@ namespace Cpctl.Updates.Releases;
 /// <param name="Signature">The text of its .minisig file; empty when there is none.</param>
 public sealed record SignedIndex(byte[] Content, string Signature)
 {
-    /// <summary>Larger files are refused. A thousand releases with their digests fit.</summary>
+    /// <summary>The maximum size of a release index. A thousand releases with their digests fit.</summary>
     public const int LargestBytes = 1024 * 1024;
 
     /// <summary>The name of the index in a directory, an artifact and an archive.</summary>

@@ -16,7 +16,7 @@ namespace Cpctl.Updates.UpgradeChecks;
 /// <summary>Fetches the inputs of an upgrade plan from the API.</summary>
 public sealed class UpgradeFactsReader(IKubernetesClient api)
 {
-    /// <summary>The kubelet's default for nodeStatusMaxImages.</summary>
+    /// <summary>The most images that a Node's status lists: the kubelet's default for nodeStatusMaxImages.</summary>
     private const int MostImagesNamed = 50;
 
     /// <param name="change">Applies the requested versions to the spec.</param>

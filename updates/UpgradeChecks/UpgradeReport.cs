@@ -2,7 +2,7 @@ using Cpctl.StaticPods.Upgrades;
 
 namespace Cpctl.Updates.UpgradeChecks;
 
-/// <summary>The JSON and YAML form of a plan, which scripts depend on.</summary>
+/// <summary>The JSON and YAML form of an upgrade plan, which scripts depend on.</summary>
 public sealed record UpgradeReport(
     bool Possible,
     IReadOnlyList<VersionChange> Components,

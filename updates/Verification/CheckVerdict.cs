@@ -3,7 +3,7 @@ namespace Cpctl.Updates.Verification;
 /// <summary>What a check found: a <see cref="CheckResult"/> without name and time.</summary>
 internal sealed record CheckVerdict(CheckOutcome Outcome, string Detail, IReadOnlyList<CheckProblem> Problems)
 {
-    /// <summary>Failed if there are problems.</summary>
+    /// <summary>Creates a verdict, which is Failed if there are problems and Passed otherwise.</summary>
     public static CheckVerdict Of(string detail, params IReadOnlyList<CheckProblem> problems) =>
         new(problems.Count == 0 ? CheckOutcome.Passed : CheckOutcome.Failed, detail, problems);
 

@@ -17,7 +17,7 @@ public sealed class ConformanceRun(IKubernetesClient api, TimeProvider time, Tex
 {
     private const string Name = "cpctl-conformance";
 
-    /// <summary>The suite's own limit.</summary>
+    /// <summary>How long to wait for the conformance suite; equal to the suite's own timeout.</summary>
     private static readonly TimeSpan Limit = TimeSpan.FromHours(24);
 
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(2);
@@ -52,7 +52,7 @@ public sealed class ConformanceRun(IKubernetesClient api, TimeProvider time, Tex
             );
     }
 
-    /// <summary>Null when there is nothing more to wait for.</summary>
+    /// <summary>Describes the progress of the suite's pod; null when there is nothing more to wait for.</summary>
     private static string? Progress(Pod pod) =>
         pod.Status?.Phase switch
         {

@@ -8,7 +8,7 @@ internal sealed class NodeChecks(IKubernetesClient api, CheckRunner runner, Test
 {
     private const string Prefix = "node-";
 
-    /// <summary>What <see cref="StartAsync"/> has started.</summary>
+    /// <summary>The test pods that <see cref="StartAsync"/> has started.</summary>
     public NodePods Running { get; private set; } = new([]);
 
     public async Task<CheckVerdict> StartAsync(IReadOnlyList<KubeNode> nodes, CancellationToken cancellationToken)

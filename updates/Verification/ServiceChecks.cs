@@ -9,13 +9,13 @@ internal sealed class ServiceChecks(IKubernetesClient api, PodProbes probes, Tes
     public const string ApiService = "kubernetes";
     public const string DnsService = "kube-dns";
 
-    /// <summary>The cluster domain is omitted, because the pods' search list supplies it.</summary>
+    /// <summary>The name that the DNS check resolves. The cluster domain is omitted, because the pods' search list supplies it.</summary>
     private const string ApiName = "kubernetes.default.svc";
 
     private const string SystemNamespace = "kube-system";
     private const int HttpsPort = 443;
 
-    /// <summary>The limit for a target that already exists, and so should answer at once.</summary>
+    /// <summary>The time limit for probing a pod or Service that already exists, and so should answer at once.</summary>
     private static readonly TimeSpan ExistingLimit = TimeSpan.FromSeconds(2);
 
     /// <summary>How long a new Service may take to work on every node. On busy ones, kube-proxy needs more than ten seconds.</summary>

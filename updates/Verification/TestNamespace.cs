@@ -12,7 +12,9 @@ internal sealed class TestNamespace(IKubernetesClient api, Namespace own, TimePr
     /// <summary>The age at which a namespace counts as abandoned; no verification takes this long.</summary>
     private static readonly TimeSpan Abandoned = TimeSpan.FromHours(1);
 
-    /// <summary>Short enough to finish after Ctrl-C, when the process has ten seconds to exit.</summary>
+    /// <summary>
+    /// The time limit for deleting the namespace. It must fit into the ten seconds that the process has to exit after Ctrl-C.
+    /// </summary>
     private static readonly TimeSpan DeletionLimit = TimeSpan.FromSeconds(5);
 
     public string Name => own.Metadata.Name!;

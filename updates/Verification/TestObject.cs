@@ -16,7 +16,7 @@ internal sealed record TestObject : IKubeObject
 
     public JsonObject? Status { get; set; }
 
-    /// <summary>Set only for a role binding, like <see cref="Subjects"/>.</summary>
+    /// <summary>The role that a role binding refers to; null for other kinds, like <see cref="Subjects"/>.</summary>
     public JsonObject? RoleRef { get; set; }
 
     public JsonArray? Subjects { get; set; }

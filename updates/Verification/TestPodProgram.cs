@@ -50,7 +50,9 @@ public static class TestPodProgram
         }
     }
 
-    /// <summary>The kernel drops a signal for the first process of a container unless that process handles it.</summary>
+    /// <summary>
+    /// Serves until SIGTERM or SIGINT. The kernel drops a signal for the first process of a container unless that process handles it.
+    /// </summary>
     private static async Task ServeUntilSignalAsync(string run, TextWriter log)
     {
         using var stop = new CancellationTokenSource();

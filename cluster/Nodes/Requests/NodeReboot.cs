@@ -15,7 +15,9 @@ namespace Cpctl.Cluster.Nodes.Requests;
 /// <param name="news">Receives warnings and progress messages.</param>
 public sealed class NodeReboot(IKubernetesClient api, TimeProvider time, TextWriter news)
 {
-    /// <summary>A drain's default timeout, plus as long again for a server's firmware to boot.</summary>
+    /// <summary>
+    /// How long to wait for each node's reboot: a drain's default timeout, plus as long again for a server's firmware to boot.
+    /// </summary>
     private static readonly TimeSpan LimitForEach = TimeSpan.FromMinutes(30);
 
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(1);

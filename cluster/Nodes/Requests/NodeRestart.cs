@@ -11,7 +11,7 @@ namespace Cpctl.Cluster.Nodes.Requests;
 /// <param name="news">Receives progress messages.</param>
 public sealed class NodeRestart(IKubernetesClient api, TimeProvider time, TextWriter news)
 {
-    /// <summary>Long enough for a restart of all components, which drains the API server.</summary>
+    /// <summary>How long the command waits. That covers a restart of all components, which drains the API server.</summary>
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(5);
 
     /// <param name="component">The component to restart; null for all.</param>

@@ -20,7 +20,7 @@ internal sealed class CredentialSource(CredentialsFile? file, TimeProvider time)
 {
     private const int LongestQuote = 300;
 
-    /// <summary>A person may have to unlock a key ring.</summary>
+    /// <summary>The time limit for a credential helper. A person may have to unlock a key ring.</summary>
     private static readonly TimeSpan HelperLimit = TimeSpan.FromMinutes(2);
 
     private readonly Dictionary<(string Helper, string Server), (RegistryCredentials? Credentials, string? Failure)> _answers = [];
@@ -37,7 +37,7 @@ internal sealed class CredentialSource(CredentialsFile? file, TimeProvider time)
         return (answer.Credentials ?? file.For(image), answer.Failure);
     }
 
-    /// <summary>Messages never quote the output: it holds the secret.</summary>
+    /// <summary>Parses a credential helper's output. Messages never quote it, because it holds the secret.</summary>
     private static RegistryCredentials Parse(string output)
     {
         try

@@ -17,7 +17,7 @@ internal sealed record OciManifest(byte[] Content, OciPart Self, IReadOnlyList<O
     public const string ImageType = "application/vnd.oci.image.manifest.v1+json";
     public const string ListType = "application/vnd.oci.image.index.v1+json";
 
-    /// <summary>Registries accept no larger manifests.</summary>
+    /// <summary>The maximum size of a manifest; registries accept no larger ones.</summary>
     public const int LargestBytes = 4 << 20;
 
     public static IReadOnlyList<string> Types { get; } =

@@ -57,7 +57,9 @@ internal sealed class RegistryLogin(RemoteAccess remote, string repository, Regi
     private static string? Text(JsonObject? answer, string field) =>
         answer?[field] is JsonValue value && value.TryGetValue<string>(out var text) && text.Length > 0 ? text : null;
 
-    /// <summary>The challenge's scopes keep their order, because some token services read only the first.</summary>
+    /// <summary>
+    /// The scopes to request a token for. The challenge's scopes keep their order, because some token services read only the first.
+    /// </summary>
     private List<string> Scopes(Challenge bearer, bool push)
     {
         var own = $"repository:{repository}:";
