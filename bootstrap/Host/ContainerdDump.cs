@@ -49,14 +49,16 @@ internal sealed class ContainerdDump(string text)
         return null;
     }
 
-    /// <summary>containerd also takes the first letter of these flags, as in -c FILE.</summary>
+    /// <summary>The value of a containerd flag in its long form or by its first letter, as in -c FILE; null when it is absent.</summary>
     private static string? Flag(RunningProcess process, string name) =>
         process.Flag(name) ?? process.Arguments.SkipWhile(argument => argument != $"-{name[0]}").Skip(1).FirstOrDefault();
 
-    /// <summary>/var/run is a link to /run.</summary>
+    /// <summary>Rewrites a socket path under /var/run to /run, which /var/run links to.</summary>
     private static string InRun(string socket) => socket.StartsWith("/var/run/", StringComparison.Ordinal) ? socket[4..] : socket;
 
-    /// <summary>containerd prints one table header or one setting on each line.</summary>
+    /// <summary>
+    /// The value of a key in a TOML table; null when it is absent or empty. containerd prints one table header or one setting on each line.
+    /// </summary>
     private string? Value(string table, string key) =>
         text.Split('\n')
             .Select(line => line.Trim())

@@ -23,7 +23,10 @@ internal static class ListeningSockets
         return [.. inodeByPort.Select(entry => new ListeningPort(entry.Key, owners.GetValueOrDefault(entry.Value)))];
     }
 
-    /// <summary>Lines of /proc/net/tcp: "sl local_address rem_address st … inode"; the address is hex IP:port.</summary>
+    /// <summary>
+    /// Parses the listening ports and their socket inodes from /proc/net/tcp, whose lines are "sl local_address rem_address st … inode". An
+    /// address is IP:port in hex.
+    /// </summary>
     internal static IEnumerable<(int Port, string Inode)> Parse(IEnumerable<string> lines)
     {
         foreach (var line in lines.Skip(1))

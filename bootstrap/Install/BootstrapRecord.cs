@@ -96,7 +96,7 @@ public sealed record BootstrapRecord(
         AtomicFile.Write(PathOf(paths), json.ToJsonString(), FileModes.Secret);
     }
 
-    /// <summary>Archives the record once the cluster holds all of its content.</summary>
+    /// <summary>Moves this record's file into the node's archive, once the cluster holds all of its content.</summary>
     public static void Retire(NodePaths paths, TimeProvider time) => new Archive(paths, time).Move(PathOf(paths));
 
     /// <summary>Returns the record without the provided CAs, registry credentials, manifests and objects.</summary>

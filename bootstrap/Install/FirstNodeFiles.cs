@@ -8,15 +8,15 @@ using Cpctl.StaticPods.Rendering;
 namespace Cpctl.Bootstrap.Install;
 
 /// <summary>
-/// What bootstrap puts on the first node besides certificates: revision 1's configuration, its API server, agent and operator, and the
-/// temporary etcd. The rest of revision 1 is the agent's to apply.
+/// The files that bootstrap writes on the first node besides certificates: the configuration, API server, agent and operator of the first
+/// revision, and the temporary etcd. The agent applies the rest of that revision.
 /// </summary>
 public sealed class FirstNodeFiles
 {
     /// <summary>The journal's step that says these files have been written.</summary>
     public const string Step = "files";
 
-    /// <summary>The port of the slot in which the first API server runs.</summary>
+    /// <summary>The port of the first API server: the first of the two ports (slots) that a node's API servers alternate between.</summary>
     internal const int SlotPort = ApiServerSlots.First;
 
     private readonly string[] _startedAtOnce;

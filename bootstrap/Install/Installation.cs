@@ -37,7 +37,7 @@ public sealed class Installation(BootstrapRecord record, Journal journal, NodePa
 
     public TimeProvider Time { get; } = time;
 
-    /// <summary>The CAs that the user provided, used when the signers are created.</summary>
+    /// <summary>The CAs that the user provided, used when the cluster's CAs and keys are created.</summary>
     public AuthorityImport Provided { get; init; } = AuthorityImport.None;
 
     /// <summary>Credentials for registries that the user gave; null when there are none.</summary>
@@ -64,21 +64,23 @@ public sealed class Installation(BootstrapRecord record, Journal journal, NodePa
 
     public Archive Archive => new(Paths, Time);
 
-    /// <summary>Made by the certificates phase.</summary>
+    /// <summary>The cluster's CAs, service-account keys and encryption keys. Set by the certificates phase.</summary>
     public SignerSet Signers
     {
         get => _signers ?? throw NotYet("certificates");
         set => _signers = value;
     }
 
-    /// <summary>Made by the certificates phase.</summary>
+    /// <summary>This node's identity in the cluster. Set by the certificates phase.</summary>
     public NodeIdentity Identity
     {
         get => _identity ?? throw NotYet("certificates");
         set => _identity = value;
     }
 
-    /// <summary>Revision 1, with placeholders. Made by the kubelet phase.</summary>
+    /// <summary>
+    /// The first revision of the control plane's manifests and configuration, with placeholders. Set by the kubelet phase.
+    /// </summary>
     public Revision Revision
     {
         get => _revision ?? throw NotYet("kubelet");

@@ -71,11 +71,11 @@ public static class NextSteps
     }
 
     /// <summary>
-    /// A network plugin, or the operator that installs it, uses hostNetwork, because it starts before there is a pod network.
+    /// Whether a workload may be a network plugin or its operator. These use hostNetwork, because they start before there is a pod network.
     /// </summary>
     private static bool MayBeNetworkPlugin(JsonObject obj) => Field(obj, "spec", "template", "spec", "hostNetwork") == "true";
 
-    /// <summary>containerd reads only these extensions from /etc/cni/net.d; packages leave other files there.</summary>
+    /// <summary>Whether a file in /etc/cni/net.d has an extension that containerd reads. Packages leave other files there.</summary>
     private static bool IsNetworkConfiguration(FileInfo file) => file.Extension is ".conf" or ".conflist" or ".json";
 
     private static bool IsDnsService(JsonObject obj, ControlPlaneSpec spec) =>

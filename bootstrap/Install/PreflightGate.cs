@@ -11,7 +11,9 @@ namespace Cpctl.Bootstrap.Install;
 /// </summary>
 public static class PreflightGate
 {
-    /// <summary>The temporary API server pod of earlier builds. This build would neither redirect port 6443 to it nor stop it.</summary>
+    /// <summary>
+    /// The name of the temporary API server pod of earlier builds. This build would neither redirect port 6443 to it nor stop it.
+    /// </summary>
     private const string EarlierApiServer = "bootstrap-kube-apiserver";
 
     /// <param name="record">The installation's settings, saved once the checks pass.</param>

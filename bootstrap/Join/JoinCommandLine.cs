@@ -8,6 +8,8 @@ internal static class JoinCommandLine
     public static string Text(string endpoint, string token, AuthorityPin pin, bool isWorker) =>
         $"cpctl join {ForShell(endpoint)} --token {token} --ca-cert-hash {pin}{(isWorker ? " --worker" : "")}";
 
-    /// <summary>Shells read the brackets of an IPv6 address as a pattern, and zsh refuses one that matches no file.</summary>
+    /// <summary>
+    /// Quotes an IPv6 endpoint for a shell. Shells read its brackets as a pattern, and zsh refuses one that matches no file.
+    /// </summary>
     private static string ForShell(string endpoint) => endpoint.StartsWith('[') ? $"'{endpoint}'" : endpoint;
 }

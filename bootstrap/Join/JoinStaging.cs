@@ -15,7 +15,7 @@ public sealed class JoinStaging(NodePaths node)
 
     private string RecordFile => Path.Combine(Root, "join.json");
 
-    /// <summary>The node's own layout, under the staging directory.</summary>
+    /// <summary>The paths of the staged files: the same layout as on a node, but under the staging directory.</summary>
     public NodePaths Paths => new(Root);
 
     /// <summary>True when a join got far enough to leave keys, and has not finished.</summary>

@@ -39,7 +39,7 @@ public sealed class Joining(JoinInput input, NodePaths paths, IHost host, ICri c
 
     public bool IsWorker => Input.Role == NodeRole.Worker;
 
-    /// <summary>The cluster's authority as pinned. Made by the trust phase.</summary>
+    /// <summary>The cluster's CA, verified against the pin (public key hash) that the user gave. Set by the trust phase.</summary>
     public X509Certificate2 Authority
     {
         get => _authority ?? throw NotYet("trust");
@@ -57,17 +57,17 @@ public sealed class Joining(JoinInput input, NodePaths paths, IHost host, ICri c
         }
     }
 
-    /// <summary>Made by the signers phase.</summary>
+    /// <summary>The cluster's ControlPlane object. Set by the signers phase.</summary>
     public ControlPlane ControlPlane
     {
         get => _controlPlane ?? throw NotYet("signers");
         set => _controlPlane = value;
     }
 
-    /// <summary>The cluster's signers; null on a worker. Made by the signers phase.</summary>
+    /// <summary>The cluster's CAs, service-account keys and encryption keys; null on a worker. Set by the signers phase.</summary>
     public SignerSet? Signers { get; set; }
 
-    /// <summary>Made by the signers phase.</summary>
+    /// <summary>This node's identity in the cluster. Set by the signers phase.</summary>
     public NodeIdentity Identity
     {
         get => _identity ?? throw NotYet("signers");

@@ -11,7 +11,7 @@ namespace Cpctl.Bootstrap.Kubelets;
 /// </summary>
 internal sealed class KubeletSupervision(IHost host, NodePaths paths)
 {
-    /// <summary>The units that wait for the agent's requests, or for a shutdown.</summary>
+    /// <summary>The systemd units that wait for the agent's requests, or for a shutdown.</summary>
     private static readonly string[] Watches =
     [
         KubeletUnits.RestartPath,
@@ -20,7 +20,10 @@ internal sealed class KubeletSupervision(IHost host, NodePaths paths)
         MachineUnits.Shutdown,
     ];
 
-    /// <summary>A kubelet refuses to start when these files name another policy than its configuration.</summary>
+    /// <summary>
+    /// The state files of the kubelet's CPU and memory managers. A kubelet refuses to start when they name another policy than its
+    /// configuration.
+    /// </summary>
     private static readonly string[] Checkpoints = ["cpu_manager_state", "memory_manager_state"];
 
     /// <summary>

@@ -4,8 +4,8 @@ namespace Cpctl.Bootstrap.Kubelets;
 
 /// <summary>
 /// The kubelet's systemd units: a drop-in that points the service at cpctl's files (and the service itself, if the kubelet came without
-/// one), a path unit that restarts it when the agent creates a request file, and a path unit that supervises a new configuration on trial.
-/// The agent uses files because it can't reach systemd from its container.
+/// one), a path unit that restarts it when the agent creates a request file, and a path unit that supervises a new configuration until it
+/// is known to work. The agent uses files because it can't reach systemd from its container.
 /// </summary>
 internal static class KubeletUnits
 {
@@ -94,7 +94,8 @@ internal static class KubeletUnits
         File.Exists(file) && File.ReadLines(file).FirstOrDefault()?.StartsWith(Mark, StringComparison.Ordinal) == true;
 
     /// <summary>
-    /// CPCTL_KUBELET names a kubelet extracted from an image. If it is unset or the file is gone, the installed kubelet starts.
+    /// The text of the drop-in for kubelet.service. CPCTL_KUBELET names a kubelet extracted from an image. If it is unset or the file is
+    /// gone, the installed kubelet starts.
     /// </summary>
     private static string DropIn(NodePaths paths, string kubelet) =>
         $"""
@@ -159,8 +160,8 @@ internal static class KubeletUnits
             """;
 
     /// <summary>
-    /// Deletes the request file first, so that a request made meanwhile causes another restart. The start limit is off, because a path unit
-    /// fails permanently when its service hits that limit.
+    /// The text of the service that restarts the kubelet for the agent. It deletes the request file first, so that a request made meanwhile
+    /// causes another restart. The start limit is off, because a path unit fails permanently when its service hits that limit.
     /// </summary>
     private static string Restart(NodePaths paths, string systemctl) =>
         $"""

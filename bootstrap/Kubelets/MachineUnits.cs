@@ -3,8 +3,8 @@ using Cpctl.Api.Node;
 namespace Cpctl.Bootstrap.Kubelets;
 
 /// <summary>
-/// The systemd units through which the agent acts on the host: the machine service, which runs while the agent has a request, and the
-/// hand-over before a shutdown. Both run the agent's copy of cpctl, so they are upgraded with it.
+/// The systemd units through which the agent acts on the host. One runs the agent's requests; another hands the node's work to other nodes
+/// before a shutdown. Both run the agent's copy of cpctl, so they are upgraded with it.
 /// </summary>
 internal static class MachineUnits
 {
@@ -16,8 +16,8 @@ internal static class MachineUnits
     private const string Containers = "cri-containerd-.scope.d/20-cpctl.conf";
 
     /// <summary>
-    /// From a machine's second boot on, the kubelet's slices conflict with shutdown.target. systemd would then stop every container at
-    /// once, the agent's too.
+    /// The text of the drop-in that keeps containers running until cpctl's shutdown unit has stopped. From a machine's second boot on, the
+    /// kubelet's slices conflict with shutdown.target, so systemd would stop every container at once, the agent's too.
     /// </summary>
     private const string KeepContainers = $"""
         {KubeletUnits.Mark}
@@ -72,7 +72,10 @@ internal static class MachineUnits
 
             """;
 
-    /// <summary>Units stop in reverse order: this one after the kubelet, while containerd and the network still work.</summary>
+    /// <summary>
+    /// The text of the unit that hands the node's work to other nodes before a shutdown. Units stop in reverse order: this one after the
+    /// kubelet, while containerd and the network still work.
+    /// </summary>
     private static string HandOver(NodePaths paths, string machine) =>
         $"""
             {KubeletUnits.Mark}

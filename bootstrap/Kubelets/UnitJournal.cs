@@ -44,7 +44,7 @@ internal sealed class UnitJournal(IHost host, string unit)
         ];
     }
 
-    /// <summary>klog begins a fatal line with F and the date.</summary>
+    /// <summary>Whether a log line contains a known error phrase or is fatal. klog begins a fatal line with F and the date.</summary>
     private static bool IsError(string line) =>
         line is ['F', >= '0' and <= '1', ..] || Errors.Any(error => line.Contains(error, StringComparison.Ordinal));
 

@@ -7,7 +7,8 @@ namespace Cpctl.Bootstrap.Members;
 
 /// <summary>
 /// Finds the etcd members from a node, even if its own member is down or was removed. Tries the addresses in the node's state files first,
-/// then those from its database and the API. If several clusters answer, the highest epoch wins.
+/// then those from its database and the API. If several clusters answer, the one with the highest epoch (count of bootstraps, restores and
+/// recoveries) wins.
 /// </summary>
 internal sealed class MemberLookup(NodePaths paths, NodeIdentity node, EtcdMemberPool pool, TimeProvider time)
 {

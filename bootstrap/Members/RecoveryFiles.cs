@@ -26,7 +26,7 @@ public sealed class RecoveryFiles(NodePaths paths)
     /// <summary>The name that the recovery directory is given once it is no longer in effect.</summary>
     public string Finished => paths.RecoveryDirectory + ".finished";
 
-    /// <summary>The settings that an in-place restore started with; see its record in `recovery/Quorum`.</summary>
+    /// <summary>The file with the settings that an in-place restore started with.</summary>
     public string InPlaceRecord => In("restore.json");
 
     /// <summary>The part of the current cluster state that an in-place restore preserves.</summary>

@@ -28,7 +28,9 @@ public sealed record SnapshotFacts(ControlPlane ControlPlane, IReadOnlyList<Cont
     /// <summary>The spec as its user wrote it: without the versions and images of an update, and with the requested endpoint.</summary>
     public ControlPlaneSpec WrittenSpec { get; init; } = ControlPlane.Spec;
 
-    /// <summary>The epoch of the snapshot's cluster; a restored cluster gets the next one.</summary>
+    /// <summary>
+    /// The epoch (count of bootstraps, restores and recoveries) of the snapshot's cluster; a restored cluster gets the next one.
+    /// </summary>
     public long Epoch => ControlPlane.Status?.Etcd?.Epoch ?? 1;
 
     /// <summary>The nodes that a restore removes, because their etcd members and control-plane components are lost.</summary>

@@ -6,7 +6,9 @@ using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Cpctl.Bootstrap.Nodes;
 
-/// <summary>Administrator access to this node's API server through the port redirect, whichever slot is active.</summary>
+/// <summary>
+/// Administrator access to this node's API server through port 6443, which is redirected to the port that the server uses.
+/// </summary>
 public static class LocalApi
 {
     public static Uri Url { get; } = new($"https://127.0.0.1:{ComponentPorts.ApiServer}");

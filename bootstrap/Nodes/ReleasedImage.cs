@@ -6,7 +6,9 @@ namespace Cpctl.Bootstrap.Nodes;
 /// </summary>
 public static class ReleasedImage
 {
-    /// <summary>Relative to the install prefix, the parent of the program's bin/ directory.</summary>
+    /// <summary>
+    /// The path of the file with the image's digest, relative to the install prefix (the parent of the program's bin/ directory).
+    /// </summary>
     internal const string DigestFile = "share/cpctl/image-digest";
 
     /// <summary>The image of the program that runs; null when it is no release.</summary>

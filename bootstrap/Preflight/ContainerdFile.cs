@@ -6,7 +6,9 @@ namespace Cpctl.Bootstrap.Preflight;
 /// <summary>Adapts remedies when containerd's unit names a configuration file other than the default.</summary>
 internal static class ContainerdFile
 {
-    /// <summary>A remedy that edits the default file has no effect until containerd reads that file.</summary>
+    /// <summary>
+    /// Adapts a remedy that edits containerd's default configuration file, which has no effect until containerd reads that file.
+    /// </summary>
     public static Finding Adapt(Finding finding, IHost host) =>
         finding.Remedy.Contains(ContainerdCommandLine.DefaultConfig, StringComparison.Ordinal) && Other(host) is { } file
             ? finding with

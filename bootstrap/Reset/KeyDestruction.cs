@@ -24,7 +24,8 @@ internal static class KeyDestruction
     }
 
     /// <summary>
-    /// The signers and admin.conf go last, because a rerun after an interruption needs them to check who else holds the keys.
+    /// The credential files in the order of their destruction. The CA keys and admin.conf go last, because a rerun after an interruption
+    /// needs them to check which other nodes hold the keys.
     /// </summary>
     private static IEnumerable<string> Files(NodePaths paths) =>
         [

@@ -49,7 +49,9 @@ internal sealed class ResetObserver(NodePaths paths, TimeProvider time)
         return new ResetSituation(identity, traces, own is not null, others.Count, others.Count(member => member.IsHealthy), null);
     }
 
-    /// <summary>The first node of a cluster, before it has committed a revision: its member has no peer but the temporary one.</summary>
+    /// <summary>
+    /// Whether this is a cluster's first node and has not applied a revision yet. Its etcd member then has no peer but the temporary one.
+    /// </summary>
     private bool IsBeingInstalled() => File.Exists(paths.BootstrapEtcdEndpointFile) && AppliedRevision.Of(paths) is null;
 
     private bool HasMemberData() => NodeTraces.Contents(paths.EtcdDataDirectory).Any();

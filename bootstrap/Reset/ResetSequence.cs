@@ -34,7 +34,8 @@ internal sealed class ResetSequence(NodeServices services, KubernetesClientOptio
     public Task<ResetSituation> ObserveAsync(CancellationToken cancellationToken) => _observer.ObserveAsync(cancellationToken);
 
     /// <summary>
-    /// Returns another node that holds the signers, according to the other nodes' API servers; null when none is known or none answers.
+    /// Returns another node that holds the cluster's CA and signing keys, according to the other nodes' API servers; null when none is
+    /// known or none answers.
     /// </summary>
     public async Task<string?> HolderAsync(ResetSituation situation, CancellationToken cancellationToken)
     {

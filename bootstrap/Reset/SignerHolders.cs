@@ -3,7 +3,9 @@ using Cpctl.Pki.Signers;
 
 namespace Cpctl.Bootstrap.Reset;
 
-/// <summary>Whether the cluster can do without this node's copy of the signers. Pure.</summary>
+/// <summary>
+/// Decides whether another node holds the cluster's CA and signing keys (the signers), so that this node's copy may go. Pure.
+/// </summary>
 internal static class SignerHolders
 {
     /// <summary>The maximum age of a node's last heartbeat: four heartbeat intervals.</summary>
@@ -37,7 +39,10 @@ internal static class SignerHolders
             .Order(StringComparer.Ordinal)
             .FirstOrDefault();
 
-    /// <summary>Trusts only the agent's report of the signers on its disk. A node that reports nothing may have lost them.</summary>
+    /// <summary>
+    /// Whether a node's agent reports keys of a newer generation than this node's, or the same keys. A node that reports nothing may have
+    /// lost them.
+    /// </summary>
     private static bool Holds(NodeSignersStatus? there, SignerSet own) =>
         there is { Problem: null, Generation: { } generation }
         && (generation > own.Generation || (generation == own.Generation && there.Authority == own.Cluster.Active.Fingerprint));

@@ -6,7 +6,7 @@ namespace Cpctl.Bootstrap.Sequence;
 /// </summary>
 public interface IPhase
 {
-    /// <summary>Public: documentation, the journal and scripts use it.</summary>
+    /// <summary>The phase's name. It is public: documentation, the journal and scripts use it.</summary>
     string Name { get; }
 
     Task RunAsync(IPhaseProgress progress, CancellationToken cancellationToken);

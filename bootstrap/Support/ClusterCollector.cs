@@ -36,7 +36,7 @@ internal sealed class ClusterCollector(KubernetesClient api)
     /// <summary>The limit on one file from a node in MiB, unless the log size is larger.</summary>
     private const int MaxFileMiB = 16;
 
-    /// <summary>A node that hangs must not hold up the rest; a few megabytes of logs take seconds.</summary>
+    /// <summary>The timeout for collecting from one node, so that a node that hangs does not hold up the rest.</summary>
     private static readonly TimeSpan NodeLimit = TimeSpan.FromSeconds(60);
 
     public async Task CollectObjectsAsync(SupportArchive archive, CancellationToken cancellationToken)

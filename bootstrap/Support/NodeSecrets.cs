@@ -27,7 +27,7 @@ internal static class NodeSecrets
         ];
     }
 
-    /// <summary>JSON may write a plus as an escape.</summary>
+    /// <summary>The spellings of a secret to search for: as it is, and with each plus escaped as JSON may write it.</summary>
     private static IEnumerable<string> AsWritten(string secret) => [secret, secret.Replace("+", @"\u002B", StringComparison.Ordinal)];
 
     private static IEnumerable<string> KeyFiles(NodePaths paths)

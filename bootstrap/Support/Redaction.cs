@@ -65,7 +65,7 @@ internal sealed partial class Redaction(IReadOnlyCollection<string> secrets)
     )]
     private static partial Regex PrivateKey();
 
-    /// <summary>"-----BEGIN" in base64, as in Secrets and kubeconfigs.</summary>
+    /// <summary>Matches base64-encoded PEM, as in Secrets and kubeconfigs, by the encoding of "-----BEGIN".</summary>
     [GeneratedRegex("LS0tLS1CRUdJTi[A-Za-z0-9+/=]+", Options, Limit)]
     private static partial Regex EncodedPem();
 

@@ -14,7 +14,9 @@ internal sealed class ConfigInitHandler(CliServices services)
 {
     private const string StandardOutput = "-";
 
-    /// <summary>Replaces the recipient in a dry run: nobody has that key, so the output must not be a valid file.</summary>
+    /// <summary>
+    /// The text that stands for the recovery key's public half in a dry run. Nobody has that key, so the output must not be a valid file.
+    /// </summary>
     private const string Placeholder = "RECIPIENT-OF-THE-NEW-KEY";
 
     public async Task<int> RunAsync(ConfigInitRequest request, CancellationToken cancellationToken)

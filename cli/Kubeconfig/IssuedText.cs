@@ -8,7 +8,9 @@ namespace Cpctl.Cli.Kubeconfig;
 /// <summary>The notes that <c>cpctl kubeconfig user</c> prints: how long the kubeconfig is valid, and which roles its user has.</summary>
 internal static class IssuedText
 {
-    /// <summary>The lifetime may differ from the request by this much, because signers round it and backdate certificates.</summary>
+    /// <summary>
+    /// How much a certificate's lifetime may differ from the requested one, because issuers round it and backdate certificates.
+    /// </summary>
     private static readonly TimeSpan Tolerance = TimeSpan.FromMinutes(10);
 
     public static void Write(TerminalWriter output, UserRequest user, UserKubeconfig issued)

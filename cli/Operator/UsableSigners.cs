@@ -4,12 +4,14 @@ using Cpctl.Pki.Signers;
 namespace Cpctl.Cli.Operator;
 
 /// <summary>
-/// Lets the operator compete for the lease only while this node's signers are usable. Without them it could sign nothing, would create
-/// revisions that no node can run, and would keep the lease from a working operator.
+/// Lets the operator compete for the lease only while this node's signers (the cluster's CA and signing keys) are usable. Without them it
+/// could sign nothing, would create revisions that no node can run, and would keep the lease from a working operator.
 /// </summary>
 internal sealed class UsableSigners(OwnSigners signers, OperatorState state, TimeProvider time)
 {
-    /// <summary>The poll interval. The agent restores lost signers within one or two passes of its loop.</summary>
+    /// <summary>
+    /// How often the node's CA and signing keys are checked. The agent restores lost ones within one or two passes of its loop.
+    /// </summary>
     private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(2);
 
     /// <summary>

@@ -3,7 +3,7 @@ using Cpctl.Api.Contract.Resources;
 
 namespace Cpctl.Cli.Options;
 
-/// <summary>Durations on the command line are written as everywhere in Kubernetes: 90s, 1h30m.</summary>
+/// <summary>A command-line option for a duration, written as everywhere in Kubernetes: 90s, 1h30m.</summary>
 internal static class DurationOption
 {
     public static Option<TimeSpan?> Create(string name, string description) =>

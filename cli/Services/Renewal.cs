@@ -20,7 +20,9 @@ internal sealed record Renewal(string Subject, DateTimeOffset? At, string? By)
     public static Renewal OfStatus(ControlPlane controlPlane) =>
         new("the status", controlPlane.Status?.RenewedAt, controlPlane.Status?.RenewedBy);
 
-    /// <summary>The holder's identity is NODE_RANDOM; it is empty in a lease that the holder has released.</summary>
+    /// <summary>
+    /// The latest renewal of the operators' Lease. Its holderIdentity is NODE_RANDOM, or empty once the Lease was released.
+    /// </summary>
     public static Renewal OfLease(LeaseSpec? lease) =>
         lease is { HolderIdentity: { Length: > 0 } holder }
             ? new("the operators' lease", lease.RenewTime, holder.Split('_')[0])

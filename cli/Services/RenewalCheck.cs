@@ -40,7 +40,10 @@ internal sealed class RenewalCheck(IKubernetesClient api, CliConsole console, Ti
         return await ExplainAsync(renewal, cancellationToken);
     }
 
-    /// <summary>The renewal of the status, or of the lease where an <see cref="EarlierOperator"/> renews nothing else.</summary>
+    /// <summary>
+    /// Returns the latest renewal of the ControlPlane status, or of the operators' Lease if an operator of an earlier release
+    /// (<see cref="EarlierOperator"/>) renews only that.
+    /// </summary>
     public async Task<Renewal> RenewalAsync(ControlPlane seen, CancellationToken cancellationToken)
     {
         if (!EarlierOperator.Manages(seen))

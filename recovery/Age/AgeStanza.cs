@@ -10,7 +10,7 @@ internal sealed record AgeStanza(IReadOnlyList<string> Arguments, byte[] Body)
     private const int KeySize = 32;
     private static readonly byte[] Info = Encoding.ASCII.GetBytes("age-encryption.org/v1/X25519");
 
-    /// <summary>Each wrap key is used only once, so a fixed nonce is safe.</summary>
+    /// <summary>The all-zero nonce for wrapping the file key. Each wrap key is used only once, so a fixed nonce is safe.</summary>
     private static readonly byte[] Nonce = new byte[12];
 
     public static AgeStanza Wrap(ReadOnlySpan<byte> fileKey, AgeRecipient recipient)

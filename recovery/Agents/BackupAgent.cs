@@ -19,11 +19,13 @@ namespace Cpctl.Recovery.Agents;
 /// </summary>
 public sealed partial class BackupAgent : IController, IDisposable
 {
-    /// <summary>Listing all backups is cheap and the operator is waiting, so a failed watch is retried soon.</summary>
+    /// <summary>
+    /// The options of the watch on EtcdBackups. A failed watch is retried soon, because listing is cheap and the operator is waiting.
+    /// </summary>
     private static readonly InformerOptions Watch = new() { MaxBackoff = TimeSpan.FromSeconds(10) };
 
     /// <summary>
-    /// Retry interval while the destination is not mounted. The revision that names it brings an agent pod that mounts it.
+    /// The retry interval while the backup destination is not mounted. The rollout of a new destination brings an agent pod that mounts it.
     /// </summary>
     private static readonly TimeSpan MountPollInterval = TimeSpan.FromSeconds(5);
 

@@ -9,7 +9,10 @@ namespace Cpctl.Recovery.Agents;
 /// <summary>Test-restores a bundle that this node has just created.</summary>
 internal sealed partial class BundleDrill(Drill drill, ReportDrill reportAsync, ILogger logger)
 {
-    /// <summary>Fetches the bundle from its destination and opens it with the remembered file key; no local copy is used.</summary>
+    /// <summary>
+    /// Test-restores the backup bundle and reports the result. The bundle is fetched from its destination and opened with the remembered
+    /// file key; no local copy is used.
+    /// </summary>
     public async Task RunAsync(string backup, BundleStore store, MadeBundle made, CancellationToken cancellationToken)
     {
         LogBegun(logger, backup);
@@ -26,7 +29,7 @@ internal sealed partial class BundleDrill(Drill drill, ReportDrill reportAsync, 
         }
     }
 
-    /// <summary>Removes the leftovers of an interrupted drill.</summary>
+    /// <summary>Removes the leftovers of an interrupted test restore.</summary>
     public async Task ClearAsync(CancellationToken cancellationToken)
     {
         try
@@ -57,5 +60,5 @@ internal sealed partial class BundleDrill(Drill drill, ReportDrill reportAsync, 
     private static partial void LogNotCleared(ILogger logger, string why);
 }
 
-/// <summary>Writes the result of a drill into the status of its EtcdBackup.</summary>
+/// <summary>Writes the result of a test restore into the status of its EtcdBackup.</summary>
 internal delegate Task ReportDrill(string backup, bool passed, string message, CancellationToken cancellationToken);

@@ -76,10 +76,10 @@ internal static class BundleLayout
     public const string Manifest = "manifest.json";
     public const string Snapshot = "etcd/snapshot.db";
 
-    /// <summary>Authorities, service-account keys and encryption keys.</summary>
+    /// <summary>The file with the cluster's CAs, service-account keys and encryption keys.</summary>
     public const string Signers = "signers.json";
 
-    /// <summary>The same encryption keys, in the API server's configuration format.</summary>
+    /// <summary>The file with the cluster's encryption keys in the API server's configuration format.</summary>
     public const string EncryptionConfig = "encryption/config.yaml";
 
     public const string NodeIdentity = "node.json";
@@ -87,6 +87,6 @@ internal static class BundleLayout
     /// <summary>Prefix of the files of the node's revision, followed by their paths in the revision directory.</summary>
     public const string Revision = "revision/";
 
-    /// <summary>The same revision as it was published.</summary>
+    /// <summary>The file with the node's revision in the single-file form in which the operator published it.</summary>
     public const string PublishedRevision = "revision/revision.json";
 }

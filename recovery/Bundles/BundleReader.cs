@@ -23,7 +23,9 @@ internal sealed class BundleReader(IByteSource bundle, IByteSource? beside = nul
     private const int LargestManifest = 1 << 20;
     private const int LargestSigners = 1 << 22;
 
-    /// <summary>A revision is published in a Secret, which bounds its size.</summary>
+    /// <summary>
+    /// The size limit of the revision file in a backup bundle. A revision is published in a Secret, which bounds its size.
+    /// </summary>
     private const int LargestRevision = 1 << 22;
     private readonly List<string> _problems = [];
     private readonly Dictionary<string, BundleFile> _found = new(StringComparer.Ordinal);
@@ -34,7 +36,7 @@ internal sealed class BundleReader(IByteSource bundle, IByteSource? beside = nul
     /// <summary>The snapshot, set by reading the bundle; null if the bundle has none.</summary>
     public IByteSource? SnapshotSource { get; private set; }
 
-    /// <summary>The signers, set by reading the bundle; null if they are missing or unreadable.</summary>
+    /// <summary>The cluster's CAs and keys, set by reading the bundle; null if they are missing or unreadable.</summary>
     public SignerSet? Signers { get; private set; }
 
     /// <summary>The revision of the node that created the bundle, set by reading it; null if the bundle has none.</summary>
@@ -266,7 +268,7 @@ internal sealed class BundleReader(IByteSource bundle, IByteSource? beside = nul
 /// <param name="Snapshot">Null if the snapshot is missing or unreadable.</param>
 public sealed record BundleReport(BundleManifest Manifest, IReadOnlyList<string> Problems, SnapshotReport? Snapshot)
 {
-    /// <summary>Null when its signers can't be read.</summary>
+    /// <summary>The CA that the bundle comes from; null when the bundle's CAs and keys can't be read.</summary>
     public BundleOrigin? Origin { get; init; }
 
     /// <summary><see cref="Problems"/>, then the damage of its snapshot.</summary>

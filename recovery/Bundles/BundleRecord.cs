@@ -29,7 +29,7 @@ public sealed record BundleRecord
     /// <summary>When the snapshot was requested.</summary>
     public required DateTimeOffset CreatedAt { get; init; }
 
-    /// <summary>When it was read back.</summary>
+    /// <summary>When the stored bundle was read back and verified.</summary>
     public required DateTimeOffset VerifiedAt { get; init; }
 
     /// <summary>The cluster's GUID.</summary>
@@ -46,10 +46,10 @@ public sealed record BundleRecord
     /// <summary>The etcd revision of the snapshot.</summary>
     public required long Revision { get; init; }
 
-    /// <summary>As `etcdutl snapshot status` prints it.</summary>
+    /// <summary>The snapshot's hash, as `etcdutl snapshot status` prints it.</summary>
     public required string Hash { get; init; }
 
-    /// <summary>As `etcdutl snapshot status` prints it.</summary>
+    /// <summary>The number of keys in the snapshot, as `etcdutl snapshot status` prints it.</summary>
     public required long TotalKeys { get; init; }
 
     public required bool Encrypted { get; init; }
@@ -94,7 +94,7 @@ public sealed record StoredBundle(string Name, long SizeBytes, BundleRecord? Rec
     /// <summary>The record as stored, with its signatures.</summary>
     internal byte[]? RecordJson { get; init; }
 
-    /// <summary>Whether one of the signers' cluster CAs signed the record. Records of earlier releases are unsigned.</summary>
+    /// <summary>Whether a trusted CA of the given cluster signed the bundle's record. Records of earlier releases are unsigned.</summary>
     public bool IsSignedBy(SignerSet own) =>
         RecordJson is { } json
         && Record?.Cluster == own.ClusterId

@@ -29,7 +29,7 @@ internal sealed class OpenedBundle : IDisposable
     /// <summary>Who created the bundle. An intact bundle is not necessarily a trusted one.</summary>
     public BundleOrigin Origin => Report.Origin!;
 
-    /// <summary>Not thread-safe.</summary>
+    /// <summary>The etcd snapshot in the bundle. Not thread-safe.</summary>
     public IByteSource Snapshot { get; }
 
     /// <param name="identities">The keys to try on an encrypted bundle.</param>

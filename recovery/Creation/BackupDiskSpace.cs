@@ -47,7 +47,9 @@ internal static class BackupDiskSpace
         return null;
     }
 
-    /// <summary>Checks the reserve during a write, since etcd's database and other writers use up space meanwhile.</summary>
+    /// <summary>
+    /// Checks during a write that the disks still have their reserve of free space, which etcd and other writers use up meanwhile.
+    /// </summary>
     /// <param name="directory">The directory being written to.</param>
     /// <param name="node">The directories of etcd's data and cpctl's state.</param>
     /// <returns>
@@ -65,7 +67,10 @@ internal static class BackupDiskSpace
             );
     }
 
-    /// <summary>For one <see cref="ObservedStream"/>: checks the reserve at its first bytes, and then at intervals.</summary>
+    /// <summary>
+    /// Creates an observer for one <see cref="ObservedStream"/> that checks the reserve of free space at the first bytes, and then at
+    /// intervals.
+    /// </summary>
     /// <returns>An observer that throws <see cref="CpctlException"/>, refused (3), when the reserve is gone.</returns>
     public static Action<ReadOnlySpan<byte>> Watch(string directory, NodePaths paths, Func<string, FileSystemSpace> spaceOf)
     {

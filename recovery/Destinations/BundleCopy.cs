@@ -3,7 +3,9 @@ using Cpctl.Recovery.Bundles;
 
 namespace Cpctl.Recovery.Destinations;
 
-/// <summary><c>cpctl backup copy</c>: copies a bundle and its record to another destination, and verifies them there.</summary>
+/// <summary>
+/// <c>cpctl backup copy</c>: copies a backup bundle and its metadata file to another destination, and verifies them there.
+/// </summary>
 public sealed class BundleCopy(BackupAccess access)
 {
     /// <param name="file">A bundle with its record beside it.</param>

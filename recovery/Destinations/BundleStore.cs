@@ -4,7 +4,9 @@ using Cpctl.Recovery.Bundles;
 
 namespace Cpctl.Recovery.Destinations;
 
-/// <summary>Bundles and their records at a destination. The store owns the destination and disposes of it.</summary>
+/// <summary>
+/// The backup bundles at a destination, each with its record (a metadata file). The store owns the destination and disposes of it.
+/// </summary>
 public sealed class BundleStore(IBackupDestination destination) : IDisposable
 {
     private const int LargestRecord = 1 << 16;

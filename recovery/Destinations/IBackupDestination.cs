@@ -1,6 +1,6 @@
 namespace Cpctl.Recovery.Destinations;
 
-/// <summary>A flat store of named files that holds bundles and their records.</summary>
+/// <summary>A flat store of named files that holds backup bundles and their metadata files.</summary>
 public interface IBackupDestination : IDisposable
 {
     /// <summary>The location as a user would write it.</summary>

@@ -25,11 +25,13 @@ internal static partial class S3Environment
     /// <summary>Whether a variable says which store is meant.</summary>
     public static bool NamesStore => StoreVariables.Any(name => Variable(name) is not null);
 
-    /// <summary>The SDK quotes a line of a credentials file that it can't parse, and the line may be a secret.</summary>
+    /// <summary>Matches the SDK's quotation of a credentials file line that it can't parse. The line may be a secret.</summary>
     [GeneratedRegex(":<.*> in file", RegexOptions.NonBacktracking | RegexOptions.Singleline)]
     private static partial Regex QuotedLine { get; }
 
-    /// <summary>The SDK gives a reason for each credential source that failed; only a problem with an existing profile is useful.</summary>
+    /// <summary>
+    /// Matches the problem with an existing profile in the SDK's error, which gives a reason for every credential source that failed.
+    /// </summary>
     [GeneratedRegex("(?:The profile|Error reading|Credential source).*", RegexOptions.NonBacktracking)]
     private static partial Regex ProfileProblem { get; }
 
@@ -51,7 +53,7 @@ internal static partial class S3Environment
             return new S3Destination(location, credentials, authorities, time);
         });
 
-    /// <summary>A store that the spec describes. The SDK reads this machine's files even if it is given credentials.</summary>
+    /// <summary>Opens the S3 store that the spec describes. The SDK reads this machine's files even if it is given credentials.</summary>
     /// <param name="credentials">Null for those of this machine.</param>
     /// <param name="authorities">PEM that verifies the store; null for those of this system.</param>
     /// <exception cref="CpctlException">Bad input (2): there are no credentials, or they are refused. Unreachable (4).</exception>
@@ -70,7 +72,7 @@ internal static partial class S3Environment
             return new S3Destination(location, credentials, authorities, time);
         });
 
-    /// <summary>Amazon's own endpoint.</summary>
+    /// <summary>The URL of Amazon S3 in a region.</summary>
     internal static Uri EndpointOf(string region) =>
         new(
             new AmazonS3Config { RegionEndpoint = RegionEndpoint.GetBySystemName(region) }
@@ -106,7 +108,10 @@ internal static partial class S3Environment
         }
     }
 
-    /// <summary>The SDK's providers throw many kinds of exceptions, and none of them is an error of cpctl.</summary>
+    /// <summary>
+    /// Runs work and reports its exceptions as a problem with this machine's AWS settings. The SDK's providers throw many kinds, and none
+    /// of them is an error of cpctl.
+    /// </summary>
     private static async Task<T> ExplainAsync<T>(Func<Task<T>> work)
     {
         try

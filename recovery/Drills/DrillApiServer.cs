@@ -5,8 +5,8 @@ using Cpctl.Api.Node;
 namespace Cpctl.Recovery.Drills;
 
 /// <summary>
-/// The API server of a drill, which uses the drill's etcd and the bundle's encryption keys. It is configured only for reading: it calls no
-/// webhook, aggregated API or token issuer, and writes no audit log.
+/// The API server of a drill (test restore), which uses the drill's etcd and the backup's encryption keys. It is configured only for
+/// reading: it calls no webhook, aggregated API or token issuer, and writes no audit log.
 /// </summary>
 /// <param name="kmsEndpoints">The endpoints of this node's KMS plugins that the bundle's keys need.</param>
 internal sealed class DrillApiServer(string token, DrillFiles files, DrillPorts ports, string address, IReadOnlyList<string> kmsEndpoints)
@@ -37,7 +37,9 @@ internal sealed class DrillApiServer(string token, DrillFiles files, DrillPorts 
         "endpoint-reconciler-type",
     ];
 
-    /// <summary>Admission plugins that would call into the cluster, or would not become ready until every Secret is readable.</summary>
+    /// <summary>
+    /// The admission plugins to disable: they would call into the cluster, or not become ready until every Secret is readable.
+    /// </summary>
     private static readonly string[] NotAdmitting = ["MutatingAdmissionWebhook", "ValidatingAdmissionWebhook", "ServiceAccount"];
 
     public string PodName { get; } = $"{Container}-{token}";

@@ -3,14 +3,17 @@ using Cpctl.Etcd.Restoration;
 
 namespace Cpctl.Recovery.Drills;
 
-/// <summary>The etcd of a drill: a single-member cluster that listens only on loopback.</summary>
+/// <summary>The etcd of a test restore: a single-member cluster that listens only on loopback.</summary>
 internal sealed class DrillEtcd(string token, DrillFiles files, DrillPorts ports)
 {
     public const string Container = "drill-etcd";
 
     private static readonly NodePaths Seen = new("/");
 
-    /// <summary>The TLS and size-limit flags to keep. The drill sets the others itself, or they do not affect the data.</summary>
+    /// <summary>
+    /// The TLS and size-limit flags that are copied from the cluster's etcd. The test restore sets the others itself, or they do not affect
+    /// the data.
+    /// </summary>
     private static readonly string[] Kept =
     [
         "cert-file",

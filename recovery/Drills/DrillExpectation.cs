@@ -5,7 +5,7 @@ using Cpctl.Etcd.Restoration;
 
 namespace Cpctl.Recovery.Drills;
 
-/// <summary>What a drill has to find, read from the bundle alone.</summary>
+/// <summary>The data that a test restore must find, read from the backup bundle alone.</summary>
 /// <param name="ControlPlane">The settings that the drill's etcd and API server run with.</param>
 /// <param name="Content">What etcd has to serve.</param>
 /// <param name="Secrets">The Secrets, in the order of their last writes.</param>

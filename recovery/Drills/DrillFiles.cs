@@ -2,7 +2,7 @@ using Cpctl.Api.Node;
 
 namespace Cpctl.Recovery.Drills;
 
-/// <summary>The files that a drill keeps on the node while it runs.</summary>
+/// <summary>The files that a test restore keeps on the node while it runs.</summary>
 internal sealed class DrillFiles(NodePaths paths)
 {
     public string Directory => paths.DrillDirectory;
@@ -10,7 +10,7 @@ internal sealed class DrillFiles(NodePaths paths)
     /// <summary>The files of a simulated node: the bundle's keys and the certificates issued from them.</summary>
     public NodePaths Node { get; } = new(Path.Combine(paths.DrillDirectory, "node"));
 
-    /// <summary>The data directory of the drill's etcd.</summary>
+    /// <summary>The data directory of the test restore's etcd.</summary>
     public string Data => Path.Combine(paths.DrillDirectory, "etcd");
 
     /// <summary>The directory for a bundle fetched from its destination.</summary>

@@ -4,13 +4,15 @@ using Cpctl.StaticPods.Rendering.Components;
 
 namespace Cpctl.Recovery.Drills;
 
-/// <summary>A static pod of a drill, derived from a component's rendered manifest, with another name and command line.</summary>
+/// <summary>A static pod of a test restore, derived from a component's rendered manifest, with another name and command line.</summary>
 /// <param name="Name">The pod name, unique to each drill so that the kubelet does not mistake it for a terminated pod.</param>
 /// <param name="Container">The container name, by which the leftovers of a killed drill are found.</param>
 /// <param name="Directories">Host directories and their mount paths in the container.</param>
 internal sealed record DrillPod(string Name, string Container, IReadOnlyList<(string OnNode, string Seen)> Directories)
 {
-    /// <summary>A drill takes minutes. If its process dies, the kubelet stops the pod at this deadline.</summary>
+    /// <summary>
+    /// The time after which the kubelet stops the pod, in case the test restore's process dies. A test restore takes minutes.
+    /// </summary>
     private const int DeadlineSeconds = 1800;
 
     /// <param name="manifest">The component's manifest.</param>

@@ -5,7 +5,7 @@ using Cpctl.Api.Node.Cri;
 
 namespace Cpctl.Recovery.Drills;
 
-/// <summary>Starts a drill's static pods, waits for them, and clears them away.</summary>
+/// <summary>Starts the static pods of a test restore, waits for them, and removes them.</summary>
 internal sealed class DrillPods(NodePaths paths, ICri cri, TimeProvider time)
 {
     private const int LogLines = 5;

@@ -2,7 +2,7 @@ using Cpctl.Api.Contract.Configuration;
 
 namespace Cpctl.Recovery.Drills;
 
-/// <summary>The loopback ports of a drill's etcd and API server.</summary>
+/// <summary>The loopback ports of a test restore's etcd and API server.</summary>
 /// <param name="EtcdClient">Used by the API server and the drill.</param>
 /// <param name="EtcdPeer">Unused, but etcd always listens on a peer port.</param>
 /// <param name="ApiServer">Used by the drill.</param>

@@ -2,7 +2,7 @@ using System.Globalization;
 
 namespace Cpctl.Recovery.Drills;
 
-/// <summary>What a successful drill verified.</summary>
+/// <summary>What a successful test restore of a backup verified.</summary>
 /// <param name="Revision">etcd's revision in the bundle.</param>
 /// <param name="Keys">The number of keys that the restored etcd serves: all keys of the bundle without a lease.</param>
 /// <param name="LeasedKeys">The number of keys that were dropped with their leases.</param>

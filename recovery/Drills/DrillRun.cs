@@ -19,7 +19,10 @@ using Microsoft.Extensions.Logging;
 
 namespace Cpctl.Recovery.Drills;
 
-/// <summary>Runs one drill in a clean directory: restores the data, starts the pods and compares. The caller cleans up.</summary>
+/// <summary>
+/// Runs one test restore in a clean directory: restores the data, starts the pods and compares the result with the backup. The caller
+/// cleans up.
+/// </summary>
 internal sealed class DrillRun(
     OpenedBundle bundle,
     string token,
@@ -37,7 +40,7 @@ internal sealed class DrillRun(
     private static readonly TimeSpan EtcdLimit = TimeSpan.FromMinutes(5);
     private static readonly TimeSpan ApiServerLimit = TimeSpan.FromMinutes(5);
 
-    /// <summary>The API server starts serving custom resources later than built-in ones.</summary>
+    /// <summary>How long to wait for custom resources, which the API server starts serving later than built-in ones.</summary>
     private static readonly TimeSpan CustomLimit = TimeSpan.FromMinutes(1);
 
     private readonly DrillEtcd _etcd = new(token, files, ports);

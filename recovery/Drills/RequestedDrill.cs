@@ -12,7 +12,7 @@ using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Cpctl.Recovery.Drills;
 
-/// <summary><c>cpctl backup verify --drill</c>: an on-demand drill on a control-plane node.</summary>
+/// <summary><c>cpctl backup verify --drill</c>: an on-demand test restore on a control-plane node.</summary>
 /// <param name="results">Receives the results.</param>
 /// <param name="news">Receives progress messages.</param>
 public sealed class RequestedDrill(BackupAccess access, TextWriter results, TextWriter news)

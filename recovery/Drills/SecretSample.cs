@@ -1,6 +1,6 @@
 namespace Cpctl.Recovery.Drills;
 
-/// <summary>Decides which Secrets a drill reads.</summary>
+/// <summary>Decides which Secrets a test restore reads.</summary>
 internal static class SecretSample
 {
     /// <summary>

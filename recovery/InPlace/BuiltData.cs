@@ -3,7 +3,9 @@ using Cpctl.Recovery.Quorum;
 
 namespace Cpctl.Recovery.InPlace;
 
-/// <summary>Checks for the prepared data, without which nothing may be stopped and the current data may not be moved.</summary>
+/// <summary>
+/// Checks that the restored etcd data has been built. Until then nothing may be stopped and the current data may not be moved.
+/// </summary>
 internal static class BuiltData
 {
     /// <exception cref="CpctlException">Failed (1): the data is neither prepared nor already swapped in.</exception>

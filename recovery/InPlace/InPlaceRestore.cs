@@ -91,7 +91,10 @@ public sealed class InPlaceRestore(BackupAccess access, IUserDialog dialog)
         );
     }
 
-    /// <summary>Checks the origin even when resuming, because a forged bundle can match the description in the record.</summary>
+    /// <summary>
+    /// Reads the backup's content and checks which CA signed it. The check runs even when resuming, because a forged bundle can match the
+    /// description that the interrupted restore recorded.
+    /// </summary>
     private static Task<BackupContent> ContentAsync(
         InPlaceReader reader,
         NodeIdentity node,

@@ -71,7 +71,10 @@ internal static class InPlaceRule
             .. keys.RetiredPublicKeys.Select(pem => pem.Trim()),
         ];
 
-    /// <summary>The running versions are kept, and an older version may not understand what a newer one stored.</summary>
+    /// <summary>
+    /// Refuses a backup from a newer version than the running one. The running versions are kept, and may not understand what a newer one
+    /// stored.
+    /// </summary>
     private static CpctlException? Newer(InPlaceSituation situation)
     {
         const string remedy = "First upgrade to the version of the backup.";
@@ -132,7 +135,10 @@ internal static class InPlaceRule
                 "Free space there. Nothing was changed."
             );
 
-    /// <summary>A restore that can't record its progress would stop halfway, with the API down.</summary>
+    /// <summary>
+    /// The error for too little space to record the restore's progress; null if there is enough. Such a restore would stop halfway, with
+    /// the API down.
+    /// </summary>
     private static CpctlException? NoRoomForState(InPlaceSituation situation) =>
         situation.StateFree >= StateNeeded
             ? null

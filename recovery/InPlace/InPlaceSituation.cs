@@ -8,7 +8,7 @@ internal sealed record InPlaceSituation
 {
     public required Guid ClusterId { get; init; }
 
-    /// <summary>This node's signers.</summary>
+    /// <summary>This node's copy of the cluster's CAs, service-account keys and encryption keys.</summary>
     public required SignerSet Signers { get; init; }
 
     /// <summary>The current etcd revision.</summary>

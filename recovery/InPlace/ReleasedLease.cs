@@ -13,7 +13,7 @@ namespace Cpctl.Recovery.InPlace;
 /// </summary>
 internal static class ReleasedLease
 {
-    /// <summary>Longer than the 10 s after which a leader that can't renew steps down.</summary>
+    /// <summary>The duration of the Lease: longer than the 10 s after which a leader that can't renew steps down.</summary>
     private const int Seconds = 15;
 
     public static IReadOnlyList<string> Components { get; } = [ComponentNames.ControllerManager, ComponentNames.Scheduler];

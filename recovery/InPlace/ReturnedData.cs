@@ -28,7 +28,7 @@ internal static class ReturnedData
             cancellationToken
         );
 
-    /// <summary>The bump that raises the revision above both the snapshot's and the running cluster's.</summary>
+    /// <summary>The amount to add to the snapshot's etcd revision, so that it exceeds both its own and the running cluster's.</summary>
     internal static long BumpOf(long snapshotRevision, long presentRevision) =>
         checked(Math.Max(snapshotRevision, presentRevision) - snapshotRevision + RestoredDirectory.Bump);
 }

@@ -9,7 +9,9 @@ namespace Cpctl.Recovery.InPlace;
 /// </summary>
 internal static class ReturnedObjects
 {
-    /// <summary>Leases and API server addresses, whose holders at the time of the backup may no longer exist.</summary>
+    /// <summary>
+    /// The key prefixes to drop: leases and API server addresses, whose holders at the time of the backup may no longer exist.
+    /// </summary>
     private static readonly string[] Scrubbed =
     [
         RegistryKeys.ApiServerAddresses,

@@ -19,7 +19,10 @@ internal sealed record QuorumFacts(
     /// <summary>This node's addresses; never reported as unknown hosts.</summary>
     public IReadOnlyCollection<string> OwnHosts { get; init; } = [];
 
-    /// <summary>Other evidence that a cluster serves: its endpoint responds, or a later epoch exists. Null if there is none.</summary>
+    /// <summary>
+    /// Other evidence that a cluster serves: its endpoint responds, or a restored or recovered cluster has replaced it. Null if there is
+    /// none.
+    /// </summary>
     public string? Serving { get; init; }
 
     /// <exception cref="InvalidDataException">No member list is available.</exception>
@@ -36,7 +39,10 @@ internal sealed record QuorumFacts(
 
     private IEnumerable<EndpointObservation> Ours => Observations.Where(observation => observation.Status?.ClusterId == Own.ClusterId);
 
-    /// <summary>Membership changes are Raft log entries, so the member with the highest commit index has the newest list.</summary>
+    /// <summary>
+    /// The newest known etcd member list: that of the member with the highest commit index, because membership changes are Raft log
+    /// entries.
+    /// </summary>
     private IReadOnlyList<MemberInfo>? NewestList()
     {
         var told = Ours.Where(observation => observation.Members is not null).MaxBy(observation => observation.Status!.RaftIndex);

@@ -55,7 +55,9 @@ public sealed class QuorumRecovery(NodeServices services, IUserDialog dialog)
         );
     }
 
-    /// <summary>A missing KMS plugin is only a warning: it may be a pod that starts only once the API is back.</summary>
+    /// <summary>
+    /// Warns of a missing KMS plugin. It is not an error, because the plugin may be a pod that starts only once the API is back.
+    /// </summary>
     private async Task WarnOfKmsAsync(CancellationToken cancellationToken)
     {
         try

@@ -28,7 +28,10 @@ internal static class RecoveredData
             cancellationToken
         );
 
-    /// <summary>Returns one more than the highest epoch that the data or the node knows.</summary>
+    /// <summary>
+    /// Returns the recovered cluster's epoch (its count of bootstraps, restores and recoveries): one more than the highest that the data or
+    /// the node knows.
+    /// </summary>
     /// <exception cref="InvalidDataException">The database is damaged, or is not from a cpctl cluster.</exception>
     public static long NextEpoch(IByteSource survivor, long knownEpoch, CancellationToken cancellationToken) =>
         Math.Max(SnapshotFacts.Read(survivor, cancellationToken).Epoch, knownEpoch) + 1;

@@ -35,7 +35,9 @@ internal sealed class RecoveryWork(
 
     public TimeProvider Time { get; } = time;
 
-    /// <summary>The only member of the new etcd. Its ids derive from the token, so they are the same in every run.</summary>
+    /// <summary>
+    /// The only member of the new etcd. Its ids derive from etcd's initial cluster token, so they are the same in every run.
+    /// </summary>
     public FirstMember Member { get; } = new(node.Name, EtcdUrls.Peer(node.Ip), token);
 
     public Polling Polling => new(Time);

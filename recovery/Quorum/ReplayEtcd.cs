@@ -73,7 +73,10 @@ internal static class ReplayEtcd
         }.Manifest();
     }
 
-    /// <summary>Flags of spec.etcd.extraArgs can name files that only the node's etcd has mounted.</summary>
+    /// <summary>
+    /// Whether a flag names no file, or one in the mounted folder. Flags of spec.etcd.extraArgs can name files that only the node's etcd
+    /// has mounted.
+    /// </summary>
     private static bool IsMounted(string argument, string folder) =>
         argument.Split('=', 2) is not [_, ['/', ..] path] || path.StartsWith(folder + "/", StringComparison.Ordinal);
 

@@ -5,8 +5,8 @@ using Cpctl.Etcd.Observation;
 namespace Cpctl.Recovery.Quorum;
 
 /// <summary>
-/// Decides whether an interrupted recovery may resume. The other members may have come back, and a later epoch would force them to yield.
-/// Pure.
+/// Decides whether an interrupted quorum recovery may resume. The other members may have come back, and the recovered cluster would force
+/// them to give up theirs. Pure.
 /// </summary>
 internal static class ResumeRule
 {

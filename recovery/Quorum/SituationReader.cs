@@ -95,7 +95,7 @@ internal sealed class SituationReader(NodePaths paths, NodeIdentity node, EtcdMe
         return (stored, observations, serving);
     }
 
-    /// <summary>Detects a cluster of a later epoch that has already replaced this node's cluster.</summary>
+    /// <summary>Detects a restored or recovered cluster that has already replaced this node's cluster.</summary>
     private async Task<string?> SuccessorAsync(
         IReadOnlyList<EndpointObservation> observations,
         ulong? cluster,

@@ -6,7 +6,7 @@ namespace Cpctl.Recovery.Quorum;
 /// <summary>The error for a survivor whose data is unusable.</summary>
 internal static class SurvivorData
 {
-    /// <summary>The recovery can't go on with this node's data; another survivor's may be better.</summary>
+    /// <summary>The error that stops a recovery because this node's etcd data is damaged; another surviving node's may be better.</summary>
     public static CpctlException Unusable(NodePaths paths, Exception cause) =>
         new(
             ExitCode.Failed,

@@ -17,7 +17,7 @@ namespace Cpctl.Recovery.Repair;
 /// <param name="tell">Prints one line for each action that was taken, or would be in a dry run.</param>
 public sealed class MemberRepair(NodeServices services, Func<string, Task> tell)
 {
-    /// <summary>The phase of all steps in the journal.</summary>
+    /// <summary>The phase name under which the journal records every step of a repair.</summary>
     private const string Phase = "repair";
 
     private static readonly TimeSpan Poll = TimeSpan.FromSeconds(1);

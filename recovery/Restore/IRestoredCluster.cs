@@ -17,7 +17,7 @@ internal interface IRestoredCluster : IDisposable
     /// <summary>The members of the old cluster's etcd.</summary>
     IReadOnlyList<MemberInfo> Members { get; }
 
-    /// <summary>The authorities of its etcd.</summary>
+    /// <summary>The CAs of the old cluster's etcd.</summary>
     AuthorityKeyRing EtcdAuthorities { get; }
 
     /// <summary>The endpoints of the KMS plugins that the cluster's keys need.</summary>

@@ -58,7 +58,9 @@ public sealed class MachineRestore(BackupAccess access, IUserDialog dialog)
         return await RunAsync(arguments, request, backup, cri, cancellationToken);
     }
 
-    /// <summary>The warning for --yes without a pin: the user never sees the plan, and this machine has no CA to compare with.</summary>
+    /// <summary>
+    /// The warning for --yes without --authority-pin: the user never sees the plan, and this machine has no CA to compare with.
+    /// </summary>
     private static string Unverified(BundleOrigin origin) =>
         $"nothing shows that this backup is of your cluster: its authority is {origin.Pin}. "
         + $"Compare that with your notes; in scripts, add --authority-pin {origin.Pin}.";

@@ -94,7 +94,8 @@ internal sealed record OpenedBackup(OpenedBundle Bundle, SnapshotFacts Facts) : 
             : [];
 
     /// <summary>
-    /// If a KMS encrypts Secrets, the stored revision is unreadable, so the bundle's copy of its node's revision is used.
+    /// The newest control-plane revision in the backup. If a KMS encrypts Secrets, the stored revision is unreadable, so the bundle's copy
+    /// of its node's revision is used.
     /// </summary>
     private Revision? NewestRevision(CancellationToken cancellationToken) =>
         Bundle.Signers.Encryption.KmsEndpoints.Count == 0

@@ -7,7 +7,7 @@ namespace Cpctl.Recovery.Restore;
 /// <summary>Decides whether to trust that a backup bundle comes from the cluster that it claims. Pure.</summary>
 internal static class OriginRule
 {
-    /// <summary>The check on a bare machine, where the user's pin is the only trust anchor.</summary>
+    /// <summary>Refuses a backup that is not from the CA in --authority-pin. On a bare machine that pin is the only trust anchor.</summary>
     /// <param name="pin">The pin of the required CA; null leaves the check to the user who reads the plan.</param>
     /// <returns>Null if the bundle is accepted.</returns>
     public static CpctlException? Objection(BundleOrigin origin, AuthorityPin? pin) =>
@@ -20,7 +20,7 @@ internal static class OriginRule
                 "Find out who created the backup. If the cluster CA was rotated, use the pin that it had at the time of the backup."
             );
 
-    /// <summary>The check for an in-place restore, where the node knows its cluster's CA.</summary>
+    /// <summary>Refuses a backup of untrusted origin for an in-place restore, where the node knows its cluster's CA.</summary>
     /// <param name="own">This node's signers.</param>
     /// <param name="pin">The pin of a former CA that signed the bundle and is no longer trusted; null if none was given.</param>
     /// <param name="allowUnsigned">The user vouches for an unsigned bundle of an earlier release.</param>

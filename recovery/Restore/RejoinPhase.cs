@@ -4,9 +4,7 @@ using Cpctl.Etcd.Observation;
 
 namespace Cpctl.Recovery.Restore;
 
-/// <summary>
-/// Waits until their agents and the operator have made the other nodes voters of the new etcd. A node that is off joins at boot.
-/// </summary>
+/// <summary>Waits until the other control-plane nodes are voters of the restored etcd. A node that is off joins at boot.</summary>
 /// <param name="ip">This node's address.</param>
 /// <param name="others">The names of the nodes that must become voters again.</param>
 internal sealed class RejoinPhase(EtcdMemberPool pool, string ip, IReadOnlyList<string> others, TimeProvider time) : IPhase

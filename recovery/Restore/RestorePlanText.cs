@@ -56,7 +56,9 @@ internal static class RestorePlanText
             2
         );
 
-    /// <summary>Scheduled backups are paused, because the old cluster may still write to the same destination.</summary>
+    /// <summary>
+    /// The plan's line that says scheduled backups are paused, because the old cluster may still write to the same destination.
+    /// </summary>
     private static IndentedText Backups(BackupSpec? backup) =>
         new(
             backup is { Schedule: not null } or { Drill: not null }

@@ -2,7 +2,10 @@ using Cpctl.Api.Contract;
 
 namespace Cpctl.Recovery.Restore;
 
-/// <summary>Steps that a restore shares with bootstrap tell users to change the spec, which in a restore is inside the bundle.</summary>
+/// <summary>
+/// Adapts the advice of errors that a restore shares with bootstrap. They tell users to change the spec, which in a restore is inside the
+/// backup.
+/// </summary>
 internal static class RestoreRemedy
 {
     /// <summary>Whether following the error's advice may mean changing the spec. Preflight lists its remedies in Why.</summary>

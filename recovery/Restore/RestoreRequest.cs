@@ -107,7 +107,9 @@ internal sealed class RestoreRequest(IHost host, ICri cri, NodePaths paths, Spec
 
     private bool IsPatched(string field) => patch?.Names(field) == true;
 
-    /// <summary>A restore that continues keeps the patch that it began with, whether it is given again or not.</summary>
+    /// <summary>
+    /// Refuses a --patch that differs from the one that the unfinished restore began with. Omitting --patch keeps that one.
+    /// </summary>
     private void RefuseOtherPatch(string? begun)
     {
         if (patch is null || JsonNode.DeepEquals(patch.Fields, StrictJson.Parse(begun ?? "{}")))
@@ -120,7 +122,9 @@ internal sealed class RestoreRequest(IHost host, ICri cri, NodePaths paths, Spec
         );
     }
 
-    /// <summary>A cluster that is restored in another network can't keep its virtual address.</summary>
+    /// <summary>
+    /// Whether this machine has an interface for each virtual IP of the spec. A cluster restored in another network can't keep them.
+    /// </summary>
     private bool HasVirtualAddress(ControlPlaneSpec spec) =>
         spec.VirtualAddresses.All(text =>
             IpAddressRules.TryParse(text, out var address)
@@ -172,7 +176,7 @@ internal sealed class RestoreRequest(IHost host, ICri cri, NodePaths paths, Spec
         }
     }
 
-    /// <summary>Workers remain in a restored cluster, so their names are taken.</summary>
+    /// <summary>Refuses a node name that a worker has, because workers remain in a restored cluster.</summary>
     internal static void RefuseNameOfWorker(NodeNaming node, IEnumerable<string> workers)
     {
         if (!workers.Contains(node.Name, StringComparer.Ordinal))

@@ -77,7 +77,10 @@ internal sealed class RestoredObjects(SnapshotFacts facts, RestoredSpec spec)
         return Bytes(stored);
     }
 
-    /// <summary>Without its reports of endpoints, so that this cluster does not announce itself to a worker of the original.</summary>
+    /// <summary>
+    /// Returns a worker's ControlPlaneNode without pending requests and status.endpoints, so that this cluster does not announce itself to
+    /// a worker of the original.
+    /// </summary>
     private static byte[] Worker(ReadOnlySpan<byte> value)
     {
         var stored = Parse(WithoutIntents(value));

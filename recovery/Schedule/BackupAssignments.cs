@@ -18,7 +18,8 @@ internal sealed partial class BackupAssignments(
 )
 {
     /// <summary>
-    /// An agent starts an assigned backup within seconds, unless its pod must first be replaced to mount a new destination.
+    /// How long an agent may take to start an assigned backup. It needs only seconds, unless its pod must first be replaced to mount a new
+    /// destination.
     /// </summary>
     private static readonly TimeSpan TakeUpWithin = TimeSpan.FromMinutes(5);
 
@@ -83,7 +84,7 @@ internal sealed partial class BackupAssignments(
         return PatchAsync(seen, status, cancellationToken);
     }
 
-    /// <summary>Ends a backup. One in its drill is already complete, so only the drill fails.</summary>
+    /// <summary>Ends a backup as failed. One that is being test-restored is already complete, so only its test restore fails.</summary>
     private Task EndAsync(EtcdBackup backup, string why, CancellationToken cancellationToken)
     {
         if (backup.Status!.Phase != BackupPhases.Drilling)
@@ -92,7 +93,8 @@ internal sealed partial class BackupAssignments(
     }
 
     /// <summary>
-    /// Sets startedAt even on an unassigned backup, so that the retry delay counts by this clock and not by the API server's.
+    /// Marks a backup as failed. Sets startedAt even on an unassigned backup, so that the retry delay counts by this clock and not by the
+    /// API server's.
     /// </summary>
     private async Task FailAsync(EtcdBackup backup, string why, CancellationToken cancellationToken)
     {

@@ -28,7 +28,7 @@ public sealed class BackupController : ControlPlaneController
     private readonly Informer<EtcdBackup> _backups;
     private readonly TimeProvider _time;
 
-    /// <summary>The caller runs the informers.</summary>
+    /// <summary>Creates the controller. The caller runs the informers.</summary>
     public BackupController(
         IKubernetesClient client,
         EventRecorder recorder,
@@ -49,7 +49,7 @@ public sealed class BackupController : ControlPlaneController
         Read(nodes);
     }
 
-    /// <summary>What backups and drills add to the conditions of the control plane.</summary>
+    /// <summary>The rules that add the state of backups and test restores to the control plane's conditions.</summary>
     public static IReadOnlyList<IConditionRule> Conditions { get; } = [new BackupCurrentRule(), new DrillRule()];
 
     protected override async Task<ReconcileResult> ReconcileAsync(ControlPlane controlPlane, CancellationToken cancellationToken)

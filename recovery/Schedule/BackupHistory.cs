@@ -35,7 +35,7 @@ internal sealed class BackupHistory
     public IReadOnlyList<EtcdBackup> Failed =>
         [.. _newestFirst.TakeWhile(backup => backup != LastVerified).Where(backup => backup.Status?.Phase == BackupPhases.Failed)];
 
-    /// <summary>The backup that a node is creating or drilling.</summary>
+    /// <summary>The backup that a node is creating or test-restoring.</summary>
     public EtcdBackup? UnderWay =>
         _newestFirst.LastOrDefault(backup =>
             backup.Status?.Phase is BackupPhases.Assigned or BackupPhases.Running or BackupPhases.Drilling

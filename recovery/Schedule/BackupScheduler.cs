@@ -6,7 +6,7 @@ using Microsoft.Extensions.Logging;
 
 namespace Cpctl.Recovery.Schedule;
 
-/// <summary>Creates the EtcdBackups that are due by the schedules of backups and drills.</summary>
+/// <summary>Creates the EtcdBackups that are due by the schedules of backups and test restores.</summary>
 internal sealed partial class BackupScheduler(IKubernetesClient client, ILogger logger)
 {
     /// <param name="schedule">The backup schedule; null if there is none.</param>

@@ -10,7 +10,9 @@ namespace Cpctl.Recovery.Schedule;
 /// </summary>
 internal static class BackupTimes
 {
-    /// <summary>The same tolerance as for heartbeats; longer than a report takes to arrive.</summary>
+    /// <summary>
+    /// How far in the future a timestamp may be before it is corrected. As for heartbeats, it is longer than a report takes to arrive.
+    /// </summary>
     public static readonly TimeSpan Tolerance = TimeSpan.FromMinutes(1);
 
     public static bool IsInFuture(DateTimeOffset moment, DateTimeOffset now) => moment - now > Tolerance;
@@ -36,7 +38,10 @@ internal static class BackupTimes
         };
     }
 
-    /// <summary>A backup never starts before its object is created, so this errs towards too old rather than too new.</summary>
+    /// <summary>
+    /// The backup's creation time, or now if that is missing or in the future. A backup never starts before its object is created, so this
+    /// errs towards too old rather than too new.
+    /// </summary>
     private static DateTimeOffset Created(EtcdBackup backup, DateTimeOffset now) =>
         backup.Metadata.CreationTimestamp is { } created && !IsInFuture(created, now) ? created : Rfc3339.WholeSecond(now);
 

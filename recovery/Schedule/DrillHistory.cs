@@ -2,7 +2,7 @@ using Cpctl.Api.Contract.Resources;
 
 namespace Cpctl.Recovery.Schedule;
 
-/// <summary>The drills recorded in the EtcdBackups, newest first by completion time.</summary>
+/// <summary>The drills (test restores) recorded in the EtcdBackups, newest first by completion time.</summary>
 internal sealed class DrillHistory
 {
     private readonly EtcdBackup[] _newestFirst;

@@ -2,7 +2,7 @@ using Cpctl.Api.Contract.Resources;
 
 namespace Cpctl.Recovery.Schedule;
 
-/// <summary>Computes ControlPlane.status.backup.drill from the EtcdBackups.</summary>
+/// <summary>Computes ControlPlane.status.backup.drill, the state of test restores, from the EtcdBackups.</summary>
 internal static class DrillReporting
 {
     /// <returns>Null when no drill is scheduled and none was made.</returns>

@@ -6,12 +6,14 @@ using Cpctl.Recovery.Bundles;
 
 namespace Cpctl.Recovery.Status;
 
-/// <summary>The status patches of an EtcdBackup, shared by the operator, the agent and manual drills.</summary>
+/// <summary>The status patches of an EtcdBackup, shared by the operator, the agent and manual test restores.</summary>
 internal static class BackupStatusPatch
 {
     public static JsonObject Phase(string phase) => new() { ["phase"] = phase };
 
-    /// <summary>The start time stays as the operator wrote it: the node's clock may differ.</summary>
+    /// <summary>
+    /// The status patch for a stored and verified backup. The start time stays as the operator wrote it: the node's clock may differ.
+    /// </summary>
     /// <param name="isDrilled">Whether a drill follows.</param>
     public static JsonObject Verified(BundleRecord record, string location, bool isDrilled) =>
         new()
@@ -36,7 +38,7 @@ internal static class BackupStatusPatch
             ["completedAt"] = Rfc3339.Seconds(now),
         };
 
-    /// <summary>The backup succeeds even if its drill failed.</summary>
+    /// <summary>The status patch for a finished test restore. The backup succeeds even if its test restore failed.</summary>
     public static JsonObject Drilled(string? node, bool passed, string message, DateTimeOffset now) =>
         new() { ["phase"] = BackupPhases.Succeeded, ["drill"] = Drill(node, passed, message, now) };
 

@@ -5,10 +5,10 @@ using Cpctl.Cluster.Status;
 
 namespace Cpctl.Recovery.Status;
 
-/// <summary>Reports failed and overdue drills.</summary>
+/// <summary>Reports failed and overdue test restores (drills) of backups.</summary>
 internal sealed class DrillRule : IConditionRule
 {
-    /// <summary>Drills have no condition of their own.</summary>
+    /// <summary>Returns null, because test restores have no condition of their own.</summary>
     public Verdict? Decide(ControlPlane controlPlane, DateTimeOffset now) => null;
 
     public IEnumerable<(string Reason, string Message)> Problems(ControlPlane controlPlane, DateTimeOffset now)

@@ -5,7 +5,7 @@ using Cpctl.Api.Kubernetes;
 
 namespace Cpctl.Recovery.Status;
 
-/// <summary>Records the result of a manual drill.</summary>
+/// <summary>Records the result of a manual test restore in the backup's EtcdBackup.</summary>
 internal static class DrilledBundle
 {
     /// <summary>Records the result in the EtcdBackup with the file's SHA-256, from which status, conditions and metrics derive.</summary>

@@ -21,7 +21,7 @@ internal sealed class KubeletPhase(Joining joining, Journal journal) : IPhase
 {
     private const string FilesStep = "files";
 
-    /// <summary>An arbitrary API server slot; none of the files written here refers to it.</summary>
+    /// <summary>An arbitrary one of the API server's two ports; none of the files written here refers to it.</summary>
     private const int AnySlot = ComponentPorts.ApiServerFirstSlot;
 
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(2);
@@ -125,7 +125,7 @@ internal sealed class KubeletPhase(Joining joining, Journal journal) : IPhase
         }
     }
 
-    /// <summary>A worker may read no revision; it renders its few files itself.</summary>
+    /// <summary>Renders a worker's few configuration files locally, because a worker may not read the cluster's revisions.</summary>
     private Revision WorkerRevision(string cpctlImage)
     {
         var facts = new ClusterFacts(joining.Identity.ClusterId, joining.Identity.Endpoint, cpctlImage);

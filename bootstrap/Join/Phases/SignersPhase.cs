@@ -13,7 +13,10 @@ using Cpctl.Pki.Signers;
 
 namespace Cpctl.Bootstrap.Join.Phases;
 
-/// <summary>Fetches the cluster's settings and, on a control-plane node, the signers sealed to it, and saves the node's identity.</summary>
+/// <summary>
+/// Fetches the cluster's settings and saves the node's identity. A control-plane node also fetches the cluster's CA and signing keys (the
+/// signers), which are encrypted to that node.
+/// </summary>
 internal sealed class SignersPhase(Joining joining) : IPhase
 {
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(2);

@@ -10,7 +10,9 @@ namespace Cpctl.Bootstrap.Preflight.Checks;
 /// </summary>
 internal sealed class CgroupDriverCheck(ICri cri) : IPreflightCheck
 {
-    /// <summary>From this minor on, the kubelet takes the driver from the runtime, which containerd supports since version 2.</summary>
+    /// <summary>
+    /// The first kubelet version that takes the cgroup driver from the runtime. containerd supports that since version 2.
+    /// </summary>
     private static readonly ReleaseVersion AsksTheRuntime = new(1, 31, 0);
 
     private const string Assumed = " Change nothing if the machine joins a cluster whose spec.kubelet.cgroupDriver is cgroupfs.";

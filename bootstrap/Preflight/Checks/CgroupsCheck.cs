@@ -4,12 +4,14 @@ using Cpctl.Bootstrap.Host;
 
 namespace Cpctl.Bootstrap.Preflight.Checks;
 
-/// <summary>The kubelet accounts and limits pods with these cgroup controllers.</summary>
+/// <summary>
+/// Checks the cgroup controllers with which the kubelet limits pods, and that the kubelet accepts the machine's cgroup version.
+/// </summary>
 internal sealed class CgroupsCheck(IHost host) : IPreflightCheck
 {
     private static readonly string[] Needed = ["cpu", "cpuset", "memory", "pids"];
 
-    /// <summary>From this version on, the kubelet's failCgroupV1 defaults to true.</summary>
+    /// <summary>The first Kubernetes version in which the kubelet's failCgroupV1 defaults to true.</summary>
     private static readonly ReleaseVersion FailsOnVersion1 = new(1, SupportedReleases.NeedsCgroup2SinceKubernetesMinor, 0);
 
     public Task<IReadOnlyList<Finding>> CheckAsync(PreflightSubject subject, CancellationToken cancellationToken)

@@ -10,7 +10,10 @@ internal sealed class ClockCheck(TimeProvider time) : IPreflightCheck
 {
     private const string Remedy = "Set the clock, preferably with NTP (timedatectl set-ntp true).";
 
-    /// <summary>Certificates are backdated by five minutes. About half of that is tolerated, which leaves the rest for drift.</summary>
+    /// <summary>
+    /// The largest accepted clock difference: about half of the five minutes by which certificates are backdated, which leaves the rest for
+    /// drift.
+    /// </summary>
     internal static readonly TimeSpan Tolerance = TimeSpan.FromMinutes(2);
 
     public Task<IReadOnlyList<Finding>> CheckAsync(PreflightSubject subject, CancellationToken cancellationToken)

@@ -2,7 +2,9 @@ using Cpctl.Bootstrap.Host;
 
 namespace Cpctl.Bootstrap.Preflight.Checks;
 
-/// <summary>Without the image of agent and operator an installation would begin, and wait for an agent that can't start.</summary>
+/// <summary>
+/// Checks that an image for the agent and the operator is known. Otherwise an installation would wait for an agent that can't start.
+/// </summary>
 internal sealed class CpctlImageCheck(IHost host) : IPreflightCheck
 {
     // Skip the check without root, which is needed to list the node's images.

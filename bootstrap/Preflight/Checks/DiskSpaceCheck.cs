@@ -2,7 +2,10 @@ using Cpctl.Bootstrap.Host;
 
 namespace Cpctl.Bootstrap.Preflight.Checks;
 
-/// <summary>etcd stops taking writes when its disk is full, and the kubelet evicts pods before that.</summary>
+/// <summary>
+/// Checks the free space for cpctl's state and etcd's data. etcd stops taking writes when its disk is full, and the kubelet evicts pods
+/// before that.
+/// </summary>
 internal sealed class DiskSpaceCheck(IHost host) : IPreflightCheck
 {
     internal const long MinimumBytes = 2L * 1024 * 1024 * 1024;

@@ -2,7 +2,7 @@ using Cpctl.Bootstrap.Host;
 
 namespace Cpctl.Bootstrap.Preflight.Checks;
 
-/// <summary>Data in etcd's directory belongs to some cluster: it is never overwritten.</summary>
+/// <summary>Checks that etcd's data directories are empty. Data there belongs to some cluster and is never overwritten.</summary>
 internal sealed class EtcdDirectoryCheck : IPreflightCheck
 {
     public Task<IReadOnlyList<Finding>> CheckAsync(PreflightSubject subject, CancellationToken cancellationToken)

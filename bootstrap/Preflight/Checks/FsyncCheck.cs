@@ -3,7 +3,10 @@ using Cpctl.Bootstrap.Host;
 
 namespace Cpctl.Bootstrap.Preflight.Checks;
 
-/// <summary>etcd waits for the disk on every write; its authors ask for fsync below 10 ms, and elections fail far above it.</summary>
+/// <summary>
+/// Warns when fsync is slow on etcd's disk. etcd waits for the disk on every write; its authors ask for fsync below 10 ms, and elections
+/// fail far above it.
+/// </summary>
 internal sealed class FsyncCheck(IHost host) : IPreflightCheck
 {
     internal static readonly TimeSpan Advised = TimeSpan.FromMilliseconds(10);

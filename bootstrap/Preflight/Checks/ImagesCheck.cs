@@ -3,7 +3,9 @@ using Cpctl.Bootstrap.Host;
 
 namespace Cpctl.Bootstrap.Preflight.Checks;
 
-/// <summary>Images that are not on the node yet are pulled when their pods start; that takes time, and fails without a registry.</summary>
+/// <summary>
+/// Warns of images that are not on the node yet. They are pulled when their pods start, which takes time and needs a registry.
+/// </summary>
 internal sealed class ImagesCheck(ICri cri, IHost host) : IPreflightCheck
 {
     public async Task<IReadOnlyList<Finding>> CheckAsync(PreflightSubject subject, CancellationToken cancellationToken)
@@ -23,7 +25,7 @@ internal sealed class ImagesCheck(ICri cri, IHost host) : IPreflightCheck
             ];
     }
 
-    /// <summary>Includes the runtime's sandbox image, without which no pod starts.</summary>
+    /// <summary>Lists the needed images that the node lacks, including the runtime's sandbox image, without which no pod starts.</summary>
     private async Task<IReadOnlyList<string>> MissingAsync(PreflightSubject subject, CancellationToken cancellationToken)
     {
         try

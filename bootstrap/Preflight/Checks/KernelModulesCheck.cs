@@ -4,8 +4,8 @@ using Cpctl.Bootstrap.Preflight.Fixes;
 namespace Cpctl.Bootstrap.Preflight.Checks;
 
 /// <summary>
-/// Without br_netfilter, packets between pods on one bridge bypass kube-proxy's rules, so a Service whose pod is on the same node does not
-/// answer.
+/// Warns when br_netfilter is not loaded. Without it, packets between pods on one bridge bypass kube-proxy's rules, so a Service whose pod
+/// is on the same node does not answer.
 /// </summary>
 internal sealed class KernelModulesCheck : IPreflightCheck
 {

@@ -3,8 +3,8 @@ using Cpctl.Api.Node;
 namespace Cpctl.Bootstrap.Preflight.Checks;
 
 /// <summary>
-/// An API server does not become ready without the KMS plugin that its keys need. A plugin that runs as a pod can't be up yet; in that case
-/// the user ignores this check, and the API server waits for the plugin.
+/// Checks that the KMS plugins of the cluster's keys answer, because an API server does not become ready without them. A plugin that runs
+/// as a pod can't be up yet; in that case the user ignores this check, and the API server waits for the plugin.
 /// </summary>
 internal sealed class KmsPluginCheck(TimeProvider time) : IPreflightCheck
 {

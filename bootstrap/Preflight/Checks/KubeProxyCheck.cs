@@ -3,7 +3,7 @@ using Cpctl.Bootstrap.Host;
 
 namespace Cpctl.Bootstrap.Preflight.Checks;
 
-/// <summary>Without the kernel modules of its mode, kube-proxy can't write its rules, and no Service answers on this node.</summary>
+/// <summary>Checks that the kernel modules for kube-proxy's mode are installed. Without them no Service answers on this node.</summary>
 internal sealed class KubeProxyCheck : IPreflightCheck
 {
     private static readonly string[] OfIptables = ["nf_conntrack", "xt_conntrack", "xt_comment"];

@@ -3,7 +3,7 @@ using Cpctl.Bootstrap.Host;
 
 namespace Cpctl.Bootstrap.Preflight.Checks;
 
-/// <summary>The kubelet must be installed, and not newer than the API server it is to talk to (Kubernetes' version skew policy).</summary>
+/// <summary>Checks that the kubelet is installed and is not newer than the API server (Kubernetes' version skew policy).</summary>
 internal sealed class KubeletCheck(IHost host) : IPreflightCheck
 {
     public async Task<IReadOnlyList<Finding>> CheckAsync(PreflightSubject subject, CancellationToken cancellationToken)

@@ -2,7 +2,9 @@ using Cpctl.Api.Node;
 
 namespace Cpctl.Bootstrap.Preflight.Checks;
 
-/// <summary>Static pods, certificates or kubeconfigs of an earlier installation would start beside ours or be mistaken for ours.</summary>
+/// <summary>
+/// Finds static pods, certificates and kubeconfigs of an earlier installation, which would start beside ours or be mistaken for ours.
+/// </summary>
 internal sealed class LeftoversCheck : IPreflightCheck
 {
     public Task<IReadOnlyList<Finding>> CheckAsync(PreflightSubject subject, CancellationToken cancellationToken)
@@ -27,7 +29,7 @@ internal sealed class LeftoversCheck : IPreflightCheck
         ]);
     }
 
-    /// <summary>Skips hidden files, which packages use as placeholders in empty folders.</summary>
+    /// <summary>Lists a folder's matching entries without hidden files, which packages use as placeholders in empty folders.</summary>
     private static IEnumerable<string> Entries(string folder, string pattern) =>
         Directory.Exists(folder)
             ? Directory.EnumerateFileSystemEntries(folder, pattern).Where(entry => !Path.GetFileName(entry).StartsWith('.'))

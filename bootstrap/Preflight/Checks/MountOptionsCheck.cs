@@ -3,7 +3,8 @@ using Cpctl.Bootstrap.Host;
 namespace Cpctl.Bootstrap.Preflight.Checks;
 
 /// <summary>
-/// Hardened machines mount /var with noexec. That blocks etcd's launcher, which is stored there because etcd's image lacks it.
+/// Checks that the folder of etcd's launcher is not mounted with noexec, as /var is on hardened machines. The launcher is stored on the
+/// host because etcd's image lacks it.
 /// </summary>
 internal sealed class MountOptionsCheck : IPreflightCheck
 {

@@ -3,7 +3,10 @@ using Cpctl.Bootstrap.Preflight.Fixes;
 
 namespace Cpctl.Bootstrap.Preflight.Checks;
 
-/// <summary>Where NetworkManager runs, as on RHEL and its relatives, pods lose their network some time after they have started.</summary>
+/// <summary>
+/// Warns when NetworkManager may manage pod interfaces, as on RHEL and its relatives. Pods then lose their network some time after they
+/// have started.
+/// </summary>
 internal sealed class NetworkManagerCheck(IHost host) : IPreflightCheck
 {
     public Task<IReadOnlyList<Finding>> CheckAsync(PreflightSubject subject, CancellationToken cancellationToken) =>

@@ -3,8 +3,8 @@ using Cpctl.Api.Node.Cri;
 namespace Cpctl.Bootstrap.Preflight.Checks;
 
 /// <summary>
-/// Network plugins copy their programs into /opt/cni/bin when they start. Debian's containerd is configured for /usr/lib/cni, and would not
-/// find them: no pod with a network of its own starts.
+/// Warns when containerd does not search /opt/cni/bin, where network plugins install their programs. Debian's containerd is configured for
+/// /usr/lib/cni, so no pod with a network of its own would start.
 /// </summary>
 internal sealed class NetworkPluginsCheck(ICri cri) : IPreflightCheck
 {

@@ -3,7 +3,7 @@ using Cpctl.Bootstrap.Host;
 
 namespace Cpctl.Bootstrap.Preflight.Checks;
 
-/// <summary>Port 6443 is redirected to whichever API server is ready; that is done with nftables.</summary>
+/// <summary>Checks that nft is installed and can load the rules that redirect port 6443 to a ready API server.</summary>
 internal sealed class NftCheck(IHost host) : IPreflightCheck
 {
     private const string Install = "Install the package nftables.";

@@ -8,8 +8,8 @@ using Cpctl.Bootstrap.Host;
 namespace Cpctl.Bootstrap.Preflight.Checks;
 
 /// <summary>
-/// Certificates and etcd's peer URL carry the node's address: it must be one of this machine's, and not loopback. With dual stack, the node
-/// has one of each family.
+/// Checks that the node's address is one of this machine's and not loopback, because certificates and etcd's peer URL carry it. With dual
+/// stack, the node has one of each family.
 /// </summary>
 internal sealed class NodeAddressCheck(IHost host) : IPreflightCheck
 {
@@ -66,7 +66,7 @@ internal sealed class NodeAddressCheck(IHost host) : IPreflightCheck
             : Clashes(subject, text);
     }
 
-    /// <summary>Any control-plane node must be able to have the virtual address.</summary>
+    /// <summary>Checks that this machine has an interface that can take the virtual IP, as every control-plane node must.</summary>
     private IEnumerable<Finding> OfVirtual(PreflightSubject subject)
     {
         foreach (var text in subject.Spec?.VirtualAddresses ?? [])
@@ -84,7 +84,7 @@ internal sealed class NodeAddressCheck(IHost host) : IPreflightCheck
         }
     }
 
-    /// <summary>The pod and Service ranges must not contain the node's address.</summary>
+    /// <summary>Reports a pod or Service range that contains the node's address.</summary>
     private static IEnumerable<Finding> Clashes(PreflightSubject subject, string address) =>
         subject.Spec is { } spec ? ControlPlaneRules.CheckNodeAddress(spec, IPAddress.Parse(address)).Select(ToFinding) : [];
 

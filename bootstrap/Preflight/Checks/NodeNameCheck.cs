@@ -3,7 +3,8 @@ using Cpctl.Api.Node;
 namespace Cpctl.Bootstrap.Preflight.Checks;
 
 /// <summary>
-/// Kubernetes takes only lower-case DNS names for nodes; a bad one would surface much later as a kubelet that never registers.
+/// Checks that the node's name is a lower-case DNS name and not localhost. An invalid one would surface much later as a kubelet that never
+/// registers.
 /// </summary>
 internal sealed class NodeNameCheck : IPreflightCheck
 {

@@ -2,7 +2,7 @@ using Cpctl.Api.Node;
 
 namespace Cpctl.Bootstrap.Preflight.Checks;
 
-/// <summary>A node belongs to one cluster. Bootstrapping or joining over it would cut it out of the one it serves.</summary>
+/// <summary>Checks that the machine is not already a node. Bootstrapping or joining over it would cut it out of its cluster.</summary>
 internal sealed class OtherClusterCheck : IPreflightCheck
 {
     public Task<IReadOnlyList<Finding>> CheckAsync(PreflightSubject subject, CancellationToken cancellationToken)

@@ -3,7 +3,7 @@ using Cpctl.Bootstrap.Host;
 
 namespace Cpctl.Bootstrap.Preflight.Checks;
 
-/// <summary>Every port the node's components listen on must be free, those of the temporary etcd included.</summary>
+/// <summary>Checks that every port of the node's components is free, those of the temporary etcd included.</summary>
 internal sealed class PortsCheck(IHost host) : IPreflightCheck
 {
     public Task<IReadOnlyList<Finding>> CheckAsync(PreflightSubject subject, CancellationToken cancellationToken)

@@ -2,7 +2,7 @@ using Cpctl.Bootstrap.Host;
 
 namespace Cpctl.Bootstrap.Preflight.Checks;
 
-/// <summary>Certificates, static pods and the redirect of port 6443 need root.</summary>
+/// <summary>Checks that cpctl runs as root, which certificates, static pods and the redirect of port 6443 need.</summary>
 internal sealed class RootCheck(IHost host) : IPreflightCheck
 {
     public Task<IReadOnlyList<Finding>> CheckAsync(PreflightSubject subject, CancellationToken cancellationToken) =>

@@ -4,7 +4,7 @@ using Cpctl.Bootstrap.Host;
 
 namespace Cpctl.Bootstrap.Preflight.Checks;
 
-/// <summary>Without a container runtime that speaks CRI v1 neither the kubelet nor the agent can do anything.</summary>
+/// <summary>Checks that a usable container runtime answers over CRI v1. The kubelet and the agent both depend on it.</summary>
 internal sealed class RuntimeCheck(ICri cri, IHost host) : IPreflightCheck
 {
     public async Task<IReadOnlyList<Finding>> CheckAsync(PreflightSubject subject, CancellationToken cancellationToken)
@@ -59,8 +59,8 @@ internal sealed class RuntimeCheck(ICri cri, IHost host) : IPreflightCheck
             : [];
 
     /// <summary>
-    /// A runtime table in the configuration replaces containerd's default table, including runtime_type. This often happens when a user
-    /// sets only SystemdCgroup there.
+    /// The finding for a containerd runtime without runtime_type. A runtime table in the configuration replaces the default table, so this
+    /// often happens when a user sets only SystemdCgroup there.
     /// </summary>
     private static Finding WithoutType(string runtime) =>
         Finding.Problem(

@@ -3,7 +3,9 @@ using Cpctl.Bootstrap.Host;
 
 namespace Cpctl.Bootstrap.Preflight.Checks;
 
-/// <summary>Confined containers may not read what has the label of /var/lib, where the control plane's files are.</summary>
+/// <summary>
+/// Warns when SELinux is enforced and containerd confines containers, which then may not read the control plane's files in /var/lib.
+/// </summary>
 internal sealed class SELinuxCheck(ICri cri) : IPreflightCheck
 {
     public async Task<IReadOnlyList<Finding>> CheckAsync(PreflightSubject subject, CancellationToken cancellationToken)

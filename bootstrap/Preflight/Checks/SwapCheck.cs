@@ -3,9 +3,7 @@ using Cpctl.Bootstrap.Preflight.Fixes;
 
 namespace Cpctl.Bootstrap.Preflight.Checks;
 
-/// <summary>
-/// A kubelet does not start on a machine with swap unless it is told to. After a boot that brings swap back, the whole node stays down.
-/// </summary>
+/// <summary>Checks that swap is off, now and at the next boot. A kubelet does not start with swap unless failSwapOn is false.</summary>
 internal sealed class SwapCheck(IHost host) : IPreflightCheck
 {
     public Task<IReadOnlyList<Finding>> CheckAsync(PreflightSubject subject, CancellationToken cancellationToken)

@@ -10,10 +10,12 @@ internal static class KernelSettings
     public const string BridgeFilter = "br_netfilter";
     public const string ModulesFile = "/etc/modules-load.d/cpctl.conf";
 
-    /// <summary>sysctl reads this file after those whose names begin with a number, such as 99-sysctl.conf, so its values win.</summary>
+    /// <summary>The file with cpctl's sysctls. sysctl reads it after files whose names begin with a number, so its values win.</summary>
     public const string SysctlFile = "/etc/sysctl.d/cpctl.conf";
 
-    /// <summary>The kubelet sets these itself, unless protectKernelDefaults has it refuse to start.</summary>
+    /// <summary>
+    /// The sysctls that the kubelet needs. It sets them itself, unless protectKernelDefaults makes it refuse to start instead.
+    /// </summary>
     private static readonly (string Name, string Value)[] OfKubelet =
     [
         ("vm.overcommit_memory", "1"),

@@ -78,7 +78,7 @@ internal sealed class AwsCredentialChain(string? authorities)
         };
     }
 
-    /// <summary>Without these factories the SDK creates the clients by reflection.</summary>
+    /// <summary>Registers factories for the AWS single sign-on clients, which the SDK would otherwise create by reflection.</summary>
     private void RegisterSingleSignOn()
     {
         var registry = GlobalRuntimeDependencyRegistry.Instance;

@@ -12,7 +12,10 @@ internal sealed class S3Errors(S3Location location, S3Credentials credentials)
     private const string Permissions =
         "s3:ListBucket, s3:GetObject, s3:PutObject, s3:DeleteObject, s3:AbortMultipartUpload and s3:ListBucketMultipartUploads";
 
-    /// <summary>No error code is reserved for Object Lock. AWS and Ceph name it in the message; MinIO says WORM.</summary>
+    /// <summary>
+    /// The phrases by which an error message is recognized as an Object Lock refusal. No error code is reserved for Object Lock. AWS and
+    /// Ceph name it in the message; MinIO says WORM.
+    /// </summary>
     private static readonly string[] LockWords = ["object lock", "WORM protected", "legal hold", "retention period"];
 
     private string HostName => location.Endpoint.Authority;
@@ -98,7 +101,10 @@ internal sealed class S3Errors(S3Location location, S3Credentials credentials)
             var code => ($"{answer.Message} ({code})", "Check the log of the store."),
         };
 
-    /// <summary>If the response has no error document, the SDK uses the name of the HTTP status as the error code.</summary>
+    /// <summary>
+    /// The S3 error code of a response, derived from the HTTP status if the store sent none. If the response has no error document, the SDK
+    /// uses the name of the HTTP status as the error code.
+    /// </summary>
     private static string CodeOf(AmazonServiceException answer) =>
         answer switch
         {
@@ -110,7 +116,7 @@ internal sealed class S3Errors(S3Location location, S3Credentials credentials)
             _ => $"status {(int)answer.StatusCode}",
         };
 
-    /// <summary>The SDK also wraps connection failures in this exception type, but without a status.</summary>
+    /// <summary>Whether the store responded. The SDK also wraps connection failures in this exception type, but without a status.</summary>
     private static bool IsAnswer(AmazonServiceException exception) => exception.StatusCode != default;
 
     /// <summary>An exception and all its inner ones.</summary>

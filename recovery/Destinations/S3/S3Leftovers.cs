@@ -6,7 +6,7 @@ namespace Cpctl.Recovery.Destinations.S3;
 /// <summary>Aborts abandoned multipart uploads of bundles, left when an agent was killed or the store stayed unreachable.</summary>
 internal sealed class S3Leftovers(S3Connection connection, TimeProvider time)
 {
-    /// <summary>No upload by cpctl takes this long. A younger one may still be in progress.</summary>
+    /// <summary>The age at which a multipart upload counts as abandoned. No upload by cpctl takes this long.</summary>
     private static readonly TimeSpan Abandoned = TimeSpan.FromDays(1);
 
     private S3Location Place => connection.Location;

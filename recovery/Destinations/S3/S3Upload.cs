@@ -11,7 +11,7 @@ namespace Cpctl.Recovery.Destinations.S3;
 /// </summary>
 internal sealed class S3Upload(S3Connection connection, TimeProvider time)
 {
-    /// <summary>S3 requires parts of at least 5 MiB, and at most 10,000 of them.</summary>
+    /// <summary>The smallest part size of an upload. S3 requires parts of at least 5 MiB, and at most 10,000 of them.</summary>
     public const int SmallestPart = 8 << 20;
 
     private const int MostParts = 10_000;

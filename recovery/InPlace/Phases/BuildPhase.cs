@@ -8,8 +8,8 @@ using Cpctl.Recovery.Restore;
 namespace Cpctl.Recovery.InPlace.Phases;
 
 /// <summary>
-/// Builds the new data beside the current data while the cluster serves. The restore counts as started only once the record is written at
-/// the end of this phase.
+/// Builds the restored etcd data beside the current data while the cluster serves. The restore counts as started only once its parameters
+/// are saved at the end of this phase.
 /// </summary>
 internal sealed class BuildPhase(RecoveryWork recovery, InPlaceOrder order, OpenedBackup backup) : IPhase
 {

@@ -8,7 +8,7 @@ namespace Cpctl.Recovery.Restore.Foreign;
 /// <param name="Length">The length of the prefix in bytes.</param>
 internal readonly record struct EncryptedValue(string Prefix, int Length)
 {
-    /// <summary>Provider and key names are short, so anything longer is not a prefix.</summary>
+    /// <summary>The length limit of an encryption prefix. Provider and key names are short, so anything longer is not a prefix.</summary>
     private const int LongestPrefix = 512;
 
     private const int Colons = 5;

@@ -80,8 +80,8 @@ internal static class ForeignConfigurationCheck
             : [];
 
     /// <summary>
-    /// An older API server may not understand the stored objects, and one that is two minor versions newer may have dropped their API
-    /// versions.
+    /// Checks that spec.version has the old cluster's minor version or the next. An older API server may not understand the stored objects,
+    /// and one that is two minor versions newer may have dropped their API versions.
     /// </summary>
     private static IEnumerable<string> Kubernetes(ForeignFacts facts, ControlPlaneSpec spec, string config)
     {

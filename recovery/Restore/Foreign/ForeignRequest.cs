@@ -12,7 +12,9 @@ namespace Cpctl.Recovery.Restore.Foreign;
 /// <summary>Resolves the restore request from the snapshot, the configuration, this machine and the record of an earlier run.</summary>
 internal sealed class ForeignRequest(IHost host, ICri cri, NodePaths paths)
 {
-    /// <summary>The epoch of a new cluster; the snapshot's cluster had no epoch.</summary>
+    /// <summary>
+    /// The first value of the epoch, which counts a cluster's bootstraps, restores and recoveries. The snapshot's cluster had none.
+    /// </summary>
     private const long FirstEpoch = 1;
 
     /// <param name="snapshot">A description that uniquely identifies the snapshot.</param>

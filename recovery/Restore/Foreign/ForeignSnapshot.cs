@@ -53,10 +53,12 @@ internal sealed class ForeignSnapshot : IRestoredCluster
 
     public AuthorityKeyRing EtcdAuthorities => Signers.Etcd;
 
-    /// <summary>Empty, because Secrets are decrypted with the supplied local keys.</summary>
+    /// <summary>The endpoints of the needed KMS plugins: none, because Secrets are decrypted with the supplied local keys.</summary>
     public IReadOnlyList<string> KmsEndpoints => [];
 
-    /// <summary>Every run generates a new cluster id and encryption key, so the ones saved by the first run are kept.</summary>
+    /// <summary>
+    /// Saves the cluster's CAs and keys unless an earlier run did, because every run generates a new cluster id and encryption key.
+    /// </summary>
     public void SaveSigners(NodePaths paths)
     {
         if (SignerSet.TryLoad(paths)?.Cluster.Active.Fingerprint != Signers.Cluster.Active.Fingerprint)
@@ -65,7 +67,10 @@ internal sealed class ForeignSnapshot : IRestoredCluster
 
     public string Plan(BootstrapRequest.Resolved request) => ForeignPlanText.Of(request, this);
 
-    /// <summary>Empty, because the configuration can't name any: see <see cref="ConfigFile.ReadForeignClusterAsync"/>.</summary>
+    /// <summary>
+    /// The components' files from Secrets and ConfigMaps: none, because <see cref="ConfigFile.ReadForeignClusterAsync"/> rejects a
+    /// configuration that names any.
+    /// </summary>
     public IReadOnlyList<RevisionFile> SourcedFiles => [];
 
     public CredentialsFile? RegistryCredentials => null;

@@ -100,7 +100,8 @@ internal sealed class TakeOverPhase(Installation installation, TakenOver old, Et
     }
 
     /// <summary>
-    /// Compares cluster ids, because a node that has yielded responds at the same address as a member of the restored cluster.
+    /// Whether an etcd member still belongs to the old cluster. Compares cluster ids, because a node that has joined the restored cluster
+    /// responds at the same address.
     /// </summary>
     private async Task<bool> IsOldAsync(EtcdMember member, CancellationToken cancellationToken) =>
         (await member.StatusAsync(cancellationToken)).ClusterId != (await pool.At(Own).StatusAsync(cancellationToken)).ClusterId;

@@ -25,7 +25,9 @@ internal static class TakeOverRule
                 "Choose another name or address with --node-name and --node-ip."
             );
 
-    /// <summary>The nodes have the current keys on disk and would not trust the backup's.</summary>
+    /// <summary>
+    /// Refuses a backup from before a key rotation: the nodes have the current keys on disk and would not trust the backup's.
+    /// </summary>
     private static CpctlException? OtherKeys(long generation, SnapshotFacts running) =>
         (running.ControlPlane.Status?.Keys?.Generation ?? generation) == generation
             ? null
@@ -39,7 +41,9 @@ internal static class TakeOverRule
                 "Use a newer backup. Or stop the nodes (run `cpctl reset` on each), restore without --take-over, and join them again."
             );
 
-    /// <summary>The nodes keep their kubelets, which must not be newer than the API server.</summary>
+    /// <summary>
+    /// Refuses nodes that run newer versions than the backup. They keep their kubelets, which must not be newer than the API server.
+    /// </summary>
     private static CpctlException? Newer(ControlPlaneSpec backup, ControlPlaneSpec running)
     {
         const string remedy = "Stop the nodes (run `cpctl reset` on each), restore without --take-over, and join them again.";
