@@ -24,7 +24,7 @@ public static class KubeletSources
         return source is null && pool is null ? null : (pool ?? new KubeletSpec()) with { Source = source };
     }
 
-    /// <summary>The kubelet version that the ControlPlane's spec selects: the kubelet image's tag if set, otherwise spec.version.</summary>
+    /// <summary>The version for kubelets that are upgraded after the API servers; by default spec.version.</summary>
     public static ReleaseVersion? Version(ControlPlaneSpec cluster) =>
         ReleaseVersion.TryParse(cluster.KubeletTag()?.Split('@')[0] ?? cluster.Version);
 
