@@ -9,7 +9,7 @@ namespace Cpctl.Api.Contract;
 /// </summary>
 public static class Programs
 {
-    /// <summary>systemd's default. It stands in for a PATH that is unset or empty.</summary>
+    /// <summary>systemd's default PATH, used when PATH is unset or empty.</summary>
     private const string SystemPath = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
 
     private const int NoSuchFile = 2;
@@ -40,7 +40,10 @@ public static class Programs
     /// </summary>
     public static string? FindSystemTool(string name) => Find(name, $"{PathVariable}:{SystemPath}");
 
-    /// <summary>Empty and relative entries of <paramref name="path"/> depend on the current directory, and are skipped.</summary>
+    /// <summary>
+    /// Finds an executable in the directories of a PATH value. Empty and relative entries of <paramref name="path"/> depend on the current
+    /// directory, and are skipped.
+    /// </summary>
     internal static string? Find(string name, string? path) =>
         (string.IsNullOrEmpty(path) ? SystemPath : path)
             .Split(':')

@@ -10,15 +10,15 @@ namespace Cpctl.Api.Kubernetes;
 /// </summary>
 public interface IKubernetesClient
 {
-    /// <summary>Null when the object does not exist.</summary>
+    /// <summary>Gets an object; null if it does not exist.</summary>
     Task<T?> TryGetAsync<T>(ResourceType<T> type, string? ns, string name, CancellationToken cancellationToken)
         where T : class, IKubeObject;
 
-    /// <summary>One page; all objects when no limit is given. A null namespace lists all namespaces.</summary>
+    /// <summary>Lists one page of objects, or all of them when no limit is given. A null namespace lists all namespaces.</summary>
     Task<ResourceList<T>> ListAsync<T>(ResourceType<T> type, string? ns, ListOptions? options, CancellationToken cancellationToken)
         where T : class, IKubeObject;
 
-    /// <summary>Changes until the server ends the watch. Throws with status 410 when the resource version is too old.</summary>
+    /// <summary>Streams changes until the server ends the watch. Throws with status 410 when the resource version is too old.</summary>
     IAsyncEnumerable<WatchEvent<T>> WatchAsync<T>(
         ResourceType<T> type,
         string? ns,
@@ -60,7 +60,7 @@ public interface IKubernetesClient
     /// </summary>
     Task<JsonObject> ApplyAsync(JsonObject obj, string fieldManager, CancellationToken cancellationToken);
 
-    /// <summary>False when there was nothing to delete.</summary>
+    /// <summary>Deletes an object; returns false if it does not exist.</summary>
     Task<bool> DeleteAsync<T>(ResourceType<T> type, string? ns, string name, CancellationToken cancellationToken)
         where T : class, IKubeObject;
 

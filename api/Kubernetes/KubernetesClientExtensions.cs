@@ -68,7 +68,7 @@ public static class KubernetesClientExtensions
         }
     }
 
-    /// <summary>All pages.</summary>
+    /// <summary>Lists all matching objects, fetching every page.</summary>
     /// <exception cref="KubernetesTransportException">The server repeats a continue token.</exception>
     public static Task<IReadOnlyList<T>> ListAllAsync<T>(
         this IKubernetesClient client,
@@ -113,7 +113,7 @@ public static class KubernetesClientExtensions
             ? next
             : throw new KubernetesTransportException("The server answers a list with the same page again and again.", null);
 
-    /// <summary>False when the object exists already.</summary>
+    /// <summary>Creates an object; returns false if it already exists.</summary>
     public static async Task<bool> TryCreateAsync<T>(
         this IKubernetesClient client,
         ResourceType<T> type,

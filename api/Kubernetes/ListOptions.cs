@@ -13,6 +13,6 @@ public sealed record ListOptions
     /// <summary>Continue token of the previous page.</summary>
     public string? Continue { get; init; }
 
-    /// <summary>"0" allows the server's cache; null reads through quorum.</summary>
+    /// <summary>The list's resourceVersion: "0" allows an answer from the API server's cache; null requires a quorum read.</summary>
     public string? ResourceVersion { get; init; }
 }

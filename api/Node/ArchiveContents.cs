@@ -8,7 +8,7 @@ public sealed class ArchiveContents(NodePaths paths)
     /// <summary>Marks an entry that is being removed, so that a partly deleted entry is never mistaken for a complete one.</summary>
     internal const string RemovingSuffix = ".removing";
 
-    /// <summary>Oldest first.</summary>
+    /// <summary>Lists the archived entries, oldest first.</summary>
     /// <exception cref="IOException">It can't be read.</exception>
     public IReadOnlyList<ArchivedEntry> List() =>
         [

@@ -6,8 +6,8 @@ public static class ArchivePlan
     private static readonly TimeSpan Tolerance = TimeSpan.FromMinutes(1);
 
     /// <summary>
-    /// Never removes the newest entry of a kind, or one dated in the future by a wrong clock. While the node has no etcd data of its own,
-    /// entries that may hold etcd data are kept too, because they may be the only copy.
+    /// Selects the archived entries to remove. It never selects the newest entry of a kind, or one dated in the future by a wrong clock.
+    /// While the node has no etcd data of its own, entries that may hold etcd data are kept too, because they may be the only copy.
     /// </summary>
     /// <param name="entries">All entries on the node.</param>
     /// <param name="hasData">Whether etcd's data directory holds a member's data.</param>

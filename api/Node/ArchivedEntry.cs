@@ -11,7 +11,10 @@ public sealed record ArchivedEntry(string Path, string Kind, DateTimeOffset Time
     /// <summary>Whether the entry may hold the only copy of some etcd data.</summary>
     public bool HoldsData => Kind.Contains("etcd", StringComparison.Ordinal) || Kind == "reset";
 
-    /// <summary>The cluster and epoch that archived etcd data belongs to; null if they can't be read.</summary>
+    /// <summary>
+    /// The cluster and epoch (a number that each bootstrap, restore or recovery increases) that archived etcd data belongs to; null if they
+    /// can't be read.
+    /// </summary>
     public string? Origin { get; init; }
 
     /// <returns>Null if the path is not an archive entry, or is an incomplete one.</returns>

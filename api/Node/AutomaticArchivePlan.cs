@@ -2,15 +2,16 @@ namespace Cpctl.Api.Node;
 
 /// <summary>
 /// Decides which archived entries an agent removes automatically. It is more cautious than <see cref="ArchivePlan"/>, because no user
-/// reviews the result. The caller must have checked that the node's member serves. Pure.
+/// reviews the result. The caller must have checked that the node's etcd member serves. Pure.
 /// </summary>
 public static class AutomaticArchivePlan
 {
     private static readonly TimeSpan Tolerance = TimeSpan.FromMinutes(1);
 
     /// <summary>
-    /// Keeps the newest entries of each kind, recent ones, and those dated in the future by a wrong clock. etcd data is removed only if its
-    /// cluster and epoch are known, and either the node's member serves them or a newer copy of them is kept.
+    /// Selects the archived entries to remove. It keeps the newest entries of each kind, recent ones, and those dated in the future by a
+    /// wrong clock. etcd data is removed only if its cluster and epoch are known, and either the node's member serves them or a newer copy
+    /// of them is kept.
     /// </summary>
     /// <param name="entries">All entries on the node.</param>
     /// <param name="serving">

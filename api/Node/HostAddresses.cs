@@ -33,7 +33,9 @@ public static class HostAddresses
             : null;
     }
 
-    /// <summary>Connecting a datagram socket sends nothing; it only makes the kernel choose a source. Null without a route.</summary>
+    /// <summary>
+    /// Finds the source address of the route to a destination; null without a route. Connecting a datagram socket sends nothing.
+    /// </summary>
     private static IPAddress? SourceTowards(IPAddress destination)
     {
         try

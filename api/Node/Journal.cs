@@ -60,7 +60,7 @@ public sealed class Journal : IDisposable
     /// </summary>
     public static IReadOnlyList<JournalEntry> Read(string path) => Read(path, out _);
 
-    /// <summary>The newest ones, oldest first.</summary>
+    /// <summary>Returns the newest entries of the journal, oldest first.</summary>
     public IReadOnlyList<JournalEntry> Newest(int count)
     {
         lock (_gate)

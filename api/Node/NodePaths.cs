@@ -63,7 +63,7 @@ public sealed class NodePaths
 
     /// <summary>
     /// The temporary etcd's client URL, on one line. Bootstrap writes it before anything starts, so that the first node's agent and
-    /// operator can find etcd. It is removed after the hand-over.
+    /// operator can find etcd. It is removed once the node's permanent etcd member has taken over.
     /// </summary>
     public string BootstrapEtcdEndpointFile => At("var/lib/cpctl/etcd/bootstrap-endpoint");
     public string JournalDirectory => At("var/lib/cpctl/journal");
@@ -74,7 +74,7 @@ public sealed class NodePaths
     public string RepairJournal => At("var/lib/cpctl/journal/repair.jsonl");
     public string RecoveryJournal => At("var/lib/cpctl/journal/recovery.jsonl");
 
-    /// <summary>Exists once the administrators' group is bound to its role in this node's cluster.</summary>
+    /// <summary>A marker file that exists once the administrators' group is bound to its role in this node's cluster.</summary>
     public string AdministratorsMarker => At("var/lib/cpctl/administrators-bound");
 
     public string ArchiveDirectory => At("var/lib/cpctl/archive");
@@ -91,10 +91,10 @@ public sealed class NodePaths
     /// <summary>Holds one directory per component with the keys and certificates that it reads; 0700.</summary>
     public string CredentialsDirectory => At("var/lib/cpctl/credentials");
 
-    /// <summary>Holds the snapshot while a bundle is created; 0700, empty otherwise.</summary>
+    /// <summary>The directory that holds the etcd snapshot while a backup is created; 0700, empty otherwise.</summary>
     public string BackupDirectory => At("var/lib/cpctl/backup");
 
-    /// <summary>The working directory of a backup drill; 0700, removed afterwards.</summary>
+    /// <summary>The working directory of a drill (a test restore of a backup); 0700, removed afterwards.</summary>
     public string DrillDirectory => At("var/lib/cpctl/drill");
 
     /// <summary>The working directory of a quorum recovery or an in-place restore; 0700, removed afterwards.</summary>
@@ -102,7 +102,8 @@ public sealed class NodePaths
     public string LocksDirectory => At("var/lib/cpctl/locks");
 
     /// <summary>
-    /// Held by bootstrap, join and reset. They delete the file on exit, so that a refused command leaves nothing on the machine.
+    /// The lock file held by bootstrap, join and reset. They delete the file on exit, so that a refused command leaves nothing on the
+    /// machine.
     /// </summary>
     public string BootstrapLock => At("run/cpctl/bootstrap.lock");
 
@@ -120,7 +121,9 @@ public sealed class NodePaths
     public string KubeletDirectory => At("var/lib/kubelet");
     public string KubeletConfigFile => At("var/lib/kubelet/config.yaml");
 
-    /// <summary>The kubelet records here when its last graceful node shutdown began and ended; from Kubernetes 1.24 on.</summary>
+    /// <summary>
+    /// The file in which the kubelet records when its last graceful node shutdown began and ended; from Kubernetes 1.24 on.
+    /// </summary>
     public string KubeletShutdownFile => At("var/lib/kubelet/graceful_node_shutdown_state");
 
     /// <summary>
@@ -133,10 +136,10 @@ public sealed class NodePaths
 
     public string KubeletEnvironmentFile => At("var/lib/kubelet/cpctl.env");
 
-    /// <summary>The kubelet's last known good files, kept while new ones are on trial.</summary>
+    /// <summary>The kubelet's last known good files, kept while new ones are being verified.</summary>
     public string KubeletProvedDirectory => At("var/lib/cpctl/kubelet-proved");
 
-    /// <summary>The program that the host runs to restore the known good files.</summary>
+    /// <summary>The program that the host runs to restore the kubelet's last known good files.</summary>
     public string KubeletGuardFile => At("var/lib/cpctl/bin/kubelet-guard");
 
     /// <summary>Kubelets that were taken from images, each in a directory of its own.</summary>
@@ -154,10 +157,15 @@ public sealed class NodePaths
     public string AgentSocket => At("run/cpctl/agent.sock");
     public string KubeletRestartFile => At("run/cpctl/kubelet.restart");
 
-    /// <summary>Exists while the kubelet's files are on trial; holds the deadline (in seconds of uptime) and the revision.</summary>
+    /// <summary>
+    /// A file that exists while new kubelet files are being verified. It holds the deadline (in seconds of uptime) and the revision.
+    /// </summary>
     public string KubeletTrialFile => At("run/cpctl/kubelet.trial");
 
-    /// <summary>The trial file, renamed after the deadline passed and the host restored the known good files.</summary>
+    /// <summary>
+    /// A file that shows that new kubelet files missed their verification deadline and the host restored the known good ones. It is the
+    /// trial file, renamed.
+    /// </summary>
     public string KubeletPutBackFile => At("run/cpctl/kubelet.put-back");
 
     /// <summary>The machine's configuration, with files from Secrets, and what the machine had before.</summary>
@@ -175,7 +183,7 @@ public sealed class NodePaths
     /// <summary>The machine service's response.</summary>
     public string MachineReportFile => At("run/cpctl/machine.report");
 
-    /// <summary>Exists when systemd has the units of the machine service.</summary>
+    /// <summary>A marker file that exists when systemd has the units of the machine service.</summary>
     public string MachineUnitsMarker => At("run/cpctl/machine.units");
 
     /// <summary>Where the node's container runtime listens.</summary>

@@ -5,7 +5,7 @@ using System.Net.Sockets;
 
 namespace Cpctl.Api.Node;
 
-/// <summary>Finds a node's address of the other family, on the interface that has its first one.</summary>
+/// <summary>Finds a node's address of the other IP family, on the interface that has its first one.</summary>
 public static class SecondAddress
 {
     private const string IPv6Table = "/proc/net/if_inet6";

@@ -18,7 +18,10 @@ internal static class SocketAccess
             ? "API servers may not enter the directory of its socket: it must belong to root, or have mode 0755"
         : null;
 
-    /// <summary>Follows Linux: only the first matching class of owner, group and others counts.</summary>
+    /// <summary>
+    /// Whether root without capabilities has a permission on a file. As in Linux, only the first matching class of owner, group and others
+    /// counts.
+    /// </summary>
     internal static bool Allows(
         (uint User, uint Group, UnixFileMode Mode) file,
         UnixFileMode ofUser,

@@ -39,7 +39,8 @@ public static class StrictTar
 #pragma warning restore RS0030
 
     /// <summary>
-    /// Includes OutOfMemoryException: an extended header can claim up to 2 GiB, which TarReader allocates before reading.
+    /// Whether an exception means a damaged archive. That includes OutOfMemoryException: an extended header can claim up to 2 GiB, which
+    /// TarReader allocates before reading.
     /// </summary>
     private static bool IsDamage(Exception e) =>
         e

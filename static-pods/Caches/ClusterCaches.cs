@@ -48,10 +48,12 @@ public sealed class ClusterCaches
         Sources = new SourceCaches(ControlPlanes, OtherSecrets, ConfigMaps);
     }
 
-    /// <summary>The cached object carries the <see cref="EffectiveSpec"/>.</summary>
+    /// <summary>The cache of the ControlPlane. The cached object carries the <see cref="EffectiveSpec"/>.</summary>
     public Informer<ControlPlane> ControlPlanes { get; }
 
-    /// <summary>Heartbeats are converted to this process's clock. A worker's heartbeat triggers no controller.</summary>
+    /// <summary>
+    /// The cache of ControlPlaneNodes. Heartbeats are converted to this process's clock. A worker's heartbeat triggers no controller.
+    /// </summary>
     public Informer<ControlPlaneNode> Nodes { get; }
 
     public NodeClocks Clocks { get; }

@@ -12,7 +12,8 @@ namespace Cpctl.StaticPods.Caches;
 internal sealed record Heartbeat(DateTimeOffset SentAt, DateTimeOffset ReceivedAt, TimeSpan? Offset)
 {
     /// <summary>
-    /// Longer than a heartbeat takes to arrive, even over a new connection, and shorter than the silence that triggers any action.
+    /// The clock difference up to which a node's timestamps are trusted. It is longer than a heartbeat takes to arrive, even over a new
+    /// connection, and shorter than the silence that triggers any action.
     /// </summary>
     public static readonly TimeSpan Tolerance = TimeSpan.FromMinutes(1);
 

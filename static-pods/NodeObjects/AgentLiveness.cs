@@ -5,7 +5,10 @@ namespace Cpctl.StaticPods.NodeObjects;
 /// <summary>Decides when a node's agent counts as silent, for rollouts, conditions, backups and commands alike. Pure.</summary>
 public static class AgentLiveness
 {
-    /// <summary>Three heartbeats, because one can be lost when the agent's API server is replaced.</summary>
+    /// <summary>
+    /// The age of the last heartbeat at which an agent counts as silent. It spans three heartbeats, because one can be lost when the
+    /// agent's API server is replaced.
+    /// </summary>
     public static readonly TimeSpan Limit = TimeSpan.FromSeconds(100);
 
     /// <summary>Whether the node's last heartbeat is too old, or it has never sent one.</summary>

@@ -19,7 +19,7 @@ public static class EndpointReports
                 .OrderBy(node => node.Metadata.Name, StringComparer.Ordinal),
         ];
 
-    /// <summary>Null while the node has no result for the endpoint.</summary>
+    /// <summary>A node's report on whether it reaches an API endpoint; null while it has none.</summary>
     public static EndpointStatus? Of(ControlPlaneNode node, string endpoint) =>
         node.Status?.Endpoints.FirstOrDefault(report => report.Endpoint == endpoint);
 

@@ -14,10 +14,10 @@ public sealed record RolloutNode
     /// <summary>The node's target revision; 0 if none has been assigned.</summary>
     public required long Target { get; init; }
 
-    /// <summary>The revision it runs; null before its first.</summary>
+    /// <summary>The revision that the node runs; null before its first.</summary>
     public long? Current { get; init; }
 
-    /// <summary>The revision it last committed.</summary>
+    /// <summary>The revision that the node last committed.</summary>
     public long? LastGood { get; init; }
 
     /// <summary>The revision that failed on the node.</summary>
@@ -25,10 +25,10 @@ public sealed record RolloutNode
 
     public string? FailureReason { get; init; }
 
-    /// <summary>The image that could not be pulled, if that was the cause.</summary>
+    /// <summary>The image that could not be pulled, if that is why the revision failed.</summary>
     public string? MissingImage { get; init; }
 
-    /// <summary>Every component reports ready.</summary>
+    /// <summary>Whether every component of the node reports ready.</summary>
     public bool Ready { get; init; }
 
     /// <summary>Whether its agent has reported recently.</summary>
@@ -37,13 +37,15 @@ public sealed record RolloutNode
     /// <summary>Whether its kubelet is healthy, or its health is unknown. Nothing can be applied without the kubelet.</summary>
     public bool KubeletRuns { get; init; } = true;
 
-    /// <summary>Whether its agent is waiting for the kubelet to return, and so can't apply any target.</summary>
+    /// <summary>Whether its agent is waiting for the kubelet to return, and so can't apply any revision.</summary>
     public bool IsHeldUp { get; init; }
 
-    /// <summary>Whether its agent reported after the target was set. If it is silent now, the target may be the cause.</summary>
+    /// <summary>
+    /// Whether the node's agent reported after its target revision was set. If it is silent now, that revision may be the cause.
+    /// </summary>
     public bool SawTarget { get; init; }
 
-    /// <summary>Its machine is going down, although its etcd may still answer.</summary>
+    /// <summary>Whether the node's machine is going down, although its etcd may still answer.</summary>
     public bool IsShuttingDown { get; init; }
 
     public bool LeadsEtcd { get; init; }
@@ -54,24 +56,26 @@ public sealed record RolloutNode
     /// <summary>Id of a restart, reboot or machine configuration that is not carried out yet; null when there is none.</summary>
     public string? Restart { get; init; }
 
-    /// <summary>Whether the operator has granted that restart, so the agent may be performing it.</summary>
+    /// <summary>Whether the operator has granted the node's pending restart, so the agent may be performing it.</summary>
     public bool RestartIsAllowed { get; init; }
 
-    /// <summary>Whether that restart includes etcd.</summary>
+    /// <summary>Whether the node's pending restart includes etcd.</summary>
     public bool RestartStopsEtcd { get; init; }
 
-    /// <summary>It has never committed a revision: it is joining, and nothing depends on it yet.</summary>
+    /// <summary>Whether the node has never committed a revision: it is joining, and nothing depends on it yet.</summary>
     public bool IsNew => LastGood is null;
 
     public bool IsCommitted => Current == Target && LastGood == Target;
 
-    /// <summary>Whether it has a target that it has neither committed nor failed.</summary>
+    /// <summary>Whether the node has a target revision that it has neither committed nor failed.</summary>
     public bool IsBusy => Target != 0 && !IsCommitted && Failed != Target;
 
-    /// <summary>Whether it would start on a new target at once. A busy node qualifies even while its kubelet briefly restarts.</summary>
+    /// <summary>
+    /// Whether the node would start on a new target revision at once. A busy node qualifies even while its kubelet briefly restarts.
+    /// </summary>
     public bool CanBegin => Reachable && (KubeletRuns || (IsBusy && !IsHeldUp));
 
-    /// <summary>Whether it is already unhealthy. Such a node goes first, because it has the least to lose.</summary>
+    /// <summary>Whether the node is already unhealthy. Such a node goes first, because it has the least to lose.</summary>
     public bool IsBroken => !Ready || Failed == Target;
 }
 

@@ -40,7 +40,7 @@ internal static class ComponentExtras
     public static RevisionFile File(string component, string name, string text) =>
         new(Path.Combine(Directory(component), name), component, text);
 
-    /// <summary>Whether a file of a revision is one of <see cref="Files"/>.</summary>
+    /// <summary>Whether a file of a revision is one of the user's extra files; see <see cref="Files"/>.</summary>
     public static bool IsFile(string path) => Path.GetFileName(Path.GetDirectoryName(path)) == Folder;
 
     private static HostMount[] FilesMount(string component, ComponentSpec spec)
@@ -55,7 +55,9 @@ internal static class ComponentExtras
 
     private static string Directory(string component) => Path.Combine(NodeFiles.ConfigDirectory(component), Folder);
 
-    /// <summary>The prefix keeps the name from colliding with a volume that a later release adds.</summary>
+    /// <summary>
+    /// Converts an extra volume to a mount. A prefix keeps its name from colliding with a volume that a later release adds.
+    /// </summary>
     private static HostMount Mount(ExtraVolume volume) =>
         new($"extra-{volume.Name}", volume.HostPath, volume.PathType, volume.ReadOnly) { SeenAs = volume.MountPath };
 }

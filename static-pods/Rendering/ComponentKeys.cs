@@ -4,13 +4,16 @@ using Cpctl.Pki.Rotation;
 namespace Cpctl.StaticPods.Rendering;
 
 /// <summary>
-/// Computes, for each component, a mark of the keys that it reads only at startup. A changed mark in the manifest restarts it.
+/// Computes, for each component, a mark (a hash) of the keys that it reads only at startup. A changed mark in the manifest restarts it.
 /// </summary>
 internal static class ComponentKeys
 {
     internal static string? Etcd(KeysStatus? keys) => RevisionKeys.Mark(keys, [RotationName.Etcd]);
 
-    /// <summary>kube-apiserver never reloads the files with which it signs tokens and encrypts data.</summary>
+    /// <summary>
+    /// The hash of the keys whose change restarts kube-apiserver, which never reloads the files with which it signs tokens and encrypts
+    /// data.
+    /// </summary>
     /// <param name="keys">The published keys.</param>
     /// <param name="hasTokenSigner">Whether an external signer signs the tokens and supplies the accepted keys.</param>
     internal static string? ApiServer(KeysStatus? keys, bool hasTokenSigner) =>
@@ -27,15 +30,17 @@ internal static class ComponentKeys
             );
 
     /// <summary>
-    /// kube-controller-manager signs the tokens in Secrets, and its own tokens from the API server become invalid with the key that signed
-    /// them. It also reads the cluster's CAs, which it publishes to pods, only at startup.
+    /// The hash of the keys whose change restarts kube-controller-manager. It signs the tokens in Secrets, and its own tokens from the API
+    /// server become invalid with the key that signed them. It also reads the cluster's CAs, which it publishes to pods, only at startup.
     /// </summary>
     /// <param name="keys">The published keys.</param>
     /// <param name="hasTokenSigner">Whether an external signer is used; the controller manager then signs no tokens.</param>
     internal static string? ControllerManager(KeysStatus? keys, bool hasTokenSigner) =>
         RevisionKeys.Mark(keys, [RotationName.Cluster], hasTokenSigner ? [] : [RotationName.ServiceAccount]);
 
-    /// <summary>The component reads the CAs of its kubeconfig only at startup.</summary>
+    /// <summary>
+    /// The hash of the keys whose change restarts the component: the CAs of its kubeconfig, which it reads only at startup.
+    /// </summary>
     internal static string? Scheduler(KeysStatus? keys) => RevisionKeys.Mark(keys, [RotationName.Cluster]);
 
     /// <inheritdoc cref="Scheduler"/>

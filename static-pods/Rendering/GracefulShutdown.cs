@@ -18,21 +18,25 @@ public static class GracefulShutdown
     private const string ByPriority = "shutdownGracePeriodByPodPriority";
     private const string Seconds = "shutdownGracePeriodSeconds";
 
-    /// <summary>The time allowed for the hand-over in addition to the API server's shutdown delay.</summary>
+    /// <summary>
+    /// The time allowed for handing a node's work to other nodes at shutdown, in addition to the API server's shutdown delay.
+    /// </summary>
     private const int OtherStepsSeconds = 15;
 
-    /// <summary>The hand-over does not shorten the time of ordinary pods below this.</summary>
+    /// <summary>
+    /// The minimum shutdown grace period left to ordinary pods when time is reserved for handing the node's work to other nodes.
+    /// </summary>
     private const int OrdinaryPodsSeconds = 10;
 
-    /// <summary>How long the hooks may wait; null when no kubelet of the control plane shuts down gracefully.</summary>
+    /// <summary>How long the preStop hooks may wait; null when no kubelet of the control plane shuts down gracefully.</summary>
     public static int? HookSeconds(ControlPlaneSpec spec, ClusterFacts facts) =>
         IsEnabled(spec.Kubelet?.Configuration) || facts.PoolKubelets.Values.Any(pool => IsEnabled(pool.Settings.Configuration))
             ? HandOverSeconds(spec)
             : null;
 
     /// <summary>
-    /// Raises the grace period of critical pods, zero by default, to what the hand-over needs. The total period is kept where possible,
-    /// because logind or a cloud provider may not allow a longer one.
+    /// Raises the grace period of critical pods, zero by default, to the time needed to hand the node's work to other nodes. The total
+    /// period is kept where possible, because logind or a cloud provider may not allow a longer one.
     /// </summary>
     /// <param name="configuration">A control-plane node's KubeletConfiguration, which is changed in place.</param>
     public static void ReserveHandOver(JsonObject configuration, ControlPlaneSpec spec)

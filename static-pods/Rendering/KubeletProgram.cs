@@ -26,7 +26,7 @@ public sealed record KubeletProgram(string Image, ReleaseVersion Version)
     /// <summary>The lines to add to the kubelet's environment file.</summary>
     public string Lines => $"CPCTL_KUBELET=\"{Path}\"\n{Mark}{Image}\n";
 
-    /// <summary>Returns null if there is no image or its tag has no version.</summary>
+    /// <summary>Describes the kubelet binary of an image; null if there is no image or its tag has no version.</summary>
     public static KubeletProgram? Of(string? image) =>
         image is not null && ImageTag.Version(image) is { } version ? new(image, version) : null;
 

@@ -25,7 +25,7 @@ public static partial class NodePlaceholders
     /// <summary>The node's address as a URL's host: in brackets when it is IPv6.</summary>
     public const string NodeUrlHost = "{{nodeURLHost}}";
 
-    /// <summary>The port of the slot this API server runs on, 6444 or 6445.</summary>
+    /// <summary>The placeholder for the port on which this API server listens, 6444 or 6445.</summary>
     public const string SlotPort = "{{slotPort}}";
 
     /// <summary>The revision in which the file's component last changed.</summary>

@@ -39,13 +39,16 @@ internal sealed record PodDescription
 
     public required int GracePeriodSeconds { get; init; }
 
-    /// <summary>See <see cref="GracefulShutdown.HookSeconds"/>; null for a pod without the hook.</summary>
+    /// <summary>
+    /// How long the pod's preStop hook may wait at a node shutdown (<see cref="GracefulShutdown.HookSeconds"/>); null for a pod without the
+    /// hook.
+    /// </summary>
     public int? HookSeconds { get; init; }
 
     /// <summary>If set, the pod runs once, without priority, for at most this long. If null, the kubelet keeps it running.</summary>
     public int? DeadlineSeconds { get; init; }
 
-    /// <summary>Null for no resource request.</summary>
+    /// <summary>The container's resource request; null for none.</summary>
     public required string? CpuRequest { get; init; }
 
     /// <inheritdoc cref="CpuRequest"/>

@@ -13,7 +13,7 @@ namespace Cpctl.StaticPods.Rendering;
 /// <param name="Settings">Configuration fields, flags and the kubelet's image.</param>
 public sealed record PoolKubelet(string Id, KubeletSpec Settings)
 {
-    /// <summary>The prefix of the line that records the id in the kubelet's environment file.</summary>
+    /// <summary>The prefix of the line that records the id of the pool's settings in the kubelet's environment file.</summary>
     internal const string Mark = "# Settings of the node's NodePool: ";
 
     /// <summary>The kubelet binary that the node runs; null for the host's own.</summary>
@@ -43,7 +43,7 @@ public sealed record PoolKubelet(string Id, KubeletSpec Settings)
         }
     }
 
-    /// <summary>The id of a text from <see cref="Write"/>; null if there is no text.</summary>
+    /// <summary>The id of pool settings that were serialized by <see cref="Write"/>; null if there is no text.</summary>
     public static string? IdOf(string? text) =>
         text is null ? null : Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(text)))[..12];
 

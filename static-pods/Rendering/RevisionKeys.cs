@@ -8,9 +8,9 @@ using Cpctl.Pki.Rotation;
 namespace Cpctl.StaticPods.Rendering;
 
 /// <summary>
-/// Records the cluster's keys in a revision. The keys file gives the generation of signers that the agent needs before it starts anything.
-/// A mark in each manifest changes with the keys that the component trusts, which restarts components that read them only once. Neither
-/// exists before the first rotation.
+/// Records the cluster's keys in a revision. The keys file gives the generation of the CA and signing keys that the agent needs before it
+/// starts anything. A mark in each manifest changes with the keys that the component trusts, which restarts components that read them only
+/// once. Neither exists before the first rotation.
 /// </summary>
 public static class RevisionKeys
 {
@@ -56,7 +56,7 @@ public static class RevisionKeys
         return text.Length == 0 ? null : Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(text.ToString())))[..16];
     }
 
-    /// <summary>The keys that a worker needs: only the cluster CA. A worker has no signers, so the generation is omitted.</summary>
+    /// <summary>The keys that a worker needs: only the cluster CA. A worker has no signing keys, so the generation is omitted.</summary>
     internal static KeysStatus? OfWorker(KeysStatus? keys) =>
         keys?.KeyRing(RotationName.Cluster) is { } line ? new KeysStatus { Lines = [line] } : null;
 

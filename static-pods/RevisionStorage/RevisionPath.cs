@@ -37,7 +37,7 @@ public static class RevisionPath
         return (hasLevels || segments.Length == 1) && segments.All(IsName);
     }
 
-    /// <summary>A valid segment is not empty and does not start with a dot, which excludes "." and "..".</summary>
+    /// <summary>Whether a path segment is valid: it must not be empty or start with a dot, which excludes "." and "..".</summary>
     private static bool IsName(string segment) =>
         segment is not ("" or ['.', ..]) && segment.All(c => char.IsAsciiLetterOrDigit(c) || c is '.' or '-' or '_' or '{' or '}');
 }

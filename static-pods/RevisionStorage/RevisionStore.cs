@@ -17,11 +17,11 @@ public sealed class RevisionStore(Informer<Secret> secrets, Func<SignerSet?> sig
     private readonly Dictionary<long, Entry> _judged = [];
     private readonly Lock _gate = new();
 
-    /// <summary>What the informer must watch.</summary>
+    /// <summary>The informer options that select the revision Secrets.</summary>
     public static InformerOptions Watch { get; } =
         new() { Namespace = RevisionSecret.Namespace, LabelSelector = RevisionSecret.LabelSelector };
 
-    /// <summary>Every number that exists, ascending.</summary>
+    /// <summary>The numbers of all existing revisions, ascending.</summary>
     public IReadOnlyList<long> Numbers() => [.. Entries().Where(entry => entry.Revision is not null).Select(entry => entry.Number).Order()];
 
     /// <summary>The revision with the highest number; null while there is none.</summary>
@@ -39,7 +39,7 @@ public sealed class RevisionStore(Informer<Secret> secrets, Func<SignerSet?> sig
             : [];
     }
 
-    /// <summary>Null when there is no such revision (any more).</summary>
+    /// <summary>Returns the revision with this number; null if it does not exist.</summary>
     public Revision? Find(long number) => EntryOf(number)?.Revision;
 
     /// <summary>The etcd version of a revision; null if there is no such revision.</summary>

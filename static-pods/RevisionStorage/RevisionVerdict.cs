@@ -5,7 +5,7 @@ using Cpctl.StaticPods.Rendering;
 namespace Cpctl.StaticPods.RevisionStorage;
 
 /// <summary>
-/// The result of verifying a published revision against a node's signers. A revision runs as root, and anyone who may write Secrets in
+/// The result of verifying a published revision against the CA keys on a node. A revision runs as root, and anyone who may write Secrets in
 /// cpctl-system could create one, so it must be signed by a key of the cluster CA, which only control-plane nodes have on disk. Pure.
 /// </summary>
 internal abstract record RevisionVerdict

@@ -17,10 +17,10 @@ namespace Cpctl.StaticPods.Revisions;
 /// <param name="Obstacle">Why the second revision can't be created yet, as a clause; null if it can.</param>
 public sealed record EndpointMove(string From, string To, string? Obstacle)
 {
-    /// <summary>An annotation of the ControlPlane. Its value is an endpoint that only some nodes need to reach.</summary>
+    /// <summary>The ControlPlane annotation that names a new API endpoint which only some nodes need to reach.</summary>
     public const string PartialAnnotation = "cpctl.dev/partial-endpoint";
 
-    /// <summary>Describes the move for the status.</summary>
+    /// <summary>Describes the pending change of the API endpoint for the status.</summary>
     public string Text => $"the endpoint is still {From}, not {To}: {Obstacle ?? "the next revision changes it"}";
 
     /// <param name="latest">The number of the newest revision.</param>

@@ -36,7 +36,8 @@ public sealed partial class RevisionController : ControlPlaneController
     private volatile bool _isMoving;
 
     /// <summary>
-    /// The caller runs the caches. <paramref name="disk"/> and <paramref name="signers"/> belong to the operator's own node.
+    /// Creates the controller. The caller runs the caches. <paramref name="disk"/> and <paramref name="signers"/> belong to the operator's
+    /// own node.
     /// </summary>
     public RevisionController(
         IKubernetesClient client,

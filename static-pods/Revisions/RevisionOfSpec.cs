@@ -80,7 +80,9 @@ public sealed class RevisionOfSpec(ClusterFacts facts, Func<IReadOnlyList<Contro
     /// <summary>host:port that the cluster uses; null while there is no revision.</summary>
     public static string? EndpointOf(Revision? latest) => latest is null ? null : NodeSettings.Of(latest).ControlPlaneEndpoint;
 
-    /// <summary>Null unless the spec requests another endpoint than the newest revision has.</summary>
+    /// <summary>
+    /// The pending change of the API endpoint; null unless the spec requests another endpoint than the newest revision has.
+    /// </summary>
     public EndpointMove? MoveOf(ControlPlane controlPlane, Revision? latest) =>
         latest is null ? null : EndpointMove.Of(controlPlane, latest.Number, NodeSettings.Of(latest), nodes(), time.GetUtcNow());
 
@@ -97,7 +99,7 @@ public sealed class RevisionOfSpec(ClusterFacts facts, Func<IReadOnlyList<Contro
         return pools;
     }
 
-    /// <summary>The clause for a spec that is newer than the newest revision.</summary>
+    /// <summary>The message that a generation of the spec has no revision yet.</summary>
     internal static string Pending(long? generation) => $"generation {generation} of the spec has no revision yet";
 
     /// <summary>Why the newest revision does not match the spec, as a clause; null if it does.</summary>

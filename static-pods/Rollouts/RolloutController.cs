@@ -31,7 +31,7 @@ public sealed partial class RolloutController : ControlPlaneController
     private readonly ILogger _logger;
     private string? _restart;
 
-    /// <summary>The caller runs the caches.</summary>
+    /// <summary>Creates the controller. The caller runs the caches.</summary>
     public RolloutController(
         IKubernetesClient client,
         ClusterCaches caches,

@@ -6,7 +6,7 @@ public sealed class RolloutProgress
     private readonly List<Action> _subscribers = [];
     private volatile RolloutStep? _step;
 
-    /// <summary>Null before the first decision.</summary>
+    /// <summary>The rollout's latest decision; null before the first.</summary>
     public RolloutStep? Step
     {
         get => _step;

@@ -10,7 +10,10 @@ namespace Cpctl.StaticPods.Rollouts;
 /// <param name="news">Receives a line for each node that retries.</param>
 public sealed class RolloutRetry(IKubernetesClient api, TimeProvider time, TextWriter news)
 {
-    /// <summary>A reachable agent starts within a second; an unreachable one starts when it returns.</summary>
+    /// <summary>
+    /// How long the command waits for the retries to start. A reachable agent starts within a second; an unreachable one starts when it
+    /// returns.
+    /// </summary>
     private static readonly TimeSpan BeginsWithin = TimeSpan.FromSeconds(15);
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(500);
 

@@ -13,7 +13,9 @@ internal sealed record RolloutState
     /// <summary>The newest revision; 0 while there is none.</summary>
     public required long Latest { get; init; }
 
-    /// <summary>The highest number in the status or a node's target; above <see cref="Latest"/> while that revision is deleted.</summary>
+    /// <summary>
+    /// The highest revision number in the status or a node's target; above <see cref="Latest"/> while that revision is deleted.
+    /// </summary>
     public long HighestReferenced { get; init; }
 
     /// <summary>For each revision that still exists the hash of its etcd component: where it differs, etcd restarts.</summary>
@@ -24,7 +26,7 @@ internal sealed record RolloutState
 
     public bool Paused { get; init; }
 
-    /// <summary>The step with which an automatic update holds back the next node; null if no update does.</summary>
+    /// <summary>The rollout step with which an automatic update holds back the next node; null if no update does.</summary>
     public RolloutStep? UpdateDelay { get; init; }
 
     /// <summary>How many nodes have committed the latest revision.</summary>
@@ -42,6 +44,8 @@ internal sealed record RolloutState
         || !EtcdHashes.TryGetValue(running, out var before)
         || before != after;
 
-    /// <summary>Nodes that are to be moved to the latest revision. New ones are not: they get the latest good one at once.</summary>
+    /// <summary>
+    /// Nodes that are to be moved to the latest revision. Joining nodes are excluded: they get the latest good one at once.
+    /// </summary>
     public IEnumerable<RolloutNode> Outdated => Nodes.Where(node => !node.IsNew && node.Target != Latest);
 }

@@ -39,11 +39,14 @@ public static class UpdateGate
         EffectiveSpec.IsSame(node.Status?.NodeInfo?.KubeletVersion, spec.Version);
 
     /// <summary>
-    /// Verification is due after the first updated kubelet and whenever the count doubles, because each run starts a pod on every node.
+    /// Whether the cluster must be verified before more kubelets are updated. That is due after the first updated kubelet and whenever the
+    /// count doubles, because each run starts a pod on every node.
     /// </summary>
     public static bool IsVerificationDue(UpdateTarget target, int kubelets) => kubelets >= Math.Max(1, 2 * (target.Verified ?? 0));
 
-    /// <summary>The update's target; null once it has finished or the spec requests a later version.</summary>
+    /// <summary>
+    /// The release that the automatic update in progress installs; null once it has finished or the spec requests a later version.
+    /// </summary>
     public static UpdateTarget? UnderWay(ControlPlane controlPlane) =>
         controlPlane is { Spec.Updates: not null, Status.Updates.Target: { FinishedAt: null } target }
         && !EffectiveSpec.IsLater(controlPlane.Spec.Version, target.Kubernetes)

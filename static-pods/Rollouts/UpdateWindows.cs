@@ -10,7 +10,7 @@ public static class UpdateWindows
     /// <summary>Whether spec.updates is valid. If not, the SpecValid condition gives the reason.</summary>
     public static bool AreValid(ControlPlaneSpec spec) => ControlPlaneRules.CheckUpdates(spec).Count == 0;
 
-    /// <summary>When the next window opens, as a clause.</summary>
+    /// <summary>Describes for a message when the next update window opens.</summary>
     public static string Next(IEnumerable<UpdateWindow> windows, DateTimeOffset now) =>
         NextOpening(windows, now) is { } opening ? $"the next window opens {Rfc3339.Seconds(opening)}" : "no window opens any more";
 

@@ -23,7 +23,10 @@ public sealed record SpecPreview(
     IReadOnlyList<FileDiff> Files
 )
 {
-    /// <summary>Both sides are rendered with these same facts, so that only the spec and its file sources cause differences.</summary>
+    /// <summary>
+    /// Placeholder cluster facts with which both the applied and the new spec are rendered, so that only the spec and its file sources
+    /// cause differences.
+    /// </summary>
     private static readonly ClusterFacts Facts = new(Guid.Empty, "", "");
 
     /// <param name="present">The applied spec.</param>

@@ -56,10 +56,10 @@ public sealed record UpgradeNode
     /// <summary>Its node pool; null for none.</summary>
     public string? Pool { get; init; }
 
-    /// <summary>As <see cref="NodeKubelet.PoolSettings"/>.</summary>
+    /// <summary>The kubelet settings from the node's pool, as in <see cref="NodeKubelet.PoolSettings"/>.</summary>
     public string? PoolSettings { get; init; }
 
-    /// <summary>Names of images on it.</summary>
+    /// <summary>The names of the images on the node.</summary>
     public IReadOnlyCollection<string> Images { get; init; } = [];
 
     /// <summary>Whether the image list is complete. A kubelet reports at most 50 images, so a full list may omit some.</summary>
@@ -75,17 +75,17 @@ public sealed record ApiUse(RemovedApi Api, int Objects, bool Requested)
     public IReadOnlyList<string> Writers { get; init; } = [];
 
     /// <summary>
-    /// The API group serves its replacement. Kubernetes' own controllers watch each resource in its group's preferred version, so requests
-    /// for this one then come from other clients.
+    /// Whether the API group already serves this version's replacement. Kubernetes' own controllers watch each resource in its group's
+    /// preferred version, so requests for this one then come from other clients.
     /// </summary>
     public bool IsSuperseded { get; init; }
 
     public bool IsUsed => Objects > 0 || Requested;
 
-    /// <summary>Something other than Kubernetes itself depends on it.</summary>
+    /// <summary>Whether something other than Kubernetes itself depends on this API version.</summary>
     public bool IsUsedByClients => Objects > 0 || (Requested && IsSuperseded);
 
-    /// <summary>How it is used, as a clause.</summary>
+    /// <summary>Describes for a message how the API version is used.</summary>
     public string How()
     {
         var by = Writers.Count == 0 ? "" : $" by {string.Join(", ", Writers)}";

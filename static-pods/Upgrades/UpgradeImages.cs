@@ -35,7 +35,9 @@ internal static class UpgradeImages
         ];
     }
 
-    /// <summary>Also matches the canonical name, because a kubelet reports an image with a digest without its tag.</summary>
+    /// <summary>
+    /// Whether a node has an image. The canonical name matches too, because a kubelet reports an image with a digest without its tag.
+    /// </summary>
     private static bool Has(UpgradeNode node, string image) =>
         node.Images.Contains(ImageName.Canonical(image)) || Implied.Any(prefix => node.Images.Contains(prefix + image));
 }

@@ -39,7 +39,10 @@ internal static class ComponentFlagRule
                 problem.Value.Remedy
             );
 
-    /// <summary>Returns null if the release has the flag, or if the flag is unknown and the release is newer than the table.</summary>
+    /// <summary>
+    /// Explains why a release rejects a flag. Returns null if the release has the flag, or if the flag is unknown and the release is newer
+    /// than the table.
+    /// </summary>
     private static (string Why, string Remedy)? Problem(string program, string name, ReleaseVersion version)
     {
         var minor = version.Minor;

@@ -13,7 +13,7 @@ internal static class FeatureGateRule
     private const string Field = "spec.apiServer.featureGates";
     private const string Why = "a component that is given such a feature gate does not start";
 
-    /// <summary>These group gates exist in every release.</summary>
+    /// <summary>The feature gates that switch whole groups of gates; they exist in every release.</summary>
     private static readonly string[] Groups = ["AllAlpha", "AllBeta"];
 
     /// <param name="spec">The spec to check.</param>

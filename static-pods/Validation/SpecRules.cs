@@ -13,7 +13,7 @@ public static class SpecRules
 {
     private const string EtcdField = "spec.etcd.version";
 
-    /// <summary>All problems at once; empty when a revision may be made of the spec.</summary>
+    /// <summary>Returns all problems of a spec; empty when a revision may be made of the spec.</summary>
     /// <param name="spec">The spec as it is now.</param>
     /// <param name="running">The settings that nodes run, newest first; empty before the first revision.</param>
     /// <param name="kubelets">The kubelets of all nodes, including workers.</param>

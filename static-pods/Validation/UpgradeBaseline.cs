@@ -21,7 +21,8 @@ public static class UpgradeBaseline
             };
 
     /// <summary>
-    /// A downgrade is measured from the newest running etcd, which forbids a second downgrade while the first is in progress.
+    /// The etcd version from which a change is measured, normally the oldest running one. A downgrade is measured from the newest running
+    /// etcd, which forbids a second downgrade while the first is in progress.
     /// </summary>
     private static string Etcd(IReadOnlyList<ControlPlaneSpec> running, ControlPlaneSpec wanted)
     {

@@ -18,7 +18,7 @@ internal static class ComponentFlagTable
     /// <summary>The last minor whose flags are all in the table. A later one may have others.</summary>
     public static int LastCompleteMinor(string program) => program == ComponentNames.Etcd ? 7 : 36;
 
-    /// <summary>Null for a name that none of these releases has.</summary>
+    /// <summary>Looks up a component's flag; null if no known release has it.</summary>
     public static ComponentFlag? Find(string program, string name) => Flags.Value.GetValueOrDefault((program, name));
 
     /// <summary>The flags of a program in one minor release.</summary>
@@ -34,7 +34,7 @@ internal static class ComponentFlagTable
     private static int Minor(string text) => int.Parse(text, NumberStyles.None, CultureInfo.InvariantCulture);
 }
 
-/// <summary>A flag, with minor releases of Kubernetes 1.x or of etcd 3.x.</summary>
+/// <summary>A component's flag and the range of minor releases, of Kubernetes 1.x or etcd 3.x, that have it.</summary>
 /// <param name="Program">The component that has the flag.</param>
 /// <param name="Name">Without leading dashes.</param>
 /// <param name="First">The first release that has it, or the oldest supported release for older flags.</param>

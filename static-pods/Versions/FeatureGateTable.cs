@@ -18,7 +18,7 @@ internal static class FeatureGateTable
 
     public static IReadOnlyCollection<FeatureGate> All => Gates.Value.Values;
 
-    /// <summary>Null for a name that none of these releases has.</summary>
+    /// <summary>Looks up a feature gate; null if no known release has it.</summary>
     public static FeatureGate? Find(string name) => Gates.Value.GetValueOrDefault(name);
 
     private static Dictionary<string, FeatureGate> Read() =>
@@ -33,7 +33,7 @@ internal static class FeatureGateTable
     private static int? Minor(string text) => text == "-" ? null : int.Parse(text, NumberStyles.None, CultureInfo.InvariantCulture);
 }
 
-/// <summary>A feature gate, with minor releases of 1.x.</summary>
+/// <summary>A feature gate and the range of Kubernetes 1.x minor releases that have it.</summary>
 /// <param name="Name">As --feature-gates takes it.</param>
 /// <param name="First">The first release that has it; 20 also for older gates.</param>
 /// <param name="Last">The last release that has it; null: it is still there.</param>

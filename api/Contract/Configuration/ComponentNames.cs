@@ -1,6 +1,6 @@
 namespace Cpctl.Api.Contract.Configuration;
 
-/// <summary>The parts of a revision that change and are applied independently.</summary>
+/// <summary>The names of a node's components: the parts of a revision that change and are applied independently.</summary>
 public static class ComponentNames
 {
     public const string Etcd = "etcd";
@@ -16,11 +16,12 @@ public static class ComponentNames
     /// <summary>Configuration and arguments of the node's kubelet: files only, no static pod.</summary>
     public const string Kubelet = "kubelet";
 
-    /// <summary>Settings that the node's agent applies itself: one file, nothing to restart.</summary>
+    /// <summary>The component with the settings that the node's agent applies itself: one file, nothing to restart.</summary>
     public const string Settings = "settings";
 
     /// <summary>
-    /// Fingerprints of the keys that a revision was made for: one file, nothing to restart. Absent until a key is rotated.
+    /// The component with the fingerprints of the keys that a revision was made for: one file, nothing to restart. Absent until a key is
+    /// rotated.
     /// </summary>
     public const string Keys = "keys";
 

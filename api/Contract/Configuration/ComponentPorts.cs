@@ -5,7 +5,10 @@ namespace Cpctl.Api.Contract.Configuration;
 /// </summary>
 public static class ComponentPorts
 {
-    /// <summary>Where clients reach a node's API server. Nothing listens there: nftables redirects it to one of the two slots.</summary>
+    /// <summary>
+    /// The port on which clients reach a node's API server. Nothing listens there: nftables redirects it to 6444 or 6445, whichever the
+    /// server uses.
+    /// </summary>
     public const int ApiServer = 6443;
     public const int ApiServerFirstSlot = 6444;
     public const int ApiServerSecondSlot = 6445;
@@ -32,10 +35,10 @@ public static class ComponentPorts
     /// <summary>The UDP port on which a worker that reaches no API server receives the operator's announcement of one.</summary>
     public const int ServerAnnouncements = 7443;
 
-    /// <summary>cpctl's agent: health and metrics.</summary>
+    /// <summary>The port of the health and metrics endpoints of cpctl's agent.</summary>
     public const int Agent = 10290;
 
-    /// <summary>cpctl's operator: health, metrics and leadership status.</summary>
+    /// <summary>The port of the health, metrics and leadership endpoints of cpctl's operator.</summary>
     public const int Operator = 10291;
 
     /// <summary>The port on which a control-plane node's agent serves the whole node's metrics to a remote Prometheus.</summary>
@@ -45,8 +48,8 @@ public static class ComponentPorts
     public const int KubeletHealth = 10248;
 
     /// <summary>
-    /// The first port of the range from which a restore drill takes three free ports. The range lies above the ports of Kubernetes and
-    /// etcd, and below NodePorts (30000) and ephemeral ports (32768).
+    /// The first port of the range from which a drill (a test restore of a backup) takes three free ports. The range lies above the ports
+    /// of Kubernetes and etcd, and below NodePorts (30000) and ephemeral ports (32768).
     /// </summary>
     public const int FirstOfDrills = 22379;
     public const int LastOfDrills = 22478;

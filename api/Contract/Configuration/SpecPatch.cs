@@ -42,7 +42,9 @@ public sealed class SpecPatch
             );
     }
 
-    /// <summary>Mappings merge field by field, null removes a field, and all else replaces. Neither argument is changed.</summary>
+    /// <summary>
+    /// Applies a merge patch. Mappings merge field by field, null removes a field, and all else replaces. Neither argument is changed.
+    /// </summary>
     public static JsonObject Merge(JsonObject? target, JsonObject patch)
     {
         var merged = target?.DeepClone().AsObject() ?? [];

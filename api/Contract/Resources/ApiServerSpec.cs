@@ -11,10 +11,10 @@ public sealed record ApiServerSpec : ComponentSpec
 
     public IReadOnlyList<string> DisableAdmissionPlugins { get; set; } = [];
 
-    /// <summary>Go duration.</summary>
+    /// <summary>How long events are stored, as a Go duration.</summary>
     public string EventTTL { get; set; } = "1h";
 
-    /// <summary>Go duration.</summary>
+    /// <summary>How long a stopping API server keeps serving after it reports that it is not ready, as a Go duration.</summary>
     public string ShutdownDelayDuration { get; set; } = "5s";
 
     /// <summary>The maximum number of concurrent read requests.</summary>
@@ -37,7 +37,7 @@ public sealed record ApiServerSpec : ComponentSpec
     /// <summary>Additional PEM public keys whose tokens are accepted while cpctl's key signs; null for none.</summary>
     public string? ServiceAccountPublicKeys { get; set; }
 
-    /// <summary>Null disables OpenID Connect authentication.</summary>
+    /// <summary>Settings of OpenID Connect authentication; null disables it.</summary>
     public OidcSpec? Oidc { get; set; }
 
     /// <summary>

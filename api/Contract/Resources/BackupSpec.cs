@@ -1,35 +1,35 @@
 namespace Cpctl.Api.Contract.Resources;
 
-/// <summary>Scheduled backups.</summary>
+/// <summary>Settings of backups: schedule, destination, encryption and retention.</summary>
 public sealed record BackupSpec
 {
     /// <summary>A five-field cron schedule; null makes backups on request only.</summary>
     public string? Schedule { get; set; }
 
     /// <summary>
-    /// Suspends scheduled backups and drills. A restore onto other machines sets it, because the original cluster may still write to the
-    /// same destination.
+    /// Suspends scheduled backups and test restores. A restore onto other machines sets it, because the original cluster may still write to
+    /// the same destination.
     /// </summary>
     public bool Paused { get; set; }
 
     /// <summary>The IANA name of the schedule's time zone.</summary>
     public string TimeZone { get; set; } = "UTC";
 
-    /// <summary>The age public keys (age1…) that bundles are encrypted to.</summary>
+    /// <summary>The age public keys (age1…) that backups are encrypted to.</summary>
     public IReadOnlyList<string> Recipients { get; set; } = [];
 
-    /// <summary>Whether bundles are unencrypted, in which case there must be no recipients.</summary>
+    /// <summary>Whether backups are unencrypted, in which case there must be no recipients.</summary>
     public bool Plaintext { get; set; }
 
     public BackupDestination Destination { get; set; } = new();
 
     public BackupRetention Retention { get; set; } = new();
 
-    /// <summary>Scheduled restore drills; null runs drills on request only.</summary>
+    /// <summary>The schedule of drills (test restores of a backup); null runs them on request only.</summary>
     public DrillSpec? Drill { get; set; }
 }
 
-/// <summary>Where bundles are stored. Exactly one property is set.</summary>
+/// <summary>Where backups are stored. Exactly one property is set.</summary>
 public sealed record BackupDestination
 {
     /// <summary>A directory on the control-plane nodes, which may be shared between them.</summary>
@@ -46,7 +46,7 @@ public sealed record S3Settings
 
     public string Bucket { get; set; } = "";
 
-    /// <summary>The key prefix of bundles, without leading or trailing slashes; null stores them at the bucket's root.</summary>
+    /// <summary>The key prefix of backups, without leading or trailing slashes; null stores them at the bucket's root.</summary>
     public string? Prefix { get; set; }
 
     /// <summary>The region in request signatures. Most self-hosted stores accept any value.</summary>
@@ -58,7 +58,9 @@ public sealed record S3Settings
     /// <summary>The store's CA certificates as PEM; null uses the trust store of cpctl's image.</summary>
     public string? CaBundle { get; set; }
 
-    /// <summary>Null takes the credentials of each node: a profile in /root/.aws, or the role of its instance.</summary>
+    /// <summary>
+    /// The Secret with the S3 credentials. If null, each node uses its own: a profile in /root/.aws, or the role of its instance.
+    /// </summary>
     public S3CredentialsReference? CredentialsSecret { get; set; }
 }
 
@@ -69,29 +71,31 @@ public sealed record S3CredentialsReference
 }
 
 /// <summary>
-/// The retention policy. A bundle is kept if any rule selects it. A rule of zero selects none; if all are zero, every bundle is kept.
+/// The retention policy. A backup is kept if any rule selects it. A rule of zero selects none; if all are zero, every backup is kept.
 /// </summary>
 public sealed record BackupRetention
 {
-    /// <summary>Keeps this many of the newest bundles.</summary>
+    /// <summary>Keeps this many of the newest backups.</summary>
     public int Last { get; set; } = 10;
 
-    /// <summary>Keeps the newest bundle of each of the last N hours that have one.</summary>
+    /// <summary>Keeps the newest backup of each of the last N hours that have one.</summary>
     public int Hourly { get; set; }
 
-    /// <summary>Keeps the newest bundle of each of the last N days (UTC) that have one.</summary>
+    /// <summary>Keeps the newest backup of each of the last N days (UTC) that have one.</summary>
     public int Daily { get; set; } = 7;
 
-    /// <summary>Keeps the newest bundle of each of the last N weeks (ISO, UTC) that have one.</summary>
+    /// <summary>Keeps the newest backup of each of the last N weeks (ISO, UTC) that have one.</summary>
     public int Weekly { get; set; } = 4;
 
-    /// <summary>Above this total size, the oldest bundles are deleted even if a rule selects them; 0 for no limit.</summary>
+    /// <summary>
+    /// The size limit of all backups together. Above it, the oldest are deleted even if a retention rule selects them; 0 for no limit.
+    /// </summary>
     public long MaxTotalBytes { get; set; }
 }
 
 /// <summary>Scheduled drills, which test that a backup can be restored.</summary>
 public sealed record DrillSpec
 {
-    /// <summary>A five-field cron schedule, in the time zone of the backups.</summary>
+    /// <summary>The five-field cron schedule of test restores, in the time zone of the backups.</summary>
     public string Schedule { get; set; } = "";
 }

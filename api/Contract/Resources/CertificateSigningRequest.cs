@@ -35,7 +35,7 @@ public sealed record CertificateSigningRequestSpec
     public IReadOnlyDictionary<string, IReadOnlyList<string>>? Extra { get; set; }
 }
 
-/// <summary>The answer of approver and signer.</summary>
+/// <summary>The status of a CertificateSigningRequest: whether it was approved, and the issued certificate.</summary>
 public sealed record CertificateSigningRequestStatus
 {
     /// <summary>PEM of the issued chain.</summary>
@@ -44,7 +44,7 @@ public sealed record CertificateSigningRequestStatus
     public IReadOnlyList<CertificateSigningRequestCondition>? Conditions { get; set; }
 }
 
-/// <summary>Approved, Denied or Failed.</summary>
+/// <summary>A condition of a CertificateSigningRequest: Approved, Denied or Failed.</summary>
 public sealed record CertificateSigningRequestCondition
 {
     public string Type { get; set; } = "";

@@ -3,10 +3,12 @@ namespace Cpctl.Api.Contract.Resources;
 /// <summary>One certificate on a node, as its agent last observed it. Readers compare the dates with the current time themselves.</summary>
 public sealed record CertificateStatus
 {
-    /// <summary>Its path under /etc/kubernetes/pki without suffix (apiserver, etcd/peer), or kubelet, kubelet-client, admin.</summary>
+    /// <summary>
+    /// The certificate's name: its path under /etc/kubernetes/pki without suffix (apiserver, etcd/peer), or kubelet, kubelet-client, admin.
+    /// </summary>
     public string Name { get; set; } = "";
 
-    /// <summary>The file that holds it: a certificate, a bundle or a kubeconfig.</summary>
+    /// <summary>The file that holds the certificate: a PEM file with one or several certificates, or a kubeconfig.</summary>
     public string? Path { get; set; }
 
     /// <summary>Distinguished name.</summary>
@@ -43,7 +45,7 @@ public sealed record CertificateStatus
 /// <summary>The components that renew certificates, as the status and <c>cpctl certs list</c> name them.</summary>
 public static class CertificateRenewers
 {
-    /// <summary>The node's agent, with the signers on its disk.</summary>
+    /// <summary>The node's agent, which signs with the CA keys on its disk.</summary>
     public const string Agent = "agent";
 
     /// <summary>The leading operator, at the request of a worker's agent.</summary>

@@ -7,19 +7,19 @@ public sealed record CertificatesSpec
 {
     public KeyAlgorithm KeyAlgorithm { get; set; } = KeyAlgorithm.EcdsaP256;
 
-    /// <summary>Go duration.</summary>
+    /// <summary>The lifetime of CA certificates, as a Go duration.</summary>
     public string AuthorityValidity { get; set; } = "87600h";
 
-    /// <summary>Go duration.</summary>
+    /// <summary>The lifetime of leaf certificates, as a Go duration.</summary>
     public string LeafValidity { get; set; } = "8760h";
 
-    /// <summary>Go duration before expiry; null means at 80 % of the life.</summary>
+    /// <summary>How long before its expiry a certificate is renewed, as a Go duration; null renews it at 80 % of its lifetime.</summary>
     public string? RenewBefore { get; set; }
 
     /// <summary>Go duration: how long tokens of service accounts are accepted after their key was rotated.</summary>
     public string TokenRetirement { get; set; } = "25h";
 
-    /// <summary>Null when keys are rotated only on request.</summary>
+    /// <summary>The intervals of automatic key rotation; null when keys are rotated only on request.</summary>
     public RotationIntervals? RotateEvery { get; set; }
 }
 

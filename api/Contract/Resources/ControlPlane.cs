@@ -44,7 +44,9 @@ public sealed record ControlPlaneSpec
 
     public IReadOnlyList<string> CertSANs { get; set; } = [];
 
-    /// <summary>Null for none: clients use a load balancer, a name or a node's address.</summary>
+    /// <summary>
+    /// The virtual IP of the API servers; null for none, in which case clients use a load balancer, a name or a node's address.
+    /// </summary>
     public VirtualIPSpec? VirtualIP { get; set; }
 
     public NetworkingSpec Networking { get; set; } = new();
@@ -82,10 +84,10 @@ public sealed record ControlPlaneSpec
 
     public MetricsSpec Metrics { get; set; } = new();
 
-    /// <summary>Null disables backups.</summary>
+    /// <summary>Settings of backups; null disables them.</summary>
     public BackupSpec? Backup { get; set; }
 
-    /// <summary>Null disables checking for releases; nodes then run the versions of this spec.</summary>
+    /// <summary>Settings of automatic updates. Null disables checking for releases; nodes then run the versions of this spec.</summary>
     public UpdatesSpec? Updates { get; set; }
 
     /// <summary>
@@ -110,10 +112,12 @@ public sealed record NetworkingSpec
 /// <summary>Image references that differ from the ones derived from imageRepository and versions.</summary>
 public sealed record ImagesSpec
 {
-    /// <summary>Null means {imageRepository}/etcd:{etcd.version}.</summary>
+    /// <summary>The etcd image; null means {imageRepository}/etcd:{etcd.version}.</summary>
     public string? Etcd { get; set; }
 
-    /// <summary>Null means {imageRepository}/kube-apiserver:{version}; so do the next three.</summary>
+    /// <summary>
+    /// The kube-apiserver image; null means {imageRepository}/kube-apiserver:{version}. The next three images default in the same way.
+    /// </summary>
     public string? ApiServer { get; set; }
 
     public string? ControllerManager { get; set; }
@@ -122,13 +126,13 @@ public sealed record ImagesSpec
 
     public string? KubeProxy { get; set; }
 
-    /// <summary>Null means the CoreDNS that belongs to the Kubernetes release, from imageRepository.</summary>
+    /// <summary>The CoreDNS image; null means the CoreDNS that belongs to the Kubernetes release, from imageRepository.</summary>
     public string? CoreDNS { get; set; }
 
-    /// <summary>Null until bootstrap writes the image it runs from.</summary>
+    /// <summary>The image of cpctl's agent and operator; null until bootstrap writes the image that it runs from.</summary>
     public string? Cpctl { get; set; }
 
-    /// <summary>Null leaves the choice to the container runtime.</summary>
+    /// <summary>The pause (pod sandbox) image; null leaves the choice to the container runtime.</summary>
     public string? Pause { get; set; }
 }
 
@@ -163,7 +167,7 @@ public sealed record KubeletSourceSpec
 
     public string Type { get; set; } = "";
 
-    /// <summary>Null means {imageRepository}/kubelet:{version}.</summary>
+    /// <summary>The image that holds the kubelet binary; null means {imageRepository}/kubelet:{version}.</summary>
     public string? Image { get; set; }
 
     /// <summary>Whether cpctl takes the kubelet binary from an image.</summary>
@@ -176,12 +180,14 @@ public sealed record RolloutSpec
 {
     public bool Paused { get; set; }
 
-    /// <summary>Go duration.</summary>
+    /// <summary>
+    /// How long a component has to become healthy before its node falls back to the last good revision, as a Go duration.
+    /// </summary>
     public string VerifyTimeout { get; set; } = "5m";
 
     public int MinReadySeconds { get; set; } = 5;
 
-    /// <summary>With two etcd voters, restart etcd although that is an outage.</summary>
+    /// <summary>Whether a rollout may restart etcd in a cluster of two voters, although that causes an outage.</summary>
     public bool AllowOutage { get; set; }
 }
 
@@ -206,14 +212,14 @@ public sealed record ManifestsReference
 /// <summary>Metrics for a Prometheus that does not run on the node.</summary>
 public sealed record MetricsSpec
 {
-    /// <summary>False serves metrics only on loopback.</summary>
+    /// <summary>Whether nodes serve metrics to other machines; false serves them only on loopback.</summary>
     public bool Enabled { get; set; } = true;
 }
 
 /// <summary>The policy by which nodes prune archived files and data.</summary>
 public sealed record ArchivesSpec
 {
-    /// <summary>False removes nothing without <c>cpctl archive prune</c>.</summary>
+    /// <summary>Whether nodes prune their archives automatically; if false, only <c>cpctl archive prune</c> does.</summary>
     public bool Prune { get; set; } = true;
 
     /// <summary>The number of newest archives of each kind that are always kept.</summary>
@@ -222,10 +228,10 @@ public sealed record ArchivesSpec
     /// <summary>The maximum number of archives of each kind; the oldest beyond it are removed.</summary>
     public int MaxCount { get; set; } = 10;
 
-    /// <summary>Go duration; younger archives are always kept.</summary>
+    /// <summary>The age below which an archive is always kept, as a Go duration.</summary>
     public string MinAge { get; set; } = "168h";
 
-    /// <summary>Go duration; older archives are removed. At least <see cref="MinAge"/>.</summary>
+    /// <summary>The age above which an archive is removed, as a Go duration. At least <see cref="MinAge"/>.</summary>
     public string MaxAge { get; set; } = "720h";
 
     /// <summary>Above this total size, the oldest archives are removed; 0 for no limit.</summary>

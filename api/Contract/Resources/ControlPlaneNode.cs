@@ -27,12 +27,12 @@ public sealed record ControlPlaneNodeSpec
 {
     public long TargetRevision { get; set; }
 
-    /// <summary>One of <see cref="NodeRoles"/>.</summary>
+    /// <summary>The node's role, one of <see cref="NodeRoles"/>.</summary>
     public string Role { get; set; } = NodeRoles.ControlPlane;
 
     public string Ip { get; set; } = "";
 
-    /// <summary>Raised by a person to make the agent attempt its failed target revision once more.</summary>
+    /// <summary>A counter that a user increments to make the agent attempt its failed target revision once more.</summary>
     public int? Retry { get; set; }
 
     /// <summary>Requests the node's removal from the cluster. It can't be undone.</summary>
@@ -48,7 +48,7 @@ public sealed record ControlPlaneNodeSpec
 
     public RebootRequest? Reboot { get; set; }
 
-    /// <summary>Set by the operator while it keeps the node cordoned; null otherwise.</summary>
+    /// <summary>The progress of the node's drain, set by the operator while it keeps the node cordoned; null otherwise.</summary>
     public NodeDrain? Drain { get; set; }
 
     /// <summary>

@@ -15,7 +15,7 @@ public sealed record ControlPlaneNodeStatus
     /// <summary>Why FailedRevision was given up: exit code and last log lines.</summary>
     public string? FailureReason { get; set; }
 
-    /// <summary>The image that could not be pulled, if that was the cause.</summary>
+    /// <summary>The image that could not be pulled, if that is why the revision failed.</summary>
     public string? MissingImage { get; set; }
 
     public string? Phase { get; set; }
@@ -32,7 +32,9 @@ public sealed record ControlPlaneNodeStatus
     /// <summary>The keys that the node has adopted and signs with; null if no key was ever rotated.</summary>
     public KeysStatus? Keys { get; set; }
 
-    /// <summary>The state of the signing keys on the node's disk; null for workers, and when the agent does not report it.</summary>
+    /// <summary>
+    /// The state of the cluster's CA and signing keys on the node's disk; null for workers, and when the agent does not report it.
+    /// </summary>
     public NodeSignersStatus? Signers { get; set; }
 
     /// <summary>The KMS plugins that the node's API server needs or will need.</summary>
@@ -55,7 +57,7 @@ public sealed record ControlPlaneNodeStatus
     /// </summary>
     public string? PoolKubeletId { get; set; }
 
-    /// <summary>Null while the kubelet has not been started by cpctl's unit.</summary>
+    /// <summary>The version and source of the node's kubelet; null until cpctl's systemd unit has started it.</summary>
     public KubeletStatus? Kubelet { get; set; }
 
     /// <summary>The progress of the machine configuration; null when the agent does not report it.</summary>
@@ -111,10 +113,10 @@ public sealed record KubeletStatus
 /// <summary>A node's own etcd member.</summary>
 public sealed record EtcdNodeStatus
 {
-    /// <summary>16 hexadecimal digits.</summary>
+    /// <summary>The etcd member's id, as 16 hexadecimal digits.</summary>
     public string? MemberId { get; set; }
 
-    /// <summary>16 hexadecimal digits.</summary>
+    /// <summary>The etcd cluster's id, as 16 hexadecimal digits.</summary>
     public string? ClusterId { get; set; }
 
     public long? Epoch { get; set; }
@@ -125,7 +127,7 @@ public sealed record EtcdNodeStatus
 
     public string? PeerURL { get; set; }
 
-    /// <summary>Bytes.</summary>
+    /// <summary>The size of the member's database in bytes.</summary>
     public long? DbSize { get; set; }
 
     public long? RaftIndex { get; set; }
@@ -137,23 +139,30 @@ public sealed record EtcdNodeStatus
     public long? ReceivedBytes { get; set; }
 }
 
-/// <summary>The cluster's signers on a control-plane node's disk, as its agent finds them each time it reports.</summary>
+/// <summary>
+/// The state of the signers (the cluster's CA and signing keys) on a control-plane node's disk, as its agent finds them each time it
+/// reports.
+/// </summary>
 public sealed record NodeSignersStatus
 {
-    /// <summary>The number of key rotations; null when the signers are not usable.</summary>
+    /// <summary>
+    /// The number of key rotations that the node's CA and signing keys have been through; null when those keys are not usable.
+    /// </summary>
     public long? Generation { get; set; }
 
-    /// <summary>SHA-256 of the cluster CA's signing certificate, in lower-case hexadecimal; null when the signers are not usable.</summary>
+    /// <summary>
+    /// SHA-256 of the cluster CA's signing certificate, in lower-case hexadecimal; null when the node's CA and signing keys are not usable.
+    /// </summary>
     public string? Authority { get; set; }
 
-    /// <summary>Why the signers are not usable; null when they are.</summary>
+    /// <summary>Why the node's CA and signing keys are not usable; null when they are.</summary>
     public string? Problem { get; set; }
 }
 
 /// <summary>Whether a node reaches the API at an endpoint.</summary>
 public sealed record EndpointStatus
 {
-    /// <summary>host:port.</summary>
+    /// <summary>The API endpoint that was probed, as host:port.</summary>
     public string Endpoint { get; set; } = "";
 
     /// <summary>Why no ready API server answers; null when one does.</summary>
@@ -171,17 +180,17 @@ public sealed record KmsPluginStatus
     /// <summary>The id of the KMS key that the plugin encrypts with; null when the plugin does not respond.</summary>
     public string? KeyId { get; set; }
 
-    /// <summary>Why API servers can't use it; null when they can.</summary>
+    /// <summary>Why API servers can't use the KMS plugin; null when they can.</summary>
     public string? Problem { get; set; }
 }
 
 /// <summary>The state of the virtual address on one node.</summary>
 public sealed record VirtualIPStatus
 {
-    /// <summary>Whether the node holds the address.</summary>
+    /// <summary>Whether the node holds the virtual IP.</summary>
     public bool Held { get; set; }
 
-    /// <summary>Why the node can't take the address or may lose it; null if there is no problem.</summary>
+    /// <summary>Why the node can't take the virtual IP or may lose it; null if there is no problem.</summary>
     public string? Problem { get; set; }
 }
 

@@ -8,7 +8,8 @@ public sealed record ControlPlaneStatus
     public long? ObservedGeneration { get; set; }
 
     /// <summary>
-    /// The newest generation whose revision a control-plane node has verified and none has rolled back. Workers apply no newer one.
+    /// The newest generation of the spec whose revision a control-plane node has verified and none has rolled back. Workers apply no newer
+    /// one.
     /// </summary>
     public long? ProvenGeneration { get; set; }
 
@@ -24,8 +25,9 @@ public sealed record ControlPlaneStatus
     public string? Version { get; set; }
 
     /// <summary>
-    /// The agent and operator image of the newest proven revision, or of the newest revision while none is proven. Workers can't read
-    /// revisions, and run this image when the spec names none. Null if an operator of an earlier release wrote the status.
+    /// The agent and operator image of the newest revision that a node has verified and none has rolled back, or else of the newest
+    /// revision. Workers can't read revisions, and run this image when the spec names none. Null if an operator of an earlier release wrote
+    /// the status.
     /// </summary>
     public string? CpctlImage { get; set; }
 
@@ -44,7 +46,7 @@ public sealed record ControlPlaneStatus
     /// <summary>The keys that are published to the nodes; null until one is rotated.</summary>
     public KeysStatus? Keys { get; set; }
 
-    /// <summary>The rotation that is under way, or the last one.</summary>
+    /// <summary>The key rotation that is under way, or the last one.</summary>
     public KeyRotationStatus? Rotation { get; set; }
 
     /// <summary>When each key was last rotated, by its name in <c>cpctl certs rotate</c>; null until one is rotated.</summary>

@@ -90,7 +90,7 @@ public static class EffectiveSpec
     public static bool IsSame(string? one, string? other) =>
         ReleaseVersion.TryParse(one) is { } version && version == ReleaseVersion.TryParse(other);
 
-    /// <summary>@sha256:… of a component among <see cref="Release.Images"/>; null when it is not pinned.</summary>
+    /// <summary>The digest (@sha256:…) of a component among <see cref="Release.Images"/>; null when it is not pinned.</summary>
     public static string? DigestOf(string component, IEnumerable<string> images) =>
         images.FirstOrDefault(image => image.StartsWith(component + "@", StringComparison.Ordinal))?[component.Length..];
 

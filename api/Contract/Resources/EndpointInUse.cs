@@ -1,6 +1,9 @@
 namespace Cpctl.Api.Contract.Resources;
 
-/// <summary>spec.controlPlaneEndpoint is a request: the cluster moves to it only when it works.</summary>
+/// <summary>
+/// Provides the API endpoint that the cluster actually uses. spec.controlPlaneEndpoint is only a request: the cluster moves to it once it
+/// works.
+/// </summary>
 public static class EndpointInUse
 {
     extension(ControlPlane controlPlane)

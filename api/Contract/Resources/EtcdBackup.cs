@@ -30,13 +30,13 @@ public sealed record EtcdBackupSpec
 /// <summary>The progress and result of a backup.</summary>
 public sealed record EtcdBackupStatus
 {
-    /// <summary>One of <see cref="BackupPhases"/>; empty until the operator has processed the request.</summary>
+    /// <summary>The backup's phase, one of <see cref="BackupPhases"/>; empty until the operator has processed the request.</summary>
     public string Phase { get; set; } = "";
 
     /// <summary>The node that creates the backup.</summary>
     public string? Node { get; set; }
 
-    /// <summary>The bundle's file name at the destination.</summary>
+    /// <summary>The backup's file name at the destination.</summary>
     public string? File { get; set; }
 
     /// <summary>The destination in human-readable form.</summary>
@@ -53,10 +53,10 @@ public sealed record EtcdBackupStatus
 
     public long? SizeBytes { get; set; }
 
-    /// <summary>SHA-256 of the whole bundle file.</summary>
+    /// <summary>SHA-256 of the whole backup file.</summary>
     public string? Sha256 { get; set; }
 
-    /// <summary>Whether the bundle was read back from the destination and found intact.</summary>
+    /// <summary>Whether the backup file was read back from the destination and found intact.</summary>
     public bool? Verified { get; set; }
 
     /// <summary>Why the backup failed or is waiting.</summary>
@@ -66,20 +66,20 @@ public sealed record EtcdBackupStatus
 
     public DateTimeOffset? CompletedAt { get; set; }
 
-    /// <summary>The last drill of its bundle; null when there was none.</summary>
+    /// <summary>The result of the last test restore of this backup; null when there was none.</summary>
     public DrillResult? Drill { get; set; }
 }
 
-/// <summary>The result of a drill, which is a test restore of a bundle.</summary>
+/// <summary>The result of a drill, which is a test restore of a backup.</summary>
 public sealed record DrillResult
 {
-    /// <summary>Whether the restored data matched the bundle.</summary>
+    /// <summary>Whether the restored data matched the backup.</summary>
     public bool Passed { get; set; }
 
-    /// <summary>What was compared, or why it failed.</summary>
+    /// <summary>What the test restore compared, or why it failed.</summary>
     public string Message { get; set; } = "";
 
-    /// <summary>The node on which it was restored.</summary>
+    /// <summary>The node on which the test restore ran.</summary>
     public string? Node { get; set; }
 
     public DateTimeOffset? CompletedAt { get; set; }
@@ -94,15 +94,15 @@ public static class BackupPhases
     /// <summary>The node's agent is creating the backup.</summary>
     public const string Running = "Running";
 
-    /// <summary>The bundle is stored and verified, and the agent is testing a restore.</summary>
+    /// <summary>The backup is stored and verified, and the agent is testing a restore.</summary>
     public const string Drilling = "Drilling";
 
-    /// <summary>The bundle is at the destination, and was read back and verified.</summary>
+    /// <summary>The backup is at the destination, and was read back and verified.</summary>
     public const string Succeeded = "Succeeded";
 
     public const string Failed = "Failed";
 
-    /// <summary>The backup succeeded, and the retention policy has since removed its bundle.</summary>
+    /// <summary>The backup succeeded, and the retention policy has since removed its file.</summary>
     public const string Pruned = "Pruned";
 }
 
@@ -134,7 +134,7 @@ public sealed record BackupStatus
 /// <summary>Identifies a backup bundle and its location.</summary>
 public sealed record BundleReference
 {
-    /// <summary>The name of the bundle's EtcdBackup.</summary>
+    /// <summary>The name of the EtcdBackup object that created the backup.</summary>
     public string Name { get; set; } = "";
 
     public string? Node { get; set; }
@@ -148,24 +148,24 @@ public sealed record BundleReference
     public long? SizeBytes { get; set; }
 }
 
-/// <summary>The state of a cluster's restore drills.</summary>
+/// <summary>The state of a cluster's drills (test restores of backups).</summary>
 public sealed record DrillStatus
 {
-    /// <summary>When the last successful drill ended.</summary>
+    /// <summary>When the last successful test restore ended.</summary>
     public DateTimeOffset? LastPassedAt { get; set; }
 
-    /// <summary>The EtcdBackup whose bundle the last successful drill restored.</summary>
+    /// <summary>The EtcdBackup that the last successful test restore used.</summary>
     public string? LastPassed { get; set; }
 
-    /// <summary>When the next scheduled drill is due.</summary>
+    /// <summary>When the next scheduled test restore is due.</summary>
     public DateTimeOffset? NextAt { get; set; }
 
-    /// <summary>When a successful drill becomes overdue, because a whole interval of the schedule was missed.</summary>
+    /// <summary>When a successful test restore becomes overdue, because a whole interval of the schedule was missed.</summary>
     public DateTimeOffset? OverdueAt { get; set; }
 
-    /// <summary>The number of failed drills since the last successful one.</summary>
+    /// <summary>The number of failed test restores since the last successful one.</summary>
     public int Failures { get; set; }
 
-    /// <summary>What the last drill compared, or why it failed.</summary>
+    /// <summary>What the last test restore compared, or why it failed.</summary>
     public string? Message { get; set; }
 }

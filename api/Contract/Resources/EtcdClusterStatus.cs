@@ -1,9 +1,9 @@
 namespace Cpctl.Api.Contract.Resources;
 
-/// <summary>The etcd cluster, read linearizably.</summary>
+/// <summary>The state of the etcd cluster and its members, from a linearizable read.</summary>
 public sealed record EtcdClusterStatus
 {
-    /// <summary>16 hexadecimal digits.</summary>
+    /// <summary>The etcd cluster's id, as 16 hexadecimal digits.</summary>
     public string? ClusterId { get; set; }
 
     public long? Epoch { get; set; }
@@ -29,7 +29,7 @@ public sealed record EtcdMemberStatus
 {
     public string Name { get; set; } = "";
 
-    /// <summary>16 hexadecimal digits.</summary>
+    /// <summary>The etcd member's id, as 16 hexadecimal digits.</summary>
     public string Id { get; set; } = "";
 
     public IReadOnlyList<string> PeerURLs { get; set; } = [];
@@ -46,10 +46,10 @@ public sealed record EtcdMemberStatus
 /// <summary>An alarm that an etcd member has raised.</summary>
 public sealed record EtcdAlarmStatus
 {
-    /// <summary>NoSpace or Corrupt.</summary>
+    /// <summary>The alarm's type: NoSpace or Corrupt.</summary>
     public string Kind { get; set; } = "";
 
-    /// <summary>16 hexadecimal digits.</summary>
+    /// <summary>The id of the member that raised the alarm, as 16 hexadecimal digits.</summary>
     public string? MemberId { get; set; }
 }
 

@@ -13,10 +13,12 @@ public sealed record EtcdSpec : ComponentSpec
 
     public long QuotaBackendBytes { get; set; } = 2147483648;
 
-    /// <summary>Go duration.</summary>
+    /// <summary>The interval of the etcd leader's heartbeats, as a Go duration.</summary>
     public string HeartbeatInterval { get; set; } = "100ms";
 
-    /// <summary>Go duration; at least five heartbeats.</summary>
+    /// <summary>
+    /// How long members wait for a heartbeat before they elect another leader, as a Go duration; at least five heartbeat intervals.
+    /// </summary>
     public string ElectionTimeout { get; set; } = "1s";
 
     public int SnapshotCount { get; set; } = 10000;
@@ -38,7 +40,7 @@ public sealed record EtcdSpec : ComponentSpec
 /// <summary>The policy for defragmenting the members' databases.</summary>
 public sealed record DefragmentationSpec
 {
-    /// <summary>False defragments only on request and after NOSPACE alarms.</summary>
+    /// <summary>Whether members are defragmented automatically. If false, that happens only on request and after NOSPACE alarms.</summary>
     public bool Enabled { get; set; } = true;
 
     /// <summary>A member is defragmented when at least this percentage of its database is unused.</summary>

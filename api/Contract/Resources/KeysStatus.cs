@@ -3,7 +3,7 @@ namespace Cpctl.Api.Contract.Resources;
 /// <summary>The cluster's keys at one generation.</summary>
 public sealed record KeysStatus
 {
-    /// <summary>Increases with every change of any key; 0 after bootstrap.</summary>
+    /// <summary>A counter that increases with every change of any key; 0 after bootstrap.</summary>
     public long Generation { get; set; }
 
     /// <summary>The kinds of keys that were ever rotated.</summary>
@@ -36,27 +36,30 @@ public sealed record KeyRingStatus
     public IEnumerable<string> Accepted() => new[] { Active, Next, Retired }.OfType<string>();
 }
 
-/// <summary>The rotation that is under way, or the last one.</summary>
+/// <summary>The key rotation that is under way, or the last one.</summary>
 public sealed record KeyRotationStatus
 {
-    /// <summary>Id of the request that it carries out.</summary>
+    /// <summary>The id of the request that started this key rotation.</summary>
     public string Id { get; set; } = "";
 
     /// <summary>The name of the rotated key in <c>cpctl certs rotate</c>.</summary>
     public string Name { get; set; } = "";
 
     /// <summary>
-    /// The signers' generation when the rotation began; null if an earlier release began it, or if the object was recreated since.
+    /// The generation of the cluster's keys when the rotation began; null if an earlier release began it, or if the object was recreated
+    /// since.
     /// </summary>
     public long? Generation { get; set; }
 
-    /// <summary>Trusting, Reissuing, Dropping or Complete; Refused when the provided CA can't be used.</summary>
+    /// <summary>
+    /// The key rotation's current step: Trusting, Reissuing, Dropping or Complete; Refused when the provided CA can't be used.
+    /// </summary>
     public string Step { get; set; } = "";
 
-    /// <summary>What the step waits for, or why the rotation was refused.</summary>
+    /// <summary>What the key rotation's current step waits for, or why the rotation was refused.</summary>
     public string? Waiting { get; set; }
 
-    /// <summary>When the step began.</summary>
+    /// <summary>When the key rotation's current step began.</summary>
     public DateTimeOffset? Since { get; set; }
 
     /// <summary>When all nodes had accepted the next key.</summary>

@@ -25,10 +25,10 @@ public sealed record MachineFileSpec
 
     public SecretKeyReference? Secret { get; set; }
 
-    /// <summary>Octal. Null means 0600 for a file from a Secret, and 0644 for others.</summary>
+    /// <summary>The file's permissions, in octal. Null means 0600 for a file from a Secret, and 0644 for others.</summary>
     public string? Mode { get; set; }
 
-    /// <summary>user:group, as names or numbers. Null means root.</summary>
+    /// <summary>The file's owner as user:group, as names or numbers. Null means root.</summary>
     public string? Owner { get; set; }
 
     /// <summary>Units that restart when the file changes, if they run.</summary>
@@ -57,7 +57,7 @@ public sealed record SystemdUnitSpec
 
     public string? Content { get; set; }
 
-    /// <summary>Content by file name.</summary>
+    /// <summary>The unit's drop-in files: their content by file name.</summary>
     public IReadOnlyDictionary<string, string> DropIns { get; set; } = new Dictionary<string, string>(StringComparer.Ordinal);
 
     public string? State { get; set; }
@@ -71,7 +71,7 @@ public sealed record ContainerdSpec
 {
     public string? SandboxImage { get; set; }
 
-    /// <summary>systemd or cgroupfs.</summary>
+    /// <summary>containerd's cgroup driver: systemd or cgroupfs.</summary>
     public string? CgroupDriver { get; set; }
 
     /// <summary>Additional containerd settings, as TOML.</summary>

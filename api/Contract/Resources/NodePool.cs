@@ -63,7 +63,9 @@ public sealed record DrainSpec
 
     public string Timeout { get; set; } = "15m";
 
-    /// <summary>Wait or Proceed.</summary>
+    /// <summary>
+    /// What a drain does after its timeout: Wait keeps trying, and Proceed goes on with the remaining pods still on the node.
+    /// </summary>
     public string AfterTimeout { get; set; } = "Wait";
 }
 

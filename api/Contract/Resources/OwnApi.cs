@@ -7,10 +7,10 @@ public static class OwnApi
 {
     public const string Group = "cpctl.dev";
 
-    /// <summary>The version that users write and see.</summary>
+    /// <summary>The version of cpctl's API that users write and see.</summary>
     public const string Current = Group + "/v1beta1";
 
-    /// <summary>The previous version, which is still accepted.</summary>
+    /// <summary>The previous version of cpctl's API, which is still accepted.</summary>
     public const string Earlier = Group + "/v1alpha1";
 
     /// <summary>

@@ -3,21 +3,21 @@ using System.Text.Json.Nodes;
 namespace Cpctl.Api.Contract.Resources;
 
 /// <summary>
-/// Pause commands set an annotation on the ControlPlane, so that a GitOps tool that reapplies the spec does not undo them. The spec has
-/// equivalent fields for users who prefer to pause there.
+/// The ControlPlane annotations that pause rollouts and backups. Pause commands set them, so that a GitOps tool that reapplies the spec
+/// does not undo a pause. The spec has equivalent fields for users who prefer to pause there.
 /// </summary>
 public static class PauseAnnotation
 {
-    /// <summary>Set by <c>cpctl rollout pause</c>. Its value is ignored.</summary>
+    /// <summary>The annotation that pauses rollouts, set by <c>cpctl rollout pause</c>. Its value is ignored.</summary>
     private const string Rollout = "cpctl.dev/rollout-paused";
 
-    /// <summary>Set by <c>cpctl backup pause</c>. Its value is ignored.</summary>
+    /// <summary>The annotation that pauses scheduled backups, set by <c>cpctl backup pause</c>. Its value is ignored.</summary>
     private const string Backup = "cpctl.dev/backup-paused";
 
     /// <summary>Whether the annotation or spec.rollout.paused stops the rollout from starting on further nodes.</summary>
     public static bool IsRolloutPaused(ControlPlane controlPlane) => controlPlane.Spec.Rollout.Paused || IsSet(controlPlane, Rollout);
 
-    /// <summary>Whether the annotation or spec.backup.paused suspends scheduled backups and drills.</summary>
+    /// <summary>Whether the annotation or spec.backup.paused suspends scheduled backups and test restores.</summary>
     public static bool IsBackupPaused(ControlPlane controlPlane) =>
         controlPlane.Spec.Backup is { Paused: true } || IsSet(controlPlane, Backup);
 

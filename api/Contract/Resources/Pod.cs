@@ -97,7 +97,9 @@ public sealed record EndedContainer
 /// <summary>policy Eviction: deletes the pod of the same name, if its PodDisruptionBudget allows it.</summary>
 public sealed record PodEviction : IKubeObject
 {
-    /// <summary>Kubernetes 1.20 knows no other version, and every later release still takes this one.</summary>
+    /// <summary>
+    /// The Eviction's API version, policy/v1beta1. Kubernetes 1.20 knows no other, and every later release still accepts it.
+    /// </summary>
     public string? ApiVersion { get; set; } = "policy/v1beta1";
 
     public string? Kind { get; set; } = "Eviction";

@@ -10,7 +10,9 @@ public sealed record ReleaseIndex
 
     public string Kind { get; set; } = "";
 
-    /// <summary>Increases with every change. A cluster rejects an index that is older than one it has seen.</summary>
+    /// <summary>
+    /// The index's sequence number, which increases with every change. A cluster rejects an index that is older than one it has seen.
+    /// </summary>
     public long Sequence { get; set; }
 
     /// <summary>When clusters stop acting on this index. It limits how long an attacker can withhold newer ones.</summary>
@@ -37,7 +39,9 @@ public sealed record Release
     /// <summary>COMPONENT@sha256:… for each image that is pinned; the others are found by their tags.</summary>
     public IReadOnlyList<string> Images { get; set; } = [];
 
-    /// <summary>Like <see cref="Images"/>, for CoreDNS. Earlier operators reject an index that lists CoreDNS there.</summary>
+    /// <summary>
+    /// The pinned CoreDNS image, in the format of <see cref="Images"/>. Earlier operators reject an index that lists CoreDNS in that field.
+    /// </summary>
     public IReadOnlyList<string>? AddonImages { get; set; }
 
     public IReadOnlyList<string> Channels { get; set; } = [];

@@ -3,25 +3,27 @@ namespace Cpctl.Api.Contract.Resources;
 /// <summary>Where the operator finds releases, and when it installs them by itself.</summary>
 public sealed record UpdatesSpec
 {
-    /// <summary>URL of the index, with its signature at the same URL with .minisig after it; or an <see cref="ArtifactAddress"/>.</summary>
+    /// <summary>
+    /// URL of the release index, with its signature at the same URL with .minisig after it; or an <see cref="ArtifactAddress"/>.
+    /// </summary>
     public string Source { get; set; } = "";
 
     /// <summary>The source's CA certificates as PEM; null uses the trust store of cpctl's image.</summary>
     public string? CaBundle { get; set; }
 
-    /// <summary>The trusted minisign public keys. One of them must have signed the index.</summary>
+    /// <summary>The trusted minisign public keys. One of them must have signed the release index.</summary>
     public IReadOnlyList<string> PublicKeys { get; set; } = [];
 
     /// <summary>The release channel to follow; releases of other channels are ignored.</summary>
     public string Channel { get; set; } = "stable";
 
-    /// <summary>One of <see cref="AutomaticUpdates"/>.</summary>
+    /// <summary>Which releases the operator installs by itself, one of <see cref="AutomaticUpdates"/>.</summary>
     public string Automatic { get; set; } = AutomaticUpdates.Patch;
 
     /// <summary>When updates may change nodes; empty for any time.</summary>
     public IReadOnlyList<UpdateWindow> Windows { get; set; } = [];
 
-    /// <summary>True stops updates before the next node.</summary>
+    /// <summary>Whether updates are on hold: none begins, and one in progress stops before the next node.</summary>
     public bool Hold { get; set; }
 
     /// <summary>Go duration: the minimum age of a release before it is installed.</summary>

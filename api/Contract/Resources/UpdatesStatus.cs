@@ -3,13 +3,13 @@ namespace Cpctl.Api.Contract.Resources;
 /// <summary>The releases that the operator knows and the one that it has chosen. A new leader resumes from this state.</summary>
 public sealed record UpdatesStatus
 {
-    /// <summary>The URL of the index that the other fields describe. Each index has its own sequence numbers.</summary>
+    /// <summary>The URL of the release index that the other fields describe. Each index has its own sequence numbers.</summary>
     public string Source { get; set; } = "";
 
-    /// <summary>The sequence number of the newest accepted index; older ones are rejected. Null before the first.</summary>
+    /// <summary>The sequence number of the newest accepted release index; older ones are rejected. Null before the first.</summary>
     public long? Sequence { get; set; }
 
-    /// <summary>When an index was last accepted; before the first, when the operator began checking for one.</summary>
+    /// <summary>When a release index was last accepted; before the first, when the operator began checking for one.</summary>
     public DateTimeOffset? LastLookAt { get; set; }
 
     /// <summary>The release that could be installed; null when there is none.</summary>
@@ -18,13 +18,13 @@ public sealed record UpdatesStatus
     /// <summary>What prevents the operator from installing the available release; null if nothing does.</summary>
     public UpdateObstacle? Blocked { get; set; }
 
-    /// <summary>The vulnerabilities that later patch releases of the running versions fix, according to the index.</summary>
+    /// <summary>The vulnerabilities that later patch releases of the running versions fix, according to the release index.</summary>
     public IReadOnlyList<string> MissingSecurityFixes { get; set; } = [];
 
     /// <summary>The release that the spec's versions are raised to; null for none. See <see cref="EffectiveSpec"/>.</summary>
     public UpdateTarget? Target { get; set; }
 
-    /// <summary>The release that ran before the target. The cluster returns to it if the target fails.</summary>
+    /// <summary>The release that ran before the current update. The cluster returns to it if the update fails.</summary>
     public UpdateTarget? Previous { get; set; }
 
     /// <summary>Releases that failed in this cluster, oldest first.</summary>

@@ -10,12 +10,12 @@ public sealed record VirtualIPSpec
     public string? Interface { get; set; }
 }
 
-/// <summary>Reads the addresses of a spec.</summary>
+/// <summary>Reads the virtual IP addresses of a spec.</summary>
 public static class VirtualIPAddresses
 {
     extension(ControlPlaneSpec spec)
     {
-        /// <summary>Empty without a virtual address.</summary>
+        /// <summary>The spec's virtual IP addresses; empty if it has none.</summary>
         public IReadOnlyList<string> VirtualAddresses => spec.VirtualIP?.Address.Split(',') ?? [];
     }
 }

@@ -1,27 +1,27 @@
 namespace Cpctl.Api.Contract.Status;
 
-/// <summary>The values of status.phase.</summary>
+/// <summary>The values of a ControlPlaneNode's status.phase.</summary>
 public static class AgentPhases
 {
     /// <summary>The operator has not assigned a revision yet, the revision can't be fetched, or the kubelet is down.</summary>
     public const string Waiting = "Waiting";
 
-    /// <summary>The node is being brought to its target.</summary>
+    /// <summary>The node is being brought to its target revision.</summary>
     public const string Applying = "Applying";
 
-    /// <summary>Everything is healthy and has to stay so for a while.</summary>
+    /// <summary>The node's components are healthy with the new revision, and must stay so for a while before it is committed.</summary>
     public const string Verifying = "Verifying";
 
-    /// <summary>The node runs its target.</summary>
+    /// <summary>The node runs its target revision.</summary>
     public const string Ready = "Ready";
 
-    /// <summary>The node has committed its target, but a component is unhealthy or the agent is waiting for something.</summary>
+    /// <summary>The node has committed its target revision, but a component is unhealthy or the agent is waiting for something.</summary>
     public const string Degraded = "Degraded";
 
-    /// <summary>The target failed: the node goes back to its last good revision.</summary>
+    /// <summary>The target revision failed: the node goes back to its last good revision.</summary>
     public const string FallingBack = "FallingBack";
 
-    /// <summary>The target failed: the node runs its last good revision.</summary>
+    /// <summary>The target revision failed: the node runs its last good revision.</summary>
     public const string Failed = "Failed";
 
     /// <summary>The machine shuts down: the node hands its work to the others.</summary>

@@ -9,7 +9,7 @@ public static class MachinePhases
     public const string Applied = "Applied";
     public const string FallingBack = "FallingBack";
 
-    /// <summary>The machine has its previous configuration again.</summary>
+    /// <summary>The new configuration failed, and the machine has its previous one again.</summary>
     public const string Failed = "Failed";
 
     /// <summary>The machine has no service that could configure or reboot it.</summary>

@@ -5,13 +5,13 @@ namespace Cpctl.Api.Contract.Text;
 /// <summary>Times as RFC 3339 in UTC: the format of the Kubernetes API, and of everything that cpctl prints.</summary>
 public static class Rfc3339
 {
-    /// <summary>With whole seconds, as metav1.Time.</summary>
+    /// <summary>Formats a time with whole seconds, as metav1.Time.</summary>
     public static string Seconds(DateTimeOffset time) => Text(time, "yyyy-MM-dd'T'HH:mm:ss'Z'");
 
-    /// <summary>With three fractional digits.</summary>
+    /// <summary>Formats a time with three fractional digits.</summary>
     public static string Milliseconds(DateTimeOffset time) => Text(time, "yyyy-MM-dd'T'HH:mm:ss.fff'Z'");
 
-    /// <summary>With exactly six fractional digits, as metav1.MicroTime.</summary>
+    /// <summary>Formats a time with exactly six fractional digits, as metav1.MicroTime.</summary>
     public static string Microseconds(DateTimeOffset time) => Text(time, "yyyy-MM-dd'T'HH:mm:ss.ffffff'Z'");
 
     /// <summary>The time as the API returns it after it was stored: without fractions of a second.</summary>

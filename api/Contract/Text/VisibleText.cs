@@ -33,7 +33,8 @@ public static class VisibleText
     public static string OfLines(string text) => Escape(text, keepsLines: true);
 
     /// <summary>
-    /// As <see cref="OfLines"/>, and line breaks and tabs are written as <c>\n</c>, <c>\r</c> and <c>\t</c>: the result is one line.
+    /// Escapes invisible characters like <see cref="OfLines"/>, and also line breaks and tabs, as <c>\n</c>, <c>\r</c> and <c>\t</c>: the
+    /// result is one line.
     /// </summary>
     public static string OfLine(string text) => Escape(text, keepsLines: false);
 

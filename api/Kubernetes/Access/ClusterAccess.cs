@@ -28,7 +28,7 @@ public sealed record ClusterAccess
     /// <summary>The proxy for every request, with its login. Null leaves the choice to the client's options.</summary>
     public Uri? Proxy { get; init; }
 
-    /// <summary>Set only by a kubeconfig that asks for it.</summary>
+    /// <summary>Whether the server's certificate goes unverified; set only by a kubeconfig that asks for it.</summary>
     internal bool SkipTlsVerification { get; init; }
 
     internal bool DisableCompression { get; init; }
@@ -44,7 +44,7 @@ public sealed record ClusterAccess
     /// <summary>Files to watch for changes.</summary>
     internal IReadOnlyList<string> SourceFiles { get; init; } = [];
 
-    /// <summary>Reads the files again.</summary>
+    /// <summary>Reloads the CAs and credentials from their files.</summary>
     internal Func<ClusterAccess>? Reload { get; init; }
 
     /// <summary>A kubeconfig's current context, or the named one, with the identity that kubectl would use.</summary>
@@ -64,6 +64,6 @@ public sealed record ClusterAccess
             Reload = Reload is { } reload ? () => reload().WithEndpoints(endpoints) : null,
         };
 
-    /// <summary>Never includes a secret.</summary>
+    /// <summary>Describes this access without any secret.</summary>
     public override string ToString() => string.Join(", ", Endpoints);
 }

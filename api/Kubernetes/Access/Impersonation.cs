@@ -44,8 +44,9 @@ internal sealed record Impersonation(IReadOnlyList<(string Name, string Value)> 
     }
 
     /// <summary>
-    /// The API server needs a header line for each value, and .NET would join them with commas. So the further lines are written into the
-    /// first value, which only HTTP/1.1 can carry. No value can add a line of its own: control characters are refused.
+    /// Adds the impersonation headers to a request. The API server needs a header line for each value, and .NET would join them with
+    /// commas. So the further lines are written into the first value, which only HTTP/1.1 can carry. No value can add a line of its own:
+    /// control characters are refused.
     /// </summary>
     public void AddTo(HttpRequestMessage request)
     {

@@ -9,7 +9,7 @@ namespace Cpctl.Api.Kubernetes.Access;
 /// <param name="Title">How errors name it, such as <c>user "jane"</c>.</param>
 internal sealed record KubeconfigEntry(JsonObject Fields, string File, string Title)
 {
-    /// <summary>Null for an empty text too, which client-go does not tell from a missing one.</summary>
+    /// <summary>Reads a string field; null if it is missing or empty, which client-go treats alike.</summary>
     public string? Text(string field) =>
         Fields[field] switch
         {
@@ -46,7 +46,7 @@ internal sealed record KubeconfigEntry(JsonObject Fields, string File, string Ti
             : throw Wrong(field, "base64");
     }
 
-    /// <summary>A path is relative to the kubeconfig that contains it.</summary>
+    /// <summary>Resolves a path relative to the kubeconfig file that contains it.</summary>
     public string FullPath(string path) => Path.GetFullPath(path, Path.GetDirectoryName(File) ?? "/");
 
     public override string ToString() => Title;

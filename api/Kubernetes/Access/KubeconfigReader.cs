@@ -69,7 +69,7 @@ internal sealed class KubeconfigReader
     private static KubeconfigEntry? TryFind(IReadOnlyList<KubeconfigEntry> sources, string list, string? name, string inner) =>
         sources.Select(source => source.Named(list, name, inner)).FirstOrDefault(found => found is not null);
 
-    /// <summary>For kubectl, an address without a scheme is plain HTTP.</summary>
+    /// <summary>Reads a cluster's server URL. As in kubectl, an address without a scheme means plain HTTP.</summary>
     private static Uri Server(KubeconfigEntry cluster)
     {
         var server = cluster.Text("server") ?? throw new FormatException($"{cluster} has no server");
@@ -118,7 +118,9 @@ internal sealed class KubeconfigReader
             };
     }
 
-    /// <summary>A token or a password goes before an auth-provider; these and a client certificate go before a plugin.</summary>
+    /// <summary>
+    /// Adds a user's credentials. A token or a password goes before an auth-provider; these and a client certificate go before a plugin.
+    /// </summary>
     private ClusterAccess WithUser(ClusterAccess access, KubeconfigEntry user, string? name, KubeconfigEntry cluster)
     {
         var certificate = Material(user, "client-certificate");
@@ -156,7 +158,9 @@ internal sealed class KubeconfigReader
         return sources.Count > 0 ? sources : throw new FormatException("it is empty");
     }
 
-    /// <summary>The file goes first; the inline token stands in while the file is empty or can't be read.</summary>
+    /// <summary>
+    /// Reads a user's bearer token. tokenFile takes precedence; the inline token is used while the file is empty or unreadable.
+    /// </summary>
     private string? Token(KubeconfigEntry user)
     {
         var token = user.Text("token")?.TrimEnd(' ', '\t');
@@ -177,7 +181,7 @@ internal sealed class KubeconfigReader
         return BearerTokens.Problem(token) is { } problem ? throw new FormatException($"the token of {user} {problem}") : token;
     }
 
-    /// <summary>Inline data wins over the file.</summary>
+    /// <summary>Reads a certificate or key from its inline -data field, or else from the file that the field names.</summary>
     private string? Material(KubeconfigEntry owner, string field) =>
         owner.Decoded($"{field}-data") ?? (owner.Text(field) is { } file ? ReadFile(owner.FullPath(file)) : null);
 

@@ -22,10 +22,13 @@ public sealed record KubernetesClientOptions
     /// </summary>
     public TimeSpan PingAfter { get; init; } = TimeSpan.FromSeconds(10);
 
-    /// <summary>Applies unless the kubeconfig has a proxy-url. The default ignores the environment: nodes must reach themselves.</summary>
+    /// <summary>
+    /// The rules that choose a proxy, unless the kubeconfig has a proxy-url. The default ignores the environment: nodes must reach
+    /// themselves.
+    /// </summary>
     public ProxyRules Proxies { get; init; } = ProxyRules.None;
 
-    /// <summary>After failing over, the first endpoint is tried again after this time.</summary>
+    /// <summary>How long after a failover the client tries the first endpoint again.</summary>
     public TimeSpan ReturnAfter { get; init; } = TimeSpan.FromMinutes(1);
 
     /// <summary>

@@ -24,10 +24,10 @@ internal sealed class OidcProvider(string file, string? user, KubeconfigEntry st
     private const int LockAttempts = 100;
     private static readonly TimeSpan LockPoll = TimeSpan.FromMilliseconds(100);
 
-    /// <summary>client-go renews a token this long before it expires.</summary>
+    /// <summary>How long before its expiry an ID token is renewed, as in client-go.</summary>
     private static readonly TimeSpan Margin = TimeSpan.FromSeconds(10);
 
-    /// <summary>kubectl creates this file while it writes a kubeconfig.</summary>
+    /// <summary>The lock file that kubectl creates while it writes a kubeconfig.</summary>
     private string LockFile => $"{file}.lock";
 
     /// <exception cref="FormatException">It is another provider, or its settings are incomplete.</exception>
@@ -115,7 +115,10 @@ internal sealed class OidcProvider(string file, string? user, KubeconfigEntry st
         }
     }
 
-    /// <summary>As Go's oauth2 package, sends the client's login in a header first, and in the form if the provider refuses that.</summary>
+    /// <summary>
+    /// Exchanges the refresh token for new tokens. Like Go's oauth2 package, it sends the client's login in a header first, and in the form
+    /// if the provider refuses that.
+    /// </summary>
     private static async Task<JsonObject> ExchangeAsync(HttpClient http, KubeconfigEntry config, CancellationToken cancellationToken)
     {
         var address = new Uri($"{config.Text("idp-issuer-url")?.TrimEnd('/')}/.well-known/openid-configuration");

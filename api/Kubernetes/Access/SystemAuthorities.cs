@@ -4,7 +4,7 @@ using System.Security.Cryptography.X509Certificates;
 namespace Cpctl.Api.Kubernetes.Access;
 
 /// <summary>
-/// The machine's authorities, found where kubectl finds them (Go's crypto/x509, root_linux.go): in the first bundle that exists, and in
+/// The machine's trusted CAs, found where kubectl finds them (Go's crypto/x509, root_linux.go): in the first bundle that exists, and in
 /// every file of the directories. <c>SSL_CERT_FILE</c> replaces the bundles, and <c>SSL_CERT_DIR</c> the directories.
 /// </summary>
 /// <remarks>Why .NET does not read them: docs/decisions/system-authorities.md.</remarks>

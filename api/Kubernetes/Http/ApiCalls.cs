@@ -54,7 +54,9 @@ internal sealed class ApiCalls
             cancellationToken
         );
 
-    /// <summary>A successful response whose body the caller reads and disposes; the limit is on its headers only.</summary>
+    /// <summary>
+    /// Sends a GET and returns the successful response, whose body the caller reads and disposes. The timeout covers only the headers.
+    /// </summary>
     public Task<HttpResponseMessage> OpenAsync(string path, CancellationToken cancellationToken) =>
         WithinLimitAsync(token => OkAsync(endpoint => Request(HttpMethod.Get, endpoint, path, null, Json, Json), token), cancellationToken);
 

@@ -52,7 +52,9 @@ public sealed class ProxyRules : IWebProxy, ICredentials
             ? null
             : new[] { _https, _http }.Select(ProxyServer.TryParse).FirstOrDefault(proxy => proxy?.Address == uri)?.Login;
 
-    /// <summary>A kubeconfig's proxy-url, which takes every request: NO_PROXY does not apply, and loopback is no exception.</summary>
+    /// <summary>
+    /// Rules that send every request through a kubeconfig's proxy-url: NO_PROXY does not apply, and loopback is no exception.
+    /// </summary>
     /// <exception cref="CpctlException">BadInput: it is not the address of a proxy.</exception>
     internal static ProxyRules Always(Uri proxy) =>
         ProxyServer.TryParse(proxy.OriginalString) is not null
@@ -64,7 +66,7 @@ public sealed class ProxyRules : IWebProxy, ICredentials
                 "Use an address such as http://proxy.example.org:3128."
             );
 
-    /// <summary>The variable in upper case wins unless it is empty.</summary>
+    /// <summary>Reads a proxy environment variable. Its upper-case spelling wins unless it is empty.</summary>
     internal static string Read(Func<string, string?> variable, string name) =>
         variable(name) is { Length: > 0 } value ? value : variable(name.ToLowerInvariant()) ?? "";
 

@@ -7,7 +7,10 @@ namespace Cpctl.Api.Kubernetes.Resilience;
 /// <param name="interval">The poll interval; null for <see cref="Interval"/>.</param>
 public sealed class Polling(TimeProvider time, TimeSpan? interval = null)
 {
-    /// <summary>Short, because checks are cheap (a local socket or file) and every phase waits, so the delays add up.</summary>
+    /// <summary>
+    /// The time between two checks. It is short because checks are cheap (a local socket or file) and every phase waits, so the delays add
+    /// up.
+    /// </summary>
     public static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(100);
 
     /// <param name="what">Names the awaited thing in messages, such as "the API server".</param>

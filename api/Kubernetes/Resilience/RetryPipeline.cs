@@ -11,54 +11,60 @@ public sealed record RetryPipeline
 {
     private RetryPipeline(string name) => Name = name;
 
-    /// <summary>Writes to an API server that has just started: namespaces, CRDs and admission become ready within a few seconds.</summary>
+    /// <summary>
+    /// Retries writes to an API server that has just started: namespaces, CRDs and admission become ready within a few seconds.
+    /// </summary>
     public static RetryPipeline ApiServerStarts { get; } =
         new("api-server-starts") { Delay = TimeSpan.FromMilliseconds(100), Limit = TimeSpan.FromSeconds(60) };
 
     /// <summary>
-    /// Fetching the endpoint's CA: a load balancer may not have a backend yet. A longer limit would delay the error for a wrong address.
+    /// Retries fetching the cluster's CA during a join: a load balancer may not have a backend yet. A longer limit would delay the error
+    /// for a wrong address.
     /// </summary>
     public static RetryPipeline JoinTrust { get; } =
         new("join-trust") { Delay = TimeSpan.FromMilliseconds(500), Limit = TimeSpan.FromSeconds(10) };
 
     /// <summary>
-    /// Requesting an identity with the same keys while API servers are replaced. The caller sets the limit, because the user may be waiting
-    /// for the first node.
+    /// Retries a joining node's request for its identity, with the same keys while API servers are replaced. The caller sets the limit,
+    /// because the user may be waiting for the first node.
     /// </summary>
     public static RetryPipeline JoinIdentity { get; } = new("join-identity") { Delay = TimeSpan.FromMilliseconds(500) };
 
-    /// <summary>Updating the published signers, which several operators and agents write: reread and retry at once.</summary>
+    /// <summary>
+    /// Retries a conflicting update of the published signers (the cluster's CA and signing keys) at once; several operators and agents
+    /// write them.
+    /// </summary>
     public static RetryPipeline SignersChange { get; } = new("signers-change") { Attempts = 5 };
 
     /// <summary>
-    /// Adding to a list in the ControlPlane's spec, which conflicts with frequent status writes: reread and retry at once.
+    /// Retries an addition to a list in the ControlPlane's spec at once, because it conflicts with frequent status writes.
     /// </summary>
     public static RetryPipeline SpecChange { get; } = new("spec-change") { Attempts = 10 };
 
-    /// <summary>Comparing the members' content, which is inconclusive during a compaction.</summary>
+    /// <summary>Retries a comparison of the etcd members' content, which is inconclusive during a compaction.</summary>
     public static RetryPipeline ContentComparison { get; } = new("content-comparison") { Attempts = 3 };
 
-    /// <summary>Binding the node's local API, whose address may still be held by an agent that is exiting.</summary>
+    /// <summary>Retries binding the node's local API, whose address may still be held by an agent that is exiting.</summary>
     public static RetryPipeline LocalApiListens { get; } = new("local-api-listens") { Delay = TimeSpan.FromMilliseconds(500) };
 
     /// <summary>
-    /// One request for a release index or an image blob. A copy makes hundreds, and one lost connection must not abort it.
+    /// Retries one request for a release index or an image blob. A copy makes hundreds, and one lost connection must not abort it.
     /// </summary>
     public static RetryPipeline ReleaseTransfer { get; } = new("release-transfer") { Delay = TimeSpan.FromMilliseconds(500), Attempts = 3 };
 
     public static IReadOnlyList<RetryPipeline> All { get; } =
     [ApiServerStarts, JoinTrust, JoinIdentity, SignersChange, SpecChange, ContentComparison, LocalApiListens, ReleaseTransfer];
 
-    /// <summary>Its label in metrics.</summary>
+    /// <summary>The retry policy's label in metrics.</summary>
     public string Name { get; }
 
     /// <summary>The delay between attempts.</summary>
     public TimeSpan Delay { get; private init; }
 
-    /// <summary>No try begins later than this after the first; null for no limit in time.</summary>
+    /// <summary>How long after the first attempt another may still begin; null for no time limit.</summary>
     public TimeSpan? Limit { get; private init; }
 
-    /// <summary>The first try included; null for any number.</summary>
+    /// <summary>The maximum number of attempts, including the first; null for no limit.</summary>
     public int? Attempts { get; private init; }
 
     /// <param name="isTemporary">Whether an exception is worth another try; every other one is thrown at once.</param>

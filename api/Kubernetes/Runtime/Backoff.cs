@@ -13,7 +13,9 @@ public static class Backoff
         return delay >= max.TotalMilliseconds ? max : TimeSpan.FromMilliseconds(delay);
     }
 
-    /// <summary>Between half and all of the wait, so that clients cut off together do not come back together.</summary>
+    /// <summary>
+    /// Picks a random delay between half and all of the given one, so that clients cut off together do not come back together.
+    /// </summary>
     /// <param name="delay">The full wait.</param>
     /// <param name="random">A number in [0, 1).</param>
     public static TimeSpan Jitter(TimeSpan delay, double random) => delay * (0.5 + (random / 2));

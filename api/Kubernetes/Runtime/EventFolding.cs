@@ -11,7 +11,9 @@ internal sealed class EventFolding(TimeProvider time)
 
     private readonly Dictionary<string, Dictionary<string, DateTimeOffset>> _seen = new(StringComparer.Ordinal);
 
-    /// <summary>Whether <paramref name="message"/> is one too many of its <paramref name="kind"/>.</summary>
+    /// <summary>
+    /// Whether <paramref name="message"/> is to be aggregated, because its <paramref name="kind"/> already has too many distinct messages.
+    /// </summary>
     public bool ShouldFold(string kind, string message)
     {
         var now = time.GetUtcNow();

@@ -10,13 +10,13 @@ namespace Cpctl.Api.Kubernetes.Runtime;
 /// </summary>
 public sealed class EventQueue : IController
 {
-    /// <summary>More events than a rollout produces while an API server is replaced.</summary>
+    /// <summary>The maximum number of queued events; more than a rollout produces while an API server is replaced.</summary>
     internal const int Capacity = 100;
 
     private static readonly TimeSpan FirstRetry = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan LastRetry = TimeSpan.FromSeconds(15);
 
-    /// <summary>Older events are dropped; the API server itself expires events after an hour.</summary>
+    /// <summary>The age at which a queued event is dropped. The API server itself expires events after an hour.</summary>
     private static readonly TimeSpan Stale = TimeSpan.FromMinutes(30);
 
     private readonly EventRecorder _recorder;

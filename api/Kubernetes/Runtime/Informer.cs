@@ -259,7 +259,7 @@ public sealed partial class Informer<T> : IController
 /// <summary>What an informer watches.</summary>
 public sealed record InformerOptions
 {
-    /// <summary>Null watches all namespaces.</summary>
+    /// <summary>The namespace to watch; null for all.</summary>
     public string? Namespace { get; init; }
 
     public string? LabelSelector { get; init; }
@@ -275,7 +275,9 @@ public sealed record InformerOptions
     /// <summary>First wait after a failure; doubles up to <see cref="MaxBackoff"/>.</summary>
     public TimeSpan MinBackoff { get; init; } = TimeSpan.FromMilliseconds(200);
 
-    /// <summary>Short, because an agent waits for its own node's API server most of the time.</summary>
+    /// <summary>
+    /// The longest wait between retries. It is short because an agent waits for its own node's API server most of the time.
+    /// </summary>
     public TimeSpan MaxBackoff { get; init; } = TimeSpan.FromSeconds(2);
 }
 

@@ -92,7 +92,7 @@ public sealed partial class LeaderElector
         }
     }
 
-    /// <summary>True when the work ended by itself, false when leadership was lost.</summary>
+    /// <summary>Runs the work while renewing the lease. Returns true if the work ended by itself, false if leadership was lost.</summary>
     private async Task<bool> LeadAsync(Func<CancellationToken, Task> work, long acquired, CancellationToken cancellationToken)
     {
         using var leading = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
@@ -122,7 +122,7 @@ public sealed partial class LeaderElector
         return true;
     }
 
-    /// <summary>Returns when leadership is lost or the token is cancelled.</summary>
+    /// <summary>Renews the lease until leadership is lost or the token is cancelled.</summary>
     private async Task RenewUntilLostAsync(long renewed, CancellationToken cancellationToken)
     {
         try
@@ -227,11 +227,14 @@ public sealed record LeaderElectorOptions
 
     public required string Name { get; init; }
 
-    /// <summary>Unique per process start: two processes with one identity would both believe that they lead.</summary>
+    /// <summary>
+    /// This candidate's name in the lease. It must be unique per process start: two processes with one identity would both believe that
+    /// they lead.
+    /// </summary>
     public required string Identity { get; init; }
 
     /// <summary>
-    /// This program's release, which the holder records in the lease; null if releases do not matter. After a newer release has led, an
+    /// This program's release, which the leader records in the lease; null if releases do not matter. After a newer release has led, an
     /// older one waits an extra <see cref="NewerGoesFirst"/>, because it may not understand what the newer one wrote.
     /// </summary>
     public string? Release { get; init; }
@@ -245,7 +248,7 @@ public sealed record LeaderElectorOptions
     /// <summary>Other candidates take over when they have observed no renewal for this long, by their own clocks.</summary>
     public TimeSpan LeaseDuration { get; init; } = TimeSpan.FromSeconds(15);
 
-    /// <summary>The leader gives up when it could not renew for this long.</summary>
+    /// <summary>How long the leader may fail to renew the lease before it gives up leadership.</summary>
     public TimeSpan RenewDeadline { get; init; } = TimeSpan.FromSeconds(10);
 
     public TimeSpan RetryPeriod { get; init; } = TimeSpan.FromSeconds(2);

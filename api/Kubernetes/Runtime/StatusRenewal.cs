@@ -4,8 +4,8 @@ using Cpctl.Api.Contract.Resources;
 namespace Cpctl.Api.Kubernetes.Runtime;
 
 /// <summary>
-/// The leading operator renews the ControlPlane's status even when nothing has changed, because a stale status would otherwise look
-/// current. A lease would only prove that an operator leads, not that it can write the status.
+/// Decides when the leading operator renews the ControlPlane's status. It does so even when nothing has changed, because a stale status
+/// would otherwise look current. A lease would only prove that an operator leads, not that it can write the status.
 /// </summary>
 public static class StatusRenewal
 {
@@ -13,7 +13,7 @@ public static class StatusRenewal
     public static readonly TimeSpan Every = TimeSpan.FromSeconds(10);
 
     /// <summary>
-    /// A status that was not renewed for this long is stale: two renewals were missed, and it is still under half a minute.
+    /// The age at which the ControlPlane's status counts as stale: two renewals were missed, and it is still under half a minute.
     /// </summary>
     public static readonly TimeSpan Limit = TimeSpan.FromSeconds(25);
 

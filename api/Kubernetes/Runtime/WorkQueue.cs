@@ -49,7 +49,7 @@ public sealed class WorkQueue<TKey> : IDisposable
         }
     }
 
-    /// <summary>Adds later. Of several delayed adds of one key only the earliest is kept.</summary>
+    /// <summary>Adds a key after a delay. Of several delayed adds of one key only the earliest is kept.</summary>
     public void AddAfter(TKey key, TimeSpan delay)
     {
         if (delay <= TimeSpan.Zero)
@@ -74,7 +74,7 @@ public sealed class WorkQueue<TKey> : IDisposable
         }
     }
 
-    /// <summary>Adds after a wait that doubles with every call until <see cref="Forget"/>. Returns the wait.</summary>
+    /// <summary>Adds a key after a wait that doubles with every call until <see cref="Forget"/>. Returns the wait.</summary>
     public TimeSpan AddRateLimited(TKey key)
     {
         TimeSpan delay;
@@ -111,7 +111,7 @@ public sealed class WorkQueue<TKey> : IDisposable
         }
     }
 
-    /// <summary>The key succeeded: its next failure starts with the shortest wait again.</summary>
+    /// <summary>Resets a key's back-off after a success, so that its next failure starts with the shortest wait again.</summary>
     public void Forget(TKey key)
     {
         lock (_gate)

@@ -7,7 +7,7 @@ namespace Cpctl.Api.Node.Cri;
 /// </summary>
 public static class ContainerLog
 {
-    /// <summary>Enough for the last lines of any component without reading a log of gigabytes.</summary>
+    /// <summary>How much of a log's end is read: enough for the last lines of any component, without reading gigabytes.</summary>
     private const int TailBytes = 256 * 1024;
 
     /// <summary>The last <paramref name="count"/> lines, oldest first, without the CRI's prefix. A missing file gives none.</summary>
@@ -30,7 +30,10 @@ public static class ContainerLog
         return Join(reader).TakeLast(count).ToList();
     }
 
-    /// <summary>After a power cut, a log has zeros in place of what had not reached the disk, line ends included.</summary>
+    /// <summary>
+    /// Reads a log's lines, treating zero bytes as line ends. After a power cut, a log has zeros in place of what had not reached the disk,
+    /// line ends included.
+    /// </summary>
     private static IEnumerable<string> Lines(StreamReader reader)
     {
         while (reader.ReadLine() is { } line)

@@ -11,7 +11,7 @@ namespace Cpctl.Api.Node.Cri;
 /// </summary>
 public sealed class ContainerdContent(string socket, TimeProvider time) : IImageContent
 {
-    /// <summary>Long enough to read a layer with a kubelet from a busy disk.</summary>
+    /// <summary>The timeout of one call to containerd; long enough to read a layer with a kubelet from a busy disk.</summary>
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(5);
 
     /// <summary>The namespace in which CRI keeps its images.</summary>

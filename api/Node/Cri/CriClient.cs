@@ -7,7 +7,9 @@ namespace Cpctl.Api.Node.Cri;
 /// <summary>CRI v1 over the runtime's unix socket.</summary>
 public sealed class CriClient : ICri, IDisposable
 {
-    /// <summary>containerd answers queries in milliseconds; a hung runtime must not hang the agent.</summary>
+    /// <summary>
+    /// The timeout of a query to the runtime. containerd answers queries in milliseconds; a hung runtime must not hang the agent.
+    /// </summary>
     private static readonly TimeSpan QueryTimeout = TimeSpan.FromSeconds(10);
 
     /// <summary>Time beyond the grace period for the runtime to stop the container and clean up.</summary>

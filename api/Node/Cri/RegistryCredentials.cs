@@ -3,10 +3,10 @@ namespace Cpctl.Api.Node.Cri;
 /// <summary>Registry credentials, as in CRI's AuthConfig and Docker's config.json. One kind is enough.</summary>
 public sealed record RegistryCredentials
 {
-    /// <summary>With <see cref="Password"/>.</summary>
+    /// <summary>The registry user's name, used with <see cref="Password"/>.</summary>
     public string? Username { get; init; }
 
-    /// <summary>With <see cref="Username"/>.</summary>
+    /// <summary>The registry user's password, used with <see cref="Username"/>.</summary>
     public string? Password { get; init; }
 
     /// <summary>User and password, joined by a colon, in base64.</summary>

@@ -44,7 +44,10 @@ internal static class RuntimeConfiguration
         return (name, (containerd?["runtimes"] as JsonObject)?[name] as JsonObject);
     }
 
-    /// <summary>Only the runc runtime type has this option, and it is omitted when false.</summary>
+    /// <summary>
+    /// Whether a runtime uses the systemd cgroup driver; null if unknown. Only the runc runtime type has this option, and it is omitted
+    /// when false.
+    /// </summary>
     private static bool? UsesSystemdCgroups(JsonObject? runtime) =>
         Text(runtime?["runtimeType"]) != Runc
             ? null

@@ -15,7 +15,7 @@ public sealed class ImageFiles(IImageContent content, string architecture)
     /// <summary>The size limit of a layer; about ten times the size of a kubelet.</summary>
     private const long LargestLayer = 2L << 30;
 
-    /// <summary>An index may point to another index, but real images nest no deeper.</summary>
+    /// <summary>The limit on nested image indexes. An index may point to another index, but real images nest no deeper.</summary>
     private const int MostIndexes = 3;
 
     /// <summary>Copies the first candidate that the image contains to <paramref name="target"/>, with mode 0755.</summary>
@@ -53,7 +53,7 @@ public sealed class ImageFiles(IImageContent content, string architecture)
         );
     }
 
-    /// <summary>Digests, the lowest layer first.</summary>
+    /// <summary>Returns the digests of an image's layers, the lowest first.</summary>
     private async Task<IReadOnlyList<string>> LayersAsync(string digest, CancellationToken cancellationToken)
     {
         try

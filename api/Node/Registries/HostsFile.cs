@@ -7,7 +7,7 @@ internal static class HostsFile
 {
     public const string Name = "hosts.toml";
 
-    /// <summary>The registry's certificates, beside the file.</summary>
+    /// <summary>The name of the file with the registry's CA certificates, beside hosts.toml.</summary>
     public const string AuthoritiesName = "cpctl-ca.pem";
 
     /// <summary>The start of the first line. cpctl leaves a file without this mark alone.</summary>
@@ -15,7 +15,10 @@ internal static class HostsFile
 
     private const string Overrides = "override_path = true\n";
 
-    /// <summary>Omits "server", so that containerd falls back to the registry itself and resolves the real address of docker.io.</summary>
+    /// <summary>
+    /// Renders a registry's hosts.toml. It omits "server", so that containerd falls back to the registry itself and resolves the real
+    /// address of docker.io.
+    /// </summary>
     public static string Render(RegistrySpec registry)
     {
         var ca = registry.Ca is null ? "" : $"ca = \"{AuthoritiesName}\"\n";

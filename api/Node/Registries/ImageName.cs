@@ -5,7 +5,7 @@ public static class ImageName
 {
     private const string DefaultRegistry = "docker.io";
 
-    /// <summary>Like docker.io/library/busybox:latest for busybox.</summary>
+    /// <summary>Returns an image's fully qualified name, such as docker.io/library/busybox:latest for busybox.</summary>
     public static string Canonical(string reference)
     {
         var (repository, tag, digest) = Split(reference);
@@ -15,7 +15,7 @@ public static class ImageName
     /// <summary>Registry and path, like docker.io/library/busybox.</summary>
     public static string Repository(string reference) => Split(reference).Repository;
 
-    /// <summary>Like sha256:5f1e…; null when the name has none.</summary>
+    /// <summary>Returns the digest in an image name, such as sha256:5f1e…; null if it has none.</summary>
     public static string? Digest(string reference) => Split(reference).Digest;
 
     private static (string Repository, string? Tag, string? Digest) Split(string reference)

@@ -8,7 +8,7 @@ public sealed record PullFailure(string Why, string Remedy)
     /// <summary>Whether the registry rate-limited the pull.</summary>
     public bool IsRateLimited { get; private init; }
 
-    /// <summary>The credentials, or their absence, are the cause.</summary>
+    /// <summary>Whether the pull failed because the registry credentials were wrong or missing.</summary>
     public bool IsRefusal { get; private init; }
 
     /// <param name="said">The runtime's message. containerd's are recognized; others are quoted with a generic remedy.</param>

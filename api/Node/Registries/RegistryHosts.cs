@@ -9,17 +9,19 @@ namespace Cpctl.Api.Node.Registries;
 /// </summary>
 public sealed class RegistryHosts(NodePaths paths, TimeProvider time)
 {
-    /// <summary>The problem reported when containerd is not configured to read the folder.</summary>
+    /// <summary>The problem reported when containerd is not configured to read /etc/containerd/certs.d.</summary>
     public const string NotRead =
         $"containerd does not read {NodePaths.RegistryHostsFolder}, and ignores the mirrors and CAs of spec.registries";
 
-    /// <summary>The remedy for that problem.</summary>
+    /// <summary>The advice for making containerd read its directory of registry settings.</summary>
     public const string HowToRead =
         $"In /etc/containerd/config.toml, set config_path = \"{NodePaths.RegistryHostsFolder}\" "
         + "in [plugins.\"io.containerd.grpc.v1.cri\".registry], or with "
         + "containerd 2 in [plugins.\"io.containerd.cri.v1.images\".registry]. Then run: systemctl restart containerd.";
 
-    /// <summary>Idempotent; writes only the files that differ.</summary>
+    /// <summary>
+    /// Writes the registries' settings for containerd and removes obsolete ones. Idempotent: only files that differ are written.
+    /// </summary>
     /// <param name="wanted">Every registry of the node.</param>
     /// <exception cref="IOException">A file can't be written; the old one is untouched.</exception>
     public RegistryHostsResult Apply(IReadOnlyList<RegistrySpec> wanted)
@@ -44,7 +46,9 @@ public sealed class RegistryHosts(NodePaths paths, TimeProvider time)
         );
     }
 
-    /// <summary>Writes the CA file first, because containerd refuses to pull if hosts.toml names a missing file.</summary>
+    /// <summary>
+    /// Writes one registry's folder. The CA file comes first, because containerd refuses to pull if hosts.toml names a missing file.
+    /// </summary>
     private bool Write(string folder, RegistrySpec registry)
     {
         var authorities = Path.Combine(folder, HostsFile.AuthoritiesName);
@@ -67,8 +71,8 @@ public sealed class RegistryHosts(NodePaths paths, TimeProvider time)
         new Archive(paths, time).Move(file, $"{Path.GetFileName(Path.GetDirectoryName(file))}-{Path.GetFileName(file)}");
 
     /// <summary>
-    /// Without a hosts.toml, containerd still reads the certificates in a folder, as Docker does. A folder with only cpctl's CA file is
-    /// left from an interrupted write, and belongs to cpctl.
+    /// Determines who manages a registry's folder. Without a hosts.toml, containerd still reads the certificates in a folder, as Docker
+    /// does. A folder with only cpctl's CA file is left from an interrupted write, and belongs to cpctl.
     /// </summary>
     private static HostsOwner OwnerOf(string folder)
     {

@@ -51,8 +51,8 @@ internal static class AgentManifest
     }
 
     /// <summary>
-    /// The agent reads, chowns and chmods host files of several owners. On a control-plane node it also redirects the API port to a slot,
-    /// and sends raw packets to detect another holder of the virtual address.
+    /// The Linux capabilities that the agent needs. It reads, chowns and chmods host files of several owners. On a control-plane node it
+    /// also redirects the API port to the API server's actual port, and sends raw packets to detect another machine with the virtual IP.
     /// </summary>
     private static IReadOnlyList<string> Capabilities(ControlPlaneSpec spec, ClusterFacts facts, NodeRole role) =>
         [
@@ -101,7 +101,9 @@ internal static class AgentManifest
         yield return new HostMount("pod-logs", NodeFiles.Paths.PodLogsDirectory, "DirectoryOrCreate");
     }
 
-    /// <summary>Without a Secret, backups to a bucket use the same profile as root's commands on the node.</summary>
+    /// <summary>
+    /// Whether the agent needs root's AWS profile: S3 backups without a Secret use the same profile as root's commands on the node.
+    /// </summary>
     private static bool UsesAwsProfile(ControlPlaneSpec spec, NodeRole role) =>
         role == NodeRole.ControlPlane && spec.Backup?.Destination.S3 is { CredentialsSecret: null };
 

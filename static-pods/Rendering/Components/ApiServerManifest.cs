@@ -6,13 +6,13 @@ using Cpctl.StaticPods.Versions;
 
 namespace Cpctl.StaticPods.Rendering.Components;
 
-/// <summary>Renders the kube-apiserver pod, which listens on the slot port that its node assigns.</summary>
+/// <summary>Renders the kube-apiserver pod, which listens on the port that its node assigns, 6444 or 6445.</summary>
 internal static class ApiServerManifest
 {
     /// <summary>Time for in-flight requests to finish after shutdownDelayDuration; kube-apiserver itself allows 60 s.</summary>
     private const int DrainSeconds = 60;
 
-    /// <summary>Without this admission plugin, a kubelet could modify other nodes.</summary>
+    /// <summary>The admission plugin that keeps a kubelet from modifying other nodes.</summary>
     private const string NodeRestriction = "NodeRestriction";
 
     private static string ConfigDirectory => NodeFiles.ConfigDirectory(ComponentNames.ApiServer);

@@ -16,7 +16,10 @@ internal static class AuthenticationFile
 
     private static readonly string[] HealthPaths = ["/livez", "/readyz", "/healthz"];
 
-    /// <summary>False for old releases, and if the user's extra flags conflict with the file: the server rejects the combination.</summary>
+    /// <summary>
+    /// Whether the API server gets an authentication file. Old releases do not, nor does a server with conflicting extra flags, because it
+    /// rejects the combination.
+    /// </summary>
     public static bool IsUsed(ControlPlaneSpec spec) =>
         KubernetesVersionTable.Takes(
             ComponentNames.ApiServer,

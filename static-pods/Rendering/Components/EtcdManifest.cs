@@ -12,7 +12,8 @@ namespace Cpctl.StaticPods.Rendering.Components;
 public static class EtcdManifest
 {
     /// <summary>
-    /// Short, because leadership is transferred before a planned stop, and a long drain of watches would make writes fail.
+    /// The termination grace period of etcd's pod. It is short because leadership is transferred before a planned stop, and a long drain of
+    /// watches would make writes fail.
     /// </summary>
     public const int GracePeriodSeconds = 2;
 

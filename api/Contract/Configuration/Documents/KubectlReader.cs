@@ -13,7 +13,7 @@ internal sealed class KubectlReader
     /// <summary>Limits the nodes that aliases may add to a document, because aliases can make a small text expand without bound.</summary>
     private const int MaxExpansion = 200_000;
 
-    /// <summary>A long scalar counts as one more node for this many characters.</summary>
+    /// <summary>How many characters of a long scalar count as one more node towards the limit on alias expansion.</summary>
     private const int CharactersPerNode = 64;
 
     private readonly List<ParsingEvent> _events;

@@ -26,7 +26,7 @@ internal static partial class KubectlScalar
             null => null,
         };
 
-    /// <summary>A key is resolved like a value and then printed: <c>on</c> becomes "true", and <c>0x10</c> becomes "16".</summary>
+    /// <summary>Converts a mapping key to a string as kubectl does: <c>on</c> becomes "true", and <c>0x10</c> becomes "16".</summary>
     /// <exception cref="FormatException">The key does not fit its tag.</exception>
     public static string Key(Scalar scalar) =>
         Resolve(scalar) switch
@@ -109,7 +109,9 @@ internal static partial class KubectlScalar
             )!
             .AsValue();
 
-    /// <summary>Go's format %g: the fewest digits, with an exponent below 0.0001 and from a million on.</summary>
+    /// <summary>
+    /// Formats a floating-point key like Go's %g: the fewest digits, with an exponent below 0.0001 and from a million on.
+    /// </summary>
     private static string FloatKey(float value)
     {
         var shortest = double.Parse(value.ToString(CultureInfo.InvariantCulture), CultureInfo.InvariantCulture);

@@ -4,7 +4,7 @@ using Cpctl.Api.Contract.Resources;
 
 namespace Cpctl.Api.Contract.Configuration;
 
-/// <summary>Pods, services and nodes have the same address families: one, or both with the same one first.</summary>
+/// <summary>Checks that pods, services and nodes have the same IP families: one, or both in the same order.</summary>
 internal static class AddressFamilyRules
 {
     /// <summary>First minor release of 1.x that has dual stack without a feature gate.</summary>

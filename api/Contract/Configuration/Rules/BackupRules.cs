@@ -2,14 +2,14 @@ using Cpctl.Api.Contract.Resources;
 
 namespace Cpctl.Api.Contract.Configuration;
 
-/// <summary>Validates spec.backup: schedules and destination must be usable, and bundles are encrypted unless plaintext is set.</summary>
+/// <summary>Validates spec.backup: schedules and destination must be usable, and backups are encrypted unless plaintext is set.</summary>
 internal static class BackupRules
 {
     private const string Path = "spec.backup";
 
     /// <summary>
     /// Directories that can't hold backups. Those of cpctl, etcd and the kubelet have files that would be moved, archived or mistaken for a
-    /// bundle; the others do not survive a reboot.
+    /// backup; the others do not survive a reboot.
     /// </summary>
     private static readonly string[] TakenDirectories =
     [

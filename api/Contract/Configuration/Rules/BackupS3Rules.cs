@@ -3,7 +3,7 @@ using Cpctl.Api.Contract.Resources;
 
 namespace Cpctl.Api.Contract.Configuration;
 
-/// <summary>Validates an S3 destination: the bucket must be addressable as configured, and plaintext bundles require https.</summary>
+/// <summary>Validates an S3 destination: the bucket must be addressable as configured, and unencrypted backups require https.</summary>
 internal static class BackupS3Rules
 {
     private const string Path = "spec.backup.destination.s3";

@@ -52,10 +52,10 @@ public static class ControlPlaneRules
     /// </summary>
     public static IReadOnlyList<ConfigProblem> Notes(ControlPlaneSpec spec) => [.. ComponentFieldRules.Notes(spec)];
 
-    /// <summary>Problems of spec.updates alone.</summary>
+    /// <summary>Validates only spec.updates.</summary>
     public static IReadOnlyList<ConfigProblem> CheckUpdates(ControlPlaneSpec spec) => [.. UpdateRules.Check(spec)];
 
-    /// <summary>Problems of replacing one spec by another: immutable fields and version steps.</summary>
+    /// <summary>Validates a change from one spec to another: immutable fields and version steps.</summary>
     public static IReadOnlyList<ConfigProblem> CheckChange(ControlPlaneSpec from, ControlPlaneSpec to) => [.. ChangeRules.Check(from, to)];
 
     /// <summary>Checks that API servers with the new spec accept the tokens that API servers with the old spec have issued.</summary>
@@ -68,17 +68,17 @@ public static class ControlPlaneRules
     public static IReadOnlyList<ConfigProblem> CheckEndpoint(ControlPlaneSpec from, ControlPlaneSpec to) =>
         [.. VirtualIPRules.CheckChange(from, to)];
 
-    /// <summary>Problems of a spec on a node with this address.</summary>
+    /// <summary>Checks that a node's address does not conflict with the spec's subnets or its virtual IP.</summary>
     public static IReadOnlyList<ConfigProblem> CheckNodeAddress(ControlPlaneSpec spec, IPAddress address) =>
         [.. NetworkRules.CheckNodeAddress(spec, address), .. VirtualIPRules.CheckNodeAddress(spec, address)];
 
-    /// <summary>Problems of the virtual address in a cluster that has these nodes.</summary>
+    /// <summary>Checks that the spec's virtual IP does not conflict with the address of any of these nodes.</summary>
     /// <param name="spec">The new spec.</param>
     /// <param name="nodes">The nodes' addresses. Entries that are not IP addresses are skipped.</param>
     public static IReadOnlyList<ConfigProblem> CheckVirtualAddress(ControlPlaneSpec spec, IEnumerable<string> nodes) =>
         [.. nodes.SelectMany(text => IpRange.TryParseAddress(text, out var node) ? VirtualIPRules.CheckNodeAddress(spec, node) : [])];
 
-    /// <summary>Problems of the address family of a node's first address.</summary>
+    /// <summary>Checks that a node's first address is of the cluster's primary IP family.</summary>
     public static IReadOnlyList<ConfigProblem> CheckNodeAddressFamily(ControlPlaneSpec spec, IPAddress address) =>
         [.. AddressFamilyRules.CheckNodeAddress(spec, address)];
 }

@@ -26,7 +26,7 @@ internal static class KmsRules
         }
     }
 
-    /// <summary>Checks the socket's path. The schema reports a malformed endpoint.</summary>
+    /// <summary>Checks the path of the KMS plugin's socket. The schema reports a malformed endpoint.</summary>
     private static IEnumerable<ConfigProblem> Endpoint(string endpoint, ApiServerSpec apiServer) =>
         endpoint.StartsWith("unix:///", StringComparison.Ordinal)
             ? SocketRules.Check($"{Field}.endpoint", endpoint, KmsEndpoint.Directory(endpoint), apiServer)

@@ -56,7 +56,7 @@ internal static class ServiceAccountSigner
     }
 
     /// <summary>
-    /// Checks a switch of the signer. API servers are replaced one at a time, and each must accept the tokens that the others sign.
+    /// Checks a switch of the token signer. API servers are replaced one at a time, and each must accept the tokens that the others sign.
     /// </summary>
     /// <param name="from">The spec that an API server runs with.</param>
     /// <param name="to">The new spec.</param>

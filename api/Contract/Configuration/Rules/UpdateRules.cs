@@ -2,12 +2,14 @@ using Cpctl.Api.Contract.Resources;
 
 namespace Cpctl.Api.Contract.Configuration;
 
-/// <summary>Validates spec.updates: the index must be fetchable and verifiable, and each window long enough for an update.</summary>
+/// <summary>
+/// Validates spec.updates: the release index must be fetchable and verifiable, and each window long enough for an update.
+/// </summary>
 internal static class UpdateRules
 {
     private const string Path = "spec.updates";
 
-    /// <summary>A shorter window would close before any node has verified the update.</summary>
+    /// <summary>The minimum length of an update window. A shorter one would close before any node has verified the update.</summary>
     private static readonly TimeSpan ShortestWindow = TimeSpan.FromMinutes(1);
     private static readonly TimeSpan LongestWindow = TimeSpan.FromDays(7);
     private static readonly TimeSpan LongestSoak = TimeSpan.FromDays(365);

@@ -62,7 +62,9 @@ internal static class VirtualIPRules
         }
     }
 
-    /// <summary>Rejects the removal of a virtual address that is the endpoint, because kubeconfigs and nodes reach the API there.</summary>
+    /// <summary>
+    /// Rejects the removal of a virtual IP that is the cluster's endpoint, because kubeconfigs and nodes reach the API there.
+    /// </summary>
     public static IEnumerable<ConfigProblem> CheckChange(ControlPlaneSpec from, ControlPlaneSpec to)
     {
         // Check the current endpoint, not the requested one: the cluster may never move to that.
