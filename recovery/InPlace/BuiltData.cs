@@ -16,7 +16,9 @@ internal static class BuiltData
             || SwappedData.IsInPlace(recovery)
             || Directory.Exists(Path.Combine(recovery.Files.Building, "member"))
         )
+        {
             return;
+        }
         throw new CpctlException(
             ExitCode.Failed,
             "the data that was prepared for this restore is missing",
