@@ -36,6 +36,13 @@ public sealed class KillResumeTests(FreshNodes nodes)
             Assert.True(last.ExitCode == 0, last.Error);
             await ControlPlaneHealth.IsWholeAsync([node]);
             await IsKeptAsync(node);
+            // Without this order, only the first shutdown of a machine hands anything over. Containers are units with
+            // systemd's cgroup driver only, which this node has and the shared cluster has not.
+            Assert.Contains(
+                "cri-containerd-",
+                await node.BashAsync("systemctl show --property=After cpctl-shutdown"),
+                StringComparison.Ordinal
+            );
         }
         finally
         {

@@ -55,12 +55,6 @@ public sealed class MachineTests(SharedCluster cluster)
 
         await node.BashAsync("test ! -e /run/before-the-reboot && systemctl is-active shipper");
         await node.BashAsync("grep -q 'stop kube-apiserver for the shutdown' /var/lib/cpctl/journal/agent.jsonl");
-        // Without this order, only the first shutdown of a machine hands anything over.
-        Assert.Contains(
-            "cri-containerd-",
-            await node.BashAsync("systemctl show --property=After cpctl-shutdown"),
-            StringComparison.Ordinal
-        );
 
         await pool.RemoveAsync(node);
 
