@@ -13,7 +13,13 @@ namespace Cpctl.Cluster.KubernetesService;
 public sealed partial class ServiceEndpointsController : IController
 {
     private const string FieldManager = ComponentNames.Operator;
-    private static readonly TimeSpan ProbeInterval = TimeSpan.FromSeconds(3);
+    private static readonly TimeSpan ProbeInterval = TimeSpan.FromSeconds(2);
+
+    /// <summary>
+    /// The wait for the probe that confirms a failure. A stopping API server accepts connections for its shutdown delay, 5 s by default:
+    /// both probes, the write and kube-proxy's update must fit into that.
+    /// </summary>
+    private static readonly TimeSpan ConfirmInterval = TimeSpan.FromMilliseconds(250);
 
     /// <summary>The interval at which the Endpoints and EndpointSlice are rewritten, in case another client has changed them.</summary>
     private static readonly TimeSpan RewriteInterval = TimeSpan.FromMinutes(1);
@@ -72,7 +78,7 @@ public sealed partial class ServiceEndpointsController : IController
                 writtenAt = _time.GetTimestamp();
             }
 
-            await Task.Delay(ProbeInterval, _time, cancellationToken);
+            await Task.Delay(_servers.HasSuspect ? ConfirmInterval : ProbeInterval, _time, cancellationToken);
         }
     }
 

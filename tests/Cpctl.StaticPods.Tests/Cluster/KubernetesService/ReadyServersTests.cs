@@ -8,6 +8,18 @@ public class ReadyServersTests
     private readonly ReadyServers _servers = new();
 
     [Fact]
+    public void HasSuspect_OnlyBetweenTheFirstFailureAndTheRemoval()
+    {
+        bool After(bool ready)
+        {
+            _servers.Observe(new Dictionary<string, bool> { ["a"] = true, ["b"] = ready });
+            return _servers.HasSuspect;
+        }
+
+        Assert.Equal([false, false, true, false, false], [After(false), After(true), After(false), After(false), After(false)]);
+    }
+
+    [Fact]
     public void Observe_NobodyEverAnswered_PublishesNone() => AssertPublished("", ("a", false), ("b", false));
 
     [Fact]
