@@ -39,6 +39,7 @@ public sealed class GracefulShutdownTests(SharedCluster cluster)
         {
             Api = [.. report.Api.Where(way => !way.Name.StartsWith(node.Name, StringComparison.Ordinal))],
             Watches = [.. report.Watches.Where(way => !way.Events.Name.StartsWith(node.Name, StringComparison.Ordinal))],
+            Findings = [.. report.Findings.Where(finding => !finding.Contains($"as seen by {node.Name} ", StringComparison.Ordinal))],
         };
         Assert.Empty(others.Faults());
         await node.BashAsync("test -s /var/lib/kubelet/graceful_node_shutdown_state");
