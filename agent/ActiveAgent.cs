@@ -153,6 +153,7 @@ internal sealed class ActiveAgent : IDisposable
             Shutdown = _core.Shutdown,
             Memory = _core.Memory,
             Journal = _core.Journal,
+            Failures = _core.Options.Failures,
         };
     }
 

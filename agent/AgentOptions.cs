@@ -13,6 +13,9 @@ public sealed record AgentOptions
 
     public required ILoggerFactory Loggers { get; init; }
 
+    /// <summary>The failing activities of this process, which the node's status reports.</summary>
+    public required FailureTracker Failures { get; init; }
+
     /// <summary>The version of this program, reported as status.agentVersion.</summary>
     public required string Version { get; init; }
 

@@ -7,6 +7,7 @@ using Cpctl.Agent.Registries;
 using Cpctl.Agent.Shutdown;
 using Cpctl.Agent.Slots;
 using Cpctl.Agent.State;
+using Cpctl.Api.Kubernetes.Runtime;
 using Cpctl.Api.Node;
 using Cpctl.Api.Node.Cri;
 
@@ -44,4 +45,6 @@ internal sealed record NodeParts
     public required AgentMemory Memory { get; init; }
 
     public required Journal Journal { get; init; }
+
+    public required FailureTracker Failures { get; init; }
 }

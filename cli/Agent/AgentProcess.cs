@@ -34,6 +34,7 @@ internal static class AgentProcess
             Paths = services.Paths,
             Time = services.Time,
             Loggers = loggers,
+            Failures = new FailureTracker(services.Time),
             Version = BuildInfo.Version,
             PodName = podName,
             Duties = context =>

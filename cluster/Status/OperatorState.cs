@@ -1,4 +1,5 @@
 using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Kubernetes.Runtime;
 
 namespace Cpctl.Cluster.Status;
 
@@ -18,6 +19,12 @@ public sealed class OperatorState(string node, TimeProvider time)
 
     public string Node => node;
 
+    /// <summary>The failures of what every operator does, whether or not it leads.</summary>
+    public FailureTracker Failures { get; } = new(time);
+
+    /// <summary>The failures of the leader's controllers. They end with the term.</summary>
+    public FailureTracker LeaderFailures { get; } = new(time);
+
     /// <summary>Why the operator can't take part in leader election; null if it can.</summary>
     public string? StartProblem
     {
@@ -28,6 +35,7 @@ public sealed class OperatorState(string node, TimeProvider time)
     public void Begins()
     {
         Interlocked.Exchange(ref _ledSince, time.GetTimestamp());
+        LeaderFailures.Clear();
         _hasWritten = false;
         _status = null;
     }

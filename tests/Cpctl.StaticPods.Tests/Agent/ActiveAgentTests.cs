@@ -4,6 +4,7 @@ using Cpctl.Agent.Etcd;
 using Cpctl.Agent.Failover;
 using Cpctl.Agent.Slots;
 using Cpctl.Agent.Worker;
+using Cpctl.Api.Kubernetes.Runtime;
 using Cpctl.Api.Node;
 using Cpctl.Bootstrap.Tests;
 using Microsoft.Extensions.Logging.Abstractions;
@@ -70,6 +71,7 @@ public sealed class ActiveAgentTests : IDisposable
         {
             Paths = _node.Paths,
             Time = _time,
+            Failures = new FailureTracker(_time),
             Loggers = NullLoggerFactory.Instance,
             Version = "1.0.0",
             Duties = _ =>

@@ -241,6 +241,8 @@ internal sealed class Simulation : IDisposable
         Directory.Delete(_root, recursive: true);
     }
 
+    public FailureTracker Failures { get; private set; } = null!;
+
     private LocalView? LastView { get; set; }
 
     /// <summary>An agent pod other than the active one says that it is there, once it runs.</summary>
@@ -287,6 +289,7 @@ internal sealed class Simulation : IDisposable
             Registries = new RegistryHostsKeeper(new RegistryHosts(Paths, _time), Node.Cri, _time, NullLogger.Instance),
             Memory = _memory,
             Journal = _journal,
+            Failures = Failures = new FailureTracker(_time),
         };
         var news = new NodeEvents(node, () => Api.Node, Events, new WorkMetrics(_meter, _time));
         return new AgentLoop(

@@ -1,0 +1,17 @@
+namespace Cpctl.Api.Contract.Resources;
+
+/// <summary>An activity of the agent, the operator or the machine service that keeps failing.</summary>
+public sealed record FailureStatus
+{
+    /// <summary>What the process tries to do.</summary>
+    public string Activity { get; set; } = "";
+
+    /// <summary>The text of the latest error.</summary>
+    public string Error { get; set; } = "";
+
+    /// <summary>What an administrator can do; null if the process knows no specific remedy.</summary>
+    public string? Remedy { get; set; }
+
+    /// <summary>When the activity began to fail, by the node's clock.</summary>
+    public DateTimeOffset? Since { get; set; }
+}
