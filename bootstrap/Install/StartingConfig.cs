@@ -2,6 +2,7 @@ using System.Text.Json.Nodes;
 using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
+using Cpctl.Etcd.Versions;
 
 namespace Cpctl.Bootstrap.Install;
 
@@ -59,8 +60,11 @@ public sealed record StartingConfig(string? Version, IReadOnlyList<string> Recip
         var sections = spec.Select(field => Section(field.Key, field.Value)).ToList();
         if (!hasEndpoint)
             sections.Insert(Math.Min(1, sections.Count), Indent(NoEndpoint));
+        if (!spec.ContainsKey("etcd") && SaferEtcd(spec["version"]?.ToString() ?? "") is { } hint)
+            sections.Add(Indent(hint));
 
-        var text = Head + string.Join('\n', sections);
+        // After a block that keeps its empty lines, another one would become part of its value.
+        var text = Head + sections.Aggregate((all, next) => all + (all.EndsWith("\n\n", StringComparison.Ordinal) ? "" : "\n") + next);
         var problems = ConfigFile.NewClusterProblems(text);
         return problems.Count == 0
             ? text
@@ -91,6 +95,20 @@ public sealed record StartingConfig(string? Version, IReadOnlyList<string> Recip
                 ["destination"] = new JsonObject { ["directory"] = "/srv/backups" },
             },
         };
+    }
+
+    /// <summary>
+    /// Offers a later etcd than the default, which never changes. It stays a comment, because a named etcd no longer follows Kubernetes.
+    /// </summary>
+    private static string? SaferEtcd(string kubernetes)
+    {
+        var standard = ReleaseVersion.Parse(new ControlPlaneSpec { Version = kubernetes }.EtcdVersion);
+        return EtcdVersionTable.SecurityReleaseAfter(standard) is { } safer
+            ? $$"""
+                # etcd follows Kubernetes, and is {{standard}} now. {{safer}} has security fixes: to run it, name your registry's tag.
+                # etcd: {version: {{safer}}-0}
+                """
+            : null;
     }
 
     private static string Section(string name, JsonNode? value) =>

@@ -37,6 +37,18 @@ public sealed class ConfigInitTests : IDisposable
     }
 
     [Fact]
+    public async Task Init_TheDefaultEtcdLacksSecurityFixes_OffersALineThatNamesTheFixedOne()
+    {
+        await RunAsync(Config);
+        Assert.True(string.IsNullOrEmpty((await ReadAsync()).Etcd.Version));
+
+        var text = await File.ReadAllTextAsync(Config, Cancel);
+        await File.WriteAllTextAsync(Config, text.Replace("# etcd: ", "etcd: ", StringComparison.Ordinal), Cancel);
+
+        Assert.Equal("3.6.14-0", (await ReadAsync()).Etcd.Version);
+    }
+
+    [Fact]
     public async Task Init_Options_AreInTheFileAndNoKeyIsCreated()
     {
         var recipient = AgeIdentity.Create().Recipient.ToString();
