@@ -86,7 +86,7 @@ public sealed class ProvidedAuthorityTests
     [InlineData("of another request", "the provided CA can't be read: it was provided for another request")]
     public async Task Rotate_Unfit_IsRefusedAndNothingChanges(string fault, string expected)
     {
-        using var simulation = await SimulatedRotation.CreateAsync(3);
+        using var simulation = await SimulatedRotation.CreateAsync(fault is "the leader joined since" or "altered" ? 2 : 1);
         var brought = fault switch
         {
             "in use" => simulation.Initial.Etcd.Active,

@@ -98,6 +98,9 @@ internal sealed class TestRun(bool quick, bool full, bool soak, Progress progres
         var options = new List<string>();
         if (quick)
             options.AddRange(["--filter-not-trait", "Category=Nodes"]);
+        // Without clusters beside them, the etcd tests leave the processor idle most of the time.
+        if (quick && name == Waiting)
+            options.AddRange(["--max-threads", "2.0x"]);
         if (!full && !soak)
             options.AddRange(["--filter-not-trait", "Category=Full"]);
         if (!soak)
