@@ -21,6 +21,8 @@ internal sealed class ReleaseFiles
 
     public string Package { get; } = Find("*.deb");
 
+    public string Rpm { get; } = Find("*.rpm");
+
     public string Tarball { get; } = Find("*.tar.gz");
 
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
@@ -29,6 +31,16 @@ internal sealed class ReleaseFiles
 
     /// <summary>Replaces the development build with the .deb.</summary>
     public Task InstallPackageAsync(Node node) => InstallAsync(node, Package, "dpkg --install {0}");
+
+    /// <summary>Replaces the development build with the .rpm. Nodes have no rpm, so this machine's installs it into a folder.</summary>
+    public async Task InstallRpmAsync(Node node)
+    {
+        var root = Path.Combine(Folder, "rpm-root");
+        var files = Path.Combine(Folder, "rpm-files.tar");
+        (await new Command("rpm", "--root", root, "--nodeps", "--install", Rpm).RunAsync(Cancellation)).EnsureSuccess();
+        (await new Command("tar", "-C", root, "-cf", files, "usr").RunAsync(Cancellation)).EnsureSuccess();
+        await InstallAsync(node, files, "tar -xf {0} -C /");
+    }
 
     /// <summary>Replaces the development build with the tarball.</summary>
     public Task InstallTarballAsync(Node node) => InstallAsync(node, Tarball, "tar -xzf {0} -C /usr/local --strip-components 1");

@@ -20,13 +20,15 @@ public sealed class ReleaseGuideTests(FreshNodes nodes)
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     /// <summary>The node has a development image of the same version, too, and no registry.</summary>
-    [Fact]
-    public async Task Package_WithTheLoadedImage_InstallsWithoutARegistry()
+    [Theory]
+    [InlineData("deb")]
+    [InlineData("rpm")]
+    public async Task Package_WithTheLoadedImage_InstallsWithoutARegistry(string format)
     {
         var release = await ReleaseFiles.GetAsync();
         await nodes.WithNodesAsync(["loaded1"], async added =>
         {
-            await release.InstallPackageAsync(added[0]);
+            await (format == "rpm" ? release.InstallRpmAsync(added[0]) : release.InstallPackageAsync(added[0]));
             await release.LoadImageAsync(added[0]);
             await nodes.WriteConfigurationAsync(added[0], change: WithoutImage);
             await added[0].BashAsync(Bootstrap);
