@@ -28,8 +28,10 @@ public sealed class StatusTests(SharedCluster cluster)
         {
             foreach (var node in cluster.Nodes)
                 await node.BashAsync("kill -STOP $(pgrep -f '[c]pctl agent') && " + Aside);
+            // A server that stops by itself would wait for the watches of the frozen agent.
+            const string Kill = "pkill -e -KILL -x kube-apiserver || true";
             await Eventually.HoldsAsync("API servers down", TimeSpan.FromMinutes(2), async () =>
-                (await cluster.Nodes[0].BashAsync("pgrep -x kube-apiserver || true")).Trim() is { Length: > 0 } pid ? "runs: " + pid : null
+                (await cluster.Nodes[0].BashAsync(Kill)).Trim() is { Length: > 0 } killed ? killed : null
             );
             await cluster.Nodes[0].BashAsync("kill -CONT $(pgrep -f '[c]pctl agent')");
             var status = await cluster.Nodes[0].CpctlAsync("status");
