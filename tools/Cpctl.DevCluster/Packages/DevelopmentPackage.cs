@@ -8,6 +8,9 @@ internal static class DevelopmentPackage
 {
     private static readonly SourceCommit Source = new("none", DateTimeOffset.UnixEpoch.AddYears(50), "cpctl <development@cpctl.invalid>");
 
+    /// <summary>Each build leaves a package of about 50 MB.</summary>
+    private static readonly TimeSpan KeptFor = TimeSpan.FromDays(7);
+
     /// <returns>The package in the cache.</returns>
     public static async Task<string> OfAsync(CpctlBinary cpctl, CancellationToken cancellationToken)
     {
@@ -15,6 +18,9 @@ internal static class DevelopmentPackage
         var path = Path.Combine(folder.FullName, $"cpctl-{cpctl.Version}-{cpctl.Hash}.deb");
         if (File.Exists(path))
             return path;
+        var oldest = TimeProvider.System.GetUtcNow().UtcDateTime - KeptFor;
+        foreach (var old in folder.EnumerateFiles().Where(file => file.LastWriteTimeUtc < oldest))
+            old.Delete();
         var work = folder.CreateSubdirectory(Guid.NewGuid().ToString("N"));
         try
         {
