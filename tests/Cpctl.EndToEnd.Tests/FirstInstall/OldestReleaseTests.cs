@@ -11,17 +11,18 @@ namespace Cpctl.EndToEnd.Tests.FirstInstall;
 [Trait("Category", "Nodes")]
 public sealed class OldestReleaseTests(FreshNodes nodes)
 {
-    private const string Oldest = KubernetesRelease.OldestVersion;
-
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task Cluster_InstalledChangedAndBackedUp_IsRestoredWithItsSetting() =>
-        await nodes.WithKubernetesAsync(await KubernetesRelease.OfVersionAsync(Oldest, Log.Progress, Cancellation), () =>
-            nodes.WithNodesAsync(["oldest1", "oldest2"], machines => InstallAndRestoreAsync(machines[0], machines[1]))
+    public async Task Cluster_InstalledChangedAndBackedUp_IsRestoredWithItsSetting()
+    {
+        var oldest = await KubernetesRelease.OldestAsync(Log.Progress, Cancellation);
+        await nodes.WithKubernetesAsync(oldest, () =>
+            nodes.WithNodesAsync(["oldest1", "oldest2"], machines => InstallAndRestoreAsync(machines[0], machines[1], oldest.Minor))
         );
+    }
 
-    private async Task InstallAndRestoreAsync(Node first, Node second)
+    private async Task InstallAndRestoreAsync(Node first, Node second, int minor)
     {
         await nodes.Installer.BootstrapAsync(first, cancellationToken: Cancellation);
         var edit = new ControlPlaneEdit(first);
@@ -35,7 +36,7 @@ public sealed class OldestReleaseTests(FreshNodes nodes)
         (await second.CpctlAsync("restore", CarriedFiles.Bundle, "--identity", CarriedFiles.Key, "--yes")).EnsureSuccess();
 
         await ControlPlaneHealth.IsWholeAsync([second]);
-        Assert.Contains($"\"gitVersion\": \"{Oldest}.", await second.KubectlAsync("get --raw /version"), StringComparison.Ordinal);
+        Assert.Contains($"\"gitVersion\": \"v1.{minor}.", await second.KubectlAsync("get --raw /version"), StringComparison.Ordinal);
         Assert.Equal("hunter2", await second.KubectlAsync("get secret kept -o jsonpath='{.data.value}' | base64 -d"));
         Assert.Contains("--event-ttl=2h", await second.ApiServerManifestsAsync(), StringComparison.Ordinal);
     }

@@ -13,10 +13,13 @@ public sealed partial record KubernetesRelease(string Folder, string Version)
     public const string DefaultVersion = "v1.34.3";
 
     /// <summary>
-    /// The oldest supported minor version that conda-forge has in working order. It built 1.20 with Go 1.16, with which the API server
-    /// takes empty strings in custom resources for null.
+    /// The oldest supported minor version that every source has in working order. conda-forge built 1.20 with Go 1.16, with which the API
+    /// server takes empty strings in custom resources for null.
     /// </summary>
     public const string OldestVersion = "v1.21";
+
+    /// <summary>The environment variable that names a folder with binaries to take for <see cref="OldestVersion"/>.</summary>
+    public const string OldestVariable = "KUBE_OLDEST_BIN_DIR";
 
     /// <summary>The environment variable that names a folder with the binaries of any other release.</summary>
     public const string Variable = "KUBE_BIN_DIR";
@@ -54,6 +57,12 @@ public sealed partial record KubernetesRelease(string Folder, string Version)
     /// <param name="version">Like v1.33.4; v1.33 is the newest patch release that the source has.</param>
     public static async Task<KubernetesRelease> OfVersionAsync(string version, Progress progress, CancellationToken cancellationToken) =>
         await ReadAsync(await FetchedRelease.FolderAsync("kubernetes", Normalize(version), progress, cancellationToken), cancellationToken);
+
+    /// <summary>The oldest release to test: <see cref="OldestVariable"/> when set, else <see cref="OldestVersion"/>.</summary>
+    public static Task<KubernetesRelease> OldestAsync(Progress progress, CancellationToken cancellationToken) =>
+        DevPaths.Variable(OldestVariable) is { } given
+            ? ReadAsync(Path.GetFullPath(given), cancellationToken)
+            : OfVersionAsync(OldestVersion, progress, cancellationToken);
 
     /// <summary>The release that this one is upgraded from: <see cref="OlderVariable"/> when set, else the minor version before.</summary>
     public Task<KubernetesRelease> OlderAsync(Progress progress, CancellationToken cancellationToken) =>
