@@ -33,7 +33,10 @@ internal static class ConfiguredSets
     /// The set's ConfigMap; null if it does not exist. An empty one is treated as a mistake, because it would delete all objects of the
     /// set.
     /// </param>
-    internal static LoadedManifestSet Read(ManifestsReference entry, ConfigMap? map)
+    internal static LoadedManifestSet Read(ManifestsReference entry, ConfigMap? map) =>
+        Parse(entry, map) with { ConfigMap = entry.ConfigMap };
+
+    private static LoadedManifestSet Parse(ManifestsReference entry, ConfigMap? map)
     {
         var where = $"ConfigMap {ClusterNames.SystemNamespace}/{entry.ConfigMap}";
         if (map is null)
@@ -43,11 +46,20 @@ internal static class ConfiguredSets
             // `kubectl create configmap --from-file` puts a file that is not UTF-8, such as one of PowerShell, into binaryData.
             var files = (map.Data ?? new Dictionary<string, string>())
                 .Concat(map.BinaryData?.Select(file => KeyValuePair.Create(file.Key, Decode(file.Value))) ?? [])
-                .OrderBy(key => key.Key, StringComparer.Ordinal);
-            JsonObject[] objects = [.. files.SelectMany(file => ManifestText.Read(file.Key, file.Value))];
-            return objects.Length > 0
-                ? new LoadedManifestSet(entry.Name, new ManifestSet(entry.Name, objects), null)
-                : Unreadable(entry, $"{where} contains no manifest; add one, or remove the set from spec.manifests to delete its objects");
+                .OrderBy(file => file.Key, StringComparer.Ordinal)
+                .Select(file => (file.Key, Objects: ManifestText.Read(file.Key, file.Value)))
+                .ToList();
+            JsonObject[] objects = [.. files.SelectMany(file => file.Objects)];
+            if (objects.Length == 0)
+                return Unreadable(entry, $"{where} contains no manifest; add one, or remove the set from spec.manifests");
+
+            // An empty key is what a failed download leaves. The other keys are still applied.
+            var empty = string.Join(", ", files.Where(file => file.Objects.Count == 0).Select(file => file.Key));
+            return new LoadedManifestSet(
+                entry.Name,
+                new ManifestSet(entry.Name, objects),
+                empty.Length == 0 ? null : $"set {entry.Name} has no manifest in key {empty}; fill or remove the key in {where}"
+            );
         }
         catch (FormatException e)
         {

@@ -13,10 +13,21 @@ internal sealed record ManifestInventory(IReadOnlyList<(string Set, ManifestObje
 {
     public const string Name = "manifests-inventory";
     private const string Key = "objects";
+    private const string ConfigMapsKey = "configMaps";
+
+    /// <summary>The name of each set's ConfigMap, by the set's name. Inventories of earlier releases have none.</summary>
+    public IReadOnlyDictionary<string, string> ConfigMaps { get; init; } = new Dictionary<string, string>(StringComparer.Ordinal);
 
     /// <summary>Parses the inventory. Unreadable lines are skipped: at worst, an obsolete object is not deleted.</summary>
     public static ManifestInventory Of(ConfigMap? map) =>
-        new([.. (map?.Data?.GetValueOrDefault(Key) ?? "").Split('\n').Select(Parse).OfType<(string, ManifestObjectReference)>()]);
+        new([.. Lines(map, Key).Select(Parse).OfType<(string, ManifestObjectReference)>()])
+        {
+            ConfigMaps = Lines(map, ConfigMapsKey)
+                .Select(line => line.Split(' '))
+                .Where(words => words is [not "", not ""])
+                .DistinctBy(words => words[0], StringComparer.Ordinal)
+                .ToDictionary(words => words[0], words => words[1], StringComparer.Ordinal),
+        };
 
     /// <summary>Renders the inventory as a ConfigMap manifest.</summary>
     public JsonObject ToManifest() =>
@@ -25,7 +36,7 @@ internal sealed record ManifestInventory(IReadOnlyList<(string Set, ManifestObje
             ["apiVersion"] = "v1",
             ["kind"] = "ConfigMap",
             ["metadata"] = new JsonObject { ["name"] = Name, ["namespace"] = ClusterNames.SystemNamespace },
-            ["data"] = new JsonObject { [Key] = ToString() },
+            ["data"] = new JsonObject { [Key] = ToString(), [ConfigMapsKey] = ConfigMapsText() },
         };
 
     /// <summary>One line per object: set, API version, kind, namespace and name.</summary>
@@ -34,6 +45,15 @@ internal sealed record ManifestInventory(IReadOnlyList<(string Set, ManifestObje
             '\n',
             Objects.Select(one => $"{one.Set} {one.Object.ApiVersion} {one.Object.Kind} {one.Object.Namespace}/{one.Object.Name}")
         );
+
+    /// <summary>One line for each set that has objects: its name and its ConfigMap's.</summary>
+    private string ConfigMapsText() =>
+        string.Join(
+            '\n',
+            Objects.Select(one => one.Set).Distinct(StringComparer.Ordinal).Where(ConfigMaps.ContainsKey).Select(set => $"{set} {ConfigMaps[set]}")
+        );
+
+    private static string[] Lines(ConfigMap? map, string key) => (map?.Data?.GetValueOrDefault(key) ?? "").Split('\n');
 
     private static (string Set, ManifestObjectReference Object)? Parse(string line) =>
         line.Split(' ') is [{ Length: > 0 } set, var version, var kind, var place]

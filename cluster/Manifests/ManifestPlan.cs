@@ -5,24 +5,22 @@ namespace Cpctl.Cluster.Manifests;
 /// <summary>The objects to apply and to prune so that the cluster matches the manifest sets.</summary>
 /// <param name="ToApply">The objects in the order in which they are applied.</param>
 /// <param name="Leaving">
-/// Previously applied objects that are no longer in any set, in reverse order. Empty while any set is unreadable, because that set may
-/// still contain them.
+/// Previously applied objects that are no longer in any set, in reverse order. <see cref="PruneGuard"/> decides which of them may go.
 /// </param>
 /// <param name="Inventory">The inventory to write before anything is applied.</param>
-/// <param name="Problems">What is wrong with the sets themselves.</param>
+/// <param name="Problems">What is wrong with the sets themselves, each with the name of its set.</param>
 internal sealed record ManifestPlan(
     IReadOnlyList<(string Set, JsonObject Object)> ToApply,
     IReadOnlyList<(string Set, ManifestObjectReference Object)> Leaving,
     ManifestInventory Inventory,
-    IReadOnlyList<string> Problems
+    IReadOnlyList<(string Set, string Text)> Problems
 )
 {
     /// <param name="sets">The sets, in the order in which they are applied.</param>
     /// <param name="inventory">The stored inventory.</param>
     public static ManifestPlan Of(IReadOnlyList<LoadedManifestSet> sets, ManifestInventory inventory)
     {
-        var problems = sets.Select(set => set.Problem).OfType<string>().ToList();
-        var isComplete = problems.Count == 0;
+        var problems = sets.Where(set => set.Problem is not null).Select(set => (set.Name, set.Problem!)).ToList();
         var setOf = new Dictionary<(string, string, string, string), string>();
         var wanted = new List<(string Set, JsonObject Object)>();
         foreach (
@@ -38,17 +36,22 @@ internal sealed record ManifestPlan(
             }
             else
             {
-                problems.Add(
-                    $"{reference} is in set {setOf[reference.Identity]} and again in set {set}, which is ignored; remove one of them"
-                );
+                var first = setOf[reference.Identity];
+                problems.Add((set, $"{reference} is in set {first} and again in set {set}, which is ignored; remove one of them"));
             }
         }
 
+        var configMaps = new Dictionary<string, string>(inventory.ConfigMaps, StringComparer.Ordinal);
+        foreach (var set in sets.Where(set => set.ConfigMap is not null))
+            configMaps[set.Name] = set.ConfigMap!;
         (string Set, ManifestObjectReference Object)[] left = [.. inventory.Objects.Where(one => !setOf.ContainsKey(one.Object.Identity))];
         return new ManifestPlan(
             [.. wanted.OrderBy(one => Rank((string)one.Object["kind"]!))],
-            isComplete ? [.. Enumerable.Reverse(left)] : [],
-            new ManifestInventory([.. left, .. wanted.Select(one => (one.Set, ManifestObjectReference.Of(one.Object)))]),
+            [.. Enumerable.Reverse(left)],
+            new ManifestInventory([.. left, .. wanted.Select(one => (one.Set, ManifestObjectReference.Of(one.Object)))])
+            {
+                ConfigMaps = configMaps,
+            },
             problems
         );
     }
@@ -64,6 +67,10 @@ internal sealed record ManifestPlan(
 }
 
 /// <summary>The result of loading a manifest set.</summary>
-/// <param name="Set">Null when it can't be read.</param>
-/// <param name="Problem">Why the set can't be read, and what to do; null if it can.</param>
-public sealed record LoadedManifestSet(string Name, ManifestSet? Set, string? Problem);
+/// <param name="Set">The objects that could be read; null for none.</param>
+/// <param name="Problem">Why the set can't be read in full, and what to do; null if it can.</param>
+public sealed record LoadedManifestSet(string Name, ManifestSet? Set, string? Problem)
+{
+    /// <summary>The name of the set's ConfigMap; null for a set that cpctl renders from the spec.</summary>
+    public string? ConfigMap { get; init; }
+}

@@ -14,9 +14,10 @@ internal sealed class ManifestRun(IKubernetesClient client, IObjectClient admin)
 {
     private readonly ServedKinds _kinds = new(admin);
     private readonly HashSet<string> _applied = new(StringComparer.Ordinal);
-    private readonly HashSet<(string Kind, string Name)> _refused = [];
+    private readonly List<(string Set, ManifestObjectReference Object)> _refused = [];
     private readonly List<string> _problems = [];
     private readonly List<string> _kept = [];
+    private readonly List<string> _waiting = [];
     private bool _isSilent;
 
     /// <summary>The objects that this run has pruned.</summary>
@@ -33,7 +34,7 @@ internal sealed class ManifestRun(IKubernetesClient client, IObjectClient admin)
     )
     {
         var plan = ManifestPlan.Of(sets, stored);
-        _problems.AddRange(plan.Problems);
+        _problems.AddRange(plan.Problems.Select(problem => problem.Text));
         try
         {
             await WriteAsync(plan.Inventory, stored, cancellationToken);
@@ -47,24 +48,28 @@ internal sealed class ManifestRun(IKubernetesClient client, IObjectClient admin)
 
         foreach (var (set, manifest) in plan.ToApply)
             await ApplyAsync(set, manifest, cancellationToken);
+        var guard = await PruneGuard.ReadAsync(admin, sets, plan, cancellationToken);
         var gone = new HashSet<ManifestObjectReference>();
-        foreach (var (_, reference) in plan.Leaving)
+        foreach (var (set, reference) in plan.Leaving)
         {
-            if (await IsGoneAsync(reference, cancellationToken))
+            var evidence = guard.Decide(set, reference, _refused);
+            if (evidence == Evidence.InDoubt && sets.All(one => one.Name != set || one.Set is not null))
+                _waiting.Add(reference.ToString());
+            if (evidence is Evidence.GivenUp or Evidence.Unknown && await IsGoneAsync(reference, evidence, cancellationToken))
                 gone.Add(reference);
         }
 
         await WriteAsync(
-            new ManifestInventory([.. plan.Inventory.Objects.Where(one => !gone.Contains(one.Object))]),
+            plan.Inventory with { Objects = [.. plan.Inventory.Objects.Where(one => !gone.Contains(one.Object))] },
             plan.Inventory,
             cancellationToken
         );
-        return new ManifestsReport(sets.Count, _applied.Count, _problems, _kept);
+        return new ManifestsReport(sets.Count, _applied.Count, _problems, _kept) { KeptSets = guard.KeptSets, Waiting = _waiting };
     }
 
     private async Task WriteAsync(ManifestInventory inventory, ManifestInventory stored, CancellationToken cancellationToken)
     {
-        if (inventory.ToString() != stored.ToString())
+        if (!JsonNode.DeepEquals(inventory.ToManifest(), stored.ToManifest()))
             await client.ApplyAsync(inventory.ToManifest(), AppliedObject.FieldManager, cancellationToken);
     }
 
@@ -104,7 +109,7 @@ internal sealed class ManifestRun(IKubernetesClient client, IObjectClient admin)
 
         void Refused(string why)
         {
-            _refused.Add((reference.Kind, reference.Name));
+            _refused.Add((set, reference));
             _problems.Add($"{reference} of set {set}: {why}");
         }
     }
@@ -125,11 +130,8 @@ internal sealed class ManifestRun(IKubernetesClient client, IObjectClient admin)
     }
 
     /// <summary>Prunes an object that has left the sets, and returns whether it may leave the inventory too.</summary>
-    private async Task<bool> IsGoneAsync(ManifestObjectReference reference, CancellationToken cancellationToken)
+    private async Task<bool> IsGoneAsync(ManifestObjectReference reference, Evidence evidence, CancellationToken cancellationToken)
     {
-        // The rejected object may be this same object under another API group.
-        if (_refused.Contains((reference.Kind, reference.Name)))
-            return false;
         try
         {
             if (await _kinds.FindAsync(reference, cancellationToken) is not { } place)
@@ -138,6 +140,7 @@ internal sealed class ManifestRun(IKubernetesClient client, IObjectClient admin)
             switch (PruneRule.Decide(stored, _applied))
             {
                 case Pruning.Keep:
+                case Pruning.Delete when evidence != Evidence.GivenUp:
                     _kept.Add(reference.ToString());
                     return false;
                 case Pruning.Delete:

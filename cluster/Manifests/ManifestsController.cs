@@ -55,7 +55,8 @@ public sealed partial class ManifestsController : ControlPlaneController
         );
         Follow(caches.ConfigMaps, change =>
             ResetBackoffIf(
-                caches.ControlPlanes.List().Any(one => one.Spec.Manifests.Any(entry => entry.ConfigMap == change.Object.Metadata.Name))
+                (change.Type == WatchEventType.Deleted && _report is not { KeptSets.Count: 0 })
+                || caches.ControlPlanes.List().Any(one => one.Spec.Manifests.Any(entry => entry.ConfigMap == change.Object.Metadata.Name))
             )
         );
     }
@@ -75,7 +76,7 @@ public sealed partial class ManifestsController : ControlPlaneController
         }
         catch (Exception e) when (e is not OperationCanceledException)
         {
-            _report = new ManifestsReport(0, 0, [$"manifests can't be applied: {e.Message}"], _report?.Kept ?? []);
+            _report = new ManifestsReport(0, 0, [$"manifests can't be applied: {e.Message}"], _report?.Kept ?? []) { KeptSets = _report?.KeptSets ?? [] };
             throw;
         }
     }
@@ -98,7 +99,8 @@ public sealed partial class ManifestsController : ControlPlaneController
                 var run = new ManifestRun(_client, admin);
                 report = await run.RunAsync(sets, inventory, cancellationToken);
                 report = report with { Stopped = _stopped.Observe(run.Workloads) };
-                waits = run.Workloads.Values.Any(pods => !pods.AreComplete);
+                // No cache shows the deletion of CoreDNS's ConfigMap, which is in another namespace.
+                waits = run.Workloads.Values.Any(pods => !pods.AreComplete) || report.KeptSets.Any(set => OwnSets.Contains(set.Name));
                 if (run.Deleted.Count > 0)
                     LogDeleted(_logger, string.Join(", ", run.Deleted));
             });

@@ -9,4 +9,21 @@ public sealed record ManifestsReport(int Sets, int Applied, IReadOnlyList<string
 {
     /// <summary>One clause for each applied workload that has no available pod.</summary>
     public IReadOnlyList<string> Stopped { get; init; } = [];
+
+    /// <summary>The sets that have left the spec, and whose objects stay until their ConfigMaps are deleted.</summary>
+    public IReadOnlyList<KeptSet> KeptSets { get; init; } = [];
+
+    /// <summary>Objects that are in no set any more, and that stay until the problems are solved.</summary>
+    public IReadOnlyList<string> Waiting { get; init; } = [];
+}
+
+/// <summary>A set that has left the spec while its ConfigMap exists.</summary>
+/// <param name="Command">The command that deletes the set's objects for good.</param>
+public sealed record KeptSet(string Name, string Command)
+{
+    /// <summary>What is the case, as a clause.</summary>
+    public string What => $"set {Name} has left the spec; its objects are kept, but no longer updated or repaired";
+
+    /// <summary>What to do, as a clause.</summary>
+    public string Remedy => $"add it again, or delete its objects with `{Command}`";
 }

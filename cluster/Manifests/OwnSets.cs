@@ -28,7 +28,7 @@ internal static class OwnSets
             : [.. revisions.Running(nodes).Select(revision => NodeSettings.Of(revision).Version)];
 
     /// <param name="name">The name of the set.</param>
-    /// <param name="set">Null keeps what is applied; a set without objects deletes it.</param>
+    /// <param name="set">Null keeps what is applied; a set without objects has left the spec.</param>
     public static IReadOnlyList<LoadedManifestSet> Loaded(string name, ManifestSet? set) =>
         set switch
         {

@@ -1,5 +1,6 @@
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Contract.Status;
+using Cpctl.Api.Contract.Text;
 using Cpctl.Cluster.Manifests;
 
 namespace Cpctl.Cluster.Status;
@@ -15,8 +16,10 @@ public sealed class ManifestsRule(Func<ManifestsReport?> lastReport) : IConditio
     {
         if (lastReport() is not { } report)
             return Before(controlPlane);
+        var keptSets = string.Concat(report.KeptSets.Select(set => $"; {set.What}: {set.Remedy}"));
         if (report.Problems.Count > 0)
         {
+            var waiting = report.Waiting.Count == 0 ? "" : $"; in no set any more, but kept until then: {FewNames.Of(report.Waiting)}";
             var more =
                 report.Problems.Count > MaxListed
                     ? $"; and {report.Problems.Count - MaxListed} more, which the log of the leading operator lists"
@@ -24,7 +27,7 @@ public sealed class ManifestsRule(Func<ManifestsReport?> lastReport) : IConditio
             return Verdict.False(
                 ConditionTypes.ManifestsApplied,
                 ConditionReasons.ManifestsRefused,
-                string.Join("; ", report.Problems.Take(MaxListed)) + more
+                string.Join("; ", report.Problems.Take(MaxListed)) + more + waiting + keptSets
             );
         }
 
@@ -34,6 +37,7 @@ public sealed class ManifestsRule(Func<ManifestsReport?> lastReport) : IConditio
                 ? ""
                 : $"; in no set any more, but kept because others may need them or their data: {string.Join(", ", report.Kept)}"
                     + $"; delete them with kubectl, or remove their label {AppliedObject.Label}";
+        kept += keptSets;
         if (report.Stopped.Count > 0)
         {
             return Verdict.True(
@@ -44,7 +48,7 @@ public sealed class ManifestsRule(Func<ManifestsReport?> lastReport) : IConditio
             );
         }
 
-        return (report.Sets, report.Kept.Count) switch
+        return (report.Sets, kept.Length) switch
         {
             (0, 0) => null,
             (_, 0) => Verdict.True(ConditionTypes.ManifestsApplied, ConditionReasons.AsExpected, applied),

@@ -63,6 +63,12 @@ public sealed class ManifestsTests(SharedCluster cluster) : IAsyncLifetime
         await HasWidgetAsync("large");
         Assert.Equal("", await Node.KubectlAsync("-n manifests-test get configmaps leaves -o name --ignore-not-found"));
 
+        await PatchAsync("[]");
+
+        await HasConditionAsync("True ObjectsKept", "kubectl -n cpctl-system delete configmap manifests-test");
+        await HasWidgetAsync("large");
+
+        await PatchAsync("""[{"name":"manifests-test","configMap":"manifests-test"}]""");
         await Node.KubectlAsync("-n cpctl-system delete configmap/manifests-test");
 
         await HasConditionAsync("False ManifestsRefused", "ConfigMap cpctl-system/manifests-test does not exist");

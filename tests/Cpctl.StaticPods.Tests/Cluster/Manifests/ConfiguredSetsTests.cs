@@ -46,6 +46,28 @@ public class ConfiguredSetsTests
         Assert.Contains(problem, reading.Problem, StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("")]
+    [InlineData("0A")]
+    [InlineData("00000000")]
+    [InlineData("1F8B0800000000000003")]
+    [InlineData("23FFFE")]
+    public void Read_KeyThatIsEmptyOrBinary_IsAProblemThatNamesIt(string hex)
+    {
+        var map = Map(("b.yaml", Manifest("b"))) with { BinaryData = new Dictionary<string, byte[]> { ["a.yaml"] = Convert.FromHexString(hex) } };
+
+        Assert.Contains("a.yaml", ConfiguredSets.Read(Entry, map).Problem, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void Read_OneEmptyKey_StillGivesTheOthersObjects()
+    {
+        var reading = ConfiguredSets.Read(Entry, Map(("a.yaml", ""), ("b.yaml", Manifest("b"))));
+
+        Assert.Single(reading.Set!.Objects);
+        Assert.Contains("has no manifest in key a.yaml", reading.Problem, StringComparison.Ordinal);
+    }
+
     private static string Manifest(string name) => $"{{apiVersion: v1, kind: ConfigMap, metadata: {{name: {name}}}}}";
 
     private static ConfigMap Map(params (string Key, string Text)[] data) =>

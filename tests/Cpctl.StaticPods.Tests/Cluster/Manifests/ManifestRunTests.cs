@@ -19,6 +19,9 @@ public class ManifestRunTests
         """;
 
     private const string Widget = "{apiVersion: example.org/v1, kind: Widget, metadata: {name: w}}";
+    private const string Deployment = "{apiVersion: apps/v1, kind: Deployment, metadata: {name: d}}";
+    private const string Sources = "/api/v1/namespaces/cpctl-system/configmaps/";
+    private const string One = "/api/v1/namespaces/default/configmaps/one";
     private readonly FakeKubernetes _kubernetes = new();
     private readonly FakeObjects _objects = new();
 
@@ -105,6 +108,97 @@ public class ManifestRunTests
         Assert.Equal(3, _objects.Paths.Count());
         Assert.Equal(["set a can't be read"], report.Problems);
         Assert.Equal(3, Inventory.Objects.Count);
+    }
+
+    [Fact]
+    public async Task Run_SetLeavesTheSpec_IsKeptUntilItsConfigMapIsDeleted()
+    {
+        await CreateConfigMapAsync("of-a");
+        await RunAsync(Set("a", Map("one")));
+        await RunAsync();
+
+        Assert.Equal([new KeptSet("a", "kubectl -n cpctl-system delete configmap of-a")], (await RunAsync()).KeptSets);
+        Assert.Contains(One, _objects.Paths);
+
+        await DeleteAsync(Sources + "of-a");
+
+        Assert.Empty((await RunAsync()).KeptSets);
+        Assert.Empty(_objects.Paths);
+    }
+
+    [Fact]
+    public async Task Run_SetIsRenamed_PrunesWhatItsConfigMapLacks()
+    {
+        await CreateConfigMapAsync("of-a");
+        await RunAsync(Set("a", Map("one"), Map("two")));
+
+        Assert.Empty((await RunAsync(Set("b", Map("two")) with { ConfigMap = "of-a" })).KeptSets);
+        Assert.DoesNotContain(One, _objects.Paths);
+    }
+
+    [Fact]
+    public async Task Run_RemovedSetInTheInventoryOfAnEarlierRelease_IsLeftToAPerson()
+    {
+        await RunAsync(Set("a", Map("one")) with { ConfigMap = null });
+
+        Assert.Equal(["ConfigMap one"], (await RunAsync()).Kept);
+        Assert.Equal([One], _objects.Paths);
+    }
+
+    [Fact]
+    public async Task Run_DnsLeavesTheSpec_IsKeptUntilItsCorefileIsDeleted()
+    {
+        await RunAsync(Set(ManifestsReference.Dns, Map("corefile", "kube-system"), Deployment) with { ConfigMap = null });
+
+        Assert.Equal("kubectl -n kube-system delete configmap corefile", Assert.Single((await RunAsync()).KeptSets).Command);
+
+        await DeleteAsync("/api/v1/namespaces/kube-system/configmaps/corefile");
+        await RunAsync();
+
+        Assert.Empty(_objects.Paths);
+    }
+
+    [Theory]
+    [InlineData("the replacement is refused")]
+    [InlineData("another kind is refused")]
+    [InlineData("a kind is not served")]
+    [InlineData("an object is given twice")]
+    [InlineData("a key is empty")]
+    [InlineData("the replacement in another set is refused")]
+    [InlineData("the successor of the set has a problem")]
+    public async Task Run_ProblemThatMayExplainAnAbsence_DeletesNothingUntilItIsSolved(string problem)
+    {
+        await RunAsync(Set("a", Map("one"), Map("two")));
+        Refuse(problem == "another kind is refused" ? "d" : "new");
+
+        var report = await RunAsync(
+            problem switch
+            {
+                "the replacement is refused" => [Set("a", Map("new"), Map("two"))],
+                "another kind is refused" => [Set("a", Deployment, Map("two"))],
+                "a kind is not served" => [Set("a", Widget, Map("two"))],
+                "an object is given twice" => [Set("a", Map("two"), Map("two"))],
+                "a key is empty" => [Set("a", Map("two")) with { Problem = "no manifest in key one.yaml" }],
+                "the replacement in another set is refused" => [Set("a", Map("two")), Set("b", Map("new"))],
+                _ => [Set("b", Widget, Map("two"))],
+            }
+        );
+
+        Assert.Contains(One, _objects.Paths);
+        Assert.Equal(["ConfigMap one"], report.Waiting);
+
+        await RunAsync(Set("a", Map("two")));
+
+        Assert.DoesNotContain(One, _objects.Paths);
+    }
+
+    [Fact]
+    public async Task Run_UnrelatedProblemOfAnotherSet_DoesNotStopPruning()
+    {
+        await RunAsync(Set("a", Map("one"), Map("two")));
+        await RunAsync(Set("a", Map("two")), Set("b", Widget));
+
+        Assert.DoesNotContain(One, _objects.Paths);
     }
 
     [Fact]
@@ -199,7 +293,19 @@ public class ManifestRunTests
     }
 
     private static LoadedManifestSet Set(string name, params string[] manifests) =>
-        new(name, new ManifestSet(name, [.. manifests.SelectMany(text => ManifestText.Read("a.yaml", text))]), null);
+        new(name, new ManifestSet(name, [.. manifests.SelectMany(text => ManifestText.Read("a.yaml", text))]), null) { ConfigMap = $"of-{name}" };
+
+    private Task<JsonObject> CreateConfigMapAsync(string name) =>
+        _objects.ApplyAsync(Sources + name, JsonNode.Parse(Map(name))!.AsObject(), "kubectl", force: false, TestContext.Current.CancellationToken);
+
+    private Task<bool> DeleteAsync(string path) =>
+        _objects.DeleteAsync(path, (string)_objects[path]["metadata"]!["uid"]!, TestContext.Current.CancellationToken);
+
+    private void Refuse(string name) =>
+        _objects.Refuse = write =>
+            write.EndsWith($"/{name}", StringComparison.Ordinal)
+                ? new KubernetesApiException(HttpStatusCode.UnprocessableEntity, "Invalid", "metadata.name: Invalid value")
+                : null;
 
     private static string Map(string name, string? ns = null, string value = "") =>
         new JsonObject
