@@ -41,7 +41,10 @@ public sealed class BootstrapRequest(IHost host, ICri cri, NodePaths paths, Time
         };
         if (BootstrapRecord.TryLoad(paths) is { } begun && BootstrapJournal.Finished(paths) is null)
         {
-            RefuseDrift(arguments.ChecksOnly ? begun.WithoutFiles() : begun, given);
+            if (arguments.ChecksOnly)
+                RefuseDrift(begun.WithoutFiles(), given with { Given = ManifestFiles.RemoveFrom(given.Given, begun.Manifests) });
+            else
+                RefuseDrift(begun, given);
             return new Resolved(begun, IsResumed: true, AlreadyDone: null) { Provided = provided, RegistryCredentials = credentials };
         }
 

@@ -47,11 +47,11 @@ internal static class ManifestFiles
         return problems.Count == 0 ? maps : throw Bad(problems);
     }
 
-    /// <summary>Appends one manifest set per file to the configuration's spec.manifests.</summary>
-    /// <exception cref="CpctlException">Bad input (2): the configuration already has a set of the same name.</exception>
+    /// <summary>Appends one manifest set per file to the configuration's spec.manifests, unless it has that very entry.</summary>
+    /// <exception cref="CpctlException">Bad input (2): the configuration has a set of the same name with another ConfigMap.</exception>
     public static ControlPlane AddTo(ControlPlane controlPlane, IReadOnlyList<ConfigMap> maps)
     {
-        ManifestsReference[] sets = [.. maps.Select(SetOf)];
+        ManifestsReference[] sets = [.. maps.Select(SetOf).Except(controlPlane.Spec.Manifests)];
         var taken = controlPlane
             .Spec.Manifests.Select(entry => entry.Name)
             .Intersect(sets.Select(set => set.Name), StringComparer.Ordinal)
@@ -64,7 +64,15 @@ internal static class ManifestFiles
             : throw Bad([$"spec.manifests of the configuration has the set {string.Join(", ", taken)} already"]);
     }
 
-    /// <summary>The configuration as it was before <see cref="AddTo"/>.</summary>
+    /// <summary>Asks the user to keep the files' sets in the configuration file, which cpctl never writes; null without files.</summary>
+    public static string? Reminder(ControlPlaneSpec spec, IReadOnlyList<ConfigMap> maps) =>
+        maps.Count == 0
+            ? null
+            : "The cluster has the sets of --manifest. If you apply your configuration file later, make sure that its spec has them too:\n"
+                + "  manifests:"
+                + string.Concat(spec.Manifests.Select(set => $"\n  - {{name: \"{set.Name}\", configMap: \"{set.ConfigMap}\"}}"));
+
+    /// <summary>The configuration without the sets of these files.</summary>
     public static ControlPlane RemoveFrom(ControlPlane controlPlane, IReadOnlyList<ConfigMap> maps)
     {
         var sets = maps.Select(map => SetOf(map).Name).ToHashSet(StringComparer.Ordinal);

@@ -17,6 +17,8 @@ public static class NextSteps
         var admin = installation.Paths.OnNode(installation.Paths.AdminKubeconfig);
         var record = installation.Record;
         var missing = Missing(record.ControlPlane.Spec, record.Manifests, installation.Paths, isRestored);
+        if (ManifestFiles.Reminder(record.ControlPlane.Spec, record.Manifests) is { } reminder)
+            missing = missing.Prepend(reminder);
         return TerminalLine.Of(
             $"""
 

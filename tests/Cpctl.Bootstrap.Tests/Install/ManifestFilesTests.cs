@@ -1,4 +1,5 @@
 using Cpctl.Api.Contract;
+using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Bootstrap.Install;
 
@@ -70,6 +71,18 @@ public sealed class ManifestFilesTests : IDisposable
         var controlPlane = new ControlPlane { Spec = { Manifests = [new ManifestsReference { Name = "a", ConfigMap = "own" }] } };
 
         Assert.Throws<CpctlException>(() => ManifestFiles.AddTo(controlPlane, [ManifestFiles.ToConfigMap("a.yaml", Good)]));
+    }
+
+    [Fact]
+    public void Reminder_AddedToTheConfiguration_GivesTheSameSetsWithTheSameFiles()
+    {
+        ConfigMap[] maps = [ManifestFiles.ToConfigMap("10.yaml", Good), ManifestFiles.ToConfigMap("net.yaml", Good)];
+        var installed = ManifestFiles.AddTo(new ControlPlane(), maps).Spec;
+        var lines = ManifestFiles.Reminder(installed, maps)!.Split('\n', 2)[1];
+
+        var file = ClusterConfigReader.Read($"apiVersion: {OwnApi.Current}\nkind: ControlPlane\nspec:\n  version: v1.20.2\n{lines}", "f");
+
+        Assert.Equal(installed.Manifests, ManifestFiles.AddTo(file.OrThrow(), maps).Spec.Manifests);
     }
 
     private string File(string name, string text)
