@@ -4,6 +4,7 @@ using Cpctl.Api.Kubernetes.Resilience;
 using Cpctl.Api.Node;
 using Cpctl.Api.Node.Cri;
 using Cpctl.Bootstrap.Kubelets;
+using Cpctl.Machines.Service;
 
 namespace Cpctl.Bootstrap.Reset;
 
@@ -24,7 +25,8 @@ internal sealed class NodeCleaning(
 
     /// <param name="destroyKeys">Destroys the node's keys instead of archiving them, because another node holds the signers.</param>
     /// <param name="say">Receives progress messages.</param>
-    public async Task RunAsync(bool destroyKeys, Action<string> say, CancellationToken cancellationToken)
+    /// <returns>What the user should know about the machine, as a sentence; null when there is nothing to say.</returns>
+    public async Task<string?> RunAsync(bool destroyKeys, Action<string> say, CancellationToken cancellationToken)
     {
         // Archive all files of this reset in one folder.
         var folder = Path.Combine(paths.ArchiveDirectory, CompactTime.Seconds(time.GetUtcNow()) + "-reset");
@@ -45,6 +47,9 @@ internal sealed class NodeCleaning(
         // Archive the manifests again, because the agent may have rewritten them before its pod stopped.
         PutManifestsAside(archive);
         await slots.RemoveAsync(cancellationToken);
+
+        // Undo the pool's configuration now: the machine service has stopped, no pod needs its files, and its ledger is not archived yet.
+        var advice = await MachineRelease.RunAsync(paths, say, cancellationToken);
         if (destroyKeys)
         {
             // Destroy the keys before archiving: a rerun would not find keys that were already moved.
@@ -56,6 +61,7 @@ internal sealed class NodeCleaning(
             archive.Move(trace, NameOf(trace), Path.GetDirectoryName(trace) == paths.EtcdDataDirectory ? paths.EtcdArchiveDirectory : null);
         File.Delete(paths.AgentSocket);
         File.Delete(paths.MachineReportFile);
+        return advice;
     }
 
     /// <summary>Flattens the full path into one name, because several folders are called pki.</summary>

@@ -37,8 +37,8 @@ public sealed class NodeReset(NodeServices services, KubernetesClientOptions opt
             ResetSequence.Phases(plan),
             async progress =>
             {
-                await sequence.RunAsync(plan, situation, destroyKeys: holder is not null, progress, cancellationToken);
-                return Result(situation, holder);
+                var advice = await sequence.RunAsync(plan, situation, destroyKeys: holder is not null, progress, cancellationToken);
+                return Result(situation, holder) + (advice is null ? "" : TerminalLine.Of($"{advice}\n"));
             },
             cancellationToken
         );
@@ -63,7 +63,8 @@ public sealed class NodeReset(NodeServices services, KubernetesClientOptions opt
         var who = situation.Identity is { } identity ? $"node {identity.Name} of cluster {identity.ClusterId}" : "this machine";
         var leave = plan.Kind == ResetKind.LeaveFirst ? "leave etcd and the API, then " : "";
         return $"reset would make {who} {leave}stop everything and move its files to {services.Paths.ArchiveDirectory}; "
-            + $"the cluster's keys are destroyed instead if another node holds them. Reason: {plan.Reason}.";
+            + "the cluster's keys are destroyed instead if another node holds them. "
+            + $"What a NodePool has configured on the machine is undone. Reason: {plan.Reason}.";
     }
 
     private static CpctlException Refused(ResetPlan plan) =>

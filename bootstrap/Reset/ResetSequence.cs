@@ -62,7 +62,8 @@ internal sealed class ResetSequence(NodeServices services, KubernetesClientOptio
     /// <param name="cancellationToken">Interrupts the reset; running it again resumes.</param>
     /// <exception cref="CpctlException">Refused (3): the situation has changed since the plan was made. Errors of the phases pass
     /// through.</exception>
-    public async Task RunAsync(
+    /// <returns>What the user should know about the machine, as a sentence; null when there is nothing to say.</returns>
+    public async Task<string?> RunAsync(
         ResetPlan plan,
         ResetSituation situation,
         bool destroyKeys,
@@ -97,7 +98,9 @@ internal sealed class ResetSequence(NodeServices services, KubernetesClientOptio
             polling,
             services.Time
         );
-        await PhaseAsync(CleanPhase, progress, () => cleaning.RunAsync(destroyKeys, progress.Report, cancellationToken));
+        string? advice = null;
+        await PhaseAsync(CleanPhase, progress, async () => advice = await cleaning.RunAsync(destroyKeys, progress.Report, cancellationToken));
+        return advice;
     }
 
     private static async Task PhaseAsync(string name, IPhaseProgress progress, Func<Task> work)

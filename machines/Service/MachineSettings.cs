@@ -10,6 +10,7 @@ internal sealed class MachineSettings
     private readonly Action<string> _log;
     private readonly FileSettings _files;
     private readonly UnitSettings _units;
+    private readonly KernelParameters _kernel;
     private readonly KubeletPackage _package;
     private readonly ContainerdEffect _containerd;
     private readonly Comparison[] _inOrder;
@@ -21,14 +22,14 @@ internal sealed class MachineSettings
         _units = new UnitSettings(ledger, new Systemd(programs));
         _package = new KubeletPackage(paths, ledger, programs);
         _containerd = new ContainerdEffect(paths, programs);
-        var kernel = new KernelParameters(paths, ledger, programs);
+        _kernel = new KernelParameters(paths, ledger, programs);
         // The order matters: units stop before their files go, files define package sources and module options, modules add sysctls.
         _inOrder =
         [
             _units.ReleasedAsync,
             _files.CompareAsync,
-            kernel.ModulesAsync,
-            kernel.SysctlsAsync,
+            _kernel.ModulesAsync,
+            _kernel.SysctlsAsync,
             _package.CompareAsync,
             _units.RestartsAsync,
             _units.CompareAsync,
@@ -58,6 +59,15 @@ internal sealed class MachineSettings
         ChangeAsync(
             [.. _inOrder, _package.BeforeAsync, _package.CompareAsync, _units.RestartsAsync],
             good,
+            stopsAtProblem: false,
+            cancellationToken
+        );
+
+    /// <summary>Undoes everything in the ledger on a node that leaves its cluster. The kubelet stays stopped.</summary>
+    public Task<string?> ReleaseAllAsync(CancellationToken cancellationToken) =>
+        ChangeAsync(
+            [_units.ReleasedAsync, _files.CompareAsync, _kernel.SysctlsAsync, _package.CompareAsync, _units.RestartsWithoutKubeletAsync],
+            new MachineConfiguration(),
             stopsAtProblem: false,
             cancellationToken
         );

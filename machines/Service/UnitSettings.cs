@@ -21,6 +21,18 @@ internal sealed class UnitSettings(MachineLedger ledger, Systemd systemd)
                 .Select(unit => new MachineChange($"{unit} has not taken up its new files", () => RestartAsync(unit, cancellationToken))),
         ]);
 
+    /// <summary>Like <see cref="RestartsAsync"/>, but systemd only rereads the kubelet's files and does not start it.</summary>
+    public async Task<IReadOnlyList<MachineChange>> RestartsWithoutKubeletAsync(MachineConfiguration wanted, CancellationToken cancellationToken)
+    {
+        if (ledger.Entries.Restarts.Contains(Systemd.Kubelet))
+        {
+            await systemd.RunAsync(["daemon-reload"], cancellationToken);
+            ledger.Update(entries => entries.Restarts.Remove(Systemd.Kubelet));
+        }
+
+        return await RestartsAsync(wanted, cancellationToken);
+    }
+
     public async Task<IReadOnlyList<MachineChange>> CompareAsync(MachineConfiguration wanted, CancellationToken cancellationToken)
     {
         var changes = new List<MachineChange>();

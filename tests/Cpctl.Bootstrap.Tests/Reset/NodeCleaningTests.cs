@@ -1,3 +1,4 @@
+using Cpctl.Api.Contract;
 using Cpctl.Api.Kubernetes.Resilience;
 using Cpctl.Bootstrap.Kubelets;
 using Cpctl.Bootstrap.Reset;
@@ -79,4 +80,39 @@ public sealed class NodeCleaningTests : IDisposable
         Assert.Equal(destroyed ? 0 : keys.Length, left.Count(text => text.Contains("KEY OF", StringComparison.Ordinal)));
         Assert.Contains("certificate", left);
     }
+
+    [Fact]
+    public async Task Run_FileOfThePool_MovesToTheArchive()
+    {
+        var token = TemporaryNode.Write(_node.Paths.At("etc/shipper/token"), "secret");
+        TemporaryNode.Write(Ledger, """{"files": {"/etc/shipper/token": {"restart": [], "reboot": false}}}""");
+
+        await CleanAsync();
+
+        Assert.False(File.Exists(token));
+        Assert.Single(Directory.GetFiles(_node.Paths.ArchiveDirectory, "token", SearchOption.AllDirectories));
+    }
+
+    [Fact]
+    public async Task Run_DamagedLedger_FailsBeforeItIsArchived()
+    {
+        TemporaryNode.Write(Ledger, "{");
+
+        var error = await Assert.ThrowsAsync<CpctlException>(CleanAsync);
+
+        Assert.Contains("ledger.json is damaged", error.Why, StringComparison.Ordinal);
+        Assert.True(File.Exists(Ledger));
+    }
+
+    private string Ledger => Path.Combine(_node.Paths.MachineDirectory, "ledger.json");
+
+    private Task<string?> CleanAsync() =>
+        new NodeCleaning(
+            _node.Paths,
+            _cri,
+            _slots,
+            new KubeletSupervision(new FakeHost(), _node.Paths),
+            new Polling(TimeProvider.System),
+            TimeProvider.System
+        ).RunAsync(destroyKeys: false, _ => { }, TestContext.Current.CancellationToken);
 }

@@ -28,6 +28,34 @@ public sealed class MachineServiceTests : IDisposable
     public void Dispose() => _machine.Dispose();
 
     [Fact]
+    public async Task Release_ConfiguredMachine_IsAsItWasAndItsKubeletIsNotStarted()
+    {
+        var before = _machine.Everything;
+        var dropIn = OfEachKind.Replace("units: [", "units: [{name: kubelet.service, dropIns: {a.conf: x}}, ", StringComparison.Ordinal);
+        await _machine.GiveAsync(ConfigurationOf(dropIn, package: "1.20.1"));
+        Assert.Equal(Applied, await _machine.ConfirmAsync());
+        _machine.Restarts.Clear();
+
+        Assert.Null(await _machine.ReleaseAsync());
+        Assert.Null(await _machine.ReleaseAsync());
+
+        Assert.Equal(before, _machine.Everything);
+        Assert.Equal([Systemd.Containerd], _machine.Restarts);
+        Assert.Equal(Password, _machine.Read("/var/lib/cpctl/machine/replaced/etc/shipper/token"));
+    }
+
+    [Fact]
+    public async Task Release_FileThatTakesEffectAtBoot_AsksForARebootAndDoesNone()
+    {
+        await _machine.GiveAsync(ConfigurationOf(WithReboot));
+        _machine.Boot();
+        await _machine.WaitAsync(TimeSpan.Zero);
+
+        Assert.StartsWith("Reboot the machine", await _machine.ReleaseAsync(), StringComparison.Ordinal);
+        Assert.Equal(("own", 1), (_machine.Read("/etc/motd"), _machine.Reboots));
+    }
+
+    [Fact]
     public async Task Configuration_ConfirmedAndThenWithdrawn_LeavesTheMachineAsItWas()
     {
         var before = _machine.Everything;

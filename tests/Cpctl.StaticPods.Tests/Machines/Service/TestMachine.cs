@@ -100,6 +100,10 @@ internal sealed class TestMachine : IDisposable
         return Status.Phase;
     }
 
+    /// <summary>Does what <c>cpctl reset</c> does to the machine's configuration.</summary>
+    public Task<string?> ReleaseAsync() =>
+        MachineRelease.RunAsync(Paths, new HostPrograms(RunAsync), Log.Add, TestContext.Current.CancellationToken);
+
     public void Boot()
     {
         _goesDown = false;
