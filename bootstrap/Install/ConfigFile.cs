@@ -1,5 +1,4 @@
 using System.Text.Json;
-using System.Text.Json.Nodes;
 using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
@@ -43,13 +42,12 @@ public static class ConfigFile
     public static async Task<ControlPlane> ReadForeignClusterAsync(string file, CancellationToken cancellationToken) =>
         (await ReadAsync(file, spec => [.. RunProblems(spec), .. ForeignClusterProblems(spec)], cancellationToken)).ControlPlane;
 
-    /// <summary>Reads the spec's fields as written, without defaults, so that they can be merged over a running cluster's spec.</summary>
+    /// <summary>Reads objects as written, without defaults, so that they can be merged over those of a running cluster.</summary>
     /// <exception cref="CpctlException">Bad input (2), as from <see cref="ReadAsync(string, CancellationToken)"/>.</exception>
-    public static async Task<JsonObject> ReadFieldsAsync(string file, CancellationToken cancellationToken)
+    public static async Task<ChangeFile> ReadChangesAsync(string file, CancellationToken cancellationToken)
     {
-        var text = await ReadTextAsync(file, cancellationToken);
-        var result = ClusterConfigReader.Read(text, file);
-        return result.Value is null ? throw Bad(file, result.Problems) : Yaml.Read(text)?["spec"] as JsonObject ?? [];
+        var changes = ChangeFile.Read(await ReadTextAsync(file, cancellationToken), file);
+        return changes.Problems.Count == 0 ? changes : throw Bad(file, changes.Problems);
     }
 
     /// <exception cref="CpctlException">Bad input (2): the file is missing or is not a patch of a spec.</exception>

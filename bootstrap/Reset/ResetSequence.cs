@@ -99,7 +99,9 @@ internal sealed class ResetSequence(NodeServices services, KubernetesClientOptio
             services.Time
         );
         string? advice = null;
-        await PhaseAsync(CleanPhase, progress, async () => advice = await cleaning.RunAsync(destroyKeys, progress.Report, cancellationToken));
+        await PhaseAsync(CleanPhase, progress, async () =>
+            advice = await cleaning.RunAsync(destroyKeys, progress.Report, cancellationToken)
+        );
         return advice;
     }
 

@@ -11,7 +11,7 @@ internal static class DiffCommand
     {
         var file = new Option<string>("--filename", "-f")
         {
-            Description = "File with the ControlPlane object; - for standard input.",
+            Description = "File with the ControlPlane, NodePools or ConfigMaps of manifest sets; - for standard input.",
             HelpName = "FILE",
             Required = true,
         };
@@ -22,9 +22,10 @@ internal static class DiffCommand
             "diff",
             "Show what a changed configuration would do, before you apply it.",
             """
-            The command lists the changed settings of each component, and what restarts on which nodes. It applies the same rules as
-            the operator, so that a configuration that the operator would reject is rejected here. Settings that the file does not
-            contain stay as they are. The command changes nothing.
+            The command lists what would be deleted, what changes and restarts in the control plane, on workers and in add-ons, which
+            nodes are drained or rebooted, and each changed field. It applies the same rules as the operator, so that a configuration
+            that the operator would reject is rejected here. It shows the effect of `kubectl apply`, and then that of `kubectl replace`
+            if the cluster has settings that the file lacks. The command changes nothing.
             Exit codes: 0 the configuration can be applied, 2 the file has problems, 3 refused, 4 the cluster does not answer.
 
             Examples:

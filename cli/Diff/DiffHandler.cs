@@ -6,7 +6,7 @@ using Cpctl.Cli.Services;
 using Cpctl.Cli.Terminal;
 using Cpctl.Cli.Upgrade;
 using Cpctl.StaticPods.Upgrades;
-using Cpctl.Updates.UpgradeChecks;
+using Cpctl.Updates.Previews;
 
 namespace Cpctl.Cli.Diff;
 
@@ -15,14 +15,11 @@ internal sealed class DiffHandler(CliServices services, string? kubeconfig)
 {
     public async Task<int> RunAsync(string file, bool withFiles, OutputFormat format, CancellationToken cancellationToken)
     {
-        var fields = await ConfigFile.ReadFieldsAsync(file, cancellationToken);
+        var changes = await ConfigFile.ReadChangesAsync(file, cancellationToken);
         using var api = ClusterConnection.Open(services, kubeconfig);
-        var facts = await ClusterErrors.ExplainAsync(() =>
-            new UpgradeFactsReader(api).ReadAsync(spec => SpecPreview.Over(spec, fields), cancellationToken)
-        );
-        var preview = SpecPreview.Of(facts.Present, facts);
+        var preview = await ClusterErrors.ExplainAsync(() => new FilePreview(api, api, changes).ReadAsync(cancellationToken));
         if (!withFiles)
-            preview = preview with { Files = [] };
+            preview = preview with { Files = [], IfReplaced = preview.IfReplaced is { } replaced ? replaced with { Files = [] } : null };
         if (format == OutputFormat.Table)
             Write(services.Console.Out, preview);
         else
@@ -32,24 +29,49 @@ internal sealed class DiffHandler(CliServices services, string? kubeconfig)
 
     private static void Write(TerminalWriter output, SpecPreview preview)
     {
-        output.WriteLine(
-            preview switch
-            {
-                { Possible: false } => "refused: the operator would not apply this configuration",
-                { Changes.Count: 0 } => "no changes",
-                { Restarts.Count: 0 } => "possible: nothing restarts",
-                _ => $"possible: {string.Join(", ", preview.Restarts)} restart{(preview.Restarts.Count == 1 ? "s" : "")} "
-                    + $"on {string.Join(", ", preview.Nodes)}, one node after the other",
-            }
-        );
-        UpgradeTable.WriteFindings(output, preview.Findings);
-        foreach (var change in preview.Changes)
-            output.WriteLine($"  {change}");
+        output.WriteLine($"{Summary(preview)}");
+        WriteEffects(output, preview, []);
+        if (preview.IfReplaced is { } replaced)
+        {
+            output.WriteLine();
+            output.WriteLine("The cluster has settings that the file lacks. `kubectl apply` keeps them, but with `kubectl replace`:");
+            output.WriteLine($"{Summary(replaced)}");
+            WriteEffects(
+                output,
+                replaced with
+                {
+                    Findings = [.. replaced.Findings.Except(preview.Findings)],
+                },
+                [.. preview.Fields, .. preview.Changes]
+            );
+        }
+
         foreach (var file in preview.Files)
         {
             output.WriteLine();
             foreach (var line in file.Diff.TrimEnd('\n').Split('\n'))
                 output.WriteLine($"{line}");
         }
+    }
+
+    private static string Summary(SpecPreview preview) =>
+        preview switch
+        {
+            { Possible: false } => "refused: the operator would not apply this configuration",
+            { Changes.Count: 0, IfReplaced: null } => "no changes",
+            { Changes.Count: 0 } => "possible: the cluster has every setting of the file",
+            { Restarts.Count: 0 } => "possible: nothing restarts in the control plane",
+            _ => $"possible: {string.Join(", ", preview.Restarts)} restart{(preview.Restarts.Count == 1 ? "s" : "")} "
+                + $"on {string.Join(", ", preview.Nodes)}, one node after the other",
+        };
+
+    /// <param name="shown">The lines that need not be repeated.</param>
+    private static void WriteEffects(TerminalWriter output, SpecPreview preview, IReadOnlyList<string> shown)
+    {
+        foreach (var deletion in preview.Deletions)
+            output.WriteLine($"  DELETES {deletion}");
+        UpgradeTable.WriteFindings(output, preview.Findings);
+        foreach (var line in preview.Changes.Concat(preview.Fields).Except(shown, StringComparer.Ordinal))
+            output.WriteLine($"  {line}");
     }
 }

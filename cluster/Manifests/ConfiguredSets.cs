@@ -34,7 +34,10 @@ internal static class ConfiguredSets
     /// set.
     /// </param>
     internal static LoadedManifestSet Read(ManifestsReference entry, ConfigMap? map) =>
-        Parse(entry, map) with { ConfigMap = entry.ConfigMap };
+        Parse(entry, map) with
+        {
+            ConfigMap = entry.ConfigMap,
+        };
 
     private static LoadedManifestSet Parse(ManifestsReference entry, ConfigMap? map)
     {

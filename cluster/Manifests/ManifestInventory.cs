@@ -50,7 +50,11 @@ internal sealed record ManifestInventory(IReadOnlyList<(string Set, ManifestObje
     private string ConfigMapsText() =>
         string.Join(
             '\n',
-            Objects.Select(one => one.Set).Distinct(StringComparer.Ordinal).Where(ConfigMaps.ContainsKey).Select(set => $"{set} {ConfigMaps[set]}")
+            Objects
+                .Select(one => one.Set)
+                .Distinct(StringComparer.Ordinal)
+                .Where(ConfigMaps.ContainsKey)
+                .Select(set => $"{set} {ConfigMaps[set]}")
         );
 
     private static string[] Lines(ConfigMap? map, string key) => (map?.Data?.GetValueOrDefault(key) ?? "").Split('\n');

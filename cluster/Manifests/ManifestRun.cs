@@ -60,7 +60,10 @@ internal sealed class ManifestRun(IKubernetesClient client, IObjectClient admin)
         }
 
         await WriteAsync(
-            plan.Inventory with { Objects = [.. plan.Inventory.Objects.Where(one => !gone.Contains(one.Object))] },
+            plan.Inventory with
+            {
+                Objects = [.. plan.Inventory.Objects.Where(one => !gone.Contains(one.Object))],
+            },
             plan.Inventory,
             cancellationToken
         );

@@ -56,7 +56,9 @@ public sealed partial class ManifestsController : ControlPlaneController
         Follow(caches.ConfigMaps, change =>
             ResetBackoffIf(
                 (change.Type == WatchEventType.Deleted && _report is not { KeptSets.Count: 0 })
-                || caches.ControlPlanes.List().Any(one => one.Spec.Manifests.Any(entry => entry.ConfigMap == change.Object.Metadata.Name))
+                    || caches
+                        .ControlPlanes.List()
+                        .Any(one => one.Spec.Manifests.Any(entry => entry.ConfigMap == change.Object.Metadata.Name))
             )
         );
     }
@@ -76,7 +78,10 @@ public sealed partial class ManifestsController : ControlPlaneController
         }
         catch (Exception e) when (e is not OperationCanceledException)
         {
-            _report = new ManifestsReport(0, 0, [$"manifests can't be applied: {e.Message}"], _report?.Kept ?? []) { KeptSets = _report?.KeptSets ?? [] };
+            _report = new ManifestsReport(0, 0, [$"manifests can't be applied: {e.Message}"], _report?.Kept ?? [])
+            {
+                KeptSets = _report?.KeptSets ?? [],
+            };
             throw;
         }
     }

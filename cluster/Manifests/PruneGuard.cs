@@ -74,7 +74,8 @@ internal sealed class PruneGuard
     /// count, because the set was only renamed.
     /// </summary>
     private IEnumerable<ManifestObjectReference> ConfigMapsOf(string set) =>
-        set == ManifestsReference.Dns ? _plan.Leaving.Where(one => one.Set == set && one.Object.Kind == "ConfigMap").Select(one => one.Object)
+        set == ManifestsReference.Dns
+            ? _plan.Leaving.Where(one => one.Set == set && one.Object.Kind == "ConfigMap").Select(one => one.Object)
         : _plan.Inventory.ConfigMaps.TryGetValue(set, out var name) && _sets.All(one => one.ConfigMap != name)
             ? [new("v1", "ConfigMap", ClusterNames.SystemNamespace, name)]
         : [];

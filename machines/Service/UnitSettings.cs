@@ -22,7 +22,10 @@ internal sealed class UnitSettings(MachineLedger ledger, Systemd systemd)
         ]);
 
     /// <summary>Like <see cref="RestartsAsync"/>, but systemd only rereads the kubelet's files and does not start it.</summary>
-    public async Task<IReadOnlyList<MachineChange>> RestartsWithoutKubeletAsync(MachineConfiguration wanted, CancellationToken cancellationToken)
+    public async Task<IReadOnlyList<MachineChange>> RestartsWithoutKubeletAsync(
+        MachineConfiguration wanted,
+        CancellationToken cancellationToken
+    )
     {
         if (ledger.Entries.Restarts.Contains(Systemd.Kubelet))
         {

@@ -1,5 +1,3 @@
-using System.Text.Json;
-using System.Text.Json.Nodes;
 using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.StaticPods.Rendering;
@@ -7,11 +5,11 @@ using Cpctl.StaticPods.Revisions.History;
 
 namespace Cpctl.StaticPods.Upgrades;
 
-/// <summary>The effect that an unapplied spec would have on nodes, as <c>cpctl diff</c> shows it; also its JSON and YAML form.</summary>
+/// <summary>The effect that an unapplied file would have, as <c>cpctl diff</c> shows it; also its JSON and YAML form.</summary>
 /// <param name="Possible">False if the operator would reject the spec.</param>
 /// <param name="Restarts">Components that restart on each node, in this order.</param>
 /// <param name="Nodes">Control-plane nodes, which change one after the other.</param>
-/// <param name="Changes">Each changed setting of a component, with both values.</param>
+/// <param name="Changes">Each changed setting of a component, with both values, and then every other effect but deletions.</param>
 /// <param name="Findings">The findings, most severe first.</param>
 /// <param name="Files">The node files that differ.</param>
 public sealed record SpecPreview(
@@ -29,6 +27,15 @@ public sealed record SpecPreview(
     /// </summary>
     private static readonly ClusterFacts Facts = new(Guid.Empty, "", "");
 
+    /// <summary>What would be deleted.</summary>
+    public IReadOnlyList<string> Deletions { get; init; } = [];
+
+    /// <summary>Each field of the file's objects that changes, with both values.</summary>
+    public IReadOnlyList<string> Fields { get; init; } = [];
+
+    /// <summary>The effect of <c>kubectl replace</c>; null if it is the same as that of <c>kubectl apply</c>.</summary>
+    public SpecPreview? IfReplaced { get; init; }
+
     /// <param name="present">The applied spec.</param>
     /// <param name="facts">Carries the new spec.</param>
     public static SpecPreview Of(ControlPlaneSpec present, UpgradeFacts facts)
@@ -40,7 +47,7 @@ public sealed record SpecPreview(
         var before = Revision.After(null, RevisionRenderer.Render(present, Facts with { SourcedFiles = facts.PresentFiles.Files }));
         var after = Revision.After(before, RevisionRenderer.Render(facts.Wanted, Facts with { SourcedFiles = facts.WantedFiles.Files }));
         var rotation = Rotation(present.Encryption, facts.Wanted.Encryption);
-        return new(
+        return new SpecPreview(
             true,
             [
                 .. ComponentNames.ApplyOrder.Where(component =>
@@ -55,8 +62,24 @@ public sealed record SpecPreview(
             [.. RevisionChanges.Between(before, after), .. rotation],
             plan.ChangesAnything ? plan.Findings : [],
             RevisionDiff.Between(before, after).Files
-        );
+        ).With([.. SpecEffects.Of(present, facts, Facts)]);
     }
+
+    /// <summary>Adds effects on other parts of the cluster.</summary>
+    public SpecPreview With(IReadOnlyList<Effect> effects) =>
+        this with
+        {
+            Deletions = [.. Deletions, .. effects.Where(effect => effect.IsDeletion).Select(effect => effect.Text)],
+            Changes = [.. Changes, .. effects.Where(effect => !effect.IsDeletion).Select(effect => effect.Text)],
+        };
+
+    /// <summary>Sets the changed fields. They count as changes if they have no other effect, so that no change goes unreported.</summary>
+    public SpecPreview WithFields(IReadOnlyList<string> fields) =>
+        this with
+        {
+            Fields = fields,
+            Changes = Possible && Changes.Count == 0 ? fields : Changes,
+        };
 
     private static string[] Rotation(EncryptionSpec present, EncryptionSpec wanted)
     {
@@ -75,12 +98,4 @@ public sealed record SpecPreview(
     private static string Text(IReadOnlyList<string> resources) => $"[{string.Join(", ", resources)}]";
 
     private static string Text(KmsSpec? kms) => kms is null ? "none" : $"{kms.Name} at {kms.Endpoint}";
-
-    /// <summary>
-    /// Merges a file's settings into <paramref name="present"/> as <c>kubectl apply</c> would: omitted fields keep their values.
-    /// </summary>
-    public static ControlPlaneSpec Over(ControlPlaneSpec present, JsonObject fields) =>
-        JsonTree
-            .Merge(JsonSerializer.SerializeToNode(present, ApiJson.Default.ControlPlaneSpec)!.AsObject(), fields)
-            .Deserialize(ApiJson.Default.ControlPlaneSpec)!;
 }

@@ -37,8 +37,11 @@ public static class ClusterConfigReader
             return Failed(fileName, ex.Position, "is not YAML", ex.Message);
         }
 
-        return new DocumentCheck(document, fileName).Run();
+        return Read(document, fileName);
     }
+
+    /// <param name="document">A document whose root is a mapping.</param>
+    internal static ConfigResult Read(YamlDocumentNode document, string fileName) => new DocumentCheck(document, fileName).Run();
 
     private static ConfigResult Failed(string fileName, Position position, string what, string why) =>
         new(

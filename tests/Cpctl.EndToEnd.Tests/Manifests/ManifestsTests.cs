@@ -57,6 +57,12 @@ public sealed class ManifestsTests(SharedCluster cluster) : IAsyncLifetime
         await HasWidgetAsync("small");
         Assert.Equal("configmap/leaves", (await Node.KubectlAsync("-n manifests-test get configmaps leaves -o name")).Trim());
 
+        var diff = await Node.BashAsync(
+            "kubectl --kubeconfig /etc/kubernetes/admin.conf -n cpctl-system get configmap manifests-test -o yaml "
+                + "| sed 's/leaves/stays/' | cpctl diff -f -"
+        );
+        Assert.Equal("  DELETES ConfigMap manifests-test/leaves of set manifests-test", diff.Split('\n')[1]);
+
         await PutAsync(("10-widget.yaml", Widget("large")), ("20-definition.yaml", Definition), ("40-service.yaml", Service(port: 80)));
 
         await HasConditionAsync("True AsExpected", " sets are applied");

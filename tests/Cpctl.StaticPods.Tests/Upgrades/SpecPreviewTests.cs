@@ -66,7 +66,7 @@ public sealed class SpecPreviewTests
             present,
             new UpgradeFacts
             {
-                Wanted = SpecPreview.Over(present, JsonNode.Parse(fields)!.AsObject()),
+                Wanted = WrittenFields.Applied(present, JsonNode.Parse(fields)!.AsObject()),
                 Running = [present],
                 Nodes =
                 [

@@ -54,7 +54,10 @@ public class ConfiguredSetsTests
     [InlineData("23FFFE")]
     public void Read_KeyThatIsEmptyOrBinary_IsAProblemThatNamesIt(string hex)
     {
-        var map = Map(("b.yaml", Manifest("b"))) with { BinaryData = new Dictionary<string, byte[]> { ["a.yaml"] = Convert.FromHexString(hex) } };
+        var map = Map(("b.yaml", Manifest("b"))) with
+        {
+            BinaryData = new Dictionary<string, byte[]> { ["a.yaml"] = Convert.FromHexString(hex) },
+        };
 
         Assert.Contains("a.yaml", ConfiguredSets.Read(Entry, map).Problem, StringComparison.Ordinal);
     }

@@ -293,10 +293,19 @@ public class ManifestRunTests
     }
 
     private static LoadedManifestSet Set(string name, params string[] manifests) =>
-        new(name, new ManifestSet(name, [.. manifests.SelectMany(text => ManifestText.Read("a.yaml", text))]), null) { ConfigMap = $"of-{name}" };
+        new(name, new ManifestSet(name, [.. manifests.SelectMany(text => ManifestText.Read("a.yaml", text))]), null)
+        {
+            ConfigMap = $"of-{name}",
+        };
 
     private Task<JsonObject> CreateConfigMapAsync(string name) =>
-        _objects.ApplyAsync(Sources + name, JsonNode.Parse(Map(name))!.AsObject(), "kubectl", force: false, TestContext.Current.CancellationToken);
+        _objects.ApplyAsync(
+            Sources + name,
+            JsonNode.Parse(Map(name))!.AsObject(),
+            "kubectl",
+            force: false,
+            TestContext.Current.CancellationToken
+        );
 
     private Task<bool> DeleteAsync(string path) =>
         _objects.DeleteAsync(path, (string)_objects[path]["metadata"]!["uid"]!, TestContext.Current.CancellationToken);

@@ -1,0 +1,112 @@
+using System.Collections.Frozen;
+using System.Text.Json.Nodes;
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Contract.Text;
+using Cpctl.Api.Kubernetes;
+using Cpctl.Cluster.Dns;
+using Cpctl.Cluster.KubeProxy;
+using Cpctl.Cluster.Manifests;
+using Cpctl.Pki.Joining;
+using Cpctl.StaticPods.Upgrades;
+
+namespace Cpctl.Cluster.Previews;
+
+/// <summary>Predicts what the operator would do to kube-proxy, DNS and the user's sets, with the operator's plans. Only reads.</summary>
+/// <param name="objects">Reads the objects that would leave their sets.</param>
+/// <param name="nodes">Every Node.</param>
+public sealed class AddOnPreview(IKubernetesClient api, IObjectClient objects, IReadOnlyList<KubeNode> nodes)
+{
+    /// <param name="present">The effective spec now.</param>
+    /// <param name="wanted">The effective spec with the file.</param>
+    /// <param name="written">The sets' ConfigMaps that the file changes, as they would be.</param>
+    /// <exception cref="KubernetesApiException">The API server refuses a read.</exception>
+    public async Task<IReadOnlyList<Effect>> ReadAsync(
+        ControlPlaneSpec present,
+        ControlPlaneSpec wanted,
+        IReadOnlyList<ConfigMap> written,
+        CancellationToken cancellationToken
+    )
+    {
+        var stored = await api.TryGetAsync(
+            ResourceTypes.ConfigMaps,
+            ClusterNames.SystemNamespace,
+            ManifestInventory.Name,
+            cancellationToken
+        );
+        var setsBefore = await SetsAsync(present, [], cancellationToken);
+        var sets = await SetsAsync(wanted, written, cancellationToken);
+        var before = ManifestPlan.Of(setsBefore, ManifestInventory.Of(stored));
+        var after = ManifestPlan.Of(sets, before.Inventory);
+        var guard = await PruneGuard.ReadAsync(objects, sets, after, cancellationToken);
+        return
+        [
+            .. await LeavingAsync(before, after, guard, cancellationToken),
+            .. guard
+                .KeptSets.Where(set => setsBefore.Any(one => one.Name == set.Name))
+                .Select(set => new Effect($"add-ons: {set.What}: {set.Remedy}")),
+            .. after.Problems.Except(before.Problems).Select(problem => new Effect($"add-ons: {problem.Text}")),
+            .. Applied(before, after),
+        ];
+    }
+
+    /// <summary>The sets when every node has the spec. Facts that no spec changes are left empty.</summary>
+    private async Task<IReadOnlyList<LoadedManifestSet>> SetsAsync(
+        ControlPlaneSpec spec,
+        IReadOnlyList<ConfigMap> written,
+        CancellationToken cancellationToken
+    ) =>
+        [
+            .. OwnSets.Loaded(KubeProxyManifests.Name, KubeProxyManifests.Render(spec, new KubeProxyFacts("", "", [spec.Version], []))),
+            .. OwnSets.Loaded(ManifestsReference.Dns, DnsManifests.Render(spec, new DnsFacts("", [spec.Version], nodes))),
+            .. (await ConfiguredSets.ReadAsync(api, spec, cancellationToken)).Zip(spec.Manifests, (set, entry) =>
+                written.FirstOrDefault(map => map.Metadata.Name == entry.ConfigMap) is { } map ? ConfiguredSets.Read(entry, map) : set
+            ),
+        ];
+
+    private async Task<List<Effect>> LeavingAsync(
+        ManifestPlan before,
+        ManifestPlan after,
+        PruneGuard guard,
+        CancellationToken cancellationToken
+    )
+    {
+        var kinds = new ServedKinds(objects);
+        var effects = new List<Effect>();
+        var staying = new List<(string Set, string Object)>();
+        foreach (var (set, reference) in after.Leaving)
+        {
+            var evidence = guard.Decide(set, reference, []);
+            if (evidence == Evidence.SetKept || await kinds.FindAsync(reference, cancellationToken) is not { } place)
+                continue;
+            var pruning = PruneRule.Decide(await objects.TryGetAsync(place.Path, cancellationToken), FrozenSet<string>.Empty);
+            if (pruning == Pruning.Delete && evidence == Evidence.GivenUp)
+                effects.Add(Effect.Deletion($"{reference} of set {set}"));
+            else if (pruning != Pruning.Forget && !before.Leaving.Contains((set, reference)))
+                staying.Add((set, reference.ToString()));
+        }
+
+        effects.AddRange(
+            staying
+                .GroupBy(one => one.Set, one => one.Object, StringComparer.Ordinal)
+                .Select(set => new Effect($"set {set.Key}: no longer contains {FewNames.Of(set)}, which cpctl does not delete now"))
+        );
+        return effects;
+    }
+
+    private static IEnumerable<Effect> Applied(ManifestPlan before, ManifestPlan after)
+    {
+        var present = before.ToApply.ToDictionary(one => ManifestObjectReference.Of(one.Object).Identity, one => one.Object);
+        return from one in after.ToApply
+            let reference = ManifestObjectReference.Of(one.Object)
+            let old = present.GetValueOrDefault(reference.Identity)
+            where !JsonNode.DeepEquals(old, one.Object)
+            let verb = old is null ? "applies"
+            : JsonNode.DeepEquals(Pods(old), Pods(one.Object)) ? "changes"
+            : "replaces the pods of"
+            group reference.ToString() by (one.Set, Verb: verb) into same
+            select new Effect($"set {same.Key.Set}: {same.Key.Verb} {FewNames.Of(same)}");
+    }
+
+    private static JsonNode? Pods(JsonObject obj) =>
+        obj["kind"]?.ToString() is "Deployment" or "DaemonSet" or "StatefulSet" ? (obj["spec"] as JsonObject)?["template"] : null;
+}

@@ -1,0 +1,116 @@
+using Cpctl.Api.Contract.Configuration;
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Contract.Text;
+using Cpctl.StaticPods.Rendering;
+
+namespace Cpctl.StaticPods.Upgrades;
+
+/// <summary>The effects of a changed spec on workers, registries, backups, archives and updates. Pure.</summary>
+internal static class SpecEffects
+{
+    public static IEnumerable<Effect> Of(ControlPlaneSpec present, UpgradeFacts facts, ClusterFacts cluster)
+    {
+        var wanted = facts.Wanted;
+        var fields = ChangedFields.Between(present, wanted).ToList();
+        bool Changes(string section) => fields.Exists(line => line.StartsWith($"spec.{section}", StringComparison.Ordinal));
+        IEnumerable<Effect> If(string section, IEnumerable<Effect> effects) => Changes(section) ? effects : [];
+        return
+        [
+            .. Workers(present, facts, cluster),
+            .. If("registries", Registries(present.Registries, wanted.Registries)),
+            .. If("backup", Backups(present.Backup, wanted.Backup)),
+            .. If("archives", Archives(present.Archives, wanted.Archives)),
+            .. If("updates", [new(Updates(wanted.Updates))]),
+            .. If(
+                "rollout.paused",
+                [new(wanted.Rollout.Paused ? "rollout: no further node gets a change" : "rollout: waiting changes go on")]
+            ),
+        ];
+    }
+
+    /// <summary>Renders what each worker's agent would. A setting that the worker's pool overrides changes nothing there.</summary>
+    private static IEnumerable<Effect> Workers(ControlPlaneSpec present, UpgradeFacts facts, ClusterFacts cluster) =>
+        facts
+            .Nodes.Where(node => !node.IsControlPlane)
+            .GroupBy(node => node.PoolSettings, StringComparer.Ordinal)
+            .SelectMany(nodes =>
+            {
+                var pool = PoolKubelet.Read(nodes.Key);
+                var before = Revision.After(null, RevisionRenderer.RenderWorker(present, cluster, pool));
+                return Revision
+                    .After(before, RevisionRenderer.RenderWorker(facts.Wanted, cluster, pool))
+                    .Changed.Where(component => component is not (ComponentNames.Settings or ComponentNames.Keys))
+                    .SelectMany(component => nodes.Select(node => (Component: component, node.Name)));
+            })
+            .GroupBy(restart => restart.Component, restart => restart.Name, StringComparer.Ordinal)
+            .Select(restart => new Effect($"workers: {restart.Key} restarts on {FewNames.Of(restart.Order(StringComparer.Ordinal))}"));
+
+    private static IEnumerable<Effect> Registries(IReadOnlyList<RegistrySpec> present, IReadOnlyList<RegistrySpec> wanted) =>
+        present
+            .Where(registry => wanted.All(other => other.Host != registry.Host))
+            .Select(registry => Effect.Deletion($"the mirrors and CA of registry {registry.Host}, on nodes whose pool does not name it"))
+            .Append(new("registries: every node uses the new settings for its next pull"));
+
+    private static IEnumerable<Effect> Backups(BackupSpec? present, BackupSpec? wanted)
+    {
+        yield return wanted switch
+        {
+            null => new("backups: none are made any more; those that exist stay"),
+            { Paused: true } or { Schedule: null } => new("backups: are made on request only"),
+            _ => new($"backups: are made at \"{wanted.Schedule}\" ({wanted.TimeZone})"),
+        };
+        if (present is null || wanted is null)
+            yield break;
+        if (present.Destination != wanted.Destination)
+            yield return new("backups: the destination's settings change; cpctl moves no existing backup");
+        if (wanted.Plaintext && !present.Plaintext)
+            yield return new("backups: new ones are not encrypted");
+        else if (present.Recipients.Except(wanted.Recipients, StringComparer.Ordinal).ToList() is [_, ..] gone)
+            yield return new($"backups: the keys of {FewNames.Of(gone)} do not open new ones");
+        if (KeepsFewer(present.Retention, wanted.Retention))
+            yield return Effect.Deletion("the backups that the new retention does not keep, after the next backup");
+    }
+
+    private static bool KeepsFewer(BackupRetention present, BackupRetention wanted)
+    {
+        static int[] Counts(BackupRetention rules) => [rules.Last, rules.Hourly, rules.Daily, rules.Weekly];
+        var (before, after) = (Counts(present), Counts(wanted));
+
+        // Rules that are all zero keep every backup.
+        return IsLowerLimit(present.MaxTotalBytes, wanted.MaxTotalBytes)
+            || (after.Sum() > 0 && (before.Sum() == 0 || before.Zip(after).Any(pair => pair.Second < pair.First)));
+    }
+
+    private static IEnumerable<Effect> Archives(ArchivesSpec present, ArchivesSpec wanted)
+    {
+        var keepsFewer =
+            !present.Prune
+            || wanted.Keep < present.Keep
+            || wanted.MaxCount < present.MaxCount
+            || IsShorter(present.MinAge, wanted.MinAge)
+            || IsShorter(present.MaxAge, wanted.MaxAge)
+            || IsLowerLimit(present.MaxTotalBytes, wanted.MaxTotalBytes);
+        return wanted.Prune && keepsFewer ? [Effect.Deletion("the nodes' archives beyond the new limits, within ten minutes")] : [];
+    }
+
+    private static bool IsLowerLimit(long present, long wanted) => wanted > 0 && (present == 0 || wanted < present);
+
+    private static bool IsShorter(string present, string wanted) =>
+        GoDuration.TryParse(present, out var before) && GoDuration.TryParse(wanted, out var after) && after < before;
+
+    private static string Updates(UpdatesSpec? wanted) =>
+        wanted switch
+        {
+            null => "updates: the operator looks for no releases, and nodes run the versions of the spec",
+            { Hold: true } or { Automatic: AutomaticUpdates.None } => "updates: the operator reports releases and installs none",
+            _ => $"updates: the operator installs {(wanted.Automatic == AutomaticUpdates.Minor ? "patch and minor" : "patch")} releases "
+                + $"of channel {wanted.Channel} {(wanted.Windows.Count == 0 ? "at any time" : "in the windows")}",
+        };
+}
+
+/// <summary>One effect of a file on a cluster.</summary>
+/// <param name="Text">The part of the cluster, a colon and a clause; for a deletion, what is deleted.</param>
+public sealed record Effect(string Text, bool IsDeletion = false)
+{
+    public static Effect Deletion(string what) => new(what, IsDeletion: true);
+}

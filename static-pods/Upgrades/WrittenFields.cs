@@ -1,0 +1,71 @@
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using Cpctl.Api.Contract.Configuration;
+using Cpctl.Api.Contract.Resources;
+
+namespace Cpctl.StaticPods.Upgrades;
+
+/// <summary>Computes what an object becomes when kubectl writes a file to it. Pure.</summary>
+public static class WrittenFields
+{
+    private const string LastAppliedAnnotation = "kubectl.kubernetes.io/last-applied-configuration";
+
+    /// <summary>The object that <c>kubectl apply</c> was given last; null if it has never applied one.</summary>
+    public static JsonObject? LastApplied(ObjectMeta? metadata)
+    {
+        try
+        {
+            return metadata?.Annotations?.GetValueOrDefault(LastAppliedAnnotation) is { } text
+                ? StrictJson.Parse(text) as JsonObject
+                : null;
+        }
+        catch (JsonException)
+        {
+            return null;
+        }
+    }
+
+    /// <summary>
+    /// Merges as <c>kubectl apply</c> does: an omitted field keeps its value, unless the file that was applied last had it.
+    /// </summary>
+    /// <param name="present">The stored fields; null gives the result of <c>kubectl replace</c>.</param>
+    public static JsonObject Merge(JsonObject? present, JsonObject written, JsonObject? lastApplied)
+    {
+        var kept = present?.DeepClone().AsObject() ?? [];
+        RemoveDropped(kept, written, lastApplied);
+        return SpecPatch.Merge(kept, written);
+    }
+
+    /// <summary>The spec after <c>kubectl apply</c>.</summary>
+    public static ControlPlaneSpec Applied(ControlPlaneSpec present, JsonObject written, JsonObject? lastApplied = null) =>
+        Complete(
+            Merge(JsonSerializer.SerializeToNode(present, ApiJson.Default.ControlPlaneSpec)!.AsObject(), written, lastApplied),
+            present
+        );
+
+    /// <summary>The spec after <c>kubectl replace</c>: omitted fields get their defaults.</summary>
+    public static ControlPlaneSpec Replaced(ControlPlaneSpec present, JsonObject written) => Complete(Merge(null, written, null), present);
+
+    /// <summary>Fills in the fields whose absence means "as it is" to the operator.</summary>
+    private static ControlPlaneSpec Complete(JsonObject fields, ControlPlaneSpec present)
+    {
+        var spec = fields.Deserialize(ApiJson.Default.ControlPlaneSpec)!;
+        return spec with
+        {
+            ControlPlaneEndpoint = spec.ControlPlaneEndpoint ?? present.ControlPlaneEndpoint,
+            Images = spec.Images with { Cpctl = spec.Images.Cpctl ?? present.Images.Cpctl },
+            KubeProxy = spec.KubeProxy with { Enabled = spec.KubeProxy.Enabled ?? present.KubeProxy.Enabled },
+        };
+    }
+
+    private static void RemoveDropped(JsonObject present, JsonObject written, JsonObject? lastApplied)
+    {
+        foreach (var (name, last) in lastApplied ?? [])
+        {
+            if (!written.ContainsKey(name))
+                present.Remove(name);
+            else if (present[name] is JsonObject inner && written[name] is JsonObject innerWritten)
+                RemoveDropped(inner, innerWritten, last as JsonObject);
+        }
+    }
+}
