@@ -67,10 +67,18 @@ internal sealed class ActiveAgent : IDisposable
         AddressHolder.Held.Observe(core.Meter, () => role.VirtualIP?.Status is { } status ? Convert.ToDouble(status.Held) : null);
 
         var credentials = new RegistryCredentialsWatch(core.Client, new KubeletCredentials(paths, time), PullAgain, time, core.ApiLogger);
-        Duties = [credentials, new ServersKeeper(paths, node, () => api.ControlPlane, time), reachability, machine, .. role.Duties];
+        Duties =
+        [
+            credentials,
+            new ServersKeeper(paths, node, () => api.ControlPlane, time),
+            reachability,
+            machine,
+            new MachineServiceWatch(paths, core.Options.Failures, time),
+            .. role.Duties,
+        ];
         foreach (var duty in Duties.OfType<IDisposable>())
             core.Own(duty);
-        _duties = new ControllerHost(Duties, time, core.Logger);
+        _duties = new ControllerHost(Duties, core.Options.Failures, time, core.Logger);
     }
 
     public AgentRole Role { get; }
@@ -89,7 +97,8 @@ internal sealed class ActiveAgent : IDisposable
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         Task[] all =
         [
-            _loop.RunAsync(stop.Token),
+            // A file system that blocks the first observation must not keep the other tasks from starting.
+            Task.Run(() => _loop.RunAsync(stop.Token), CancellationToken.None),
             _core.Api.RunAsync(stop.Token),
             _core.Reporter.RunAsync(stop.Token),
             _core.Events.RunAsync(stop.Token),

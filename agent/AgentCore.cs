@@ -13,6 +13,7 @@ using Cpctl.Api.Kubernetes.Metrics;
 using Cpctl.Api.Kubernetes.Runtime;
 using Cpctl.Api.Node;
 using Cpctl.Api.Node.Cri;
+using Cpctl.StaticPods.NodeObjects;
 using Cpctl.StaticPods.Rendering;
 using Microsoft.Extensions.Logging;
 
@@ -52,7 +53,7 @@ internal sealed class AgentCore : IDisposable
         ApiLogger = options.Loggers.CreateLogger("Cpctl.Agent.Api");
         Wakeup = new Wakeup(time);
         Memory = new AgentMemory(paths);
-        View = new LocalView(time);
+        View = new LocalView(time, () => Reporter!.Current);
         Staged = new StagedRevisions(paths, node);
         Journal = Own(new Journal(paths.AgentJournal, time, JournalLimit));
         if (Journal.Torn > 0)
@@ -62,10 +63,13 @@ internal sealed class AgentCore : IDisposable
         Api = api(this);
         Meter = Own(new Meter("Cpctl.Agent"));
         Exporter = Own(new MetricExporter(Meter, RuntimeMetrics.Meter, Own(ProcessMetrics.Of(options.Version, time))));
-        AgentMetrics.Observe(Meter, () => View.Report);
+        AgentMetrics.Observe(Meter, () => View.Current);
         EndpointMetrics.Observe(Meter, endpoint);
         Shutdown = new ShutdownRequest(holdsAddress, Wakeup, time);
-        Reporter = new StatusReporter(Api, time, Logger);
+        Reporter = new StatusReporter(Api, options.Failures, time, Logger)
+        {
+            Heartbeat = node.Role == NodeRole.Worker ? AgentLiveness.WorkerHeartbeat : AgentLiveness.ControlPlaneHeartbeat,
+        };
         Undo = new RevisionUndo(Memory, new StagedRevisions(paths, node));
         Events = new EventQueue(new EventRecorder(Client, "cpctl-agent", node.Name, time, ApiLogger), time);
         News = new NodeEvents(node, () => Api.Node, Events, new WorkMetrics(Meter, time));

@@ -3,6 +3,7 @@ using Cpctl.Agent.Logging;
 using Cpctl.Agent.Observing;
 using Cpctl.Agent.State;
 using Cpctl.Api.Contract.Configuration;
+using Cpctl.Api.Kubernetes.Runtime;
 using Cpctl.Api.Node;
 using Cpctl.Cluster.KubernetesService;
 using Microsoft.Extensions.Logging;
@@ -12,6 +13,11 @@ namespace Cpctl.Agent;
 /// <summary><c>cpctl agent</c>: manages one node. If two agents run on a node, one is active and the other stands by.</summary>
 public static class NodeAgent
 {
+    private const string Activity = "starting the agent";
+
+    /// <summary>An agent that has run this long after a failure no longer counts as failing.</summary>
+    private static readonly TimeSpan Recovered = TimeSpan.FromSeconds(15);
+
     private static readonly TimeSpan IdentityPoll = TimeSpan.FromSeconds(1);
 
     /// <summary>
@@ -23,6 +29,7 @@ public static class NodeAgent
     /// <summary>Runs until cancelled (then it throws <see cref="OperationCanceledException"/>).</summary>
     public static async Task RunAsync(AgentOptions options, CancellationToken cancellationToken)
     {
+        FailureTracker.Current = options.Failures;
         var logger = options.Loggers.CreateLogger("Cpctl.Agent");
         var node = await IdentityAsync(options, cancellationToken);
         AgentLog.Started(logger, options.Version, node.Name, options.PodName ?? "no pod");
@@ -80,12 +87,14 @@ public static class NodeAgent
                     var node = await IdentityAsync(options, cancellationToken);
                     AgentLog.Active(logger);
                     using var active = ActiveAgent.Of(options, node, endpoint);
+                    using var recovery = options.Failures.SucceedsAfter(Activity, Recovered);
                     await active.RunAsync(cancellationToken);
                 }
                 catch (Exception e) when (!cancellationToken.IsCancellationRequested)
                 {
                     // Keep the process alive, because the kubelet's connections pass through it.
                     AgentLog.BeginsAgain(logger, e.Message);
+                    options.Failures.Failed(Activity, e);
                 }
             }
 

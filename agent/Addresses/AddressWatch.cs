@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Net;
 using Cpctl.Agent.Logging;
+using Cpctl.Api.Kubernetes.Runtime;
 using Cpctl.Api.Node;
 using Microsoft.Extensions.Logging;
 
@@ -37,8 +38,10 @@ internal sealed class AddressWatch(
             return;
         }
 
-        while (await MovedAsync(own, cancellationToken) is not { } moved || !TakeOver(moved))
-            await Task.Delay(Interval, time, cancellationToken);
+        await new PeriodicLoop("node-address", time).RunAsync(
+            async token => await MovedAsync(own, token) is { } moved && TakeOver(moved) ? PeriodicLoop.End : Interval,
+            cancellationToken
+        );
     }
 
     /// <summary>The node's identity with its new addresses; null while no change is certain.</summary>

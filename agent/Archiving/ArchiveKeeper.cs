@@ -58,14 +58,8 @@ public sealed partial class ArchiveKeeper(
     /// <summary>Measures the file system of a directory; replaced by tests.</summary>
     internal Func<string, FileSystemSpace> SpaceOf { get; init; } = FileSystemSpace.Of;
 
-    public async Task RunAsync(CancellationToken cancellationToken)
-    {
-        while (true)
-        {
-            await Task.Delay(Interval, time, cancellationToken);
-            Prune(cancellationToken);
-        }
-    }
+    public Task RunAsync(CancellationToken cancellationToken) =>
+        new PeriodicLoop(Name, time) { FirstPause = Interval, Limit = Interval }.RunAsync(Prune, Interval, cancellationToken);
 
     /// <summary>Removes all entries that may be pruned now.</summary>
     internal void Prune(CancellationToken cancellationToken)
@@ -87,7 +81,7 @@ public sealed partial class ArchiveKeeper(
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
-            LogFailed(logger, e.Message);
+            Attempt.Fail(e);
             tell(EventText.Warning(EventReasons.StepFailed, $"the archive can't be pruned and will be retried: {e.Message}"));
         }
     }
@@ -151,7 +145,4 @@ public sealed partial class ArchiveKeeper(
 
     [LoggerMessage(4060, LogLevel.Information, "removed {Path} from the archive: {Reason}")]
     private static partial void LogRemoved(ILogger logger, string path, string reason);
-
-    [LoggerMessage(4061, LogLevel.Warning, "the archive can't be pruned: {Reason}")]
-    private static partial void LogFailed(ILogger logger, string reason);
 }

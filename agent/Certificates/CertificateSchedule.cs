@@ -4,15 +4,18 @@ namespace Cpctl.Agent.Certificates;
 
 /// <summary>
 /// Schedules certificate checks: every minute, and at once when a certificate becomes due or a renewal is requested. A failed check is
-/// retried after a minute.
+/// retried after ten seconds.
 /// </summary>
 internal sealed class CertificateSchedule(TimeProvider time)
 {
     private static readonly TimeSpan Interval = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan RetryInterval = TimeSpan.FromSeconds(10);
 
     private DateTimeOffset? _looked;
     private long _timestamp;
     private string? _lastAsked;
+
+    public bool HasFailed { get; set; }
 
     /// <summary>Whether a check is due. Returning true records the check as done.</summary>
     /// <param name="known">The certificates found by the last check.</param>
@@ -22,7 +25,7 @@ internal sealed class CertificateSchedule(TimeProvider time)
         var now = time.GetUtcNow();
         var isTime =
             _looked is not { } last
-            || time.GetElapsedTime(_timestamp) >= Interval
+            || time.GetElapsedTime(_timestamp) >= (HasFailed ? RetryInterval : Interval)
             || (asked is not null && asked != _lastAsked)
             || known.Any(certificate => certificate.RenewAt > last && certificate.RenewAt <= now);
         if (isTime)

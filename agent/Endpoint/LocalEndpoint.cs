@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Net;
 using System.Net.Sockets;
 using Cpctl.Agent.Logging;
+using Cpctl.Api.Kubernetes.Runtime;
 using Microsoft.Extensions.Logging;
 
 namespace Cpctl.Agent.Endpoint;
@@ -88,15 +89,16 @@ internal sealed class LocalEndpoint(
     }
 
     /// <summary>Probes the API servers until cancelled, so that connections go to a ready one.</summary>
-    public async Task RunAsync(CancellationToken cancellationToken)
+    public Task RunAsync(CancellationToken cancellationToken) =>
+        new PeriodicLoop("local-endpoint", time).RunAsync(RoundAsync, cancellationToken);
+
+    private async Task<TimeSpan> RoundAsync(CancellationToken cancellationToken)
     {
-        using var timer = new PeriodicTimer(BetweenRounds, time);
-        do
-        {
-            if (!IsOpen)
-                Open();
-            await ProbeAsync(cancellationToken);
-        } while (await timer.WaitForNextTickAsync(cancellationToken));
+        var started = time.GetTimestamp();
+        if (!IsOpen)
+            Open();
+        await ProbeAsync(cancellationToken);
+        return BetweenRounds - time.GetElapsedTime(started);
     }
 
     /// <summary>Probes the servers that are due, and closes connections to lost servers.</summary>

@@ -1,6 +1,7 @@
 using System.Net;
 using System.Net.Sockets;
 using Cpctl.Agent.Logging;
+using Cpctl.Api.Kubernetes.Runtime;
 using Cpctl.Cluster.KubernetesService;
 using Microsoft.Extensions.Logging;
 
@@ -35,15 +36,12 @@ internal sealed class ServerDiscovery(int port, Func<Uri, CancellationToken, Tas
     }
 
     /// <param name="isNeeded">Returns true while no known server is ready.</param>
-    public async Task RunAsync(Func<bool> isNeeded, CancellationToken cancellationToken)
-    {
-        using var timer = new PeriodicTimer(Interval, time);
-        while (await timer.WaitForNextTickAsync(cancellationToken))
-        {
-            if (isNeeded())
-                await ListenAsync(cancellationToken);
-        }
-    }
+    public Task RunAsync(Func<bool> isNeeded, CancellationToken cancellationToken) =>
+        new PeriodicLoop("server-discovery", time) { FirstPause = Interval }.RunAsync(
+            token => isNeeded() ? ListenAsync(token) : Task.CompletedTask,
+            Interval,
+            cancellationToken
+        );
 
     /// <summary>Returns when a server is found, or after <see cref="ListeningLimit"/>.</summary>
     internal async Task ListenAsync(CancellationToken cancellationToken)
@@ -58,7 +56,7 @@ internal sealed class ServerDiscovery(int port, Func<Uri, CancellationToken, Tas
         }
         catch (SocketException e)
         {
-            AgentLog.AnnouncementsNotReceived(logger, e.Message);
+            Attempt.Fail($"UDP port {port}: {e.Message}");
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
         {

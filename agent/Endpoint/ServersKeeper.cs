@@ -12,14 +12,8 @@ internal sealed class ServersKeeper(NodePaths paths, NodeIdentity node, Func<Con
 
     public string Name => "api-servers";
 
-    public async Task RunAsync(CancellationToken cancellationToken)
-    {
-        while (true)
-        {
-            Keep();
-            await Task.Delay(Interval, time, cancellationToken);
-        }
-    }
+    public Task RunAsync(CancellationToken cancellationToken) =>
+        new PeriodicLoop(Name, time).RunAsync(_ => Keep(), Interval, cancellationToken);
 
     /// <summary>Writes the file. Leaves it unchanged if the status lists no server.</summary>
     internal void Keep()

@@ -5,6 +5,7 @@ using System.Text.Json;
 using Cpctl.Agent.Logging;
 using Cpctl.Api.Kubernetes.Metrics;
 using Cpctl.Api.Kubernetes.Resilience;
+using Cpctl.Api.Kubernetes.Runtime;
 using Cpctl.Api.Node;
 using Cpctl.StaticPods.Rendering;
 using Microsoft.Extensions.Logging;
@@ -47,9 +48,9 @@ internal sealed class LocalApiServer(
         {
             case ("GET", "/status"):
                 return Task.FromResult(
-                    view.Report is { } report
+                    view.Current is { } report
                         ? HttpReply.Json(JsonSerializer.SerializeToUtf8Bytes(report, NodeReportJson.Default.NodeReport))
-                        : HttpReply.Text(503, "the agent has just started and has not checked the node yet")
+                        : HttpReply.Text(503, view.WhyNoReport)
                 );
             case ("POST", "/leave"):
                 leave();
@@ -98,11 +99,12 @@ internal sealed class LocalApiServer(
     )
     {
         var server = new MinimalHttpServer(answer, time, logger) { AnswerLimit = AnswerLimit };
-        var told = false;
+        var (activity, told) = ($"listening on {address}", false);
         await RetryPipeline.LocalApiListens.RunAsync(
             async token =>
             {
                 using var listener = bind();
+                FailureTracker.Current?.Succeeded(activity);
                 await server.RunAsync(listener, token);
                 return true;
             },
@@ -114,6 +116,7 @@ internal sealed class LocalApiServer(
                 if (!told)
                     AgentLog.LocalApiFailed(logger, address, failure.Message);
                 told = true;
+                FailureTracker.Current?.Failed(activity, failure.Message, "Stop the process that has the address.");
             }
         );
     }

@@ -1,10 +1,13 @@
 using Cpctl.Agent.Planning;
+using Cpctl.Api.Contract.Resources;
 using Cpctl.Cluster.Status;
+using Cpctl.StaticPods.NodeObjects;
 
 namespace Cpctl.Agent.LocalApi;
 
 /// <summary>The agent's latest observation and report, for readers on this node.</summary>
-internal sealed class LocalView(TimeProvider time)
+/// <param name="status">Returns the status with its present age and failures; null uses the status of the last report.</param>
+internal sealed class LocalView(TimeProvider time, Func<ControlPlaneNodeStatus>? status = null)
 {
     public const int JournalLines = 20;
 
@@ -16,7 +19,23 @@ internal sealed class LocalView(TimeProvider time)
     private volatile NodeReport? _report;
     private long _updated = time.GetTimestamp();
 
+    /// <summary>The report as it was made, however long ago.</summary>
     public NodeReport? Report => _report;
+
+    /// <summary>The report for users: facts that have become outdated are unknown in it.</summary>
+    public NodeReport? Current =>
+        _report is { } report && status?.Invoke() is { Diagnostics: { } diagnostics } now
+            ? report with
+            {
+                Node = report.Node with { Status = now },
+                Etcd = AgentLiveness.IsStale(diagnostics) ? null : report.Etcd,
+            }
+            : _report;
+
+    public string WhyNoReport =>
+        status?.Invoke().Diagnostics?.Failures is [var failure, ..]
+            ? $"the agent has not checked the node yet: {failure.Activity} fails: {failure.Error}"
+            : "the agent has just started and has not checked the node yet";
 
     /// <summary>The observation behind the report; null while there is no revision to run.</summary>
     public NodeObservation? Observation { get; set; }

@@ -152,9 +152,6 @@ internal static partial class AgentLog
     [LoggerMessage(4048, LogLevel.Information, "no known API server answers; the local endpoint uses {Server}, which announced itself")]
     public static partial void ServerAnnounced(ILogger logger, string server);
 
-    [LoggerMessage(4049, LogLevel.Warning, "no known API server answers, and announcements of others can't be received: {Reason}")]
-    public static partial void AnnouncementsNotReceived(ILogger logger, string reason);
-
     [LoggerMessage(4090, LogLevel.Warning, "the journal can't be written: {Reason}")]
     public static partial void NotJournaled(ILogger logger, string reason);
 

@@ -48,11 +48,7 @@ internal sealed class MachineKeeper(
     {
         using var key = SealingKey.LoadOrCreate(paths.MachineSealingKeyFile);
         Resume();
-        while (true)
-        {
-            await TurnAsync(key, cancellationToken);
-            await Task.Delay(Interval, time, cancellationToken);
-        }
+        await new PeriodicLoop(Name, time).RunAsync(token => TurnAsync(key, token), Interval, cancellationToken);
     }
 
     /// <summary>Loads the request that an earlier agent wrote.</summary>

@@ -44,6 +44,9 @@ internal sealed class AgentLoop(
     /// <summary>The pause after a registry has rate-limited a pull. Rejected requests also count against its limit.</summary>
     private static readonly TimeSpan RateLimited = TimeSpan.FromMinutes(1);
 
+    /// <summary>The time limit of work that waits for the operator or for a container, or moves a database.</summary>
+    private static readonly TimeSpan LongLimit = TimeSpan.FromMinutes(2);
+
     private readonly WaitClock _clock = new(time);
     private readonly CertificateSchedule _certificates = new(time);
     private int _failures;
@@ -69,20 +72,16 @@ internal sealed class AgentLoop(
     internal async Task<(StepOutcome Outcome, TimeSpan Pause)> TurnAsync(CancellationToken cancellationToken)
     {
         _step = null;
+        FailureTracker.Current = parts.Failures;
         try
         {
-            StoreDesiredState();
-            if (DetectSuccessor())
+            if (await AttemptAsync("following the node's spec", FollowSpecAsync, cancellationToken))
                 return (StepOutcome.HandedOver, TimeSpan.Zero);
 
-            if (api.Node?.Spec.RegisterNode is { } request && request != parts.Memory.State.RegisteredNode)
-                executor.RegisterNode(request);
-
-            if (api.Registries is { } registries && await parts.Registries.KeepAsync(registries, cancellationToken))
-                parts.Memory.ImageProblem = null;
-
             await RenewCertificatesAsync(cancellationToken);
-            return await ObserveAndActAsync(cancellationToken);
+            return await AttemptAsync("observing the node", ObserveAsync, cancellationToken) is { } node
+                ? await ActAsync(node, cancellationToken)
+                : (StepOutcome.Waiting, FirstRetry);
         }
         catch (Exception e) when (!cancellationToken.IsCancellationRequested)
         {
@@ -91,12 +90,32 @@ internal sealed class AgentLoop(
         }
     }
 
-    private async Task<(StepOutcome Outcome, TimeSpan Pause)> ObserveAndActAsync(CancellationToken cancellationToken)
+    private Task<T> AttemptAsync<T>(string activity, Func<CancellationToken, Task<T>> work, CancellationToken cancellationToken) =>
+        new Attempt(activity, Attempt.DefaultLimit, time).RunAsync(work, cancellationToken);
+
+    /// <returns>Whether another cluster takes over.</returns>
+    private async Task<bool> FollowSpecAsync(CancellationToken cancellationToken)
+    {
+        StoreDesiredState();
+        if (DetectSuccessor())
+            return true;
+
+        if (api.Node?.Spec.RegisterNode is { } request && request != parts.Memory.State.RegisteredNode)
+            executor.RegisterNode(request);
+
+        if (api.Registries is { } registries && await parts.Registries.KeepAsync(registries, cancellationToken))
+            parts.Memory.ImageProblem = null;
+
+        return false;
+    }
+
+    /// <returns>Null while the node has no revision to run.</returns>
+    private async Task<NodeObservation?> ObserveAsync(CancellationToken cancellationToken)
     {
         if (parts.Memory.State.Effective is not { } number)
         {
             statusReporter.Observed(null, Waits.ForOthers("the operator has not assigned a revision yet"));
-            return (StepOutcome.Waiting, FirstRetry);
+            return null;
         }
 
         if (await revisions.TryGetAsync(number, cancellationToken) is not { } target)
@@ -105,7 +124,7 @@ internal sealed class AgentLoop(
                 null,
                 Waits.ForOthers($"revision {number} is not on this node and can't be fetched from the API server: {revisions.Problem}")
             );
-            return (StepOutcome.Waiting, FirstRetry);
+            return null;
         }
 
         statusReporter.Target(number);
@@ -126,11 +145,19 @@ internal sealed class AgentLoop(
             node = node with { IsLeaving = true };
         }
 
-        var step = _step = ApplyPlan.Next(node);
-        statusReporter.Observed(node, step);
+        statusReporter.Observed(node, _step = ApplyPlan.Next(node));
+        return node;
+    }
+
+    private async Task<(StepOutcome Outcome, TimeSpan Pause)> ActAsync(NodeObservation node, CancellationToken cancellationToken)
+    {
+        var step = _step!;
         _clock.WaitFor((step as ApplyStep.Wait)?.Key);
-        var outcome = await executor.ExecuteAsync(step, node, cancellationToken);
-        statusReporter.Done(step, number);
+        var outcome = await new Attempt("changing the node", LimitOf(step), time) { Step = step.IsAction ? step.Text : null }.RunAsync(
+            token => ExecuteAsync(step, node, token),
+            cancellationToken
+        );
+        statusReporter.Done(step, node.Target.Number);
         _failures = 0;
         return (
             outcome,
@@ -141,6 +168,46 @@ internal sealed class AgentLoop(
                 _ => TimeSpan.Zero,
             }
         );
+    }
+
+    private static TimeSpan LimitOf(ApplyStep step) =>
+        step switch
+        {
+            ApplyStep.PullImage => TimeSpan.FromMinutes(11),
+            ApplyStep.Stop stop => stop.Grace + Attempt.DefaultLimit,
+            ApplyStep.Prepare or ApplyStep.Restart or ApplyStep.ArchiveEtcd or ApplyStep.ArchiveBootstrapData => LongLimit,
+            _ => Attempt.DefaultLimit,
+        };
+
+    private async Task<StepOutcome> ExecuteAsync(ApplyStep step, NodeObservation node, CancellationToken cancellationToken)
+    {
+        // The wait between two pulls must not count as a success.
+        if (step is ApplyStep.Wait && node.ImageProblem is { } problem && node.MissingImages.Contains(problem.Image))
+            Attempt.Fail($"image {problem.Image} can't be pulled: {problem.Reason}");
+
+        var running = executor.ExecuteAsync(step, node, cancellationToken);
+
+        // A pull takes minutes and touches nothing that runs, so the node's status is kept current meanwhile.
+        while (step is ApplyStep.PullImage && !await EndsWithinAsync(running, IdlePollInterval))
+        {
+            try
+            {
+                var (hints, settings) = (Hints(node.Target.Rollout), node.Settings);
+                statusReporter.Observed(await observer.ObserveAsync(node.Target, hints, _clock.Waited, settings, cancellationToken), step);
+            }
+            catch (Exception)
+            {
+                // The status ages and becomes unknown. The observation that follows the pull records the error.
+            }
+        }
+
+        return await running;
+    }
+
+    private async Task<bool> EndsWithinAsync(Task task, TimeSpan limit)
+    {
+        await task.WaitAsync(limit, time, CancellationToken.None).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        return task.IsCompleted;
     }
 
     /// <summary>Stores the desired state from the API on disk, so that it is available while the API is not.</summary>
@@ -222,14 +289,22 @@ internal sealed class AgentLoop(
 
         try
         {
-            await parts.Preparation.RenewCertificatesAsync(asked, cancellationToken);
-            if (asked is not null)
-                parts.Memory.Update(state => state with { RenewedCertificates = asked.Id });
+            _certificates.HasFailed = false;
+            await new Attempt("renewing certificates", LongLimit, time).RunAsync(RenewAsync, cancellationToken);
         }
         catch (Exception e) when (!cancellationToken.IsCancellationRequested)
         {
             // The current certificates usually outlast the failure, so the agent continues with its other work.
+            _certificates.HasFailed = true;
             AgentLog.CertificatesFailed(logger, e.Message);
+        }
+
+        async Task<bool> RenewAsync(CancellationToken token)
+        {
+            await parts.Preparation.RenewCertificatesAsync(asked, token);
+            if (asked is not null)
+                parts.Memory.Update(state => state with { RenewedCertificates = asked.Id });
+            return true;
         }
     }
 

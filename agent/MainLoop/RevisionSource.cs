@@ -6,6 +6,7 @@ using Cpctl.Agent.Slots;
 using Cpctl.Agent.State;
 using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Kubernetes;
+using Cpctl.Api.Kubernetes.Runtime;
 using Cpctl.StaticPods.Rendering;
 using Microsoft.Extensions.Logging;
 
@@ -43,6 +44,7 @@ internal sealed class RevisionSource(
                 AgentLog.RevisionUnavailable(logger, number, e.Message);
 
             Problem = e.Message;
+            Attempt.Fail(e);
             return null;
         }
     }

@@ -16,10 +16,15 @@ namespace Cpctl.Agent.Registries;
 /// </summary>
 internal sealed class RegistryCredentialsWatch : IController
 {
+    private static readonly TimeSpan RetryInterval = TimeSpan.FromSeconds(10);
+
+    private readonly Lock _gate = new();
     private readonly Informer<Secret> _secrets;
     private readonly KubeletCredentials _credentials;
     private readonly Action _changed;
+    private readonly TimeProvider _time;
     private readonly ILogger _logger;
+    private Secret? _pending;
 
     /// <param name="client">A client with the agent's identity.</param>
     /// <param name="changed">Called when the node's credentials have changed.</param>
@@ -32,33 +37,48 @@ internal sealed class RegistryCredentialsWatch : IController
         ILogger logger
     )
     {
-        (_credentials, _changed, _logger) = (credentials, changed, logger);
+        (_credentials, _changed, _time, _logger) = (credentials, changed, time, logger);
         var watched = WatchedObject.Named(RegistryCredentialsSecret.Name) with { Namespace = RevisionSecret.Namespace };
         _secrets = new Informer<Secret>(client, ResourceTypes.Secrets, watched, time, logger);
         _secrets.Subscribe(change =>
         {
-            if (change.Type != WatchEventType.Deleted)
-                Apply(change.Object);
+            lock (_gate)
+                _pending = change.Type == WatchEventType.Deleted || Apply(change.Object) ? null : change.Object;
         });
     }
 
     public string Name => RegistryCredentialsSecret.Name;
 
-    public Task RunAsync(CancellationToken cancellationToken) => _secrets.RunAsync(cancellationToken);
+    public Task RunAsync(CancellationToken cancellationToken) =>
+        Task.WhenAll(
+            _secrets.RunAsync(cancellationToken),
+            new PeriodicLoop(Name, _time).RunAsync(_ => Retry(), RetryInterval, cancellationToken)
+        );
 
     /// <summary>Applies the Secret. An invalid Secret leaves the node's credentials unchanged.</summary>
-    internal void Apply(Secret secret)
+    /// <returns>Whether the node has the Secret's credentials now.</returns>
+    internal bool Apply(Secret secret)
     {
         try
         {
             if (!_credentials.Add(RegistryCredentialsSecret.Read(secret)))
-                return;
+                return true;
             AgentLog.RegistryCredentialsTakenUp(_logger);
             _changed();
+            return true;
         }
         catch (Exception e) when (e is JsonException or InvalidDataException or IOException or UnauthorizedAccessException)
         {
-            AgentLog.RegistryCredentialsRefused(_logger, e.Message);
+            if (secret != _pending)
+                AgentLog.RegistryCredentialsRefused(_logger, e.Message);
+            Attempt.Fail(e);
+            return false;
         }
+    }
+
+    private void Retry()
+    {
+        lock (_gate)
+            _pending = _pending is null || Apply(_pending) ? null : _pending;
     }
 }

@@ -1,5 +1,6 @@
 using Cpctl.Agent.Logging;
 using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Kubernetes.Runtime;
 using Cpctl.Api.Node.Cri;
 using Cpctl.Api.Node.Registries;
 using Cpctl.StaticPods.NodeObjects;
@@ -10,9 +11,14 @@ namespace Cpctl.Agent.Registries;
 /// <summary>Keeps containerd's registry settings in line with the cluster's. Problems are reported and do not block other work.</summary>
 internal sealed class RegistryHostsKeeper(RegistryHosts hosts, ICri cri, TimeProvider time, ILogger logger)
 {
+    private const string Activity = "writing the registry settings";
+
     /// <summary>The resync interval for an unchanged spec, which catches edits to the files or to containerd's configuration.</summary>
     private static readonly TimeSpan ResyncInterval = TimeSpan.FromMinutes(1);
 
+    private static readonly TimeSpan RetryInterval = TimeSpan.FromSeconds(10);
+
+    private bool _hasFailed;
     private NodeRegistries? _kept;
     private long _lookedAt;
 
@@ -22,7 +28,7 @@ internal sealed class RegistryHostsKeeper(RegistryHosts hosts, ICri cri, TimePro
     /// <returns>Whether the settings changed, so that failed pulls are worth a retry.</returns>
     public async Task<bool> KeepAsync(NodeRegistries wanted, CancellationToken cancellationToken)
     {
-        if (wanted == _kept && time.GetElapsedTime(_lookedAt) < ResyncInterval)
+        if (wanted == _kept && time.GetElapsedTime(_lookedAt) < (_hasFailed ? RetryInterval : ResyncInterval))
             return false;
         (_kept, _lookedAt) = (wanted, time.GetTimestamp());
         var registries = wanted.Merge();
@@ -41,10 +47,15 @@ internal sealed class RegistryHostsKeeper(RegistryHosts hosts, ICri cri, TimePro
     {
         try
         {
-            return hosts.Apply(registries);
+            var result = hosts.Apply(registries);
+            _hasFailed = false;
+            FailureTracker.Current?.Succeeded(Activity);
+            return result;
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
+            _hasFailed = true;
+            FailureTracker.Current?.Failed(Activity, e);
             return new(false, e.Message);
         }
     }

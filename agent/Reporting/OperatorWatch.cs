@@ -47,14 +47,8 @@ public sealed partial class OperatorWatch(
     /// <summary>The time since the last observed renewal.</summary>
     public TimeSpan Silence => time.GetElapsedTime(Interlocked.Read(ref _since));
 
-    public async Task RunAsync(CancellationToken cancellationToken)
-    {
-        while (true)
-        {
-            await CheckAsync(cancellationToken);
-            await Task.Delay(Interval, time, cancellationToken);
-        }
-    }
+    public Task RunAsync(CancellationToken cancellationToken) =>
+        new PeriodicLoop(Name, time).RunAsync(CheckAsync, Interval, cancellationToken);
 
     /// <summary>Runs one check.</summary>
     internal async Task CheckAsync(CancellationToken cancellationToken)
@@ -79,7 +73,7 @@ public sealed partial class OperatorWatch(
         }
         catch (KubernetesApiException e)
         {
-            LogUntold(logger, RefusalClassifier.Explain(e));
+            Attempt.Fail(e);
         }
     }
 
@@ -109,11 +103,4 @@ public sealed partial class OperatorWatch(
 
     [LoggerMessage(4260, LogLevel.Warning, "No operator renews the ControlPlane's status: {Why}")]
     private static partial void LogSilent(ILogger logger, string why);
-
-    [LoggerMessage(
-        4261,
-        LogLevel.Warning,
-        "No operator seems to renew the ControlPlane's status, and this could not be reported: {Reason}"
-    )]
-    private static partial void LogUntold(ILogger logger, string reason);
 }

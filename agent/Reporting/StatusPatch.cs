@@ -24,6 +24,7 @@ internal static class StatusPatch
     /// <summary>The clearable fields of nested objects, which a merge patch also merges field by field.</summary>
     private static readonly (string Part, string[] Names)[] ClearableParts =
     [
+        ("diagnostics", ["observedAt"]),
         ("etcd", ["memberId", "clusterId", "epoch", "wantsToJoin", "wantsToLeave", "peerURL", "dbSize", "raftIndex", "receivedBytes"]),
         ("keys", ["kmsEndpoints"]),
         ("kubelet", ["version", "image"]),
@@ -37,6 +38,11 @@ internal static class StatusPatch
     {
         var patch = JsonSerializer.SerializeToNode(status, ApiJson.Default.ControlPlaneNodeStatus)!.AsObject();
         Clear(patch, Clearable);
+
+        // An agent that has not observed the node knows no facts, and must not erase the stored revisions.
+        if (status.Diagnostics is { ObservedAt: null })
+            patch = new() { ["lastHeartbeat"] = patch["lastHeartbeat"]!.DeepClone(), ["diagnostics"] = patch["diagnostics"]!.DeepClone() };
+
         // A new agent has not probed any endpoint yet. Keep the last report: a worker without one counts as restored from a backup.
         if (status.Endpoints.Count == 0)
             patch.Remove("endpoints");
@@ -55,6 +61,7 @@ internal static class StatusPatch
             status with
             {
                 LastHeartbeat = null,
+                Diagnostics = status.Diagnostics is { } diagnostics ? new NodeDiagnostics { Failures = diagnostics.Failures } : null,
                 Etcd = status.Etcd is { } etcd ? etcd with { DbSize = null, RaftIndex = null, ReceivedBytes = null } : null,
             },
             ApiJson.Default.ControlPlaneNodeStatus

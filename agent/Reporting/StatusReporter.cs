@@ -2,50 +2,87 @@ using Cpctl.Agent.ClusterApi;
 using Cpctl.Agent.Logging;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Kubernetes;
+using Cpctl.Api.Kubernetes.Runtime;
+using Cpctl.StaticPods.NodeObjects;
 using Microsoft.Extensions.Logging;
 
 namespace Cpctl.Agent.Reporting;
 
 /// <summary>
 /// Sends the status whenever it changes, and periodically as a heartbeat. Runs in the background, so that an unresponsive API does not
-/// block work on the node.
+/// block work on the node, and work that hangs is still reported.
 /// </summary>
-internal sealed class StatusReporter(IAgentApi api, TimeProvider time, ILogger logger)
+internal sealed class StatusReporter(IAgentApi api, FailureTracker failures, TimeProvider time, ILogger logger)
 {
-    private static readonly TimeSpan Heartbeat = TimeSpan.FromSeconds(30);
     private static readonly TimeSpan Retry = TimeSpan.FromSeconds(1);
 
+    /// <summary>How often to check whether a failure has become lasting or the observation outdated. Neither causes an event.</summary>
+    private static readonly TimeSpan CheckInterval = TimeSpan.FromSeconds(5);
+
+    /// <summary>
+    /// How long reports must succeed before the failed requests of other activities count. By then each has retried since the outage.
+    /// </summary>
+    private static readonly TimeSpan AfterOutage = TimeSpan.FromSeconds(45);
+
     private readonly Wakeup _changed = new(time);
-    private volatile ControlPlaneNodeStatus? _latest;
+    private volatile Observation? _latest;
     private volatile string? _problem = "no answer yet";
+    private (string Fields, long At)? _sent;
+    private long _workingSince;
+
+    public TimeSpan Heartbeat { get; init; } = AgentLiveness.ControlPlaneHeartbeat;
 
     /// <summary>Why the last status report failed; null when it succeeded.</summary>
     public string? Problem => _problem;
 
-    public void Publish(ControlPlaneNodeStatus status)
+    /// <summary>The status as it would be sent now.</summary>
+    public ControlPlaneNodeStatus Current
     {
-        var before = _latest;
-        _latest = status;
-        if (before is null || StatusPatch.SignificantFields(before) != StatusPatch.SignificantFields(status))
-            _changed.Set();
-    }
-
-    public async Task RunAsync(CancellationToken cancellationToken)
-    {
-        while (true)
+        get
         {
-            await _changed.PauseAsync(_problem is null || _latest is null ? Heartbeat : Retry, cancellationToken);
-            if (_latest is { } status)
-                await SendAsync(status, cancellationToken);
+            var latest = _latest;
+            return StatusDiagnosis.Of(
+                latest?.Status ?? new(),
+                latest is null ? null : time.GetElapsedTime(latest.At),
+                failures.Lasting,
+                _problem is null && time.GetElapsedTime(Interlocked.Read(ref _workingSince)) >= AfterOutage,
+                time.GetUtcNow()
+            );
         }
     }
 
-    private async Task SendAsync(ControlPlaneNodeStatus status, CancellationToken cancellationToken)
+    /// <summary>Takes the status of an observation that was made just now.</summary>
+    public void Publish(ControlPlaneNodeStatus status)
     {
+        var before = _latest;
+        var latest = _latest = new Observation(status, StatusPatch.SignificantFields(status), time.GetTimestamp());
+        if (before?.Fields != latest.Fields)
+            _changed.Set();
+    }
+
+    public Task RunAsync(CancellationToken cancellationToken) =>
+        new PeriodicLoop("node-status", time) { Pause = _changed.PauseAsync }.RunAsync(ReportAsync, cancellationToken);
+
+    /// <returns>The pause before the next check.</returns>
+    internal async Task<TimeSpan> ReportAsync(CancellationToken cancellationToken)
+    {
+        var status = Current;
+        if (status.Diagnostics is { ObservedAt: null, Failures.Count: 0 })
+            return CheckInterval;
+
+        var fields = StatusPatch.SignificantFields(status);
+        if (_sent is { } sent && sent.Fields == fields && time.GetElapsedTime(sent.At) < Heartbeat - (CheckInterval / 2))
+            return CheckInterval;
+
         try
         {
-            await api.PatchStatusAsync(StatusPatch.Of(status with { LastHeartbeat = time.GetUtcNow() }), cancellationToken);
+            _sent = null;
+            await api.PatchStatusAsync(StatusPatch.Of(status), cancellationToken);
+            _sent = (fields, time.GetTimestamp());
+            if (_problem is not null)
+                Interlocked.Exchange(ref _workingSince, time.GetTimestamp());
             _problem = null;
+            return CheckInterval;
         }
         catch (Exception e) when (e is KubernetesApiException or KubernetesTransportException)
         {
@@ -54,6 +91,9 @@ internal sealed class StatusReporter(IAgentApi api, TimeProvider time, ILogger l
                 AgentLog.ReportFailed(logger, problem);
 
             _problem = problem;
+            return Retry;
         }
     }
+
+    private sealed record Observation(ControlPlaneNodeStatus Status, string Fields, long At);
 }

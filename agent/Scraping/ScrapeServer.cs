@@ -21,56 +21,61 @@ internal sealed partial class ScrapeServer(
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(5);
 
     private readonly ConnectionPlaces _places = new(time);
-    private string? _told;
+    private (Socket Listener, CancellationTokenSource End, Task Accepting)? _listening;
 
     public string Name => "node-metrics";
 
     public async Task RunAsync(CancellationToken cancellationToken)
     {
-        while (true)
+        try
         {
-            try
-            {
-                await UntilAsync(isEnabled, cancellationToken);
-                await ListenAsync(cancellationToken);
-                _told = null;
-            }
-            catch (SocketException e)
-            {
-                // Another process has the port, or the address is not configured yet.
-                if (_told != e.Message)
-                    LogNotListening(logger, address, e.Message);
-                _told = e.Message;
-                await Task.Delay(Interval, time, cancellationToken);
-            }
+            await new PeriodicLoop(Name, time).RunAsync(_ => FollowAsync(), Interval, cancellationToken);
+        }
+        finally
+        {
+            await CloseAsync();
         }
     }
 
     public void Dispose() => connection.Dispose();
 
-    /// <summary>Listens until metrics are disabled.</summary>
-    private async Task ListenAsync(CancellationToken cancellationToken)
+    /// <summary>Opens or closes the port as the spec says, and reopens it after the listener has failed.</summary>
+    private async Task FollowAsync()
     {
-        using var listener = new Socket(address.AddressFamily, SocketType.Stream, ProtocolType.Tcp);
-        listener.Bind(address);
-        listener.Listen();
-        using var end = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        var accepting = AcceptAsync(listener, end.Token);
+        var isWanted = isEnabled();
+        if (!isWanted || _listening?.Accepting.IsCompleted == true)
+            await CloseAsync();
+        if (!isWanted || _listening is not null)
+            return;
+
+        var listener = new Socket(address.AddressFamily, SocketType.Stream, ProtocolType.Tcp);
         try
         {
-            await await Task.WhenAny(accepting, UntilAsync(() => !isEnabled(), end.Token));
+            listener.Bind(address);
+            listener.Listen();
+            var end = new CancellationTokenSource();
+            _listening = (listener, end, AcceptAsync(listener, end.Token));
         }
-        finally
+        catch (SocketException e)
         {
-            await end.CancelAsync();
-            await accepting.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            listener.Dispose();
+            Attempt.Fail(
+                $"metrics are not served on {address}: {e.Message}",
+                "Stop the process that has the port, or disable spec.metrics."
+            );
         }
     }
 
-    private async Task UntilAsync(Func<bool> condition, CancellationToken cancellationToken)
+    private async Task CloseAsync()
     {
-        while (!condition())
-            await Task.Delay(Interval, time, cancellationToken);
+        if (_listening is not var (listener, end, accepting))
+            return;
+
+        _listening = null;
+        await end.CancelAsync();
+        await accepting.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        listener.Dispose();
+        end.Dispose();
     }
 
     private async Task AcceptAsync(Socket listener, CancellationToken cancellationToken)
@@ -120,9 +125,6 @@ internal sealed partial class ScrapeServer(
             await Task.Delay(ConnectionPlaces.Least, time, CancellationToken.None);
         _places.GiveBack(place);
     }
-
-    [LoggerMessage(4270, LogLevel.Warning, "metrics are not served on {Address}: {Reason}")]
-    private static partial void LogNotListening(ILogger logger, IPEndPoint address, string reason);
 
     [LoggerMessage(4271, LogLevel.Warning, "a request for metrics could not be answered")]
     private static partial void LogFailed(ILogger logger, Exception error);

@@ -1,4 +1,4 @@
-using Cpctl.Agent.Nftables;
+using Cpctl.Api.Kubernetes.Runtime;
 
 namespace Cpctl.Agent.Slots;
 
@@ -17,31 +17,18 @@ internal sealed class ServiceRouteWatch(Func<bool?> isReady, Func<bool, Cancella
 
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(3);
 
-    public async Task RunAsync(CancellationToken cancellationToken)
-    {
-        bool? leads = null;
-        var unready = 0;
-        while (true)
-        {
-            unready = isReady() == false ? unready + 1 : 0;
-            var wanted = unready < UnreadyThreshold;
-            if (leads != wanted && await TryRenewAsync(wanted, cancellationToken))
-                leads = wanted;
-            await Task.Delay(Interval, time, cancellationToken);
-        }
-    }
+    private bool? _leads;
+    private int _unready;
 
-    private async Task<bool> TryRenewAsync(bool leadsService, CancellationToken cancellationToken)
+    public Task RunAsync(CancellationToken cancellationToken) =>
+        new PeriodicLoop("service-route", time).RunAsync(RoundAsync, Interval, cancellationToken);
+
+    private async Task RoundAsync(CancellationToken cancellationToken)
     {
-        try
-        {
-            await renew(leadsService, cancellationToken);
-            return true;
-        }
-        catch (SlotException)
-        {
-            // The old rules still apply. The agent's loop detects and reports problems with nft.
-            return false;
-        }
+        _unready = isReady() == false ? _unready + 1 : 0;
+        var wanted = _unready < UnreadyThreshold;
+        if (_leads != wanted)
+            await renew(wanted, cancellationToken);
+        _leads = wanted;
     }
 }

@@ -2,6 +2,7 @@ using Cpctl.Agent.Logging;
 using Cpctl.Agent.State;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Kubernetes;
+using Cpctl.Api.Kubernetes.Runtime;
 using Cpctl.Pki.Joining;
 using Microsoft.Extensions.Logging;
 
@@ -37,14 +38,8 @@ internal sealed class LeaderWatch(
     private DateTimeOffset? _renewed;
     private long _looked;
 
-    public async Task RunAsync(CancellationToken cancellationToken)
-    {
-        while (true)
-        {
-            await CheckAsync(cancellationToken);
-            await Task.Delay(Pause, time, cancellationToken);
-        }
-    }
+    public Task RunAsync(CancellationToken cancellationToken) =>
+        new PeriodicLoop("leader-watch", time).RunAsync(CheckAsync, Pause, cancellationToken);
 
     /// <summary>Runs one check.</summary>
     internal async Task CheckAsync(CancellationToken cancellationToken)

@@ -75,16 +75,15 @@ public sealed class AddressHolder(
 
     private bool IsRenewalDue => _renewed is not var (at, _) || time.GetElapsedTime(at) > Election.Renewal - (Interval / 2);
 
-    public async Task RunAsync(CancellationToken cancellationToken)
-    {
-        while (true)
-        {
-            var start = time.GetTimestamp();
-            var pause = await TurnAsync(cancellationToken) - time.GetElapsedTime(start);
-            if (pause > TimeSpan.Zero)
-                await Task.Delay(pause, time, cancellationToken);
-        }
-    }
+    public Task RunAsync(CancellationToken cancellationToken) =>
+        new PeriodicLoop(Name, time).RunAsync(
+            async token =>
+            {
+                var start = time.GetTimestamp();
+                return await TurnAsync(token) - time.GetElapsedTime(start);
+            },
+            cancellationToken
+        );
 
     /// <summary>Runs one iteration.</summary>
     /// <returns>The time from the start of this iteration to the start of the next.</returns>

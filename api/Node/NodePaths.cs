@@ -183,6 +183,9 @@ public sealed class NodePaths
     /// <summary>The machine service's response.</summary>
     public string MachineReportFile => At("run/cpctl/machine.report");
 
+    /// <summary>The machine service's sign of life, with its recent starts and its last error.</summary>
+    public string MachineRunFile => At("run/cpctl/machine.run");
+
     /// <summary>A marker file that exists when systemd has the units of the machine service.</summary>
     public string MachineUnitsMarker => At("run/cpctl/machine.units");
 

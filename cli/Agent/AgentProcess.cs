@@ -34,7 +34,7 @@ internal static class AgentProcess
             Paths = services.Paths,
             Time = services.Time,
             Loggers = loggers,
-            Failures = new FailureTracker(services.Time),
+            Failures = new FailureTracker(services.Time, loggers.CreateLogger("Cpctl.Agent")),
             Version = BuildInfo.Version,
             PodName = podName,
             Duties = context =>
@@ -85,7 +85,7 @@ internal static class AgentProcess
                 loggers.CreateLogger<EvictedNodesRestorer>()
             ),
         ];
-        return new ObjectRestoration(restorers, services.Time, loggers.CreateLogger<ObjectRestoration>());
+        return new ObjectRestoration(restorers, services.Time);
 
         Task AdministrateAsync(Func<IKubernetesClient, Task> work) =>
             new ClusterOfNode(services.Paths, node).AdministrateAsync(

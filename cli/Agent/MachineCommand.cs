@@ -25,7 +25,11 @@ internal static class MachineCommand
     {
         try
         {
-            await MachineService.RunAsync(services.Paths, services.Console.Error, services.Time, cancellationToken);
+            await MachineRunRecorder.RunAsync(
+                services.Paths,
+                () => MachineService.RunAsync(services.Paths, services.Console.Error, services.Time, cancellationToken),
+                services.Time
+            );
         }
         catch (OperationCanceledException) when (cancellationToken.IsCancellationRequested)
         {

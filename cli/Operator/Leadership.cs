@@ -49,6 +49,7 @@ internal sealed class Leadership(
         // etcd maintenance follows etcd's leader, not the lease: a full database rejects all writes, including lease renewals.
         var caching = new ControllerHost(
             [.. caches.All, Maintenance(caches)],
+            state.Failures,
             services.Time,
             loggers.CreateLogger<ControllerHost>()
         ).RunAsync(together.Token);
@@ -68,7 +69,9 @@ internal sealed class Leadership(
         Task LeadAsync(CancellationToken leading)
         {
             state.Begins();
-            return new ControllerHost(controllers, services.Time, loggers.CreateLogger<ControllerHost>()).RunAsync(leading);
+            return new ControllerHost(controllers, state.LeaderFailures, services.Time, loggers.CreateLogger<ControllerHost>()).RunAsync(
+                leading
+            );
         }
     }
 

@@ -38,7 +38,7 @@ internal static partial class OperatorProcess
         );
         var elector = new LeaderElector(client, LeaseOf(identity), services.Time, loggers.CreateLogger<LeaderElector>());
         using var metrics = new OperatorMetrics(() => elector.IsLeader, services.Time);
-        var state = new OperatorState(identity.Name, services.Time);
+        var state = new OperatorState(identity.Name, services.Time, logger);
         var health = new ProcessHealth(
             ComponentPorts.Operator,
             metrics.Write,
@@ -58,6 +58,7 @@ internal static partial class OperatorProcess
         );
         var host = new ControllerHost(
             [health, own, new Leadership(client, elector, metrics, state, services, identity, loggers)],
+            state.Failures,
             services.Time,
             loggers.CreateLogger<ControllerHost>()
         );

@@ -38,14 +38,8 @@ public sealed class ReachabilityWatch(
             time
         );
 
-    public async Task RunAsync(CancellationToken cancellationToken)
-    {
-        while (true)
-        {
-            await CheckAsync(cancellationToken);
-            await Task.Delay(Interval, time, cancellationToken);
-        }
-    }
+    public Task RunAsync(CancellationToken cancellationToken) =>
+        new PeriodicLoop(Name, time).RunAsync(CheckAsync, Interval, cancellationToken);
 
     internal async Task CheckAsync(CancellationToken cancellationToken)
     {

@@ -18,12 +18,8 @@ public sealed class ServerAnnouncer(Func<IEnumerable<ControlPlaneNode>> nodes, i
 
     public string Name => "server-announcements";
 
-    public async Task RunAsync(CancellationToken cancellationToken)
-    {
-        using var timer = new PeriodicTimer(Interval, time);
-        while (await timer.WaitForNextTickAsync(cancellationToken))
-            await AnnounceAsync(cancellationToken);
-    }
+    public Task RunAsync(CancellationToken cancellationToken) =>
+        new PeriodicLoop(Name, time) { FirstPause = Interval }.RunAsync(AnnounceAsync, Interval, cancellationToken);
 
     /// <summary>
     /// Whether a worker needs an announcement. It must have probed this cluster's endpoint before: a worker restored from a backup may

@@ -64,21 +64,19 @@ public sealed partial class ServiceEndpointsController : IController
         await _nodes.WaitForSyncAsync(cancellationToken);
         IReadOnlyList<string> written = [];
         long? writtenAt = null;
-        while (true)
+        await new PeriodicLoop(Name, _time).RunAsync(RoundAsync, cancellationToken);
+
+        async Task<TimeSpan> RoundAsync(CancellationToken token)
         {
-            await ObserveAsync(cancellationToken);
+            await ObserveAsync(token);
             var due = writtenAt is not { } at || _time.GetElapsedTime(at) >= RewriteInterval;
-            if (
-                _servers.Published.Count > 0
-                && (due || !_servers.Published.SequenceEqual(written))
-                && await PublishAsync(cancellationToken)
-            )
+            if (_servers.Published.Count > 0 && (due || !_servers.Published.SequenceEqual(written)) && await PublishAsync(token))
             {
                 written = _servers.Published;
                 writtenAt = _time.GetTimestamp();
             }
 
-            await Task.Delay(_servers.HasSuspect ? ConfirmInterval : ProbeInterval, _time, cancellationToken);
+            return _servers.HasSuspect ? ConfirmInterval : ProbeInterval;
         }
     }
 
@@ -111,14 +109,11 @@ public sealed partial class ServiceEndpointsController : IController
         }
         catch (Exception e) when (e is KubernetesApiException or KubernetesTransportException)
         {
-            LogNotPublished(_logger, e.Message);
+            Attempt.Fail(e);
             return false;
         }
     }
 
     [LoggerMessage(4130, LogLevel.Debug, "The service default/kubernetes leads to {Addresses}.")]
     private static partial void LogPublished(ILogger logger, string addresses);
-
-    [LoggerMessage(4131, LogLevel.Warning, "The endpoints of default/kubernetes could not be written: {Reason}")]
-    private static partial void LogNotPublished(ILogger logger, string reason);
 }

@@ -66,6 +66,9 @@ public sealed partial class ManifestsController : ControlPlaneController
     /// <summary>The result of the last reconciliation; null before the first.</summary>
     public ManifestsReport? Report => _report;
 
+    /// <summary>A reconcile applies every object of every set.</summary>
+    protected override TimeSpan Limit => TimeSpan.FromMinutes(5);
+
     protected override async Task<ReconcileResult> ReconcileAsync(ControlPlane controlPlane, CancellationToken cancellationToken)
     {
         try

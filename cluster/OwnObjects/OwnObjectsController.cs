@@ -35,25 +35,26 @@ public sealed partial class OwnObjectsController(
     /// </summary>
     private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(20);
 
+    private static readonly TimeSpan RoundLimit = TimeSpan.FromMinutes(2);
+
     private bool _hadProblem;
-    private bool _isTurn;
+    private bool _wasTurn;
     private (ReleaseVersion? Server, OwnObjectsVersion Version)? _own;
 
     public string Name => "own-objects";
 
-    public async Task RunAsync(CancellationToken cancellationToken)
-    {
-        while (true)
-        {
-            var now = status();
+    public Task RunAsync(CancellationToken cancellationToken) =>
+        new PeriodicLoop(Name, time) { Limit = RoundLimit }.RunAsync(RoundAsync, PollInterval, cancellationToken);
 
-            // React only to a problem seen twice in a row. A brief one is normal when an API server restarts or this operator starts.
-            _isTurn = now.Leads && !_isTurn;
-            if (_isTurn || (now.Problem is not null && _hadProblem))
-                await EnsureAsync(cancellationToken);
-            _hadProblem = now.Problem is not null;
-            await Task.Delay(PollInterval, time, cancellationToken);
-        }
+    private async Task RoundAsync(CancellationToken cancellationToken)
+    {
+        var now = status();
+
+        // React only to a problem seen twice in a row. A brief one is normal when an API server restarts or this operator starts.
+        var isTurn = now.Leads && !_wasTurn;
+        if (isTurn || (now.Problem is not null && _hadProblem))
+            await EnsureAsync(cancellationToken);
+        (_wasTurn, _hadProblem) = (isTurn, now.Problem is not null);
     }
 
     /// <exception cref="KubernetesApiException">The API server rejected a request. The next pass starts over, which is safe because

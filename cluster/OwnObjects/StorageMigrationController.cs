@@ -20,6 +20,7 @@ public sealed partial class StorageMigrationController(
 ) : IController
 {
     private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan MigrationLimit = TimeSpan.FromMinutes(10);
 
     /// <summary>
     /// How long to wait until every API server has seen a changed CRD through its watch; until then a server still writes the earlier
@@ -35,23 +36,8 @@ public sealed partial class StorageMigrationController(
 
     public string Name => "storage-migration";
 
-    public async Task RunAsync(CancellationToken cancellationToken)
-    {
-        while (true)
-        {
-            try
-            {
-                await EnsureAsync(cancellationToken);
-            }
-            catch (Exception e) when (e is KubernetesApiException or KubernetesTransportException)
-            {
-                // Retry on the next pass; rewriting an object twice is harmless.
-                LogPostponed(logger, e.Message);
-            }
-
-            await Task.Delay(PollInterval, time, cancellationToken);
-        }
-    }
+    public Task RunAsync(CancellationToken cancellationToken) =>
+        new PeriodicLoop(Name, time) { Limit = MigrationLimit }.RunAsync(EnsureAsync, PollInterval, cancellationToken);
 
     internal async Task EnsureAsync(CancellationToken cancellationToken)
     {
@@ -68,7 +54,7 @@ public sealed partial class StorageMigrationController(
             catch (KubernetesApiException e)
             {
                 // One rejected object must not block the migration of the other CRDs.
-                LogPostponed(logger, $"{migration.Definition}: {e.Message}");
+                Attempt.Fail($"{migration.Definition}: {e.Message}");
             }
         }
     }
@@ -120,7 +106,4 @@ public sealed partial class StorageMigrationController(
 
     [LoggerMessage(6330, LogLevel.Information, "Stored {Count} objects of {Definition} again, in {Version}; none is left in {Earlier}.")]
     private static partial void LogMigrated(ILogger logger, int count, string definition, string version, string earlier);
-
-    [LoggerMessage(6331, LogLevel.Warning, "Could not bring all stored objects to the version of their definition; trying again. {Reason}")]
-    private static partial void LogPostponed(ILogger logger, string reason);
 }

@@ -10,13 +10,16 @@ internal static class AvailableRule
 {
     public static Verdict Decide(StatusInputs inputs)
     {
-        var reachable = inputs.Rollout.Where(node => node.Reachable).Select(node => node.Name).ToHashSet(StringComparer.Ordinal);
+        var reachable = inputs.Rollout.Where(node => node.IsObserved).Select(node => node.Name).ToHashSet(StringComparer.Ordinal);
         var serving = inputs.Nodes.Count(node => reachable.Contains(node.Metadata.Name!) && HasReadyApiServer(node));
         var voters = (inputs.ControlPlane.Status?.Etcd?.Members ?? []).Where(member => !member.IsLearner).ToArray();
         var healthy = voters.Count(member => member.Healthy);
         var message = $"{serving} of {inputs.Nodes.Count} API servers are ready; {healthy} of {voters.Length} etcd voters are healthy";
         if (voters.Length > 0 && healthy < ClusterView.QuorumOf(voters.Length))
             return Verdict.False(ConditionTypes.Available, ConditionReasons.EtcdWithoutQuorum, message);
+
+        if (serving == 0 && inputs.Rollout.Any(node => node.Reachable && !node.IsObserved))
+            return new Verdict(ConditionTypes.Available, ConditionStatus.Unknown, ConditionReasons.NodeUnobserved, message);
 
         return serving == 0
             ? Verdict.False(ConditionTypes.Available, ConditionReasons.NoApiServerReady, message)

@@ -49,7 +49,7 @@ internal static class ControlPlaneStatusBuilder
                     Name = node.Name,
                     CurrentRevision = node.Current,
                     TargetRevision = node.Target,
-                    Ready = node.Ready && node.Reachable,
+                    Ready = node.Ready && node.IsObserved,
                 }),
             ],
             SoonestCertificateExpiry = SoonestExpiry(inputs),

@@ -113,6 +113,7 @@ public sealed partial class ControlPlaneStatusController : ControlPlaneControlle
         {
             ControlPlane = controlPlane,
             Nodes = [.. all.Where(node => node.Spec.Role == NodeRoles.ControlPlane)],
+            Workers = [.. all.Where(node => node.Spec.Role == NodeRoles.Worker)],
             Rollout = NodeReader.Read(all, controlPlane, now),
             Step = _progress.Step,
             Problems = problems,

@@ -18,6 +18,7 @@ internal static class DegradedRule
             ),
             .. NodeRules.Certificates(inputs),
             .. inputs.Rules.SelectMany(rule => rule.Problems(inputs.ControlPlane, inputs.Now)),
+            .. FailureRules.Problems(inputs.Nodes.Concat(inputs.Workers), inputs.Now),
         ];
         return problems.Length == 0
             ? Verdict.False(ConditionTypes.Degraded, ConditionReasons.AsExpected, "no problems")

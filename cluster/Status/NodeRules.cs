@@ -18,12 +18,13 @@ internal static class NodeRules
     /// <returns>One clause per problem.</returns>
     public static IReadOnlyList<string> Judge(
         ControlPlane controlPlane,
-        IEnumerable<ControlPlaneNode> nodes,
+        IReadOnlyList<ControlPlaneNode> nodes,
         DateTimeOffset now,
         RefusalCause? cause
     )
     {
         ControlPlaneNode[] all = [.. nodes.Where(node => node.Spec.Role == NodeRoles.ControlPlane)];
+        var workers = nodes.Where(node => node.Spec.Role == NodeRoles.Worker);
         var inputs = new StatusInputs
         {
             ControlPlane = controlPlane,
@@ -32,7 +33,13 @@ internal static class NodeRules
             VersionOf = _ => null,
             Now = now,
         };
-        return [.. Problems(inputs, cause).Concat(Certificates(inputs)).Select(problem => problem.Message)];
+        return
+        [
+            .. Problems(inputs, cause)
+                .Concat(Certificates(inputs))
+                .Concat(FailureRules.Problems(all.Concat(workers), now))
+                .Select(problem => problem.Message),
+        ];
     }
 
     internal static IEnumerable<(string Reason, string Message)> Problems(StatusInputs inputs) =>
@@ -42,6 +49,7 @@ internal static class NodeRules
         [
             .. FailedRevisions(inputs),
             .. SilentNodes(inputs),
+            .. UnobservedNodes(inputs),
             .. DeletedNodes(inputs),
             .. MissingSigners(inputs),
             .. KmsPlugins(inputs),
@@ -62,10 +70,21 @@ internal static class NodeRules
 
     private static IEnumerable<(string, string)> SilentNodes(StatusInputs inputs) =>
         from node in inputs.Rollout
-        where !node.Reachable && !(node.IsNew && Heartbeat(inputs, node.Name) is null)
+        where AgentLiveness.IsLate(Find(inputs, node.Name), inputs.Now) && !(node.IsNew && Heartbeat(inputs, node.Name) is null)
         select (
             ConditionReasons.NodeSilent,
             $"the agent of {node.Name} has not reported since {(Heartbeat(inputs, node.Name) is { } last ? Rfc3339.Seconds(last) : "")}"
+                + " (check that the machine is up and reaches the API; `cpctl status` there asks the agent)"
+        );
+
+    /// <summary>One problem for the node replaces one for each component. The cause is among the agent's failures.</summary>
+    private static IEnumerable<(string, string)> UnobservedNodes(StatusInputs inputs) =>
+        from node in inputs.Rollout
+        let reported = Find(inputs, node.Name)
+        where !node.IsObserved && !AgentLiveness.IsLate(reported, inputs.Now) && reported.Spec.Leave != true
+        select (
+            ConditionReasons.NodeUnobserved,
+            $"the state of {node.Name} is unknown: its agent reports, but has not observed the node recently"
         );
 
     private static IEnumerable<(string, string)> DeletedNodes(StatusInputs inputs) =>
@@ -109,7 +128,7 @@ internal static class NodeRules
 
     private static IEnumerable<(string, string)> UnreadyComponents(StatusInputs inputs, RefusalCause? cause) =>
         from node in inputs.Rollout
-        where node.Reachable && !node.IsNew && (!node.IsBusy || node.IsHeldUp)
+        where node.IsObserved && !node.IsNew && (!node.IsBusy || node.IsHeldUp)
         from component in inputs.Nodes.First(other => other.Metadata.Name == node.Name).Status!.Components
         where !component.Ready && (!node.IsBusy || component.Name == ComponentNames.Kubelet)
         select (
@@ -124,7 +143,7 @@ internal static class NodeRules
     /// </summary>
     private static IEnumerable<(string, string)> VirtualAddress(StatusInputs inputs) =>
         from node in inputs.Rollout
-        where node.Reachable && !node.IsNew && !node.IsBusy
+        where node.IsObserved && !node.IsNew && !node.IsBusy
         let problem = inputs.Nodes.First(other => other.Metadata.Name == node.Name).Status?.VirtualIP?.Problem
         where problem is not null
         group node.Name by problem into same
@@ -163,6 +182,7 @@ internal static class NodeRules
             _ => null,
         };
 
-    private static DateTimeOffset? Heartbeat(StatusInputs inputs, string name) =>
-        inputs.Nodes.First(node => node.Metadata.Name == name).Status?.LastHeartbeat;
+    private static DateTimeOffset? Heartbeat(StatusInputs inputs, string name) => Find(inputs, name).Status?.LastHeartbeat;
+
+    private static ControlPlaneNode Find(StatusInputs inputs, string name) => inputs.Nodes.First(node => node.Metadata.Name == name);
 }

@@ -1,11 +1,12 @@
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Kubernetes.Runtime;
+using Microsoft.Extensions.Logging;
 
 namespace Cpctl.Cluster.Status;
 
 /// <summary>The problems of the operator in this process. The node's agent fetches them and reports them in the API. Thread-safe.</summary>
 /// <param name="node">The name of its node.</param>
-public sealed class OperatorState(string node, TimeProvider time)
+public sealed class OperatorState(string node, TimeProvider time, ILogger? logger = null)
 {
     /// <summary>
     /// How long a new leader may take to write its first status before that counts as a problem. A healthy one is much faster.
@@ -20,10 +21,10 @@ public sealed class OperatorState(string node, TimeProvider time)
     public string Node => node;
 
     /// <summary>The failures of what every operator does, whether or not it leads.</summary>
-    public FailureTracker Failures { get; } = new(time);
+    public FailureTracker Failures { get; } = new(time, logger);
 
     /// <summary>The failures of the leader's controllers. They end with the term.</summary>
-    public FailureTracker LeaderFailures { get; } = new(time);
+    public FailureTracker LeaderFailures { get; } = new(time, logger);
 
     /// <summary>Why the operator can't take part in leader election; null if it can.</summary>
     public string? StartProblem
@@ -57,6 +58,7 @@ public sealed class OperatorState(string node, TimeProvider time)
         new()
         {
             Leads = leads,
+            Failures = [.. Failures.Lasting, .. leads ? LeaderFailures.Lasting : []],
             Problem = _start
                 ?? (
                     leaseProblem is not null ? $"the lease can't be held: {leaseProblem}"

@@ -1,6 +1,7 @@
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Contract.Status;
 using Cpctl.Api.Kubernetes;
+using Cpctl.StaticPods.NodeObjects;
 using Cpctl.StaticPods.Rollouts;
 
 namespace Cpctl.Cluster.Status;
@@ -29,7 +30,7 @@ public static class StatusAssessment
         var summaries = nodes
             .Where(node => node.Spec.Role == NodeRoles.ControlPlane)
             .OrderBy(node => node.Metadata.Name, StringComparer.Ordinal)
-            .Select(node => Summarise(node, members))
+            .Select(node => Summarise(node, members, IsUnknown(controlPlane, node)))
             .ToList();
         var conditions = controlPlane.Status?.Conditions ?? [];
         var degraded = conditions.FirstOrDefault(condition => condition is { Type: ConditionTypes.Degraded, Status: ConditionStatus.True });
@@ -71,7 +72,7 @@ public static class StatusAssessment
     /// <summary>Builds the report from one node's agent while the API is down; it is always degraded.</summary>
     public static StatusReport OfNode(NodeReport report, string apiFault)
     {
-        var summary = Summarise(report.Node, report.Etcd?.Members ?? []);
+        var summary = Summarise(report.Node, report.Etcd?.Members ?? [], isUnknown: false);
         var problems = new List<string> { $"the API server does not answer: {apiFault}" };
         problems.AddRange(
             ReportsOf(report)
@@ -100,7 +101,16 @@ public static class StatusAssessment
         };
     }
 
-    private static NodeSummary Summarise(ControlPlaneNode node, IReadOnlyList<EtcdMemberStatus> members)
+    /// <summary>
+    /// Whether the node's facts are outdated. The node's clock may differ from the operator's, so the operator must agree: it knows when
+    /// the heartbeats arrived.
+    /// </summary>
+    private static bool IsUnknown(ControlPlane controlPlane, ControlPlaneNode node) =>
+        controlPlane.Status is { RenewedAt: { } renewed } status
+        && !AgentLiveness.IsObserved(node, renewed)
+        && status.Nodes.Any(judged => judged.Name == node.Metadata.Name && !judged.Ready);
+
+    private static NodeSummary Summarise(ControlPlaneNode node, IReadOnlyList<EtcdMemberStatus> members, bool isUnknown)
     {
         var status = node.Status ?? new ControlPlaneNodeStatus();
         var member = members.FirstOrDefault(candidate => candidate.Name == node.Metadata.Name);
@@ -110,7 +120,8 @@ public static class StatusAssessment
             Role = node.Spec.Role,
             Ip = node.Spec.Ip,
             Ready =
-                node.Status is not null
+                !isUnknown
+                && node.Status is not null
                 && status.CurrentRevision == node.Spec.TargetRevision
                 && status.Components.All(component => component.Ready),
             TargetRevision = node.Spec.TargetRevision,
@@ -128,6 +139,7 @@ public static class StatusAssessment
             SoonestCertificateExpiry = status.Certificates.Count == 0 ? null : status.Certificates.Min(certificate => certificate.NotAfter),
             AgentVersion = status.AgentVersion,
             LastHeartbeat = status.LastHeartbeat,
+            ObservedAt = AgentLiveness.DiagnosticsOf(node)?.ObservedAt,
         };
     }
 

@@ -14,6 +14,8 @@ internal sealed record StatusInputs
     /// <summary>The control-plane nodes as their agents report.</summary>
     public required IReadOnlyList<ControlPlaneNode> Nodes { get; init; }
 
+    public IReadOnlyList<ControlPlaneNode> Workers { get; init; } = [];
+
     /// <summary>The control-plane nodes, as the rollout sees them.</summary>
     public required IReadOnlyList<RolloutNode> Rollout { get; init; }
 

@@ -85,6 +85,9 @@ public sealed record NodeSummary
     public string? AgentVersion { get; init; }
 
     public DateTimeOffset? LastHeartbeat { get; init; }
+
+    /// <summary>When its agent last observed the node, by the node's clock; null if the agent does not say.</summary>
+    public DateTimeOffset? ObservedAt { get; init; }
 }
 
 /// <summary>The verdict of a status report.</summary>

@@ -20,6 +20,9 @@ public sealed class MaintenanceController(
     MaintenanceOptions? options = null
 ) : IController
 {
+    /// <summary>A round may defragment or hash a whole database.</summary>
+    private static readonly TimeSpan RoundLimit = TimeSpan.FromMinutes(6);
+
     private readonly MaintenanceOptions _options = options ?? MaintenanceOptions.Default;
 
     public string Name => "etcd-maintenance";
@@ -30,12 +33,14 @@ public sealed class MaintenanceController(
         await nodes.WaitForSyncAsync(cancellationToken);
         using var pool = new EtcdMemberPool(credentials, MembershipRound.Timeouts);
         var round = new MaintenanceRound(pool, EtcdUrls.Client(identity.Ip), reporter, _options, time);
-        while (true)
+        await new PeriodicLoop(Name, time) { Limit = RoundLimit }.RunAsync(RoundAsync, cancellationToken);
+
+        async Task<TimeSpan> RoundAsync(CancellationToken token)
         {
             var isBusy =
                 controlPlanes.Get(null, ControlPlane.OnlyName) is { } controlPlane
-                && await round.RunAsync(controlPlane, nodes.List(), cancellationToken);
-            await Task.Delay(isBusy ? _options.BusyPollInterval : _options.PollInterval, time, cancellationToken);
+                && await round.RunAsync(controlPlane, nodes.List(), token);
+            return isBusy ? _options.BusyPollInterval : _options.PollInterval;
         }
     }
 }

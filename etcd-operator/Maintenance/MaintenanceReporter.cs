@@ -28,8 +28,6 @@ public sealed partial class MaintenanceReporter(IKubernetesClient client, EventR
             _last = null;
     }
 
-    internal void Failed(string problem) => Once(problem, () => LogFailed(logger, problem));
-
     internal async Task DoneAsync(MaintenanceStep step, TimeSpan took, ControlPlane controlPlane, CancellationToken cancellationToken)
     {
         _last = null;
@@ -80,7 +78,7 @@ public sealed partial class MaintenanceReporter(IKubernetesClient client, EventR
         }
         catch (Exception e) when (e is KubernetesApiException or KubernetesTransportException)
         {
-            LogFailed(logger, e.Message);
+            Attempt.Fail(e);
         }
     }
 
@@ -100,9 +98,6 @@ public sealed partial class MaintenanceReporter(IKubernetesClient client, EventR
 
     [LoggerMessage(3101, LogLevel.Warning, "etcd maintenance waits: {Reason}")]
     private static partial void LogWaiting(ILogger logger, string reason);
-
-    [LoggerMessage(3102, LogLevel.Warning, "etcd maintenance failed and will be retried: {Reason}")]
-    private static partial void LogFailed(ILogger logger, string reason);
 
     [LoggerMessage(3103, LogLevel.Error, "etcd's members hold different keys at revision {Revision}: {Members}")]
     private static partial void LogDifferent(ILogger logger, string members, long revision);

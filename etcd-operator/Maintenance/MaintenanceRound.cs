@@ -1,4 +1,5 @@
 using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Kubernetes.Runtime;
 using Cpctl.Etcd.Client;
 using Cpctl.Etcd.Consistency;
 using Cpctl.Etcd.Membership;
@@ -62,12 +63,12 @@ internal sealed class MaintenanceRound(
         }
         catch (EtcdException e)
         {
-            reporter.Failed(e.Message);
+            Attempt.Fail(e);
         }
         catch (Exception e) when (e is IOException or InvalidDataException)
         {
             // The agent may be renewing the certificate just now.
-            reporter.Failed(e.Message);
+            Attempt.Fail(e);
         }
 
         return false;

@@ -10,6 +10,9 @@ namespace Cpctl.Etcd.Membership;
 /// <summary>Reconciles etcd's member list with the nodes' requests, one step per fresh observation. Runs in the leading operator.</summary>
 public sealed class MembershipController : IController
 {
+    /// <summary>A round before a join hashes every member's database.</summary>
+    private static readonly TimeSpan RoundLimit = TimeSpan.FromMinutes(2);
+
     private readonly IKubernetesClient _client;
     private readonly EventRecorder _events;
     private readonly Informer<ControlPlane> _controlPlanes;
@@ -63,16 +66,17 @@ public sealed class MembershipController : IController
         await _nodes.WaitForSyncAsync(cancellationToken);
         using var pool = new EtcdMemberPool(_credentials, MembershipRound.Timeouts);
         var round = new MembershipRound(_client, _events, pool, _options.Limits, _time, _logger);
-        while (!cancellationToken.IsCancellationRequested)
+        await new PeriodicLoop(Name, _time) { Limit = RoundLimit, Pause = PauseAsync }.RunAsync(RoundAsync, cancellationToken);
+
+        async Task<TimeSpan> RoundAsync(CancellationToken token)
         {
-            var outcome = await round.RunAsync(
-                _controlPlanes.Get(null, ControlPlane.OnlyName),
-                _nodes.List(),
-                _release(),
-                cancellationToken
-            );
-            if (outcome != RoundOutcome.Changed)
-                await PauseAsync(outcome == RoundOutcome.Pending ? _options.Busy : _options.Idle, cancellationToken);
+            var outcome = await round.RunAsync(_controlPlanes.Get(null, ControlPlane.OnlyName), _nodes.List(), _release(), token);
+            return outcome switch
+            {
+                RoundOutcome.Changed => TimeSpan.Zero,
+                RoundOutcome.Pending => _options.Busy,
+                _ => _options.Idle,
+            };
         }
     }
 

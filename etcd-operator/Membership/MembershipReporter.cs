@@ -33,7 +33,10 @@ internal sealed partial class MembershipReporter(IKubernetesClient client, Event
 
         // Without a quorum the status cannot be written, and the member list may be stale.
         if (!view.IsLinearizable)
+        {
+            Attempt.Fail("status.etcd is outdated, because no member serves a linearizable read", "Run `cpctl etcd status`.");
             return;
+        }
 
         var patch = MembershipStatus.ToPatch(MembershipStatus.Of(view, nodes, controlPlane.Status?.Etcd?.Epoch, pending));
         var text = patch.ToJsonString();
@@ -47,7 +50,7 @@ internal sealed partial class MembershipReporter(IKubernetesClient client, Event
         }
         catch (Exception e) when (e is KubernetesApiException or KubernetesTransportException)
         {
-            LogStatusFailed(logger, e.Message);
+            Attempt.Fail(e);
         }
     }
 
@@ -69,6 +72,7 @@ internal sealed partial class MembershipReporter(IKubernetesClient client, Event
     internal void Refused(MembershipStep step, EtcdException error)
     {
         var text = $"{StepText.Of(step)}: {error.Failure}: {error.Message}";
+        Attempt.Fail(text);
         if (!string.Equals(_lastWait, text, StringComparison.Ordinal))
         {
             LogRefused(logger, StepText.Of(step), error.Failure, error.Message);
@@ -117,7 +121,4 @@ internal sealed partial class MembershipReporter(IKubernetesClient client, Event
 
     [LoggerMessage(3003, LogLevel.Warning, "etcd membership step failed and will be retried: {Step}: {Failure}: {Reason}")]
     private static partial void LogRefused(ILogger logger, string step, EtcdFailure failure, string reason);
-
-    [LoggerMessage(3004, LogLevel.Warning, "Members could not be written to the ControlPlane's status: {Reason}")]
-    private static partial void LogStatusFailed(ILogger logger, string reason);
 }

@@ -83,6 +83,7 @@ internal sealed class MembershipRound
         {
             // The agent may be renewing the certificate just now.
             _reporter.Waiting($"the etcd client certificate can't be used: {e.Message}");
+            Attempt.Fail($"status.etcd is outdated, because the etcd client certificate can't be used: {e.Message}");
             return RoundOutcome.Pending;
         }
 

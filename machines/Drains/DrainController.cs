@@ -35,6 +35,9 @@ public sealed partial class DrainController : ControlPlaneController
         Follow(caches.KubeNodes, change => change.Previous?.Spec?.Unschedulable != change.Object.Spec?.Unschedulable);
     }
 
+    /// <summary>A reconcile may evict the pods of many nodes.</summary>
+    protected override TimeSpan Limit => TimeSpan.FromMinutes(5);
+
     protected override async Task<ReconcileResult> ReconcileAsync(ControlPlane controlPlane, CancellationToken cancellationToken)
     {
         foreach (var kubeNode in _caches.KubeNodes.List().Where(node => node.Metadata.Annotations?.ContainsKey(CordonedFor) == true))

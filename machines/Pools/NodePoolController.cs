@@ -65,6 +65,9 @@ public sealed partial class NodePoolController : ControlPlaneController
         );
     }
 
+    /// <summary>A reconcile may patch a thousand nodes.</summary>
+    protected override TimeSpan Limit => TimeSpan.FromMinutes(5);
+
     protected override async Task<ReconcileResult> ReconcileAsync(ControlPlane controlPlane, CancellationToken cancellationToken)
     {
         var nodes = _nodes.List();

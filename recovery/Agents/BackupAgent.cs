@@ -29,6 +29,9 @@ public sealed partial class BackupAgent : IController, IDisposable
     /// </summary>
     private static readonly TimeSpan MountPollInterval = TimeSpan.FromSeconds(5);
 
+    /// <summary>The time limit for a backup with its upload and drill.</summary>
+    private static readonly TimeSpan BackupLimit = TimeSpan.FromHours(2);
+
     private readonly AgentDutyContext _context;
     private readonly Func<string, bool> _reaches;
     private readonly NodePaths _paths;
@@ -73,9 +76,10 @@ public sealed partial class BackupAgent : IController, IDisposable
         await _drill.ClearAsync(cancellationToken);
         await Task.WhenAll(
             _backups.RunAsync(cancellationToken),
-            new ReconcileLoop<string>(Name, _queue, (_, cancellationToken) => ReconcileAsync(cancellationToken), _logger).RunAsync(
-                cancellationToken
-            )
+            new ReconcileLoop<string>(Name, _queue, (_, cancellationToken) => ReconcileAsync(cancellationToken), _logger)
+            {
+                Limit = BackupLimit,
+            }.RunAsync(cancellationToken)
         );
     }
 

@@ -22,8 +22,13 @@ public sealed class ClusterCaches
 
         Clocks = clocks;
         ControlPlanes = Of(ResourceTypes.ControlPlanes, new InformerOptions(), EffectiveSpec.Of);
-        Nodes = Of(ResourceTypes.ControlPlaneNodes, new InformerOptions(), Clocks.Receive, (before, after) =>
-            RoutineReports.OfAgent(before, after, time.GetUtcNow())
+
+        // The watch of nodes resumes soon after an outage: until it does, their heartbeats look overdue.
+        Nodes = Of(
+            ResourceTypes.ControlPlaneNodes,
+            new InformerOptions { MaxBackoff = TimeSpan.FromSeconds(5) },
+            Clocks.Receive,
+            (before, after) => RoutineReports.OfAgent(before, after, time.GetUtcNow())
         );
         Nodes.Subscribe(Clocks.ForgetDeleted);
         RevisionSecrets = Of(ResourceTypes.Secrets, RevisionStore.Watch);

@@ -12,10 +12,13 @@ namespace Cpctl.StaticPods.Caches;
 internal sealed record Heartbeat(DateTimeOffset SentAt, DateTimeOffset ReceivedAt, TimeSpan? Offset)
 {
     /// <summary>
-    /// The clock difference up to which a node's timestamps are trusted. It is longer than a heartbeat takes to arrive, even over a new
+    /// The clock difference that is not reported. It is longer than a heartbeat takes to arrive, even over a new
     /// connection, and shorter than the silence that triggers any action.
     /// </summary>
     public static readonly TimeSpan Tolerance = TimeSpan.FromMinutes(1);
+
+    /// <summary>A new heartbeat whose timestamp is further off counts from its arrival, so that a slow clock does not make it late.</summary>
+    private static readonly TimeSpan Transit = TimeSpan.FromSeconds(5);
 
     /// <param name="before">The previous heartbeat; null if there is none, in which case the age of this one is unknown.</param>
     /// <param name="told">The timestamp in the heartbeat just received.</param>
@@ -27,6 +30,6 @@ internal sealed record Heartbeat(DateTimeOffset SentAt, DateTimeOffset ReceivedA
         if (last.SentAt == told)
             return last;
         var offset = told - now;
-        return offset.Duration() <= Tolerance ? new Heartbeat(told, told, null) : new Heartbeat(told, now, offset);
+        return new Heartbeat(told, offset.Duration() <= Transit ? told : now, offset.Duration() <= Tolerance ? null : offset);
     }
 }

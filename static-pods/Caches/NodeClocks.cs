@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Kubernetes;
 using Cpctl.Api.Kubernetes.Runtime;
+using Cpctl.StaticPods.NodeObjects;
 
 namespace Cpctl.StaticPods.Caches;
 
@@ -18,7 +19,14 @@ public sealed class NodeClocks(TimeProvider time)
         var name = node.Metadata.Name!;
         var heartbeat = Heartbeat.Next(_heard.TryGetValue(name, out var before) ? before : null, told, time.GetUtcNow());
         _heard[name] = heartbeat;
-        return node with { Status = status with { LastHeartbeat = heartbeat.ReceivedAt } };
+        var diagnostics = AgentLiveness.DiagnosticsOf(node) is { } sent
+            ? sent with
+            {
+                ReportedAt = heartbeat.ReceivedAt,
+                ObservedAt = sent.ObservedAt + (heartbeat.ReceivedAt - told),
+            }
+            : null;
+        return node with { Status = status with { LastHeartbeat = heartbeat.ReceivedAt, Diagnostics = diagnostics } };
     }
 
     /// <summary>

@@ -24,7 +24,17 @@ internal static class RoutineReports
             before with
             {
                 Metadata = before.Metadata with { ResourceVersion = after.Metadata.ResourceVersion },
-                Status = status with { LastHeartbeat = heartbeat },
+                Status = status with
+                {
+                    LastHeartbeat = heartbeat,
+                    Diagnostics =
+                        status.Diagnostics is { } earlier && after.Status.Diagnostics is { } later
+                            ? later with
+                            {
+                                Failures = earlier.Failures,
+                            }
+                            : status.Diagnostics,
+                },
             },
             after,
             ApiJson.Default.ControlPlaneNode

@@ -11,8 +11,40 @@ public static class AgentLiveness
     /// </summary>
     public static readonly TimeSpan Limit = TimeSpan.FromSeconds(100);
 
+    public static readonly TimeSpan ControlPlaneHeartbeat = TimeSpan.FromSeconds(15);
+
+    public static readonly TimeSpan WorkerHeartbeat = TimeSpan.FromSeconds(30);
+
+    /// <summary>The age at which a control-plane node's heartbeat is overdue. It allows for two requests that time out.</summary>
+    private static readonly TimeSpan LateLimit = TimeSpan.FromSeconds(40);
+
+    /// <summary>The age at which an observation is outdated. An agent observes its node every five seconds.</summary>
+    private static readonly TimeSpan FactLifetime = TimeSpan.FromSeconds(35);
+
     /// <summary>Whether the node's last heartbeat is too old, or it has never sent one.</summary>
     /// <param name="node">Its heartbeat must use the same clock as <paramref name="now"/>, as <c>NodeClocks</c> ensures.</param>
     public static bool IsSilent(ControlPlaneNode node, DateTimeOffset now) =>
         node.Status?.LastHeartbeat is not { } heartbeat || now - heartbeat >= Limit;
+
+    /// <summary>
+    /// Whether the node's heartbeat is overdue. Status reports that at once, but nothing acts on it before <see cref="IsSilent"/>. Workers
+    /// and agents without diagnostics report less often, so they are late only when they are silent.
+    /// </summary>
+    public static bool IsLate(ControlPlaneNode node, DateTimeOffset now) =>
+        IsSilent(node, now)
+        || (node.Spec.Role == NodeRoles.ControlPlane && DiagnosticsOf(node) is { } sent && now - sent.ReportedAt >= LateLimit);
+
+    /// <summary>Whether the facts in the node's status are current: its agent reports, and has observed the node recently.</summary>
+    public static bool IsObserved(ControlPlaneNode node, DateTimeOffset now) =>
+        !IsLate(node, now) && !(DiagnosticsOf(node) is { } diagnostics && IsStale(diagnostics));
+
+    /// <summary>Whether the observation was already outdated when it was reported. Both times are by the same clock.</summary>
+    public static bool IsStale(NodeDiagnostics diagnostics) =>
+        diagnostics.ObservedAt is not { } observed || diagnostics.ReportedAt - observed >= FactLifetime;
+
+    /// <summary>The diagnostics that came with the last heartbeat; null if it came from an agent of an earlier release.</summary>
+    public static NodeDiagnostics? DiagnosticsOf(ControlPlaneNode node) =>
+        node.Status is { Diagnostics: { ReportedAt: not null } diagnostics } status && diagnostics.ReportedAt == status.LastHeartbeat
+            ? diagnostics
+            : null;
 }

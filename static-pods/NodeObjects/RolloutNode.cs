@@ -34,6 +34,9 @@ public sealed record RolloutNode
     /// <summary>Whether its agent has reported recently.</summary>
     public bool Reachable { get; init; }
 
+    /// <summary>Whether the facts in its status are current. Unknown facts do not count as ready.</summary>
+    public bool IsObserved { get; init; } = true;
+
     /// <summary>Whether its kubelet is healthy, or its health is unknown. Nothing can be applied without the kubelet.</summary>
     public bool KubeletRuns { get; init; } = true;
 
@@ -100,6 +103,7 @@ public static class NodeReader
         var name = node.Metadata.Name!;
         var member = controlPlane.Status?.Etcd?.Members.FirstOrDefault(m => m.Name == name);
         var kubeletRuns = status.Components.FirstOrDefault(component => component.Name == ComponentNames.Kubelet)?.Ready ?? true;
+        var isStale = AgentLiveness.DiagnosticsOf(node) is { } diagnostics && AgentLiveness.IsStale(diagnostics);
         var restart = Disruptions(node).OrderByDescending(one => one.Id == node.Spec.AllowedRestart).FirstOrDefault();
         return new RolloutNode
         {
@@ -110,9 +114,10 @@ public static class NodeReader
             Failed = status.FailedRevision,
             FailureReason = status.FailureReason,
             MissingImage = status.MissingImage,
-            Ready = status.Components.Count > 0 && status.Components.All(component => component.Ready),
+            IsObserved = AgentLiveness.IsObserved(node, now),
+            Ready = !isStale && status.Components.Count > 0 && status.Components.All(component => component.Ready),
             KubeletRuns = kubeletRuns,
-            IsHeldUp = !kubeletRuns && status.Phase == AgentPhases.Waiting,
+            IsHeldUp = !kubeletRuns && !isStale && status.Phase == AgentPhases.Waiting,
             Reachable = !AgentLiveness.IsSilent(node, now),
             SawTarget = SawTarget(node),
             IsShuttingDown = AgentPhases.IsShuttingDown(status.Phase),

@@ -113,21 +113,22 @@ public static class RolloutAssessment
         if (status.LastHeartbeat is { } heartbeat && AgentLiveness.IsSilent(node, now))
             return ("silent", $"its agent has not reported since {ReadableTime.Seconds(heartbeat)}");
 
+        var failure = AgentLiveness.DiagnosticsOf(node)?.Failures is [var oldest, ..] ? $"{oldest.Activity} fails: {oldest.Error}" : null;
         if (status.CurrentRevision is null)
-            return ("joining", Busy(status) ?? "its agent has not committed a revision yet");
+            return ("joining", failure ?? Busy(status) ?? "its agent has not committed a revision yet");
 
         if (status.CurrentRevision != target)
-            return ("applying", Busy(status) ?? status.Phase);
+            return ("applying", failure ?? Busy(status) ?? status.Phase);
 
         return target == latest
-            ? ("done", null)
+            ? ("done", failure)
             : (
                 "waiting",
                 phase switch
                 {
                     RolloutPhase.Paused => "the rollout is paused",
                     RolloutPhase.Failed => $"revision {latest} failed elsewhere",
-                    _ => "waits until the other nodes are done",
+                    _ => failure ?? "waits until the other nodes are done",
                 }
             );
     }

@@ -160,7 +160,7 @@ internal static class RolloutPlan
         string.Join(
             "; ",
             nodes
-                .GroupBy(node => node.Reachable)
+                .GroupBy(node => node.Reachable && node.IsObserved)
                 .OrderBy(group => group.Key)
                 .Select(group => group.Key ? $"the kubelet of {Names(group)} is down" : $"{Names(group)} cannot be reached")
         );

@@ -588,6 +588,29 @@ spec:
                   problem:
                     type: string
                     description: What prevents it from leading, or from working while it leads.
+                  failures: &failures
+                    type: array
+                    description: Activities that have failed for 30 seconds or hang, oldest first; at most five.
+                    items:
+                      type: object
+                      description: One failing activity.
+                      properties:
+                        activity:
+                          type: string
+                          description: What the process tries to do.
+                        error:
+                          type: string
+                          description: Text of the latest error.
+                        remedy:
+                          type: string
+                          description: What an administrator can do.
+                        isApiError:
+                          type: boolean
+                          description: Whether the error is that of a request to the API server.
+                        since:
+                          type: string
+                          format: date-time
+                          description: When the activity began to fail.
               agentVersion:
                 type: string
                 description: Version of the agent.
@@ -613,6 +636,21 @@ spec:
                     description: >-
                       Version of the agent that reported the features. If status.agentVersion differs, the
                       current agent does not report features and counts as having none.
+              diagnostics:
+                type: object
+                description: How old the facts in this status are, and what keeps failing in the agent.
+                properties:
+                  reportedAt:
+                    type: string
+                    format: date-time
+                    description: >-
+                      Heartbeat with which the diagnostics were sent. If status.lastHeartbeat differs, the current
+                      agent does not report diagnostics.
+                  observedAt:
+                    type: string
+                    format: date-time
+                    description: When the agent last observed the node; absent if it has not since it started.
+                  failures: *failures
               lastHeartbeat:
                 type: string
                 format: date-time

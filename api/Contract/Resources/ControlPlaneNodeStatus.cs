@@ -83,6 +83,9 @@ public sealed record ControlPlaneNodeStatus
     /// <summary>The features that the agent supports; null for workers, and when the agent does not report them.</summary>
     public CapabilitiesStatus? Capabilities { get; set; }
 
+    /// <summary>The age of this status and the agent's lasting failures; null when the agent does not report them.</summary>
+    public NodeDiagnostics? Diagnostics { get; set; }
+
     public DateTimeOffset? LastHeartbeat { get; set; }
 }
 
@@ -202,4 +205,7 @@ public sealed record OperatorStatus
 
     /// <summary>What prevents the operator from leading, or from working as the leader; null if nothing does.</summary>
     public string? Problem { get; set; }
+
+    /// <summary>The operator's activities that keep failing.</summary>
+    public IReadOnlyList<FailureStatus> Failures { get; set; } = [];
 }

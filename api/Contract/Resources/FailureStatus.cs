@@ -12,6 +12,9 @@ public sealed record FailureStatus
     /// <summary>What an administrator can do; null if the process knows no specific remedy.</summary>
     public string? Remedy { get; set; }
 
+    /// <summary>Whether the error is that of a request to the API server.</summary>
+    public bool IsApiError { get; set; }
+
     /// <summary>When the activity began to fail, by the node's clock.</summary>
     public DateTimeOffset? Since { get; set; }
 }

@@ -20,6 +20,8 @@ public static class ConditionReasons
     public const string OperatorSilent = "OperatorSilent";
     public const string RevisionFailed = "RevisionFailed";
     public const string NodeSilent = "NodeSilent";
+    public const string NodeUnobserved = "NodeUnobserved";
+    public const string ActivityFailing = "ActivityFailing";
     public const string SignersMissing = "SignersMissing";
     public const string KmsPluginNotReady = "KmsPluginNotReady";
     public const string VirtualIPProblem = "VirtualIPProblem";

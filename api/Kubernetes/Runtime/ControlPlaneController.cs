@@ -36,15 +36,19 @@ public abstract class ControlPlaneController : IController, IDisposable
 
     public string Name { get; }
 
+    /// <summary>The time limit of a reconcile; see <see cref="Attempt"/>.</summary>
+    protected virtual TimeSpan Limit => Attempt.DefaultLimit;
+
     public async Task RunAsync(CancellationToken cancellationToken)
     {
         foreach (var sync in _syncs)
             await sync(cancellationToken);
 
         _queue.Add(ControlPlane.OnlyName);
-        await new ReconcileLoop<string>(Name, _queue, (_, cancellationToken) => ReconcileAsync(cancellationToken), _logger).RunAsync(
-            cancellationToken
-        );
+        await new ReconcileLoop<string>(Name, _queue, (_, cancellationToken) => ReconcileAsync(cancellationToken), _logger)
+        {
+            Limit = Limit,
+        }.RunAsync(cancellationToken);
     }
 
     /// <summary>Reconciles once; does nothing while there is no ControlPlane.</summary>

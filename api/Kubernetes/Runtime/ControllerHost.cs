@@ -11,13 +11,19 @@ public sealed partial class ControllerHost
     // A controller that ran this long without trouble starts its back-off from the beginning.
     private static readonly TimeSpan Healthy = TimeSpan.FromMinutes(2);
 
+    // A restarted controller that has run this long no longer counts as failing.
+    private static readonly TimeSpan Recovered = TimeSpan.FromSeconds(15);
+
     private readonly IReadOnlyList<IController> _controllers;
+    private readonly FailureTracker _failures;
     private readonly TimeProvider _time;
     private readonly ILogger _logger;
 
-    public ControllerHost(IEnumerable<IController> controllers, TimeProvider time, ILogger logger)
+    /// <param name="failures">Becomes <see cref="FailureTracker.Current"/> for the controllers.</param>
+    public ControllerHost(IEnumerable<IController> controllers, FailureTracker failures, TimeProvider time, ILogger logger)
     {
         _controllers = [.. controllers];
+        _failures = failures;
         _time = time;
         _logger = logger;
     }
@@ -30,18 +36,21 @@ public sealed partial class ControllerHost
 
     private async Task KeepRunningAsync(IController controller, CancellationToken cancellationToken)
     {
-        var failures = 0;
+        FailureTracker.Current = _failures;
+        var (activity, failures) = ($"starting controller {controller.Name}", 0);
         while (!cancellationToken.IsCancellationRequested)
         {
             var started = _time.GetTimestamp();
             try
             {
                 LogStarted(_logger, controller.Name);
+                using var recovery = _failures.SucceedsAfter(activity, Recovered);
                 await controller.RunAsync(cancellationToken);
                 if (cancellationToken.IsCancellationRequested)
                     break;
 
                 LogReturned(_logger, controller.Name);
+                _failures.Failed(activity, "it ended although it was not asked to");
             }
             catch (OperationCanceledException) when (cancellationToken.IsCancellationRequested)
             {
@@ -50,6 +59,7 @@ public sealed partial class ControllerHost
             catch (Exception ex)
             {
                 LogCrashed(_logger, ex, controller.Name);
+                _failures.Failed(activity, ex);
             }
 
             failures = _time.GetElapsedTime(started) >= Healthy ? 0 : failures;
@@ -59,6 +69,7 @@ public sealed partial class ControllerHost
             );
         }
 
+        _failures.Succeeded(activity);
         LogStopped(_logger, controller.Name);
     }
 

@@ -47,6 +47,8 @@ public sealed partial class Informer<T> : IController
 
     public string Name => $"informer/{_type.Plural}";
 
+    private string Activity => $"watching {_type.Plural} {_options.FieldSelector ?? _options.LabelSelector}".TrimEnd();
+
     /// <summary>Transforms each object before it is cached, on the informer's loop; null caches objects unchanged.</summary>
     public Func<T, T>? Transform { get; init; }
 
@@ -107,7 +109,8 @@ public sealed partial class Informer<T> : IController
                 await ListAsync(cancellationToken);
 
             var started = _time.GetTimestamp();
-            await WatchAsync(cancellationToken);
+            using (FailureTracker.Current?.SucceedsAfter(Activity, Settled))
+                await WatchAsync(cancellationToken);
             if (_time.GetElapsedTime(started) < Settled && _failures > 0)
                 return "the server ended it at once";
 
@@ -132,6 +135,7 @@ public sealed partial class Informer<T> : IController
             if (ex is KubernetesApiException { Status: < HttpStatusCode.InternalServerError })
                 _resourceVersion = null;
 
+            FailureTracker.Current?.Failed(Activity, ex);
             return ex.Message;
         }
     }

@@ -28,6 +28,9 @@ public sealed partial class ReconcileLoop<TKey> : IController
 
     public string Name { get; }
 
+    /// <summary>The time limit of a reconcile; see <see cref="Attempt"/>.</summary>
+    public TimeSpan Limit { get; init; } = Attempt.DefaultLimit;
+
     public async Task RunAsync(CancellationToken cancellationToken)
     {
         while (true)
@@ -36,7 +39,10 @@ public sealed partial class ReconcileLoop<TKey> : IController
             var started = _queue.Time.GetTimestamp();
             try
             {
-                var result = await _reconcile(key, cancellationToken);
+                var result = await new Attempt($"controller {Name} for {key}", Limit, _queue.Time).RunAsync(
+                    token => _reconcile(key, token),
+                    cancellationToken
+                );
                 _queue.Forget(key);
                 if (result.RequeueAfter is { } delay)
                     _queue.AddAfter(key, delay);

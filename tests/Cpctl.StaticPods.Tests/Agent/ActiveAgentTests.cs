@@ -21,7 +21,14 @@ public sealed class ActiveAgentTests : IDisposable
         clusters: [{ name: test, cluster: { server: "https://127.0.0.1:1" } }]
         """;
 
-    private static readonly string[] OnEveryNode = ["RegistryCredentialsWatch", "ServersKeeper", "ReachabilityWatch", "MachineKeeper"];
+    private static readonly string[] OnEveryNode =
+    [
+        "RegistryCredentialsWatch",
+        "ServersKeeper",
+        "ReachabilityWatch",
+        "MachineKeeper",
+        "MachineServiceWatch",
+    ];
 
     private readonly FakeTimeProvider _time = new();
     private readonly TemporaryNode _node = new();

@@ -20,8 +20,9 @@ public class HeartbeatTests
     }
 
     [Theory]
-    [InlineData(-40, -40, null)]
-    [InlineData(40, 40, null)]
+    [InlineData(-40, 0, null)]
+    [InlineData(4, 4, null)]
+    [InlineData(40, 0, null)]
     [InlineData(-3600, 0, -3600)]
     [InlineData(3600, 0, 3600)]
     public void Next_Another_IsOfNowUnlessClocksAgree(int told, int heard, int? offset)

@@ -16,7 +16,9 @@ public sealed class ControllerHostTests
         var returns = new Scripted("returns", run => run < 3);
         var steady = new Scripted("steady", _ => false);
         using var stop = new CancellationTokenSource();
-        var running = new ControllerHost([crashes, returns, steady], _time, NullLogger.Instance).RunAsync(stop.Token);
+        var running = new ControllerHost([crashes, returns, steady], new FailureTracker(_time), _time, NullLogger.Instance).RunAsync(
+            stop.Token
+        );
 
         await _time.AdvanceUntilAsync(() => crashes.Runs == 4 && returns.Runs == 4, "restarting");
         await Eventually.TrueAsync(() => steady.Runs == 1, "running");
@@ -31,7 +33,7 @@ public sealed class ControllerHostTests
     {
         var crashes = new Scripted("crashes", _ => throw new InvalidOperationException("boom"));
         using var stop = new CancellationTokenSource();
-        var running = new ControllerHost([crashes], _time, NullLogger.Instance).RunAsync(stop.Token);
+        var running = new ControllerHost([crashes], new FailureTracker(_time), _time, NullLogger.Instance).RunAsync(stop.Token);
 
         await Eventually.TrueAsync(() => crashes.Runs == 1, "running");
         var early = await _time.AdvanceUntilAsync(() => crashes.Runs == 2, "restarting");

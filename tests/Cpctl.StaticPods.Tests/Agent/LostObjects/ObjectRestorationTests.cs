@@ -1,6 +1,5 @@
 using Cpctl.Agent.LostObjects;
 using Cpctl.Api.Kubernetes;
-using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Time.Testing;
 
 namespace Cpctl.StaticPods.Tests.Agent.LostObjects;
@@ -15,12 +14,12 @@ public sealed class ObjectRestorationTests
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(TestContext.Current.CancellationToken);
         var (silent, well) = (new Keeper(new KubernetesTransportException("connection refused", inner: null)), new Keeper(null));
 
-        var running = new ObjectRestoration([silent, well], time, NullLogger<ObjectRestoration>.Instance).RunAsync(stop.Token);
+        var running = new ObjectRestoration([silent, well], time).RunAsync(stop.Token);
         Assert.Equal((1, 1), (silent.Looks, well.Looks));
         time.Advance(TimeSpan.FromSeconds(30));
-        await well.SecondLook.Task.WaitAsync(TestContext.Current.CancellationToken);
+        await Task.WhenAll(well.SecondLook.Task, silent.SecondLook.Task).WaitAsync(TestContext.Current.CancellationToken);
 
-        Assert.Equal(2, silent.Looks);
+        Assert.Equal(2, well.Looks);
         await stop.CancelAsync();
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() => running);
     }

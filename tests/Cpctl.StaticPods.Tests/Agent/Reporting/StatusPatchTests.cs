@@ -4,6 +4,7 @@ using Cpctl.Agent.ClusterApi;
 using Cpctl.Agent.Reporting;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Kubernetes;
+using Cpctl.Api.Kubernetes.Runtime;
 using Cpctl.StaticPods.Rendering;
 using Cpctl.StaticPods.Tests.Agent.Simulated;
 using Microsoft.Extensions.Logging.Abstractions;
@@ -84,7 +85,7 @@ public sealed class StatusPatchTests
     public async Task Reporter_ApiComesBack_SendsTheNewestStatus()
     {
         var (api, time) = (new SimulatedApi { IsDown = true }, new FakeTimeProvider { AutoAdvanceAmount = TimeSpan.FromMilliseconds(10) });
-        var reporter = new StatusReporter(api, time, NullLogger.Instance);
+        var reporter = new StatusReporter(api, new FailureTracker(time), time, NullLogger.Instance);
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(TestContext.Current.CancellationToken);
         var running = reporter.RunAsync(stop.Token);
 
@@ -108,7 +109,7 @@ public sealed class StatusPatchTests
             new RefusingApi(new KubernetesApiException(HttpStatusCode.UnprocessableEntity, "Invalid", Message)),
             new FakeTimeProvider { AutoAdvanceAmount = TimeSpan.FromMilliseconds(10) }
         );
-        var reporter = new StatusReporter(api, time, NullLogger.Instance);
+        var reporter = new StatusReporter(api, new FailureTracker(time), time, NullLogger.Instance);
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(TestContext.Current.CancellationToken);
         var running = reporter.RunAsync(stop.Token);
 

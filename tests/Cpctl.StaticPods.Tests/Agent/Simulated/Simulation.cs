@@ -301,7 +301,7 @@ internal sealed class Simulation : IDisposable
             new NodeStatusReporter(
                 node,
                 parts,
-                new StatusReporter(Api, _time, NullLogger.Instance),
+                new StatusReporter(Api, Failures, _time, NullLogger.Instance),
                 LastView,
                 news,
                 new AgentStatusSources(() => null, () => null, () => [], () => null, () => AgentCapabilities.All, "test"),

@@ -129,7 +129,8 @@ public sealed class StatusAssessmentTests
             [
                 "silence",
                 "revision 3 failed on cp1, which runs 3 again: exit code 2 (correct the spec, or retry with `cpctl rollout retry`)",
-                "the agent of cp2 has not reported since 2029-12-31T23:53:00Z",
+                "the agent of cp2 has not reported since 2029-12-31T23:53:00Z"
+                    + " (check that the machine is up and reaches the API; `cpctl status` there asks the agent)",
                 "certificate etcd/server on cp3 should have been renewed at 2029-12-31T23:30:00Z and expires at 2030-01-01T00:30:00Z",
             ],
             StatusAssessment.OfCluster(ReportedControlPlane(), [failed, silent, overdue], Now, "silence").Problems

@@ -1,0 +1,61 @@
+using Cpctl.Api.Kubernetes.Runtime;
+using Cpctl.Api.Node;
+using Cpctl.Machines.Service;
+
+namespace Cpctl.Agent.Machine;
+
+/// <summary>Records a failure while the machine service has a request and crashes, does not run, or hangs.</summary>
+internal sealed class MachineServiceWatch(NodePaths paths, FailureTracker failures, TimeProvider time) : IController
+{
+    private const string Activity = "the machine service";
+    private const string Remedy = "Run `systemctl status cpctl-machine` and `journalctl -u cpctl-machine` on the node.";
+
+    /// <summary>The number of starts without a steady run that is a crash loop.</summary>
+    private const int CrashLoop = 4;
+
+    private static readonly TimeSpan Interval = TimeSpan.FromSeconds(5);
+
+    /// <summary>The service rewrites its record every five seconds.</summary>
+    private static readonly TimeSpan Silence = TimeSpan.FromSeconds(10);
+
+    /// <summary>The service rewrites its report after each step. The longest step installs packages.</summary>
+    private static readonly TimeSpan StepLimit = TimeSpan.FromMinutes(15);
+
+    private (DateTime Written, long Seen) _run;
+    private (DateTime Written, long Seen) _report;
+
+    public string Name => "machine-service";
+
+    public Task RunAsync(CancellationToken cancellationToken) =>
+        new PeriodicLoop(Name, time).RunAsync(_ => Check(), Interval, cancellationToken);
+
+    internal void Check()
+    {
+        if (!File.Exists(paths.MachineUnitsMarker) || !File.Exists(paths.MachineRequestFile))
+        {
+            (_run, _report) = (default, default);
+            failures.Succeeded(Activity);
+            return;
+        }
+
+        var run = MachineRunRecorder.Read(paths);
+        var (sinceRun, sinceReport) = (Unchanged(paths.MachineRunFile, ref _run), Unchanged(paths.MachineReportFile, ref _report));
+        if (run.Starts >= CrashLoop)
+            failures.ReportNow(Activity, $"it keeps restarting: {run.Error ?? "it was killed"}", Remedy);
+        else if (sinceRun >= Silence && sinceReport >= Silence)
+            failures.Failed(Activity, run.Error is null ? "it is not running" : $"it is not running: {run.Error}", Remedy);
+        else if (sinceReport >= StepLimit)
+            failures.ReportNow(Activity, "its current step has not finished within 15m", Remedy);
+        else
+            failures.Succeeded(Activity);
+    }
+
+    /// <summary>How long a file has not been written, by the monotonic clock: the wall clock may jump.</summary>
+    private TimeSpan Unchanged(string file, ref (DateTime Written, long Seen) last)
+    {
+        var written = File.GetLastWriteTimeUtc(file);
+        if (written != last.Written)
+            last = (written, time.GetTimestamp());
+        return time.GetElapsedTime(last.Seen);
+    }
+}

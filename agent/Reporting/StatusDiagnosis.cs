@@ -1,0 +1,53 @@
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Contract.Status;
+using Cpctl.Api.Contract.Text;
+using Cpctl.StaticPods.NodeObjects;
+
+namespace Cpctl.Agent.Reporting;
+
+/// <summary>Completes the status of the last observation for sending: adds its age and the lasting failures. Pure.</summary>
+internal static class StatusDiagnosis
+{
+    /// <summary>The most failures that a process reports. The oldest are kept, because later ones often follow from them.</summary>
+    private const int MostFailures = 5;
+
+    /// <param name="age">The time since the observation; null if there was none.</param>
+    /// <param name="failures">The agent's lasting failures.</param>
+    /// <param name="isApiSteady">Whether failed requests can't be explained by a recent outage of the API.</param>
+    public static ControlPlaneNodeStatus Of(
+        ControlPlaneNodeStatus status,
+        TimeSpan? age,
+        IReadOnlyList<FailureStatus> failures,
+        bool isApiSteady,
+        DateTimeOffset now
+    )
+    {
+        var diagnostics = new NodeDiagnostics
+        {
+            ReportedAt = Rfc3339.WholeSecond(now),
+            ObservedAt = age is null ? null : Rfc3339.WholeSecond(now - age.Value),
+            Failures = Select(failures),
+        };
+        var isStale = AgentLiveness.IsStale(diagnostics);
+        return status with
+        {
+            LastHeartbeat = diagnostics.ReportedAt,
+            Diagnostics = diagnostics,
+            Operator = status.Operator is { } own ? own with { Failures = isStale ? [] : Select(own.Failures) } : null,
+
+            // Changing the facts themselves reaches every reader, also an operator that does not know the diagnostics.
+            Phase = isStale && status.Phase == AgentPhases.Ready ? AgentPhases.Degraded : status.Phase,
+            Components = isStale ? [.. status.Components.Select(Unknown)] : status.Components,
+        };
+
+        IReadOnlyList<FailureStatus> Select(IEnumerable<FailureStatus> all) =>
+            [.. all.Where(failure => isApiSteady || !failure.IsApiError).Take(MostFailures)];
+    }
+
+    private static ComponentStatus Unknown(ComponentStatus component) =>
+        component with
+        {
+            Ready = false,
+            Message = "its state is unknown, because the agent's last observation of the node is outdated",
+        };
+}

@@ -1,0 +1,77 @@
+namespace Cpctl.Api.Kubernetes.Runtime;
+
+/// <summary>
+/// Repeats a round of work with pauses in between: the shape of every controller that has no queue of keys. Each round is an
+/// <see cref="Attempt"/>, and one that fails is retried with back-off.
+/// </summary>
+/// <param name="name">The controller's name.</param>
+public sealed class PeriodicLoop(string name, TimeProvider time)
+{
+    /// <summary>A round returns this instead of a pause to end the loop.</summary>
+    public static readonly TimeSpan End = TimeSpan.MinValue;
+
+    private static readonly TimeSpan FirstRetry = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan LastRetry = TimeSpan.FromSeconds(10);
+
+    /// <summary>The time limit of a round.</summary>
+    public TimeSpan Limit { get; init; } = Attempt.DefaultLimit;
+
+    public TimeSpan FirstPause { get; init; }
+
+    /// <summary>Waits between rounds. A controller that reacts to changes supplies a wait that they end early.</summary>
+    public Func<TimeSpan, CancellationToken, Task> Pause { get; init; } = (pause, token) => Task.Delay(pause, time, token);
+
+    public Task RunAsync(Action<CancellationToken> round, TimeSpan interval, CancellationToken cancellationToken) =>
+        RunAsync(
+            token =>
+            {
+                round(token);
+                return Task.FromResult(interval);
+            },
+            cancellationToken
+        );
+
+    public Task RunAsync(Func<CancellationToken, Task> round, TimeSpan interval, CancellationToken cancellationToken) =>
+        RunAsync(
+            async token =>
+            {
+                await round(token);
+                return interval;
+            },
+            cancellationToken
+        );
+
+    /// <param name="round">Returns the pause before the next round.</param>
+    public async Task RunAsync(Func<CancellationToken, Task<TimeSpan>> round, CancellationToken cancellationToken)
+    {
+        var (activity, failures) = ($"controller {name}", 0);
+        try
+        {
+            for (var pause = FirstPause; pause != End; )
+            {
+                if (pause > TimeSpan.Zero)
+                    await Pause(pause, cancellationToken);
+                cancellationToken.ThrowIfCancellationRequested();
+
+                var attempt = new Attempt(activity, Limit, time);
+                var retry = Backoff.Delay(failures, FirstRetry, LastRetry);
+                try
+                {
+                    pause = await attempt.RunAsync(round, cancellationToken);
+                }
+                catch (Exception) when (!cancellationToken.IsCancellationRequested)
+                {
+                    pause = retry;
+                }
+
+                failures = attempt.HasFailed ? failures + 1 : 0;
+                if (attempt.HasFailed && retry < pause)
+                    pause = retry;
+            }
+        }
+        finally
+        {
+            FailureTracker.Current?.Succeeded(activity);
+        }
+    }
+}

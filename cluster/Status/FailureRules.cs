@@ -1,0 +1,51 @@
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Contract.Status;
+using Cpctl.Api.Contract.Text;
+using Cpctl.StaticPods.NodeObjects;
+
+namespace Cpctl.Cluster.Status;
+
+/// <summary>Reports what keeps failing in agents and operators. An error that several nodes or activities share is one problem. Pure.</summary>
+internal static class FailureRules
+{
+    /// <summary>The most problems in the condition, which every agent receives.</summary>
+    private const int MostProblems = 8;
+
+    private const int LongestText = 600;
+
+    /// <param name="nodes">Control-plane nodes and workers. The failures of a node that has stopped reporting are no longer facts.</param>
+    public static IEnumerable<(string Reason, string Message)> Problems(IEnumerable<ControlPlaneNode> nodes, DateTimeOffset now)
+    {
+        var groups = nodes
+            .Where(node => node.Spec.Leave != true && AgentLiveness.DiagnosticsOf(node) is not null && !AgentLiveness.IsLate(node, now))
+            .OrderBy(node => node.Spec.Role == NodeRoles.Worker)
+            .ThenBy(node => node.Metadata.Name, StringComparer.Ordinal)
+            .SelectMany(node =>
+                Of(node, "agent", node.Status!.Diagnostics!.Failures).Concat(Of(node, "operator", node.Status.Operator?.Failures))
+            )
+            .GroupBy(one => (one.Process, one.Failure.Error))
+            .ToList();
+        var messages = groups.Take(MostProblems).Select(same => Message([.. same]));
+        if (groups.Count > MostProblems)
+            messages = messages.Append($"{groups.Count - MostProblems} more failures are in the status of the ControlPlaneNodes");
+        return messages.Select(message => (ConditionReasons.ActivityFailing, message));
+    }
+
+    private static IEnumerable<NodeFailure> Of(ControlPlaneNode node, string process, IEnumerable<FailureStatus>? failures) =>
+        (failures ?? []).Select(failure => new NodeFailure(node.Metadata.Name ?? "", process, failure));
+
+    private static string Message(IReadOnlyList<NodeFailure> same)
+    {
+        var (_, process, first) = same[0];
+        var nodes = FewNames.Of(same.Select(one => one.Node).Distinct(StringComparer.Ordinal));
+        var activities = FewNames.Of(same.Select(one => one.Failure.Activity).Distinct(StringComparer.Ordinal));
+        var since = same.Min(one => one.Failure.Since) is { } time ? $" since {Rfc3339.Seconds(time)}" : "";
+        var remedy = first.Remedy?.TrimEnd('.') ?? $"it is retried; the log of cpctl-{process} on the node shows more";
+        return $"the {process} on {nodes} reports a failure of {Shorten(activities)}{since}: {Shorten(first.Error)} ({Shorten(remedy)})";
+    }
+
+    /// <summary>Bounds a node's text again, because any worker can write its own status.</summary>
+    private static string Shorten(string text) => VisibleText.OfLine(text.Length <= LongestText ? text : $"{text[..LongestText]}...");
+
+    private sealed record NodeFailure(string Node, string Process, FailureStatus Failure);
+}

@@ -1,0 +1,58 @@
+using Cpctl.Api.Node;
+using Cpctl.Machines.Configuration;
+
+namespace Cpctl.Machines.Service;
+
+/// <summary>Keeps the <see cref="MachineRun"/> file, from which the agent learns that the machine service crashes or has stopped.</summary>
+public static class MachineRunRecorder
+{
+    private static readonly TimeSpan Interval = TimeSpan.FromSeconds(5);
+
+    /// <summary>A run counts as steady after this time, which includes its first check for drift.</summary>
+    private static readonly TimeSpan Steady = TimeSpan.FromSeconds(25);
+
+    /// <summary>Runs the service and passes its exceptions on, so that systemd restarts it.</summary>
+    public static async Task RunAsync(NodePaths paths, Func<Task> serve, TimeProvider time)
+    {
+        var before = Read(paths);
+        var run = before with { Starts = before.Starts + 1 };
+        Save(paths, run);
+        var started = time.GetTimestamp();
+        var serving = Task.Run(serve);
+        while (!serving.IsCompleted)
+        {
+            await serving.WaitAsync(Interval, time).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            if (time.GetElapsedTime(started) >= Steady)
+                run = new MachineRun();
+            Save(paths, run);
+        }
+
+        Save(paths, serving.Exception?.InnerException is { } error ? run with { Error = error.Message } : new MachineRun());
+        await serving;
+    }
+
+    /// <summary>Reads the record; a missing or damaged file counts as an empty record.</summary>
+    public static MachineRun Read(NodePaths paths)
+    {
+        try
+        {
+            return MachineJson.Load(paths.MachineRunFile, MachineJson.Default.MachineRun) ?? new();
+        }
+        catch (Exception e) when (e is InvalidDataException or IOException or UnauthorizedAccessException)
+        {
+            return new();
+        }
+    }
+
+    private static void Save(NodePaths paths, MachineRun run)
+    {
+        try
+        {
+            MachineJson.Save(paths.MachineRunFile, run, MachineJson.Default.MachineRun);
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
+        {
+            // The service may be undoing a configuration and must go on. The agent reports the missing sign of life.
+        }
+    }
+}

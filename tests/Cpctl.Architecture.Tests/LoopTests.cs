@@ -1,0 +1,57 @@
+using System.Text.RegularExpressions;
+
+namespace Cpctl.Architecture.Tests;
+
+/// <summary>A controller repeats its work through ReconcileLoop or PeriodicLoop, which give it a deadline and report its failures.</summary>
+[Trait("Category", "Unit")]
+public sealed partial class LoopTests
+{
+    private static readonly string[] Controllers =
+    [
+        "agent",
+        "cli/Agent",
+        "cli/Operator",
+        "cluster",
+        "etcd-operator/Maintenance",
+        "etcd-operator/Membership",
+        "machines",
+        "pki/Rotation",
+        "recovery/Agents",
+        "recovery/Schedule",
+        "static-pods",
+        "updates/Automatic",
+    ];
+
+    private static readonly string[] OwnLoops =
+    [
+        // These record their failures themselves.
+        "agent/MainLoop/AgentLoop.cs",
+        "agent/NodeAgent.cs",
+        "cli/Operator/UsableSigners.cs",
+        // These wait within one step, request or command.
+        "agent/Endpoint/LocalEndpoint.cs",
+        "agent/Failover/EtcdFailover.cs",
+        "agent/Scraping/ConnectionPlaces.cs",
+        "agent/Scraping/ScrapeServer.cs",
+        "cluster/Nodes/Requests/EvictionWatch.cs",
+    ];
+
+    [Fact]
+    public void Controllers_HaveNoEndlessLoopOfTheirOwn() =>
+        Assert.Empty(
+            Product
+                .Sources(Controllers)
+                .Where(file => File.ReadAllText(file) is var text && Endless().IsMatch(text) && Pause().IsMatch(text))
+                .Select(file => Path.GetRelativePath(Product.Root, file))
+                .Except(OwnLoops, StringComparer.Ordinal)
+        );
+
+    [GeneratedRegex(
+        @"while \((true|!\w+\.IsCancellationRequested)\)|for \(; ; \)|PeriodicTimer",
+        RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture
+    )]
+    private static partial Regex Endless();
+
+    [GeneratedRegex(@"Task\.Delay|PauseAsync|PeriodicTimer", RegexOptions.NonBacktracking)]
+    private static partial Regex Pause();
+}
