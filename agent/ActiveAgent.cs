@@ -58,7 +58,10 @@ internal sealed class ActiveAgent : IDisposable
             () => machine.Status,
             core.Capabilities,
             core.Options.Version
-        );
+        )
+        {
+            UnreachableApiServers = () => role.Peers?.Unreachable ?? [],
+        };
         _loop = Loop(parts, pods, sources);
 
         // A worker declares these metrics too, without values.

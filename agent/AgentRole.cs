@@ -5,6 +5,7 @@ using Cpctl.Agent.Reporting;
 using Cpctl.Agent.Slots;
 using Cpctl.Agent.VirtualIP;
 using Cpctl.Api.Kubernetes.Runtime;
+using Cpctl.Cluster.Endpoint;
 
 namespace Cpctl.Agent;
 
@@ -16,6 +17,8 @@ internal sealed record AgentRole(INodeEtcd Etcd, IApiServerSlots Slots, IEtcdFai
     public ArchiveKeeper? Archives { get; init; }
 
     public AddressHolder? VirtualIP { get; init; }
+
+    public PeerApiServers? Peers { get; init; }
 
     /// <summary>Controllers that run beside those of every node. One that fails is restarted.</summary>
     public IReadOnlyList<IController> Duties { get; init; } = [];

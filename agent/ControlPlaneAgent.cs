@@ -12,6 +12,7 @@ using Cpctl.Agent.Undoing;
 using Cpctl.Agent.VirtualIP;
 using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Node;
+using Cpctl.Cluster.Endpoint;
 using Cpctl.Cluster.KubernetesService;
 using Cpctl.Etcd.Client;
 using Cpctl.Etcd.Membership;
@@ -45,13 +46,23 @@ internal static class ControlPlaneAgent
             time,
             logger
         );
+        var peers = PeerApiServers.Of(node.Name, () => api.ControlPlane, Path.Combine(paths.PkiDirectory, "ca.crt"), time);
         virtualIP = Holder(core);
         var role = new AgentRole(etcd, slots, failover)
         {
             Operators = operators,
             Archives = archives,
             VirtualIP = virtualIP,
-            Duties = [operators, archives, virtualIP, NodeMetrics(core), .. options.Duties(new(core.Client, node, () => api.ControlPlane))],
+            Peers = peers,
+            Duties =
+            [
+                peers,
+                operators,
+                archives,
+                virtualIP,
+                NodeMetrics(core),
+                .. options.Duties(new(core.Client, node, () => api.ControlPlane)),
+            ],
             Watches = [address.RunAsync, Leader(core).RunAsync, Route(core, slots).RunAsync],
         };
         return new(core, role);

@@ -48,6 +48,7 @@ internal sealed class NodeStatusReporter(
             Machine = agent.Machine(),
             CgroupVersion = agent.CgroupVersion,
             Endpoints = agent.Endpoints(),
+            UnreachableApiServers = agent.UnreachableApiServers(),
             Capabilities = new CapabilitiesStatus { Names = agent.Capabilities(), AgentVersion = agent.Version },
         };
         reporter.Publish(status);
@@ -160,6 +161,8 @@ internal sealed record AgentStatusSources(
     string Version
 )
 {
+    public Func<IReadOnlyList<EndpointStatus>> UnreachableApiServers { get; init; } = () => [];
+
     /// <summary>The machine's cgroup version, read from the container's cgroup file system; null if there is none.</summary>
     public int? CgroupVersion { get; } =
         File.Exists("/sys/fs/cgroup/cgroup.controllers") ? 2

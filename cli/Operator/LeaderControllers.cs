@@ -13,6 +13,7 @@ using Cpctl.Cluster.KubernetesService;
 using Cpctl.Cluster.Manifests;
 using Cpctl.Cluster.Monitoring;
 using Cpctl.Cluster.Nodes;
+using Cpctl.Cluster.Outcomes;
 using Cpctl.Cluster.OwnObjects;
 using Cpctl.Cluster.Status;
 using Cpctl.Etcd.Client;
@@ -161,8 +162,10 @@ internal sealed class LeaderControllers(
                 loggers.CreateLogger<ManifestsController>()
             )
         );
+        var outcomes = new OutcomeRule(client, manifests.Resync, time);
         return
         [
+            new OutcomeWatch(outcomes, caches, time),
             Owned(
                 new RevisionController(
                     client,
@@ -192,6 +195,8 @@ internal sealed class LeaderControllers(
                     ofSpec,
                     progress,
                     [
+                        outcomes,
+                        new RiskRule(caches.KubeNodes.List),
                         new EndpointReachableRule(caches.Nodes.List),
                         .. BackupController.Conditions,
                         new ManifestsRule(() => manifests.Report),

@@ -26,6 +26,8 @@ internal static class StatusTable
         output.WriteLine($"health: {(report.Health == Health.Healthy ? "healthy" : "degraded")}");
         foreach (var problem in report.Problems)
             output.WriteLine($"  - {new IndentedText(problem, 4)}");
+        foreach (var notice in report.Notices)
+            output.WriteLine($"notice: {new IndentedText(notice, 4)}");
         if (report.SoonestCertificateExpiry is { } expiry)
             output.WriteLine($"soonest certificate expiry: {ReadableTime.Minutes(expiry)}");
         if (report.Nodes.Where(node => node.HasVirtualIP == true).MaxBy(node => node.LastHeartbeat) is { } holder)
@@ -85,7 +87,7 @@ internal static class StatusTable
     {
         if (report.Etcd is not { Members.Count: > 0 } etcd)
             return;
-        var table = new TextTable("ETCD MEMBER", "ID", "ROLE", "HEALTHY", "PEER");
+        var table = new TextTable("ETCD MEMBER", "ID", "ROLE", "HEALTHY", "PEER", "LATENCY");
         foreach (var member in etcd.Members)
         {
             table.Add(
@@ -95,7 +97,10 @@ internal static class StatusTable
                     : member.IsLeader ? "leader"
                     : "voter",
                 member.Healthy ? "yes" : "no",
-                string.Join(",", member.PeerURLs)
+                string.Join(",", member.PeerURLs),
+                etcd.Latency?.Members.FirstOrDefault(latency => latency.Id == member.Id) is { } measured && member.Healthy
+                    ? string.Create(CultureInfo.InvariantCulture, $"{measured.Milliseconds} ms{(measured.IsSlow ? " (slow)" : "")}")
+                    : null
             );
         }
         output.WriteLine();

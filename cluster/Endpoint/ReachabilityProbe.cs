@@ -25,14 +25,23 @@ internal static class ReachabilityProbe
 
     /// <param name="endpoint">host:port.</param>
     /// <param name="authorities">The cluster's CAs, as PEM.</param>
-    public static async Task<EndpointStatus> ProbeAsync(string endpoint, string authorities, CancellationToken cancellationToken)
+    public static Task<EndpointStatus> ProbeAsync(string endpoint, string authorities, CancellationToken cancellationToken) =>
+        ProbeAsync(endpoint, authorities, Limit, cancellationToken);
+
+    /// <inheritdoc cref="ProbeAsync(string, string, CancellationToken)"/>
+    public static async Task<EndpointStatus> ProbeAsync(
+        string endpoint,
+        string authorities,
+        TimeSpan limit,
+        CancellationToken cancellationToken
+    )
     {
         var result = new EndpointStatus { Endpoint = endpoint };
         using var handler = new SocketsHttpHandler
         {
             UseProxy = false,
             AllowAutoRedirect = false,
-            ConnectTimeout = Limit,
+            ConnectTimeout = limit,
         };
         var anchors = TrustAnchors.FromPem(authorities);
         handler.SslOptions = anchors.ClientOptions();
@@ -46,7 +55,7 @@ internal static class ReachabilityProbe
                 result.Fingerprint = Convert.ToHexStringLower(SHA256.HashData(leaf.RawDataMemory.Span));
             return result.Problem is null;
         };
-        using var http = new HttpClient(handler) { Timeout = Limit };
+        using var http = new HttpClient(handler) { Timeout = limit };
         try
         {
             using var response = await http.GetAsync(
@@ -62,7 +71,7 @@ internal static class ReachabilityProbe
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
         {
-            return result with { Problem = $"no answer within {Limit.Seconds} s" };
+            return result with { Problem = $"no answer within {limit.Seconds} s" };
         }
     }
 }

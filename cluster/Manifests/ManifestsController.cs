@@ -44,7 +44,7 @@ public sealed partial class ManifestsController : ControlPlaneController
         _client = client;
         _administrate = administrate;
         _ownSets = ownSets;
-        _stopped = new StoppedWorkloads(time);
+        _stopped = new StoppedWorkloads(() => KubeNode.HaveNoNetworkPlugin(caches.KubeNodes.List()), time);
         _logger = logger;
         Follow(caches.ControlPlanes, change => ResetBackoffIf(change.Previous?.Metadata.Generation != change.Object.Metadata.Generation));
         Follow(caches.Nodes, change => change.Previous?.Status?.LastGoodRevision != change.Object.Status?.LastGoodRevision);
@@ -68,6 +68,9 @@ public sealed partial class ManifestsController : ControlPlaneController
 
     /// <summary>A reconcile applies every object of every set.</summary>
     protected override TimeSpan Limit => TimeSpan.FromMinutes(5);
+
+    /// <summary>Applies all sets again soon, because an object has disappeared.</summary>
+    public void Resync() => Enqueue();
 
     protected override async Task<ReconcileResult> ReconcileAsync(ControlPlane controlPlane, CancellationToken cancellationToken)
     {

@@ -4,7 +4,8 @@ namespace Cpctl.Cluster.Manifests;
 /// Reports workloads that have no available pod after a start-up period. A pod missing on one node is that node's problem; no pods at all
 /// point to a wrong manifest or image.
 /// </summary>
-internal sealed class StoppedWorkloads(TimeProvider time)
+/// <param name="hasNoNetworkPlugin">Whether the cluster has no network plugin. Pods that need one are not expected meanwhile.</param>
+internal sealed class StoppedWorkloads(Func<bool> hasNoNetworkPlugin, TimeProvider time)
 {
     private static readonly TimeSpan Start = TimeSpan.FromMinutes(2);
 
@@ -16,7 +17,7 @@ internal sealed class StoppedWorkloads(TimeProvider time)
     {
         var now = time.GetTimestamp();
         _since = workloads
-            .Where(pair => pair.Value.AreMissing)
+            .Where(pair => pair.Value.AreMissing && (pair.Value.UseHostNetwork || !hasNoNetworkPlugin()))
             .ToDictionary(pair => pair.Key, pair => _since.GetValueOrDefault(pair.Key, now));
         return
         [

@@ -12,6 +12,9 @@ internal sealed record WorkloadPods(int Desired, int Available, bool IsUpdated)
 
     public bool AreMissing => Desired > 0 && Available == 0;
 
+    /// <summary>Whether the pods run without a network plugin.</summary>
+    public bool UseHostNetwork { get; private init; }
+
     /// <param name="stored">The live object, with its status.</param>
     /// <returns>Null for an object that runs no pods.</returns>
     public static WorkloadPods? Of(JsonObject stored)
@@ -34,7 +37,10 @@ internal sealed record WorkloadPods(int Desired, int Available, bool IsUpdated)
                 pods,
                 Number(status, available),
                 Number(status, updated) >= pods && Number(status, "observedGeneration") >= Number(stored["metadata"], "generation")
-            );
+            )
+            {
+                UseHostNetwork = (bool?)spec?["template"]?["spec"]?["hostNetwork"] == true,
+            };
         }
     }
 

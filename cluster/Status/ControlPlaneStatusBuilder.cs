@@ -34,6 +34,12 @@ internal static class ControlPlaneStatusBuilder
                     verdict.After(previous?.Conditions.FirstOrDefault(condition => condition.Type == verdict.Type), generation, inputs.Now)
                 ),
             ],
+            Notices =
+            [
+                .. inputs
+                    .Rules.SelectMany(rule => rule.Notices(inputs.ControlPlane, inputs.Now))
+                    .Select(notice => new Notice { Reason = notice.Reason, Message = notice.Message }),
+            ],
 
             // The generation counts as observed only once the newest revision matches the spec.
             ObservedGeneration = inputs.RevisionMismatch is null ? generation : previous?.ObservedGeneration,

@@ -62,6 +62,8 @@ public sealed partial class ControlPlaneStatusController : ControlPlaneControlle
         Follow(caches.OtherSecrets, change => caches.Sources.IsUsed(change.Object));
         Follow(caches.ConfigMaps, change => caches.Sources.IsUsed(change.Object));
         progress.Subscribe(Enqueue);
+        foreach (var rule in rules)
+            rule.Subscribe(Enqueue);
     }
 
     protected override async Task<ReconcileResult> ReconcileAsync(ControlPlane controlPlane, CancellationToken cancellationToken)

@@ -51,6 +51,7 @@ public static class StatusAssessment
             Source = StatusSource.Api,
             Health = problems.Count == 0 ? Health.Healthy : Health.Degraded,
             Problems = problems,
+            Notices = [.. (controlPlane.Status?.Notices ?? []).Select(notice => notice.Message)],
             Cluster = new ClusterSummary(
                 controlPlane.Spec.ClusterName,
                 controlPlane.Endpoint,
@@ -152,6 +153,7 @@ public static class StatusAssessment
             ("ManifestsApplied", ConditionStatus.False) => $"manifests are not applied: {Text(condition)}",
             ("ManifestsApplied", _) when condition.Reason == ConditionReasons.NoPods =>
                 $"manifests without running pods: {Text(condition)}",
+            (ConditionTypes.DataPlaneReady, ConditionStatus.False) => Text(condition),
             ("NodePoolsApplied", ConditionStatus.False) => $"node pools are not applied: {Text(condition)}",
             ("EtcdConsistent", ConditionStatus.False) => $"etcd's members differ: {Text(condition)}",
             // Allow a minute: after an API outage, nodes first report the failures that they observed during it.

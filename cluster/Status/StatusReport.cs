@@ -13,6 +13,9 @@ public sealed record StatusReport
     /// <summary>Why the cluster is not healthy, one sentence each.</summary>
     public required IReadOnlyList<string> Problems { get; init; }
 
+    /// <summary>Risks that are no faults, one sentence each. They do not affect <see cref="Health"/>.</summary>
+    public IReadOnlyList<string> Notices { get; init; } = [];
+
     public ClusterSummary? Cluster { get; init; }
 
     /// <summary>When the leading operator last renewed the status, by its own clock.</summary>

@@ -6,6 +6,17 @@ namespace Cpctl.Etcd.Client;
 /// <summary>Creates the gRPC channel that <see cref="EtcdMember"/> uses.</summary>
 internal static class EtcdChannel
 {
+    /// <summary>Creates a client for a member's plain HTTP endpoints. The caller sets a deadline for each request.</summary>
+    internal static HttpClient CreateHttp(EtcdCredentials credentials) =>
+        new(
+            new SocketsHttpHandler
+            {
+                SslOptions = credentials.ToClientOptions(),
+                UseProxy = false,
+                AllowAutoRedirect = false,
+            }
+        );
+
     /// <summary>
     /// Creates a gRPC channel to one etcd member. dotnet-etcd's own client is not used because it retries every call, MemberAdd and Txn
     /// too, spreads calls over all endpoints and stops at 4 MB: a decision about one member needs an answer from that member, and a change

@@ -16,6 +16,7 @@ public sealed partial class EtcdMember : IDisposable
     private readonly Etcdserverpb.Maintenance.MaintenanceClient _maintenance;
     private readonly KV.KVClient _keyValues;
     private readonly EtcdTimeouts _timeouts;
+    private readonly Lazy<HttpClient> _http = new(() => new HttpClient());
 
     /// <summary>Creates a client for one etcd member. It connects at the first call.</summary>
     /// <param name="endpoint">https://host:port; the host must be in the member's certificate.</param>
@@ -25,7 +26,7 @@ public sealed partial class EtcdMember : IDisposable
             endpoint,
             forLongCall => EtcdChannel.Create(endpoint, credentials, timeouts ?? EtcdTimeouts.Default, forLongCall),
             timeouts ?? EtcdTimeouts.Default
-        ) { }
+        ) => _http = new(() => EtcdChannel.CreateHttp(credentials));
 
     /// <param name="channel">
     /// Creates a channel to the endpoint, as <see cref="EtcdChannel.Create"/> does. This object disposes the channel.
@@ -78,7 +79,12 @@ public sealed partial class EtcdMember : IDisposable
             cancellationToken
         );
 
-    public void Dispose() => _channel.Dispose();
+    public void Dispose()
+    {
+        _channel.Dispose();
+        if (_http.IsValueCreated)
+            _http.Value.Dispose();
+    }
 
     /// <summary>Returns a response field that etcd always sets.</summary>
     /// <exception cref="EtcdException">The field is missing, so the server is not etcd.</exception>

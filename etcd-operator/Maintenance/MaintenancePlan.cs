@@ -118,10 +118,12 @@ public abstract record MaintenanceStep
         public override string Text => $"defragment {Name}: {Reason}";
     }
 
-    /// <summary>Hands leadership over, before the leader itself is defragmented.</summary>
+    /// <summary>Hands leadership over, before the leader itself is defragmented or because it is slow.</summary>
     public sealed record MoveLeader(ulong From, ulong To, string Name) : MaintenanceStep
     {
-        public override string Text => $"move leadership to {Name}: the current leader will be defragmented";
+        public string Reason { get; init; } = "the current leader will be defragmented";
+
+        public override string Text => $"move leadership to {Name}: {Reason}";
     }
 
     /// <summary>Compacts the history up to a revision, to reclaim space.</summary>

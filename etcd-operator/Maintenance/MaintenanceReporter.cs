@@ -65,16 +65,18 @@ public sealed partial class MaintenanceReporter(IKubernetesClient client, EventR
             Differing = comparison.Differing,
             Compared = comparison.Compared,
         };
-        var patch = new JsonObject
-        {
-            ["status"] = new JsonObject
-            {
-                ["etcd"] = new JsonObject { ["comparison"] = JsonSerializer.SerializeToNode(status, ApiJson.Default.EtcdComparisonStatus) },
-            },
-        };
+        await PatchAsync("comparison", JsonSerializer.SerializeToNode(status, ApiJson.Default.EtcdComparisonStatus), cancellationToken);
+    }
+
+    internal Task MeasuredAsync(EtcdLatencyStatus latency, CancellationToken cancellationToken) =>
+        PatchAsync("latency", JsonSerializer.SerializeToNode(latency, ApiJson.Default.EtcdLatencyStatus), cancellationToken);
+
+    private async Task PatchAsync(string field, JsonNode? value, CancellationToken cancellationToken)
+    {
+        var patch = new JsonObject { ["status"] = new JsonObject { ["etcd"] = new JsonObject { [field] = value } } };
         try
         {
-            await client.MergePatchStatusAsync(ResourceTypes.ControlPlanes, null, controlPlane.Metadata.Name!, patch, cancellationToken);
+            await client.MergePatchStatusAsync(ResourceTypes.ControlPlanes, null, ControlPlane.OnlyName, patch, cancellationToken);
         }
         catch (Exception e) when (e is KubernetesApiException or KubernetesTransportException)
         {

@@ -19,6 +19,11 @@ internal sealed class MaintenanceRound(
     private readonly ClusterObserver _observer = new(pool);
     private readonly MaintenanceExecutor _executor = new(pool);
     private readonly ContentHasher _hasher = new(pool);
+    private readonly LatencyWatch _latency = new(
+        (member, token) => pool.At(member.Info.ClientUrl!).MetricsAsync(LatencyMeter.Prefixes, token),
+        reporter.MeasuredAsync,
+        time
+    );
     private readonly Dictionary<ulong, DateTimeOffset> _defragmented = [];
     private readonly Dictionary<ulong, long> _defragmentedTo = [];
     private DateTimeOffset? _compacted;
@@ -55,7 +60,10 @@ internal sealed class MaintenanceRound(
             {
                 reporter.Idle(step);
                 await CompareAsync(view, controlPlane, cancellationToken);
-                return step is MaintenanceStep.Wait;
+                var mayMove = LatencyPlan.IsCalm(controlPlane, nodes);
+                if (await _latency.ObserveAsync(view, controlPlane, mayMove, cancellationToken) is not { } move)
+                    return step is MaintenanceStep.Wait;
+                step = move;
             }
 
             await DoAsync(view, step, controlPlane, cancellationToken);

@@ -40,8 +40,10 @@ public static class MembershipStatus
     /// <summary>Builds the merge patch. Equal statuses give equal JSON, so the caller can compare them to skip a write.</summary>
     internal static JsonObject ToPatch(EtcdClusterStatus status)
     {
-        // The maintenance controller owns the comparison. A cleared field is written as null, or the merge would keep it.
-        var etcd = JsonSerializer.SerializeToNode(status with { Comparison = null }, ApiJson.Default.EtcdClusterStatus)!.AsObject();
+        // The maintenance controller owns comparison and latency. A cleared field is written as null, or the merge would keep it.
+        var etcd = JsonSerializer
+            .SerializeToNode(status with { Comparison = null, Latency = null }, ApiJson.Default.EtcdClusterStatus)!
+            .AsObject();
         etcd.TryAdd("pending", null);
         return new JsonObject { ["status"] = new JsonObject { ["etcd"] = etcd } };
     }

@@ -52,7 +52,7 @@ rules:
 - apiGroups: [""]
   resources: [events]
   verbs: [get, create, patch]
-# To drain nodes.
+# To drain nodes, and to find pods that wait for the scheduler.
 - apiGroups: [""]
   resources: [pods]
   verbs: [list]
@@ -126,6 +126,17 @@ rules:
 - apiGroups: [""]
   resources: [pods]
   verbs: [get, list, watch]
+# To check that scheduler and controller manager work, and why pods of kube-proxy or DNS are missing.
+- apiGroups: [coordination.k8s.io]
+  resources: [leases]
+  resourceNames: [kube-scheduler, kube-controller-manager]
+  verbs: [get]
+- apiGroups: [apps]
+  resources: [daemonsets, deployments]
+  verbs: [list]
+- apiGroups: [""]
+  resources: [events]
+  verbs: [list]
 # To read which version of kube-proxy runs.
 - apiGroups: [apps]
   resources: [daemonsets]

@@ -290,8 +290,11 @@ internal sealed class FakeKubernetes : IKubernetesClient
     /// <summary>Of selectors only those of one label that is to be there, or not.</summary>
     private static bool IsSelected(JsonObject stored, string? selector) =>
         selector is null
-        || selector.Contains('=', StringComparison.Ordinal)
-        || (stored["metadata"]!["labels"]?[selector.TrimStart('!')] is null) == selector.StartsWith('!');
+        || (
+            selector.Split('=') is [var key, var value]
+                ? (string?)stored["metadata"]!["labels"]?[key] == value
+                : (stored["metadata"]!["labels"]?[selector.TrimStart('!')] is null) == selector.StartsWith('!')
+        );
 
     /// <summary>Without a namespace, those of every namespace.</summary>
     private static bool IsIn<T>(ResourceType<T> type, string? ns, string path)

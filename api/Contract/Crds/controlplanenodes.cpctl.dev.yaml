@@ -472,6 +472,23 @@ spec:
                     fingerprint:
                       type: string
                       description: SHA-256 of the server's certificate. Only set for a requested endpoint.
+              unreachableApiServers:
+                type: array
+                description: API servers of other control-plane nodes that this node does not reach. Empty for workers.
+                items:
+                  type: object
+                  description: One API server.
+                  required: [endpoint]
+                  properties:
+                    endpoint:
+                      type: string
+                      description: Its address and port.
+                    problem:
+                      type: string
+                      description: Why the last request failed.
+                    fingerprint:
+                      type: string
+                      description: Never set in this list.
               kmsPlugins:
                 type: array
                 description: KMS plugins that the API server of this node needs, or will need. Not set for workers.

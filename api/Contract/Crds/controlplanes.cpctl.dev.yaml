@@ -1560,6 +1560,20 @@ spec:
                       type: integer
                       format: int64
                       description: Generation of the object for which the condition was computed.
+              notices:
+                type: array
+                description: Risks that are no faults, such as an even number of etcd voters. They change no condition.
+                items:
+                  type: object
+                  description: One risk.
+                  required: [reason, message]
+                  properties:
+                    reason:
+                      type: string
+                      description: One word for programs.
+                    message:
+                      type: string
+                      description: The risk and its remedy.
               observedGeneration:
                 type: integer
                 format: int64
@@ -1688,6 +1702,40 @@ spec:
                     items:
                       type: string
                       description: One setting.
+                  latency:
+                    type: object
+                    description: Latency of the voters. Rewritten when it changes substantially, and every five minutes.
+                    properties:
+                      observedAt:
+                        type: string
+                        format: date-time
+                        description: When it was measured.
+                      leaderMovedAt:
+                        type: string
+                        format: date-time
+                        description: When leadership was last moved away from a slow member.
+                      members:
+                        type: array
+                        description: The voters that answered.
+                        items:
+                          type: object
+                          description: One voter.
+                          properties:
+                            name:
+                              type: string
+                              description: Its name.
+                            id:
+                              type: string
+                              description: Its id, as 16 hexadecimal digits.
+                            diskMilliseconds:
+                              type: integer
+                              description: Mean time of a sync of its write-ahead log.
+                            networkMilliseconds:
+                              type: integer
+                              description: Round trip to the nearest voters that form a quorum with it.
+                            isSlow:
+                              type: boolean
+                              description: Whether it has been slow in consecutive measurements.
                   comparison:
                     type: object
                     description: The latest comparison of the members' keys.

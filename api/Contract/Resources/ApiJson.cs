@@ -35,6 +35,8 @@ namespace Cpctl.Api.Contract.Resources;
 [JsonSerializable(typeof(ResourceList<KubeNode>))]
 [JsonSerializable(typeof(Pod))]
 [JsonSerializable(typeof(ResourceList<Pod>))]
+[JsonSerializable(typeof(Workload))]
+[JsonSerializable(typeof(ResourceList<Workload>))]
 [JsonSerializable(typeof(PodEviction))]
 [JsonSerializable(typeof(ResourceList<PodEviction>))]
 [JsonSerializable(typeof(Endpoints))]

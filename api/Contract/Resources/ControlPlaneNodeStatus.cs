@@ -43,6 +43,9 @@ public sealed record ControlPlaneNodeStatus
     /// <summary>Whether the node reaches the cluster's endpoint and, during a move, the requested one.</summary>
     public IReadOnlyList<EndpointStatus> Endpoints { get; set; } = [];
 
+    /// <summary>The API servers of other control-plane nodes that this node does not reach.</summary>
+    public IReadOnlyList<EndpointStatus> UnreachableApiServers { get; set; } = [];
+
     /// <summary>Id of the <see cref="RestartRequest"/> that was carried out last.</summary>
     public string? Restarted { get; set; }
 

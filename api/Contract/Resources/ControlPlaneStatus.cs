@@ -5,6 +5,9 @@ public sealed record ControlPlaneStatus
 {
     public IReadOnlyList<Condition> Conditions { get; set; } = [];
 
+    /// <summary>Risks that are no faults. They change no condition.</summary>
+    public IReadOnlyList<Notice> Notices { get; set; } = [];
+
     public long? ObservedGeneration { get; set; }
 
     /// <summary>
@@ -69,4 +72,14 @@ public sealed record NodeRevision
     public long? TargetRevision { get; set; }
 
     public bool Ready { get; set; }
+}
+
+/// <summary>A risk that is no fault.</summary>
+public sealed record Notice
+{
+    /// <summary>One word for programs.</summary>
+    public string Reason { get; set; } = "";
+
+    /// <summary>The risk and its remedy.</summary>
+    public string Message { get; set; } = "";
 }

@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace Cpctl.Api.Contract.Resources;
 
 /// <summary>The state of the etcd cluster and its members, from a linearizable read.</summary>
@@ -22,6 +24,42 @@ public sealed record EtcdClusterStatus
 
     /// <summary>The newest comparison of the members' content; null before the first.</summary>
     public EtcdComparisonStatus? Comparison { get; set; }
+
+    /// <summary>The latency of the voters; null before the first measurement.</summary>
+    public EtcdLatencyStatus? Latency { get; set; }
+}
+
+/// <summary>The latency of etcd's voters. It is rewritten when it changes substantially, and every five minutes.</summary>
+public sealed record EtcdLatencyStatus
+{
+    public DateTimeOffset? ObservedAt { get; set; }
+
+    /// <summary>When leadership was last moved away from a slow member; null if it never was.</summary>
+    public DateTimeOffset? LeaderMovedAt { get; set; }
+
+    public IReadOnlyList<EtcdMemberLatency> Members { get; set; } = [];
+}
+
+/// <summary>The latency of one voter.</summary>
+public sealed record EtcdMemberLatency
+{
+    public string Name { get; set; } = "";
+
+    /// <summary>The etcd member's id, as 16 hexadecimal digits.</summary>
+    public string Id { get; set; } = "";
+
+    /// <summary>The mean time of a sync of its write-ahead log.</summary>
+    public int DiskMilliseconds { get; set; }
+
+    /// <summary>The round trip to the nearest voters that form a quorum with it.</summary>
+    public int NetworkMilliseconds { get; set; }
+
+    /// <summary>Whether it has been slow in consecutive measurements.</summary>
+    public bool IsSlow { get; set; }
+
+    /// <summary>The time that disk and network add to a write while this member leads.</summary>
+    [JsonIgnore]
+    public int Milliseconds => DiskMilliseconds + NetworkMilliseconds;
 }
 
 /// <summary>One etcd member.</summary>

@@ -14,6 +14,18 @@ public sealed record KubeNode : IKubeObject
     public KubeNodeStatus? Status { get; set; }
 
     public bool IsReady() => Status?.Conditions.Any(condition => condition is { Type: "Ready", Status: ConditionStatus.True }) == true;
+
+    /// <summary>
+    /// Whether a missing network plugin is the only reason why the Node is not Ready. A kubelet puts several reasons in brackets.
+    /// </summary>
+    public bool LacksNetworkPlugin() =>
+        Status?.Conditions.FirstOrDefault(condition => condition.Type == "Ready") is { Status: ConditionStatus.False, Message: { } message }
+        && !message.StartsWith('[')
+        && message.Contains("runtime network not ready", StringComparison.Ordinal);
+
+    /// <summary>Whether the cluster has no network plugin: a Node lacks one, and no Node is Ready.</summary>
+    public static bool HaveNoNetworkPlugin(IReadOnlyList<KubeNode> nodes) =>
+        !nodes.Any(node => node.IsReady()) && nodes.Any(node => node.LacksNetworkPlugin());
 }
 
 /// <summary>Spec of a Node.</summary>

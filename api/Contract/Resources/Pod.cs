@@ -22,6 +22,22 @@ public sealed record PodSpec
     public string? NodeName { get; set; }
 
     public IReadOnlyList<PodContainer> Containers { get; set; } = [];
+
+    public bool? HostNetwork { get; set; }
+
+    public int? Priority { get; set; }
+
+    public IReadOnlyList<PodVolume>? Volumes { get; set; }
+
+    public JsonArray? ResourceClaims { get; set; }
+}
+
+/// <summary>A volume of a Pod, with only the sources that need a PersistentVolume.</summary>
+public sealed record PodVolume
+{
+    public JsonObject? PersistentVolumeClaim { get; set; }
+
+    public JsonObject? Ephemeral { get; set; }
 }
 
 /// <summary>A container of a Pod.</summary>

@@ -69,6 +69,10 @@ public static class ResourceTypes
 
     public static ResourceType<Pod> Pods { get; } = new("", "v1", "Pod", "pods", true);
 
+    public static ResourceType<Workload> DaemonSets { get; } = new("apps", "v1", "DaemonSet", "daemonsets", true);
+
+    public static ResourceType<Workload> Deployments { get; } = new("apps", "v1", "Deployment", "deployments", true);
+
     public static ResourceType<Endpoints> Endpoints { get; } = new("", "v1", "Endpoints", "endpoints", true);
 
     public static ResourceType<KubeEvent> Events { get; } = new("", "v1", "Event", "events", true);

@@ -38,6 +38,13 @@ public static class ConditionReasons
     public const string CertificateNotYetValid = "CertificateNotYetValid";
     public const string CertificateOverdue = "CertificateOverdue";
     public const string AuthorityExpiresSoon = "AuthorityExpiresSoon";
+    public const string ApiServerUnreachable = "ApiServerUnreachable";
+    public const string NodeNotReady = "NodeNotReady";
+    public const string ComponentStalled = "ComponentStalled";
+
+    // DataPlaneReady (which also uses Starting)
+    public const string PodsUnavailable = "PodsUnavailable";
+    public const string WorkersNotReady = "WorkersNotReady";
 
     // EtcdConsistent (which also uses EtcdContentDiffers)
     public const string NotCompared = "NotCompared";

@@ -21,6 +21,11 @@ public static class ConditionTypes
     /// <summary>Every node that reports reaches the API at the cluster's endpoint.</summary>
     public const string EndpointReachable = "EndpointReachable";
 
+    /// <summary>
+    /// The pods of cpctl's kube-proxy and DNS are available, and most workers are Ready. The control plane does not depend on it.
+    /// </summary>
+    public const string DataPlaneReady = "DataPlaneReady";
+
     /// <summary>Every manifest of spec.manifests is applied; only with manifests. The control plane does not depend on it.</summary>
     public const string ManifestsApplied = "ManifestsApplied";
 

@@ -56,6 +56,10 @@ public sealed partial class ConditionReferenceTests
     }
 
     [Fact]
+    public void Notices_Reasons_AreDocumented() =>
+        Assert.Superset(Constants(typeof(NoticeReasons)), Reasons(Repository.Read("docs/notices.md")));
+
+    [Fact]
     public void Gate_Rules_AreThoseOfTheCode() =>
         Assert.Equal(
             Enum.GetNames<GateRule>().Except([nameof(GateRule.None)]).ToHashSet(StringComparer.Ordinal),

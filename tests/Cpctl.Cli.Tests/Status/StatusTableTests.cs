@@ -29,6 +29,31 @@ public sealed class StatusTableTests
     }
 
     [Fact]
+    public void Write_NoticeAndLatency_AreShownOnAHealthyCluster()
+    {
+        using var output = new StringWriter();
+        var cluster = ReportedControlPlane();
+        cluster.Status!.Notices = [new() { Reason = "NoBackups", Message = "no backups are scheduled" }];
+        cluster.Status.Etcd!.Latency = new()
+        {
+            Members =
+            [
+                new()
+                {
+                    Id = "a",
+                    DiskMilliseconds = 200,
+                    NetworkMilliseconds = 3,
+                    IsSlow = true,
+                },
+            ],
+        };
+        using var terminal = new TerminalWriter(output);
+        StatusTable.Write(terminal, StatusAssessment.OfCluster(cluster, [ReportedCluster.Node("cp1")], Now));
+        Assert.Contains("health: healthy\nnotice: no backups are scheduled\n", output.ToString(), StringComparison.Ordinal);
+        Assert.Contains("203 ms (slow)", output.ToString(), StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void Write_EditWithoutRevision_SaysThatTheRestIsAboutTheOneBefore()
     {
         using var output = new StringWriter();

@@ -14,7 +14,8 @@ public sealed class StatusTests(SharedCluster cluster)
         var table = await cluster.Nodes[0].CpctlAsync("status");
         Assert.All(cluster.Nodes, node => Assert.Contains(node.Name, table.Output, StringComparison.Ordinal));
         var json = JsonNode.Parse((await cluster.Nodes[0].CpctlAsync("status", "-o", "json")).Output);
-        Assert.NotNull(json);
+        Assert.Contains("etcd has one voter", json!["notices"]!.ToJsonString(), StringComparison.Ordinal);
+        Assert.Contains("DataPlaneReady", table.Output, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -41,6 +41,9 @@ public sealed class EtcdMemberTests
         Assert.Null(await member.GetAsync("a", Cancellation));
         Assert.False(await member.DeleteAsync("a", Cancellation));
 
+        var series = await member.MetricsAsync(["etcd_disk_wal_fsync_duration_seconds_count"], Cancellation);
+        Assert.True(Assert.Single(series).Value > 0);
+
         Assert.Empty(await member.AlarmsAsync(Cancellation));
         await member.DefragmentAsync(Cancellation);
         await member.UpdatePeerAsync(self.Id, cluster.Node("cp1").PeerUrl, Cancellation);

@@ -32,6 +32,15 @@ public sealed class MaintenanceRoundTests
             }
         );
         await UntilAsync(cluster, "all are compared and equal", found => found is { Compared.Count: 3, Differing.Count: 0 });
+        await UntilAsync(
+            cluster,
+            "the disk of every member is measured",
+            _ =>
+                _kubernetes
+                    .Get(ResourceTypes.ControlPlanes, null, "cluster")
+                    .Status?.Etcd?.Latency?.Members.Count(member => member is { DiskMilliseconds: > 0 }) == 3,
+            writes: true
+        );
 
         await WrongContent.PutIntoAsync(cluster, "cp2");
         await cluster.Node("cp3").Process.TerminateAsync();
@@ -65,7 +74,7 @@ public sealed class MaintenanceRoundTests
         };
 
     /// <summary>Rounds of whichever operator is beside the leader now, a comparison's interval apart.</summary>
-    private async Task UntilAsync(TestCluster cluster, string what, Func<EtcdComparisonStatus, bool> holds)
+    private async Task UntilAsync(TestCluster cluster, string what, Func<EtcdComparisonStatus, bool> holds, bool writes = false)
     {
         var events = new EventRecorder(_kubernetes, "cpctl-operator", null, _time, NullLogger.Instance);
         Dictionary<string, MaintenanceRound> rounds = [];
@@ -79,6 +88,9 @@ public sealed class MaintenanceRoundTests
                 rounds[leader] = round = new MaintenanceRound(cluster.Pool, leader, reporter, MaintenanceOptions.Default, _time);
             }
 
+            // A member's disk is measured only while it writes.
+            if (writes)
+                await cluster.Pool.At(leader).PutAsync("round", "1"u8.ToArray(), Cancellation);
             _time.Advance(MaintenanceOptions.Default.CompareRetryInterval);
             await round.RunAsync(_kubernetes.Get(ResourceTypes.ControlPlanes, null, "cluster"), [], Cancellation);
             return Comparison is { } found && holds(found);

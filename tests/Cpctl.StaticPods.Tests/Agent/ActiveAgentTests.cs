@@ -61,7 +61,7 @@ public sealed class ActiveAgentTests : IDisposable
     {
         using var agent = Compose(NodeRole.ControlPlane);
 
-        string[] duties = [.. OnEveryNode, "OperatorWatch", "ArchiveKeeper", "AddressHolder", "ScrapeServer"];
+        string[] duties = [.. OnEveryNode, "PeerApiServers", "OperatorWatch", "ArchiveKeeper", "AddressHolder", "ScrapeServer"];
         string[] watches = ["AddressWatch", "LeaderWatch", "ServiceRouteWatch"];
         Assert.Equal(duties, agent.Duties.Select(duty => duty.GetType().Name));
         Assert.Equal(1, _dutiesAsked);

@@ -52,7 +52,7 @@ public sealed class StoppedWorkloadsTests
     [Fact]
     public void Tell_PodsStartInTime_SaysNothing()
     {
-        var stopped = new StoppedWorkloads(_time);
+        var stopped = new StoppedWorkloads(() => false, _time);
         Assert.Empty(Observe(stopped, Proxy));
         _time.Advance(TimeSpan.FromSeconds(90));
         Assert.Empty(Observe(stopped));
@@ -65,11 +65,26 @@ public sealed class StoppedWorkloadsTests
     [Fact]
     public void Tell_NoPodForLong_NamesTheWorkload()
     {
-        var stopped = new StoppedWorkloads(_time);
+        var stopped = new StoppedWorkloads(() => false, _time);
         Observe(stopped, Proxy);
         _time.Advance(TimeSpan.FromMinutes(2));
 
         Assert.Equal(["DaemonSet kube-system/kube-proxy has 0 of 3 pods available"], Observe(stopped, Proxy));
+    }
+
+    [Theory]
+    [InlineData("false", 0)]
+    [InlineData("true", 1)]
+    public void Observe_NoNetworkPlugin_ExpectsOnlyPodsOfTheHostNetwork(string hostNetwork, int expected)
+    {
+        var stored = JsonNode.Parse("""{"apiVersion":"apps/v1","kind":"Deployment","spec":{"replicas":1,"template":{"spec":{}}}}""")!;
+        stored["spec"]!["template"]!["spec"]!["hostNetwork"] = JsonNode.Parse(hostNetwork);
+        var workloads = new Dictionary<ManifestObjectReference, WorkloadPods> { [Proxy] = WorkloadPods.Of(stored.AsObject())! };
+        var stopped = new StoppedWorkloads(() => true, _time);
+        stopped.Observe(workloads);
+        _time.Advance(TimeSpan.FromMinutes(2));
+
+        Assert.Equal(expected, stopped.Observe(workloads).Count);
     }
 
     private static IReadOnlyList<string> Observe(StoppedWorkloads stopped, params IEnumerable<ManifestObjectReference> found) =>

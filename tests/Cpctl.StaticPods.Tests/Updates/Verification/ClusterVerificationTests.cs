@@ -26,7 +26,12 @@ public sealed class ClusterVerificationTests
             ResourceTypes.Pods,
             new Pod
             {
-                Metadata = new ObjectMeta { Namespace = "cpctl-system", Name = "cpctl-agent-r1-cp1" },
+                Metadata = new ObjectMeta
+                {
+                    Namespace = "cpctl-system",
+                    Name = "cpctl-agent-r1-cp1",
+                    Labels = new Dictionary<string, string>(StringComparer.Ordinal) { ["component"] = "cpctl-agent" },
+                },
                 Spec = new PodSpec
                 {
                     NodeName = "cp1",

@@ -65,7 +65,12 @@ public sealed class ServiceChecksTests
                 ResourceTypes.Pods,
                 new Pod
                 {
-                    Metadata = new ObjectMeta { Namespace = "kube-system", Name = "kube-proxy-1" },
+                    Metadata = new ObjectMeta
+                    {
+                        Namespace = "kube-system",
+                        Name = "kube-proxy-1",
+                        Labels = new Dictionary<string, string>(StringComparer.Ordinal) { ["k8s-app"] = "kube-proxy" },
+                    },
                 }
             );
         }

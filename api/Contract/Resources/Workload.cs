@@ -1,0 +1,42 @@
+namespace Cpctl.Api.Contract.Resources;
+
+/// <summary>An apps/v1 DaemonSet or Deployment, with only the fields that cpctl reads. The items of a list have no kind.</summary>
+public sealed record Workload : IKubeObject
+{
+    public string? ApiVersion { get; set; } = "apps/v1";
+
+    public string? Kind { get; set; }
+
+    public ObjectMeta Metadata { get; set; } = new();
+
+    public WorkloadSpec Spec { get; set; } = new();
+
+    public WorkloadStatus Status { get; set; } = new();
+}
+
+/// <summary>Spec of a DaemonSet or Deployment.</summary>
+public sealed record WorkloadSpec
+{
+    /// <summary>The desired pods of a Deployment; null for a DaemonSet.</summary>
+    public int? Replicas { get; set; }
+
+    public WorkloadSelector? Selector { get; set; }
+}
+
+/// <summary>Selects the pods of a workload.</summary>
+public sealed record WorkloadSelector
+{
+    public IReadOnlyDictionary<string, string>? MatchLabels { get; set; }
+}
+
+/// <summary>Status of a DaemonSet or Deployment.</summary>
+public sealed record WorkloadStatus
+{
+    public long? ObservedGeneration { get; set; }
+
+    /// <summary>The desired pods of a DaemonSet.</summary>
+    public int? DesiredNumberScheduled { get; set; }
+
+    /// <summary>The available pods of a DaemonSet.</summary>
+    public int? NumberAvailable { get; set; }
+}

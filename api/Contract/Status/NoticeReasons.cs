@@ -1,0 +1,14 @@
+namespace Cpctl.Api.Contract.Status;
+
+/// <summary>The reasons of a ControlPlane's notices. They are public: scripts and documentation use them.</summary>
+public static class NoticeReasons
+{
+    public const string NoFaultTolerance = "NoFaultTolerance";
+    public const string EvenVoters = "EvenVoters";
+    public const string QuorumInOneZone = "QuorumInOneZone";
+    public const string EndpointIsOneNode = "EndpointIsOneNode";
+    public const string NoBackups = "NoBackups";
+    public const string EtcdSlow = "EtcdSlow";
+    public const string NoNetworkPlugin = "NoNetworkPlugin";
+    public const string WorkersNotReady = ConditionReasons.WorkersNotReady;
+}

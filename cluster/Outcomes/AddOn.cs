@@ -1,0 +1,39 @@
+using Cpctl.Api.Contract.Resources;
+
+namespace Cpctl.Cluster.Outcomes;
+
+/// <summary>A DaemonSet or Deployment that cpctl runs in kube-system.</summary>
+/// <param name="Set">The manifest set that it belongs to.</param>
+/// <param name="Workload">The object, with its kind.</param>
+/// <param name="Pods">Its pods; null if they are too many to list while its status shows no fault.</param>
+internal sealed record AddOn(string Set, Workload Workload, IReadOnlyList<Pod>? Pods)
+{
+    public const string Namespace = "kube-system";
+
+    /// <summary>The warnings of the namespace; fetched only while a pod is missing or not ready.</summary>
+    public IReadOnlyList<KubeEvent> Warnings { get; init; } = [];
+
+    public string Name => $"{Workload.Kind} {Namespace}/{Workload.Metadata.Name}";
+
+    public bool IsDaemonSet => Workload.Kind == ResourceTypes.DaemonSets.Kind;
+
+    public int Desired => Workload.Spec.Replicas ?? Workload.Status.DesiredNumberScheduled ?? 0;
+
+    /// <summary>The pods that count. A DaemonSet replaces an ending pod only after it is gone; a Deployment does so at once.</summary>
+    public IEnumerable<Pod> Current =>
+        (Pods ?? []).Where(pod => IsDaemonSet || pod is { Metadata.DeletionTimestamp: null, Status.Phase: not ("Failed" or "Succeeded") });
+
+    public bool LacksPods => Pods is not null && Current.Count() < Desired;
+
+    /// <summary>The newest refusal to create one of its pods. A Deployment's ReplicaSets have its name and a suffix.</summary>
+    public KubeEvent? Refusal =>
+        Warnings
+            .Where(warning =>
+                warning is { Reason: "FailedCreate", InvolvedObject.Name: { } name }
+                && (name == Workload.Metadata.Name || name.StartsWith($"{Workload.Metadata.Name}-", StringComparison.Ordinal))
+            )
+            .MaxBy(warning => warning.LastTimestamp);
+
+    public static bool IsReady(Pod pod) =>
+        pod.Status?.Conditions.Any(condition => condition is { Type: "Ready", Status: ConditionStatus.True }) == true;
+}

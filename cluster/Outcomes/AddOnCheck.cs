@@ -1,0 +1,112 @@
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Contract.Status;
+
+namespace Cpctl.Cluster.Outcomes;
+
+/// <summary>
+/// Finds pods of kube-proxy and DNS that are missing or not ready, and why. It judges the pods themselves, because a workload's status is
+/// stale while its controller fails. Pure.
+/// </summary>
+internal static class AddOnCheck
+{
+    /// <summary>The wait for a pod with a known fault, and for one that does not exist.</summary>
+    private static readonly TimeSpan Failing = TimeSpan.FromSeconds(30);
+
+    /// <summary>The wait for a pod that shows no fault, and may be fetching its image.</summary>
+    private static readonly TimeSpan Starting = TimeSpan.FromMinutes(2);
+
+    /// <summary>A warning that was repeated this often is no hiccup of a starting pod.</summary>
+    private const int RepeatedWarning = 3;
+
+    /// <summary>Finds the sets that the spec asks for, but that have no workload.</summary>
+    public static IEnumerable<Finding> Missing(ObservedCluster cluster, IReadOnlyList<AddOn> addOns) =>
+        from wanted in new[]
+        {
+            (Set: ManifestsReference.KubeProxy, What: "DaemonSet of kube-proxy", IsWanted: cluster.Spec.KubeProxy.Enabled == true),
+            (Set: ManifestsReference.Dns, What: "Deployment of CoreDNS", IsWanted: cluster.Spec.Dns is not null),
+        }
+        where wanted.IsWanted && cluster is { Settled.Count: > 0, IsPaused: false } && !addOns.Any(addOn => addOn.Set == wanted.Set)
+        select new Finding(
+            wanted.Set,
+            ConditionReasons.PodsUnavailable,
+            $"the {wanted.What} does not exist (condition ManifestsApplied shows why)",
+            Failing
+        );
+
+    public static IEnumerable<Finding> Of(ObservedCluster cluster, AddOn addOn)
+    {
+        // While every control-plane node is being changed, no controller manager or scheduler needs to run.
+        if (addOn.Pods is null || cluster.Settled.Count == 0)
+            yield break;
+
+        var pods = addOn.Current.OrderBy(pod => pod.Spec?.NodeName, StringComparer.Ordinal).ToList();
+        var available = pods.Count(AddOn.IsReady);
+        var counts = FormattableString.Invariant($"{addOn.Name} has {available} of {addOn.Desired} pods available");
+        if (addOn.LacksPods)
+        {
+            var cause = addOn.Refusal is { } refusal
+                ? $"its pods are refused: {Finding.Quote(null, refusal.Message)} (exempt kube-system from the policy, quota or webhook)"
+                : "its pods are not created (check kube-controller-manager)";
+            yield return new Finding(addOn.Name, ConditionReasons.PodsUnavailable, $"{counts}: {cause}", Failing);
+        }
+
+        foreach (var pod in pods.Where(pod => !AddOn.IsReady(pod) && IsExpected(pod, cluster, isNeeded: available == 0)))
+        {
+            var node = pod.Spec?.NodeName;
+            var cause = Cause(pod, addOn.Warnings, cluster);
+            yield return new Finding(
+                $"{addOn.Name}/{node}",
+                ConditionReasons.PodsUnavailable,
+                $"{counts}: its pod {(node is null ? "has no node" : $"on {node} is not ready")}: {cause ?? "it does not start"} "
+                    + $"(see `kubectl -n {AddOn.Namespace} describe pod {pod.Metadata.Name}` and its log)",
+                cause is null ? Starting : Failing
+            );
+        }
+    }
+
+    /// <summary>
+    /// Whether the pod should be ready. A pod without a working node is that node's problem, unless the workload has no other pod.
+    /// </summary>
+    private static bool IsExpected(Pod pod, ObservedCluster cluster, bool isNeeded)
+    {
+        var node = cluster.Find(pod.Spec?.NodeName);
+        if (cluster.IsChanging(pod.Spec?.NodeName))
+            return false;
+        if (node is not null && (node.IsReady() || (node.LacksNetworkPlugin() && pod.Spec?.HostNetwork == true)))
+            return true;
+
+        // A pod with an address shows that the cluster has had a network plugin.
+        var awaitsPlugin = cluster.HasNoNetworkPlugin && pod.Status?.PodIP is null;
+        return isNeeded && !awaitsPlugin && !cluster.KubeNodes.Any(one => cluster.IsChanging(one.Metadata.Name));
+    }
+
+    /// <returns>Null if the pod shows no fault.</returns>
+    private static string? Cause(Pod pod, IReadOnlyList<KubeEvent> warnings, ObservedCluster cluster)
+    {
+        var status = pod.Status ?? new PodStatus();
+        if (status.Conditions.FirstOrDefault(one => one is { Type: "PodScheduled", Status: ConditionStatus.False }) is { } unscheduled)
+            return Finding.Quote(unscheduled.Reason, unscheduled.Message);
+        if (pod.Metadata.DeletionTimestamp is not null)
+            return null;
+
+        foreach (var state in status.ContainerStatuses.Select(container => container.State))
+        {
+            if (state?.Waiting is { Reason: not (null or "ContainerCreating" or "PodInitializing") } waiting)
+                return Finding.Quote(waiting.Reason, waiting.Message);
+            if (state?.Terminated is { } ended)
+                return Finding.Quote(FormattableString.Invariant($"exit code {ended.ExitCode}"), ended.Message ?? ended.Reason);
+        }
+
+        if (cluster.Find(pod.Spec?.NodeName) is { } node && !node.IsReady() && pod.Spec?.HostNetwork != true)
+            return "its Node is not Ready";
+
+        // Events without a count come from the scheduler, whose verdict is the condition above.
+        return
+            warnings
+                .Where(one => one.InvolvedObject.Uid == pod.Metadata.Uid && one.Count >= RepeatedWarning)
+                .MaxBy(one => one.LastTimestamp)
+                is { } warning
+            ? Finding.Quote(warning.Reason, warning.Message)
+            : null;
+    }
+}

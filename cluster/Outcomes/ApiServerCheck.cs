@@ -1,0 +1,40 @@
+using Cpctl.Api.Contract.Configuration;
+using Cpctl.Api.Contract.Status;
+using Cpctl.Cluster.Endpoint;
+
+namespace Cpctl.Cluster.Outcomes;
+
+/// <summary>Finds API servers that are ready for their own node, but that other control-plane nodes do not reach. Pure.</summary>
+internal static class ApiServerCheck
+{
+    /// <summary>Longer than the other nodes need to withdraw their reports about a server that has returned.</summary>
+    private static readonly TimeSpan ReportAfter = TimeSpan.FromSeconds(20);
+
+    public static IEnumerable<Finding> Of(ObservedCluster cluster) =>
+        from server in cluster.Running(ComponentNames.ApiServer)
+        let endpoint = PeerApiServers.EndpointOf(server.Spec.Ip)
+        let failures = (
+            from node in cluster.Reporting
+            from report in node.Status?.UnreachableApiServers ?? []
+            where report.Endpoint == endpoint
+            select (Node: node.Metadata.Name, report.Problem)
+        ).ToList()
+        where failures.Count > 0
+        select new Finding(
+            $"api/{server.Metadata.Name}",
+            ConditionReasons.ApiServerUnreachable,
+            $"the API server of {server.Metadata.Name} ({endpoint}) can't be reached from "
+                + $"{string.Join(", ", failures.Select(failure => failure.Node))}: {Finding.Quote(null, failures[0].Problem)} "
+                + $"({Remedy(failures[0].Problem, server.Metadata.Name)})",
+            ReportAfter
+        );
+
+    private static string Remedy(string? problem, string? node) =>
+        problem switch
+        {
+            ReachabilityProbe.Untrusted or ReachabilityProbe.NameMissing =>
+                "check that no proxy or other machine answers at this address, and check the certificates with `cpctl certs list`",
+            _ when problem?.StartsWith("/readyz", StringComparison.Ordinal) == true => $"the log of kube-apiserver on {node} shows why",
+            _ => $"if {node} is up, check the route and open TCP ports 6443, 6444 and 6445 in its firewall: 6443 leads to the others",
+        };
+}

@@ -1,0 +1,102 @@
+using System.Text.Json.Nodes;
+using Cpctl.Api.Contract.Configuration;
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Contract.Status;
+using Cpctl.Api.Contract.Text;
+
+namespace Cpctl.Cluster.Outcomes;
+
+/// <summary>
+/// Finds a scheduler or controller manager that answers its probes but does no work. Each finding's key holds a value that working
+/// components change, so the finding lasts only while they stand still. No clock of another machine is compared. Pure.
+/// </summary>
+internal static class ComponentCheck
+{
+    /// <summary>The time for a standby to take over after the holder's lease has expired.</summary>
+    private static readonly TimeSpan TakeOver = TimeSpan.FromSeconds(15);
+
+    private static readonly TimeSpan DefaultLeaseDuration = TimeSpan.FromSeconds(15);
+
+    /// <summary>Longer than a change of the leading instance, including the start of its caches.</summary>
+    private static readonly TimeSpan ReportAfter = TimeSpan.FromSeconds(40);
+
+    /// <summary>The components that hold a Lease of their own name in kube-system, unless the spec changes their election.</summary>
+    public static IEnumerable<string> WithLease(ControlPlaneSpec spec)
+    {
+        if (!MovesLease(spec.ControllerManager))
+            yield return ComponentNames.ControllerManager;
+
+        var election = spec.Scheduler.Configuration?["leaderElection"] as JsonObject ?? [];
+        if (!MovesLease(spec.Scheduler) && !election.Any(field => field.Key is "leaderElect" or "resourceName" or "resourceNamespace"))
+            yield return ComponentNames.Scheduler;
+    }
+
+    /// <param name="lease">The component's Lease; null if it does not exist.</param>
+    public static IEnumerable<Finding> OfLease(ObservedCluster cluster, string component, Lease? lease)
+    {
+        var renewed = lease?.Spec?.RenewTime;
+        var duration = lease?.Spec?.LeaseDurationSeconds is { } seconds ? TimeSpan.FromSeconds(seconds) : DefaultLeaseDuration;
+        var state = renewed is { } at ? $"has not renewed its lease since {Rfc3339.Seconds(at)}" : "holds no lease";
+        return Stalled(cluster, component, $"lease/{renewed?.UtcTicks}", state, duration + TakeOver);
+    }
+
+    /// <summary>Follows the head of the scheduler's queue, which changes while the scheduler works, however long the queue is.</summary>
+    /// <param name="pending">The default scheduler's pods that have no node.</param>
+    public static IEnumerable<Finding> OfScheduler(ObservedCluster cluster, IEnumerable<Pod> pending) =>
+        pending
+            .Where(AwaitsDecision)
+            .OrderByDescending(pod => pod.Spec?.Priority ?? 0)
+            .ThenBy(pod => pod.Metadata.CreationTimestamp)
+            .ThenBy(pod => pod.Metadata.Uid, StringComparer.Ordinal)
+            .Take(SchedulesByDefault(cluster.Spec) ? 1 : 0)
+            .SelectMany(pod =>
+                Stalled(
+                    cluster,
+                    ComponentNames.Scheduler,
+                    $"pod/{pod.Metadata.Uid}",
+                    $"neither schedules nor refuses pod {pod.Metadata.Namespace}/{pod.Metadata.Name}",
+                    ReportAfter
+                )
+            );
+
+    /// <summary>Finds a workload whose latest generation the controller manager has not observed.</summary>
+    public static IEnumerable<Finding> OfControllers(ObservedCluster cluster, AddOn addOn) =>
+        // Before Kubernetes 1.26, a DaemonSet whose pods are refused gets no status either.
+        (addOn.Workload.Status.ObservedGeneration ?? 0) < addOn.Workload.Metadata.Generation
+        && addOn.Refusal is null
+            ? Stalled(
+                cluster,
+                ComponentNames.ControllerManager,
+                $"{addOn.Name}/{addOn.Workload.Status.ObservedGeneration}",
+                $"does not act on the last change of {addOn.Name}",
+                ReportAfter
+            )
+            : [];
+
+    private static bool MovesLease(ComponentSpec component) =>
+        component.ExtraArgs.Keys.Any(flag => flag.Contains("leader-elect-resource-name", StringComparison.Ordinal));
+
+    private static bool SchedulesByDefault(ControlPlaneSpec spec) =>
+        spec.Scheduler.Configuration?["profiles"] is not JsonArray { Count: > 0 } profiles
+        || profiles.Any(profile => (profile as JsonObject)?["schedulerName"]?.ToString() is null or "default-scheduler");
+
+    /// <summary>A pod with claims is left out: it waits without a condition while its volumes or devices are provided.</summary>
+    private static bool AwaitsDecision(Pod pod) =>
+        pod is { Metadata.DeletionTimestamp: null, Spec: { NodeName: null or "", ResourceClaims: null } spec }
+        && (spec.Volumes ?? []).All(volume => volume is { PersistentVolumeClaim: null, Ephemeral: null })
+        && pod.Status?.Conditions.Any(condition => condition.Type == "PodScheduled") != true;
+
+    private static IEnumerable<Finding> Stalled(ObservedCluster cluster, string component, string key, string what, TimeSpan reportAfter)
+    {
+        var nodes = string.Join(", ", cluster.Running(component).Select(node => node.Metadata.Name));
+        if (nodes.Length == 0)
+            yield break;
+
+        yield return new Finding(
+            $"{component}/{key}",
+            ConditionReasons.ComponentStalled,
+            $"{component} answers on {nodes}, but {what} (its log shows why; `cpctl node restart` restarts it)",
+            reportAfter
+        );
+    }
+}

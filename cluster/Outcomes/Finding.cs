@@ -1,0 +1,25 @@
+namespace Cpctl.Cluster.Outcomes;
+
+/// <summary>Something that does not work at the moment. It is reported once it has lasted.</summary>
+/// <param name="Key">Identifies the finding across observations, even if its message changes.</param>
+/// <param name="Reason">One word for programs.</param>
+/// <param name="Message">The node or object, the cause and the remedy.</param>
+/// <param name="ReportAfter">How long the finding must last.</param>
+internal sealed record Finding(string Key, string Reason, string Message, TimeSpan ReportAfter)
+{
+    private const int MaxQuoteLength = 300;
+
+    /// <summary>Joins the reason and message that another program gave into one short line.</summary>
+    public static string Quote(string? reason, string? message)
+    {
+        var line = string.Join(": ", new[] { reason, message }.Where(part => !string.IsNullOrWhiteSpace(part)))
+            .ReplaceLineEndings(" ")
+            .Trim();
+        return line.Length switch
+        {
+            0 => "no reason is given",
+            > MaxQuoteLength => $"{line[..MaxQuoteLength]}...",
+            _ => line,
+        };
+    }
+}

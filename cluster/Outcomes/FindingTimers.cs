@@ -1,0 +1,48 @@
+namespace Cpctl.Cluster.Outcomes;
+
+/// <summary>Measures how long findings last, by this process's monotonic clock. One thread observes; any thread may read.</summary>
+internal sealed class FindingTimers(TimeProvider time)
+{
+    /// <summary>Observations that are further apart do not prove that a finding lasted between them.</summary>
+    private static readonly TimeSpan MaxGap = TimeSpan.FromSeconds(30);
+
+    private Dictionary<string, long> _since = new(StringComparer.Ordinal);
+    private long? _observed;
+    private volatile IReadOnlyList<Finding>? _lasting;
+
+    /// <summary>The findings to report; null before the first observation.</summary>
+    public IReadOnlyList<Finding>? Lasting => _lasting;
+
+    /// <param name="findings">Everything that is wrong now.</param>
+    /// <param name="reported">The text of the published status. A new leader goes on reporting what it names, without a new wait.</param>
+    /// <returns>Whether <see cref="Lasting"/> has changed.</returns>
+    public bool Observe(IEnumerable<Finding> findings, string reported)
+    {
+        var now = time.GetTimestamp();
+        if (_observed is { } last && time.GetElapsedTime(last, now) > MaxGap)
+            Interrupt();
+
+        var before = _lasting;
+        var known = (before ?? []).Select(finding => finding.Key).ToHashSet(StringComparer.Ordinal);
+        var current = findings.DistinctBy(finding => finding.Key, StringComparer.Ordinal).ToList();
+        _since = current.ToDictionary(
+            finding => finding.Key,
+            finding => _since.GetValueOrDefault(finding.Key, now),
+            StringComparer.Ordinal
+        );
+        _observed = now;
+        Finding[] lasting =
+        [
+            .. current.Where(finding =>
+                known.Contains(finding.Key)
+                || time.GetElapsedTime(_since[finding.Key], now) >= finding.ReportAfter
+                || reported.Contains(finding.Message, StringComparison.Ordinal)
+            ),
+        ];
+        _lasting = lasting;
+        return before is null || !before.SequenceEqual(lasting);
+    }
+
+    /// <summary>Restarts the timers after a failed observation. Findings that are already reported stay until one succeeds.</summary>
+    public void Interrupt() => _since.Clear();
+}

@@ -1,0 +1,69 @@
+using Cpctl.Api.Contract.Resources;
+using Cpctl.StaticPods.NodeObjects;
+
+namespace Cpctl.Cluster.Outcomes;
+
+/// <summary>The cached objects that all checks of outcomes use, and which nodes are expected to work.</summary>
+internal sealed class ObservedCluster
+{
+    private readonly Dictionary<string, KubeNode> _byName;
+    private readonly HashSet<string> _controlPlane;
+    private readonly HashSet<string> _changing;
+
+    public ObservedCluster(
+        ControlPlane controlPlane,
+        IReadOnlyList<ControlPlaneNode> nodes,
+        IReadOnlyList<KubeNode> kubeNodes,
+        DateTimeOffset now
+    )
+    {
+        ControlPlaneNode[] own =
+        [
+            .. nodes.Where(node => node.Spec.Role == NodeRoles.ControlPlane).OrderBy(node => node.Metadata.Name, StringComparer.Ordinal),
+        ];
+        var states = NodeReader.Read(own, controlPlane, now);
+        (Spec, IsPaused, Now) = (controlPlane.Spec, PauseAnnotation.IsRolloutPaused(controlPlane), now);
+        KubeNodes = [.. kubeNodes.OrderBy(node => node.Metadata.Name, StringComparer.Ordinal)];
+        _byName = kubeNodes.ToDictionary(node => node.Metadata.Name!, StringComparer.Ordinal);
+        _controlPlane = own.Select(node => node.Metadata.Name!).ToHashSet(StringComparer.Ordinal);
+        _changing = states
+            .Where(node => node.Reachable && (node.IsNew || node.IsBusy || node.RestartIsAllowed || node.IsShuttingDown))
+            .Select(node => node.Name)
+            .Concat(own.Where(node => node.Spec.Leave == true).Select(node => node.Metadata.Name!))
+            .ToHashSet(StringComparer.Ordinal);
+        Reporting = [.. own.Where(node => states.Any(state => state.Name == node.Metadata.Name && state.IsObserved))];
+        Settled = [.. Reporting.Where(node => !IsChanging(node.Metadata.Name))];
+        HasNoNetworkPlugin = KubeNode.HaveNoNetworkPlugin(kubeNodes);
+    }
+
+    public ControlPlaneSpec Spec { get; }
+
+    /// <summary>Whether rollouts are paused, so that the spec may ask for more than runs.</summary>
+    public bool IsPaused { get; }
+
+    public DateTimeOffset Now { get; }
+
+    /// <summary>All Nodes, by name.</summary>
+    public IReadOnlyList<KubeNode> KubeNodes { get; }
+
+    /// <summary>The Nodes outside the control plane that are not cordoned, and so are expected to take pods.</summary>
+    public IEnumerable<KubeNode> Workers =>
+        KubeNodes.Where(node => !_controlPlane.Contains(node.Metadata.Name!) && node.Spec?.Unschedulable != true);
+
+    /// <summary>The control-plane nodes whose reports are current. Other rules name the rest.</summary>
+    public IReadOnlyList<ControlPlaneNode> Reporting { get; }
+
+    /// <summary>The reporting control-plane nodes that nothing changes at the moment.</summary>
+    public IReadOnlyList<ControlPlaneNode> Settled { get; }
+
+    public bool HasNoNetworkPlugin { get; }
+
+    /// <summary>Whether a control-plane node joins, leaves, applies a revision, restarts or shuts down.</summary>
+    public bool IsChanging(string? node) => node is not null && _changing.Contains(node);
+
+    public KubeNode? Find(string? node) => node is null ? null : _byName.GetValueOrDefault(node);
+
+    /// <summary>The settled nodes whose agents find the component ready. Other rules name a component that is not.</summary>
+    public IEnumerable<ControlPlaneNode> Running(string component) =>
+        Settled.Where(node => node.Status?.Components.Any(one => one.Name == component && one.Ready) == true);
+}

@@ -1,0 +1,112 @@
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Contract.Status;
+using Cpctl.Api.Kubernetes;
+using Cpctl.Cluster.Status;
+
+namespace Cpctl.Cluster.Outcomes;
+
+/// <summary>
+/// Judges the cluster by what it achieves. Lasting findings about the control plane go to Degraded, and those about kube-proxy, DNS and
+/// workers to DataPlaneReady, for which no update waits.
+/// </summary>
+/// <param name="reapply">Asks for the manifests to be applied again, after a workload has disappeared.</param>
+public sealed class OutcomeRule(IKubernetesClient client, Action reapply, TimeProvider time) : IConditionRule
+{
+    /// <summary>The most findings of one reason that a message lists. Every agent receives each change of the status.</summary>
+    private const int MaxListed = 3;
+
+    private readonly WorkReader _reader = new(client, reapply, time);
+    private readonly FindingTimers _ofNodes = new(time);
+    private readonly FindingTimers _ofWork = new(time);
+    private Action? _changed;
+    private volatile int _workers;
+    private volatile bool _hasNoNetworkPlugin;
+
+    public void Subscribe(Action changed) => _changed += changed;
+
+    public Verdict? Decide(ControlPlane controlPlane, DateTimeOffset now)
+    {
+        const string type = ConditionTypes.DataPlaneReady;
+        if (_ofWork.Lasting is null)
+        {
+            // A new leader repeats the previous leader's condition until it has its own results.
+            return controlPlane.Status?.Conditions.FirstOrDefault(one => one.Type == type) is { Status: not ConditionStatus.Unknown } before
+                ? new Verdict(type, before.Status, before.Reason ?? "", before.Message ?? "")
+                : new Verdict(type, ConditionStatus.Unknown, ConditionReasons.Starting, "the operator has not checked it yet");
+        }
+
+        (string Reason, string Message)[] faults = [.. Listed(ConditionReasons.PodsUnavailable), .. AreMostWorkersDown() ? Workers() : []];
+        return faults.Length == 0
+            ? Verdict.True(type, ConditionReasons.AsExpected, "no fault of kube-proxy, DNS or most workers")
+            : Verdict.False(type, faults[0].Reason, string.Join("; ", faults.Select(fault => fault.Message)));
+    }
+
+    public IEnumerable<(string Reason, string Message)> Problems(ControlPlane controlPlane, DateTimeOffset now) =>
+        [
+            .. Listed(ConditionReasons.NodeNotReady),
+            .. Listed(ConditionReasons.ApiServerUnreachable),
+            .. Listed(ConditionReasons.ComponentStalled),
+        ];
+
+    public IEnumerable<(string Reason, string Message)> Notices(ControlPlane controlPlane, DateTimeOffset now)
+    {
+        if (_hasNoNetworkPlugin)
+        {
+            yield return (
+                NoticeReasons.NoNetworkPlugin,
+                "no network plugin runs: Nodes are not Ready, and pods can't start (install one, for example as a set of spec.manifests)"
+            );
+        }
+
+        foreach (var workers in AreMostWorkersDown() ? [] : Workers())
+            yield return workers;
+    }
+
+    /// <summary>Runs every check once. The checks of nodes need no request, so they take effect even if this method throws.</summary>
+    /// <exception cref="KubernetesApiException">The API server refuses a request.</exception>
+    /// <exception cref="KubernetesTransportException">No API server answers.</exception>
+    internal async Task ObserveAsync(
+        ControlPlane controlPlane,
+        IReadOnlyList<ControlPlaneNode> nodes,
+        IReadOnlyList<KubeNode> kubeNodes,
+        CancellationToken cancellationToken
+    )
+    {
+        var cluster = new ObservedCluster(controlPlane, nodes, kubeNodes, time.GetUtcNow());
+        var reported = string.Join('\n', (controlPlane.Status?.Conditions ?? []).Select(condition => condition.Message));
+        (_workers, _hasNoNetworkPlugin) = (cluster.Workers.Count(), cluster.HasNoNetworkPlugin);
+        if (_ofNodes.Observe([.. NodeCheck.Of(cluster), .. ApiServerCheck.Of(cluster)], reported))
+            _changed?.Invoke();
+
+        try
+        {
+            if (_ofWork.Observe(await _reader.CheckAsync(cluster, cancellationToken), reported))
+                _changed?.Invoke();
+        }
+        catch (Exception e) when (e is KubernetesApiException or KubernetesTransportException)
+        {
+            // Components can't work without the API either, so the time of an outage must not count against them.
+            _ofWork.Interrupt();
+            throw;
+        }
+    }
+
+    private List<Finding> Lasting(string reason) =>
+        [.. (_ofNodes.Lasting ?? []).Concat(_ofWork.Lasting ?? []).Where(finding => finding.Reason == reason)];
+
+    private bool AreMostWorkersDown() => Lasting(ConditionReasons.WorkersNotReady).Count * 2 > _workers;
+
+    private IEnumerable<(string Reason, string Message)> Workers() =>
+        from listed in Listed(ConditionReasons.WorkersNotReady)
+        select (
+            listed.Reason,
+            FormattableString.Invariant($"{Lasting(listed.Reason).Count} of {_workers} workers take no pods: {listed.Message}")
+        );
+
+    private IEnumerable<(string Reason, string Message)> Listed(string reason)
+    {
+        var findings = Lasting(reason);
+        var more = findings.Count > MaxListed ? FormattableString.Invariant($"; and {findings.Count - MaxListed} more") : "";
+        return findings.Count == 0 ? [] : [(reason, string.Join("; ", findings.Take(MaxListed).Select(finding => finding.Message)) + more)];
+    }
+}

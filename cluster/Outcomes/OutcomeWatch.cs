@@ -1,0 +1,25 @@
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Kubernetes.Runtime;
+using Cpctl.StaticPods.Caches;
+
+namespace Cpctl.Cluster.Outcomes;
+
+/// <summary>Runs the checks of an <see cref="OutcomeRule"/> periodically, in the leading operator. The caller runs the caches.</summary>
+public sealed class OutcomeWatch(OutcomeRule rule, ClusterCaches caches, TimeProvider time) : IController
+{
+    private static readonly TimeSpan Interval = TimeSpan.FromSeconds(10);
+
+    public string Name => "outcome-checks";
+
+    public Task RunAsync(CancellationToken cancellationToken) =>
+        new PeriodicLoop(Name, time).RunAsync(CheckAsync, Interval, cancellationToken);
+
+    private async Task CheckAsync(CancellationToken cancellationToken)
+    {
+        await caches.ControlPlanes.WaitForSyncAsync(cancellationToken);
+        await caches.Nodes.WaitForSyncAsync(cancellationToken);
+        await caches.KubeNodes.WaitForSyncAsync(cancellationToken);
+        if (caches.ControlPlanes.Get(null, ControlPlane.OnlyName) is { } controlPlane)
+            await rule.ObserveAsync(controlPlane, caches.Nodes.List(), caches.KubeNodes.List(), cancellationToken);
+    }
+}

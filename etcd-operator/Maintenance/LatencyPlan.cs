@@ -1,0 +1,105 @@
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Contract.Status;
+using Cpctl.Etcd.Client;
+using Cpctl.Etcd.Membership;
+using Cpctl.Etcd.Observation;
+
+namespace Cpctl.Etcd.Maintenance;
+
+/// <summary>
+/// Decides from consecutive measurements, oldest first, which voters are slow and whether the leader should hand over. Pure.
+/// </summary>
+internal static class LatencyPlan
+{
+    /// <summary>The measurements in a row that must favour the same successor.</summary>
+    public const int Sustained = 4;
+
+    /// <summary>The latency from which a member is slow: the default interval of etcd's heartbeats.</summary>
+    private const int SlowMilliseconds = 100;
+
+    /// <summary>A successor must be this many times faster than the leader, so leadership stays when all members are slow.</summary>
+    private const int Advantage = 3;
+
+    /// <summary>The least time between two moves. It bounds the harm when whoever leads becomes slow.</summary>
+    private static readonly TimeSpan MovePause = TimeSpan.FromMinutes(10);
+
+    private static readonly TimeSpan RepublishAfter = TimeSpan.FromMinutes(5);
+
+    /// <summary>The least age of the published values before other values replace them; a new verdict replaces them at once.</summary>
+    private static readonly TimeSpan PublishPause = TimeSpan.FromMinutes(1);
+
+    /// <summary>Returns the newest measurement with its verdicts. A slow member recovers at half the limit.</summary>
+    public static IReadOnlyList<EtcdMemberLatency> Judge(
+        IReadOnlyList<IReadOnlyList<EtcdMemberLatency>> samples,
+        EtcdLatencyStatus? published
+    ) =>
+        [
+            .. samples[^1]
+                .Select(member =>
+                    member with
+                    {
+                        IsSlow = Find(published?.Members ?? [], member.Id) is { IsSlow: true }
+                            ? samples.TakeLast(2).Any(sample => Find(sample, member.Id)?.Milliseconds >= SlowMilliseconds / 2)
+                            : samples.Count >= 2
+                                && samples.TakeLast(2).All(sample => Find(sample, member.Id)?.Milliseconds >= SlowMilliseconds),
+                    }
+                ),
+        ];
+
+    /// <summary>Whether the values are worth a write. Every agent receives each change of the status.</summary>
+    public static bool IsNews(IReadOnlyList<EtcdMemberLatency> members, EtcdLatencyStatus? published, DateTimeOffset now)
+    {
+        if (published?.ObservedAt is not { } at || (now - at).Duration() >= RepublishAfter)
+            return true;
+
+        return members.Any(member =>
+            Find(published.Members, member.Id) is not { } before
+            || before.IsSlow != member.IsSlow
+            || (
+                now - at >= PublishPause
+                && Math.Abs(member.Milliseconds - before.Milliseconds) > Math.Max(10, Math.Min(member.Milliseconds, before.Milliseconds))
+            )
+        );
+    }
+
+    /// <summary>Whether no node is being disrupted. Disruptions choose the leader themselves, and distort the measurements.</summary>
+    public static bool IsCalm(ControlPlane controlPlane, IReadOnlyList<ControlPlaneNode> nodes) =>
+        controlPlane.Status?.Etcd?.Pending is null
+        && nodes
+            .Where(node => node.Spec.Role == NodeRoles.ControlPlane)
+            .All(node =>
+                node is { Spec: { Leave: not true }, Status: { } status }
+                && !AgentPhases.IsShuttingDown(status.Phase)
+                && (status.LastGoodRevision == node.Spec.TargetRevision || status.FailedRevision == node.Spec.TargetRevision)
+            );
+
+    /// <summary>The voter that should take over from a slow leader; null if the leader should stay.</summary>
+    /// <param name="movedAt">When leadership was last moved for this reason.</param>
+    public static ObservedMember? Successor(
+        ClusterView view,
+        IReadOnlyList<IReadOnlyList<EtcdMemberLatency>> samples,
+        DateTimeOffset? movedAt,
+        DateTimeOffset now
+    )
+    {
+        if (samples.Count < Sustained || (now - movedAt)?.Duration() < MovePause || view.Leader is not { } leader)
+            return null;
+
+        var others = view.Voters.Where(voter => voter.Id != leader.Id).ToList();
+        var isSound = view is { IsLinearizable: true, Alarms.Count: 0, ContentDiffers: false } && !view.Learners.Any();
+        return isSound && others.TrueForAll(voter => voter.IsHealthy)
+            ? others
+                .Where(voter => voter.LagBehind(leader) <= QuorumGate.MaxLag)
+                .Where(voter => samples.TakeLast(Sustained).All(sample => Outruns(Of(sample, voter), Of(sample, leader))))
+                .MinBy(voter => Of(samples[^1], voter))
+            : null;
+    }
+
+    private static bool Outruns(int? candidate, int? leader) => leader >= SlowMilliseconds && candidate * Advantage <= leader;
+
+    private static int? Of(IReadOnlyList<EtcdMemberLatency> sample, ObservedMember member) =>
+        Find(sample, MemberId.ToText(member.Id))?.Milliseconds;
+
+    private static EtcdMemberLatency? Find(IReadOnlyList<EtcdMemberLatency> sample, string id) =>
+        sample.FirstOrDefault(member => member.Id == id);
+}

@@ -1,0 +1,88 @@
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Etcd.Client;
+using Cpctl.Etcd.Observation;
+
+namespace Cpctl.Etcd.Maintenance;
+
+/// <summary>Measures and publishes the voters' latency while this node's member leads, and finds a successor for a slow leader.</summary>
+/// <param name="read">Reads a member's series for <see cref="LatencyMeter"/>.</param>
+/// <param name="publish">Writes status.etcd.latency.</param>
+internal sealed class LatencyWatch(
+    Func<ObservedMember, CancellationToken, Task<IReadOnlyDictionary<string, double>>> read,
+    Func<EtcdLatencyStatus, CancellationToken, Task> publish,
+    TimeProvider time
+)
+{
+    private static readonly TimeSpan Interval = TimeSpan.FromSeconds(15);
+
+    private readonly List<IReadOnlyList<EtcdMemberLatency>> _samples = [];
+    private LatencyMeter _meter = new();
+    private long? _measured;
+    private DateTimeOffset? _movedAt;
+
+    /// <param name="controlPlane">Supplies the published latency and comparison.</param>
+    /// <param name="mayMove">Whether no node is being disrupted.</param>
+    /// <returns>The move of leadership that is due; null if there is none.</returns>
+    /// <exception cref="EtcdException">A member that answers other requests does not serve its metrics.</exception>
+    public async Task<MaintenanceStep.MoveLeader?> ObserveAsync(
+        ClusterView view,
+        ControlPlane controlPlane,
+        bool mayMove,
+        CancellationToken cancellationToken
+    )
+    {
+        var age = _measured is { } at ? time.GetElapsedTime(at) : TimeSpan.MaxValue;
+        if (age < Interval || !view.IsLinearizable)
+            return null;
+
+        // After a gap, such as another member's leadership, the earlier values say nothing about the present.
+        if (age > Interval * LatencyPlan.Sustained)
+        {
+            _meter = new LatencyMeter();
+            _samples.Clear();
+        }
+
+        if (await MeasureAsync(view, cancellationToken) is not { Count: > 0 } sample)
+            return null;
+
+        _samples.Add(sample);
+        if (_samples.Count > LatencyPlan.Sustained)
+            _samples.RemoveAt(0);
+
+        var (now, published) = (time.GetUtcNow(), controlPlane.Status?.Etcd?.Latency);
+        var movedAt = new[] { _movedAt, published?.LeaderMovedAt }.Max();
+        var members = LatencyPlan.Judge(_samples, published);
+        var successor = mayMove ? LatencyPlan.Successor(view.WithPublishedStatus(controlPlane.Status?.Etcd), _samples, movedAt, now) : null;
+
+        // The time is recorded before the move, because the next leader's node decides from then on.
+        _movedAt = successor is null ? _movedAt : now;
+        if (successor is not null || LatencyPlan.IsNews(members, published, now))
+        {
+            var status = new EtcdLatencyStatus
+            {
+                ObservedAt = now,
+                LeaderMovedAt = successor is null ? null : now,
+                Members = members,
+            };
+            await publish(status, cancellationToken);
+        }
+
+        return successor is null
+            ? null
+            : new MaintenanceStep.MoveLeader(view.Leader!.Id, successor.Id, successor.Info.Display)
+            {
+                Reason = $"{view.Leader.Info.Display} is slow",
+            };
+    }
+
+    private async Task<IReadOnlyList<EtcdMemberLatency>> MeasureAsync(ClusterView view, CancellationToken cancellationToken)
+    {
+        var voters = view
+            .Voters.Where(voter => voter.Status is not null)
+            .OrderBy(voter => voter.Info.Name, StringComparer.Ordinal)
+            .ToList();
+        var series = await Task.WhenAll(voters.Select(voter => read(voter, cancellationToken)));
+        _measured = time.GetTimestamp();
+        return [.. voters.Zip(series, (voter, values) => _meter.Next(voter, values, view)).OfType<EtcdMemberLatency>()];
+    }
+}
