@@ -5,7 +5,7 @@ using Cpctl.StaticPods.NodeObjects;
 
 namespace Cpctl.Cluster.Status;
 
-/// <summary>Reports what keeps failing in agents and operators. An error that several nodes or activities share is one problem. Pure.</summary>
+/// <summary>Reports what keeps failing in agents and operators. Nodes that share an error share one problem. Pure.</summary>
 internal static class FailureRules
 {
     /// <summary>The most problems in the condition, which every agent receives.</summary>

@@ -8,7 +8,7 @@ public static class MachineRunRecorder
 {
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(5);
 
-    /// <summary>A run counts as steady after this time, which includes its first check for drift.</summary>
+    /// <summary>A run counts as steady once it finishes a step after this time, which includes its first check for drift.</summary>
     private static readonly TimeSpan Steady = TimeSpan.FromSeconds(25);
 
     /// <summary>Runs the service and passes its exceptions on, so that systemd restarts it.</summary>
@@ -21,8 +21,10 @@ public static class MachineRunRecorder
         var serving = Task.Run(serve);
         while (!serving.IsCompleted)
         {
+            var reported = File.GetLastWriteTimeUtc(paths.MachineReportFile);
+            var isPastStart = time.GetElapsedTime(started) >= Steady;
             await serving.WaitAsync(Interval, time).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-            if (time.GetElapsedTime(started) >= Steady)
+            if (isPastStart && File.GetLastWriteTimeUtc(paths.MachineReportFile) != reported)
                 run = new MachineRun();
             Save(paths, run);
         }

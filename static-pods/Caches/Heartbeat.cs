@@ -17,7 +17,7 @@ internal sealed record Heartbeat(DateTimeOffset SentAt, DateTimeOffset ReceivedA
     /// </summary>
     public static readonly TimeSpan Tolerance = TimeSpan.FromMinutes(1);
 
-    /// <summary>A new heartbeat whose timestamp is further off counts from its arrival, so that a slow clock does not make it late.</summary>
+    /// <summary>A heartbeat that is further off counts from its arrival, so that a slow clock does not make it late.</summary>
     private static readonly TimeSpan Transit = TimeSpan.FromSeconds(5);
 
     /// <param name="before">The previous heartbeat; null if there is none, in which case the age of this one is unknown.</param>

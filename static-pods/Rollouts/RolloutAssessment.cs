@@ -42,6 +42,9 @@ public static class RolloutAssessment
             (phase, reason) = (RolloutPhase.RollingOut, $"{other.Metadata.Name} does not run revision {latest}");
         }
 
+        if (phase is RolloutPhase.Pending or RolloutPhase.RollingOut && LeaderFailure(nodes, now) is { } failure)
+            reason = $"{reason}; {failure}";
+
         return new RolloutReport(
             latest,
             phase,
@@ -70,6 +73,15 @@ public static class RolloutAssessment
             : message.StartsWith(pending, StringComparison.Ordinal) ? message
             : $"{pending} ({message})";
     }
+
+    /// <summary>The oldest failure of the leading operator, which may be why nothing happens; null if it has none.</summary>
+    private static string? LeaderFailure(IEnumerable<ControlPlaneNode> nodes, DateTimeOffset now) =>
+        (
+            from node in nodes
+            where node.Status?.Operator?.Leads == true && AgentLiveness.DiagnosticsOf(node) is not null && !AgentLiveness.IsLate(node, now)
+            from failure in node.Status!.Operator!.Failures
+            select $"in the operator on {node.Metadata.Name}, {failure.Activity} fails: {failure.Error}"
+        ).FirstOrDefault();
 
     private static bool IsHeld(ControlPlane controlPlane, DateTimeOffset now) =>
         PauseAnnotation.IsRolloutPaused(controlPlane) || UpdateGate.ForRollout(controlPlane, done: 0, now) is RolloutStep.Paused;

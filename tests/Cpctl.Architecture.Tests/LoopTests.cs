@@ -2,7 +2,7 @@ using System.Text.RegularExpressions;
 
 namespace Cpctl.Architecture.Tests;
 
-/// <summary>A controller repeats its work through ReconcileLoop or PeriodicLoop, which give it a deadline and report its failures.</summary>
+/// <summary>A controller repeats its work through ReconcileLoop or PeriodicLoop, which report its failures and hangs.</summary>
 [Trait("Category", "Unit")]
 public sealed partial class LoopTests
 {
@@ -31,6 +31,7 @@ public sealed partial class LoopTests
         // These wait within one step, request or command.
         "agent/Endpoint/LocalEndpoint.cs",
         "agent/Failover/EtcdFailover.cs",
+        "agent/Failover/EtcdRelay.cs",
         "agent/Scraping/ConnectionPlaces.cs",
         "agent/Scraping/ScrapeServer.cs",
         "cluster/Nodes/Requests/EvictionWatch.cs",

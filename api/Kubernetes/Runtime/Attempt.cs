@@ -26,7 +26,7 @@ public sealed class Attempt(string activity, TimeSpan limit, TimeProvider time)
 
     internal bool HasFailed => _failure is not null;
 
-    /// <summary>Marks the surrounding attempt as failed, for a caller that handles the error and continues. The first error counts.</summary>
+    /// <summary>Marks the surrounding attempt as failed, for a caller that handles the error. The first error counts.</summary>
     public static void Fail(Exception error) => Running.Value?.Note(FailureTracker.Describe(error));
 
     /// <inheritdoc cref="Fail(Exception)"/>

@@ -104,6 +104,32 @@ public sealed class MissingNodeTests(SharedCluster cluster)
         await ControlPlaneHealth.IsWholeAsync(cluster.Nodes);
     }
 
+    [Fact]
+    public async Task Runtime_Stopped_StatusNamesNodeAndRuntimeUntilItIsBack()
+    {
+        await cluster.Edit().SettledAsync();
+        var (asked, node) = (cluster.Nodes[0], cluster.Nodes[1]);
+        await node.BashAsync("systemctl stop containerd");
+        try
+        {
+            await Eventually.HoldsAsync("cpctl status names the runtime", RolloutSteps.WaitLimit, async () =>
+                (await asked.CpctlAsync("status")).Output is var status
+                && status.Contains($"the state of {node.Name} is unknown", StringComparison.Ordinal)
+                && status.Contains("container runtime", StringComparison.Ordinal)
+                    ? null
+                    : status
+            );
+        }
+        finally
+        {
+            await node.BashAsync("systemctl start containerd");
+        }
+
+        await Eventually.HoldsAsync("cpctl status is healthy", RolloutSteps.WaitLimit, async () =>
+            await asked.CpctlAsync("status") is { ExitCode: not 0 } status ? status.Output : null
+        );
+    }
+
     private static async Task StayReadyAndTakePodsAsync(Node[] others, Node off)
     {
         const string states =

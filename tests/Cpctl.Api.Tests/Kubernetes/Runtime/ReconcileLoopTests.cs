@@ -24,6 +24,28 @@ public sealed class ReconcileLoopTests
     }
 
     [Fact]
+    public async Task Run_ReconcileKeepsThrowing_IsReportedUntilItWorks()
+    {
+        using var queue = new WorkQueue<string>(_time);
+        var failures = FailureTracker.Current = new FailureTracker(_time);
+        var works = false;
+        await RunAsync(
+            queue,
+            _ => Volatile.Read(ref works) ? ReconcileResult.Done : throw new InvalidOperationException("a bug"),
+            async () =>
+            {
+                await _time.AdvanceAsync(FailureTracker.ReportAfter);
+                var failure = Assert.Single(failures.Lasting);
+                Assert.Equal(("controller test for a", "a bug"), (failure.Activity, failure.Error));
+
+                Volatile.Write(ref works, true);
+                queue.Add("a");
+                await Eventually.TrueAsync(() => failures.Lasting.Count == 0, "the end of the failure");
+            }
+        );
+    }
+
+    [Fact]
     public async Task Run_AsksToBeCalledAgain_IsCalledAfterThatTime()
     {
         using var queue = new WorkQueue<string>(_time);

@@ -70,6 +70,24 @@ public sealed class FailingNodeTests
     }
 
     [Fact]
+    public async Task LeadersControllerFails_IsNamedInDegradedAndRolloutStatus_UntilTheTermEnds()
+    {
+        var state = new OperatorState("cp1", _time);
+        state.LeaderFailures.ReportNow("controller rollout", "a bug");
+        _reporter.Publish(Healthy with { Operator = state.Now(leads: true, leaseProblem: null) });
+
+        await RunAsync(5, observes: false);
+
+        Assert.StartsWith(
+            "the operator on cp1 reports a failure of controller rollout",
+            Degraded(Node()).Message,
+            StringComparison.Ordinal
+        );
+        Assert.EndsWith("fails: a bug", RolloutAssessment.Of(new(), [Node()], _time.GetUtcNow()).Reason, StringComparison.Ordinal);
+        Assert.Empty(state.Now(leads: false, leaseProblem: null).Failures);
+    }
+
+    [Fact]
     public async Task ApiWasDown_FailedRequestsCountOnlyIfTheyOutlastTheOutage()
     {
         _api.IsDown = true;
