@@ -15,6 +15,9 @@ internal interface IAgentApi
     /// <summary>The spec that the operator has written for this node, also for a worker; null until it has been read.</summary>
     ControlPlaneNodeSpec? Assigned => Node?.Spec;
 
+    /// <summary>Whether a rollout waits for this worker, which then reports more often: the responses carry its assignment.</summary>
+    bool HasTurn => false;
+
     /// <summary>Whether the API has answered and has no object for this node.</summary>
     bool IsForgotten => false;
 

@@ -1,5 +1,7 @@
 using Cpctl.Api.Contract.Configuration;
+using Cpctl.Api.Contract.Resources;
 using Cpctl.StaticPods.Rendering.Components;
+using Cpctl.StaticPods.Validation;
 
 namespace Cpctl.Agent.Planning;
 
@@ -60,11 +62,19 @@ internal static class KubeletSteps
 
     /// <summary>Why the revision's kubelet binary can't run on this node, if that is known without waiting.</summary>
     private static string? ProgramFault(NodeObservation node) =>
-        node.Target.KubeletProgram is not { } wanted ? null
+        node.Target.KubeletProgram is not { } wanted ? OwnKubeletFault(node)
         : node.StartedKubelet is { } started ? started.Fault(wanted)
         : "the kubelet's unit on this node can't start a kubelet from an image: "
             + "an earlier release of cpctl wrote it, or another supervisor "
             + "starts the kubelet. Reset the node and let it join again, or leave it its own kubelet with source.type None in a NodePool";
+
+    /// <summary>Detects a package that has become too old for the cluster while the node ran kubelets from images.</summary>
+    private static string? OwnKubeletFault(NodeObservation node) =>
+        node is { KubeletIsRewritten: true, KubeletRestartIsPending: false, Target.Version: { } servers }
+        && ReleaseVersion.TryParse(node.StartedKubelet?.Version) is { } own
+        && KubeletSkew.TooOld(own, servers) is { } why
+            ? $"the machine's own kubelet is too old: {why}. Upgrade its package, or set kubelet.source"
+            : null;
 
     private static ApplyStep Proving(NodeObservation node)
     {

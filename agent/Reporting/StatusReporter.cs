@@ -71,7 +71,7 @@ internal sealed class StatusReporter(IAgentApi api, FailureTracker failures, Tim
             return CheckInterval;
 
         var fields = StatusPatch.SignificantFields(status);
-        if (_sent is { } sent && sent.Fields == fields && time.GetElapsedTime(sent.At) < Heartbeat - (CheckInterval / 2))
+        if (!api.HasTurn && _sent is { } sent && sent.Fields == fields && time.GetElapsedTime(sent.At) < Heartbeat - (CheckInterval / 2))
             return CheckInterval;
 
         try

@@ -3,6 +3,7 @@ using System.Text.Json.Nodes;
 using Cpctl.Agent.ClusterApi;
 using Cpctl.Agent.State;
 using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Contract.Status;
 using Cpctl.Api.Kubernetes;
 using Cpctl.Api.Kubernetes.Runtime;
 using Cpctl.Api.Node;
@@ -14,8 +15,8 @@ namespace Cpctl.Agent.Worker;
 
 /// <summary>
 /// The API access of a worker's agent, which reads only the ControlPlane. It can't read the revisions' Secrets, so it renders and numbers
-/// its own revisions. The pool's kubelet settings arrive in the responses to its status patches, so it needs no permission to read its own
-/// object.
+/// its own revisions. What the operator assigns to it arrives in the responses to its status patches, so it needs no permission to read its
+/// own object.
 /// </summary>
 internal sealed class WorkerApi : IAgentApi
 {
@@ -83,6 +84,7 @@ internal sealed class WorkerApi : IAgentApi
                     TargetRevision = latest.Number,
                     Role = NodeRoles.Worker,
                     Ip = _node.Ip,
+                    Retry = Assigned?.Retry ?? _memory.State.Retry,
                 },
             }
             : null;
@@ -98,6 +100,8 @@ internal sealed class WorkerApi : IAgentApi
     /// </summary>
     public NodeRegistries? Registries => _hasAnswer && ControlPlane is { } cluster ? new(cluster.Spec.Registries, _poolRegistries) : null;
 
+    public bool HasTurn => ControlPlane?.Status?.Rollouts?.Any(line => line.Changing.Contains(_node.Name, StringComparer.Ordinal)) == true;
+
     public Task RunAsync(CancellationToken cancellationToken) => _controlPlanes.RunAsync(cancellationToken);
 
     public Task<Revision> GetRevisionAsync(long number, CancellationToken cancellationToken) =>
@@ -112,9 +116,9 @@ internal sealed class WorkerApi : IAgentApi
     {
         try
         {
+            AddSettingsIds(patch["status"]!);
             var node = await _client.MergePatchStatusAsync(ResourceTypes.ControlPlaneNodes, null, _node.Name, patch, cancellationToken);
-            Assigned = node.Spec;
-            UpdatePoolKubelet(node.Spec.PoolKubelet);
+            UpdateAssignment(node);
             UpdatePoolRegistries(node.Spec.PoolRegistries);
         }
         catch (KubernetesApiException e) when (e.IsNotFound || e.Status == HttpStatusCode.Forbidden)
@@ -136,10 +140,42 @@ internal sealed class WorkerApi : IAgentApi
             Render(controlPlane);
     }
 
-    /// <summary>Persists the pool's kubelet settings, so that an agent that starts while the API is down does not revert them.</summary>
-    private void UpdatePoolKubelet(string? poolKubelet)
+    /// <summary>Reports which settings are committed and which are pending, by the revisions that the same status names.</summary>
+    private void AddSettingsIds(JsonNode status)
     {
-        if (poolKubelet == _memory.State.PoolKubelet && _renderedFor.SequenceEqual(_capabilities()))
+        var hasFailed = (string?)status["phase"] is AgentPhases.Failed or AgentPhases.FallingBack;
+        var committed = SettingsId((long?)status["lastGoodRevision"]);
+        var pending = SettingsId(hasFailed ? (long?)status["failedRevision"] : _latest?.Number);
+        status["workerSettingsId"] = committed;
+        status["pendingWorkerSettingsId"] = pending == committed ? null : pending;
+    }
+
+    private Revision? Staged(long? number) => number is { } one ? _staged.ReadSource(one) : null;
+
+    private string? SettingsId(long? number)
+    {
+        try
+        {
+            var revision = _latest is { } latest && latest.Number == number ? latest : Staged(number);
+            return revision is null ? null : WorkerSettings.IdOf(WorkerSettings.In(revision.Content.Files));
+        }
+        catch (Exception e) when (e is InvalidDataException or IOException)
+        {
+            // The main loop reports a damaged revision. The status must still be sent.
+            return null;
+        }
+    }
+
+    /// <summary>
+    /// Renders for a changed assignment. The pool's kubelet settings are persisted, so that an agent that starts while the API is down does
+    /// not revert them.
+    /// </summary>
+    private void UpdateAssignment(ControlPlaneNode node)
+    {
+        var poolKubelet = PoolKubelet.IsRestored(node) ? _memory.State.PoolKubelet : node.Spec.PoolKubelet;
+        var isSame = (node.Spec.WorkerSettings, node.Spec.Retry) == (Assigned?.WorkerSettings, Assigned?.Retry);
+        Assigned = node.Spec;
+        if (isSame && poolKubelet == _memory.State.PoolKubelet && _renderedFor.SequenceEqual(_capabilities()))
             return;
         _memory.Update(state => state with { PoolKubelet = poolKubelet });
         if (ControlPlane is not { } controlPlane)
@@ -160,7 +196,7 @@ internal sealed class WorkerApi : IAgentApi
     private void Render(ControlPlane controlPlane)
     {
         _renderedFor = _capabilities();
-        var last = _memory.State.Desired is { } desired ? _staged.ReadSource(desired) : null;
+        var last = Staged(_memory.State.Desired) ?? (_memory.State.Desired is null ? null : _latest) ?? Staged(_memory.State.LastGood);
         if (last is not null && !IsProven(controlPlane))
             return;
 
@@ -173,13 +209,26 @@ internal sealed class WorkerApi : IAgentApi
             Keys = controlPlane.Status?.Keys,
             Capabilities = _renderedFor,
         };
+        var spec = controlPlane.WithEndpointInUse().Spec;
+        var settings = GivesTurns(controlPlane) ? OwnSettings(spec, last) : null;
         var content = RevisionRenderer.RenderWorker(
-            controlPlane.WithEndpointInUse().Spec,
+            settings is null ? spec : WorkerSettings.Over(spec, settings)!,
             facts,
-            PoolKubelet.Read(_memory.State.PoolKubelet)
+            PoolKubelet.Read(_memory.State.PoolKubelet),
+            settings
         );
         _latest = last is not null && last.Content.Hash == content.Hash ? last : Revision.After(last, content);
     }
+
+    /// <summary>The assigned settings, or else those that the worker has; null for a new worker and one of an earlier release.</summary>
+    private string? OwnSettings(ControlPlaneSpec spec, Revision? last) =>
+        new[] { Assigned?.WorkerSettings, last is null ? null : WorkerSettings.In(last.Content.Files) }.FirstOrDefault(text =>
+            text is not null && WorkerSettings.Over(spec, text) is not null
+        );
+
+    /// <summary>Whether the operator gives workers their settings in turns. Under one of an earlier release they follow the spec.</summary>
+    private static bool GivesTurns(ControlPlane controlPlane) =>
+        controlPlane.Status?.Conditions.Any(condition => condition.Type == ConditionTypes.RolloutsComplete) == true;
 
     /// <summary>Whether the control plane has proven the spec. An operator of an earlier release reports no proven generation.</summary>
     private static bool IsProven(ControlPlane controlPlane) =>

@@ -5,6 +5,7 @@ using Cpctl.Api.Kubernetes.Http;
 using Cpctl.Api.Kubernetes.Runtime;
 using Cpctl.Api.Node;
 using Cpctl.Cli.Services;
+using Cpctl.Cluster.Addons;
 using Cpctl.Cluster.Dns;
 using Cpctl.Cluster.Endpoint;
 using Cpctl.Cluster.Events;
@@ -151,18 +152,28 @@ internal sealed class LeaderControllers(
         var probe = Owned(new ApiServerProbe(Path.Combine(paths.PkiDirectory, "ca.crt")));
 
         var kubeProxy = new KubeProxySource(client, caches.Nodes, caches.KubeNodes, caches.Revisions, facts, signers.Current);
-        var dns = new DnsSource(caches, signers.Current);
+        var addons = new AddonRollouts(
+            client,
+            caches.KubeNodes.List,
+            kubeProxy.ReadAsync,
+            new DnsSource(caches, signers.Current).Read,
+            time
+        );
         var manifests = Owned(
             new ManifestsController(
                 client,
                 caches,
                 work => AdministrateAsync("manifests", work),
-                async (wanted, token) => [.. await kubeProxy.ReadSetsAsync(wanted, token), .. dns.ReadSets(wanted.Spec)],
+                addons.ReadSetsAsync,
                 time,
                 loggers.CreateLogger<ManifestsController>()
             )
         );
         var outcomes = new OutcomeRule(client, manifests.Resync, time);
+        var addonWaves = Owned(
+            new AddonController(client, caches, addons, progress.Waves, manifests.Resync, time, loggers.CreateLogger<AddonController>())
+        );
+        manifests.Applied = addonWaves.Refresh;
         return
         [
             new OutcomeWatch(outcomes, caches, time),
@@ -210,6 +221,7 @@ internal sealed class LeaderControllers(
                 )
             ),
             manifests,
+            addonWaves,
             Owned(
                 new UpdateController(
                     client,
@@ -221,7 +233,9 @@ internal sealed class LeaderControllers(
                     loggers.CreateLogger<UpdateController>()
                 )
             ),
-            Owned(new NodePoolController(client, caches, facts.ClusterId, time, loggers.CreateLogger<NodePoolController>())),
+            Owned(
+                new NodePoolController(client, caches, progress.Waves, facts.ClusterId, time, loggers.CreateLogger<NodePoolController>())
+            ),
             Owned(new DrainController(client, caches, time, loggers.CreateLogger<DrainController>())),
             Owned(new NodeLabelController(client, caches.Nodes, caches.KubeNodes, time, loggers.CreateLogger<NodeLabelController>())),
             Owned(new NodeAddressController(client, recorder, caches.Nodes, time, loggers.CreateLogger<NodeAddressController>())),

@@ -28,10 +28,10 @@ internal static class RolloutCommand
         var kubeconfig = CommonOptions.Kubeconfig();
         var command = new DetailedCommand(
             "status",
-            "Show the revision of each node, and what a waiting node waits for.",
+            "Show how far a change is on the control plane, workers, pools, kube-proxy and DNS, and what it waits for.",
             """
-            Exit codes: 0 nothing failed, 1 the latest revision failed. With --watch: 0 every node runs the latest revision, 1 the
-            revision failed, the rollout is paused or the timeout expired.
+            Exit codes: 0 nothing failed, 1 the latest revision or another change failed. With --watch: 0 every change is complete,
+            1 a change failed, the rollout is paused or the timeout expired.
 
             Examples:
               cpctl rollout status
@@ -140,7 +140,7 @@ internal static class RolloutCommand
         var kubeconfig = CommonOptions.Kubeconfig();
         var command = new DetailedCommand(
             "retry",
-            "Make nodes retry the revision that failed on them.",
+            "Retry the revision or the change of workers, kube-proxy or DNS that failed.",
             """
             Use this when a revision failed for a reason outside of it, for example because an image could not be pulled at that
             time. If the spec is wrong, correct it instead: the new revision supersedes the failed one.

@@ -122,5 +122,21 @@ internal sealed class RolloutStatusHandler(IKubernetesClient api, CliConsole con
         }
 
         table.Write(console.Out);
+        if (report.Changes.Count == 0)
+            return;
+
+        console.Out.WriteLine();
+        var changes = new TextTable("CHANGE", "STATE", "UPDATED", "WHY");
+        foreach (var line in report.Changes)
+        {
+            changes.Add(
+                line.Name,
+                line.Phase == RolloutLine.RollingOut ? Text(RolloutPhase.RollingOut) : line.Phase,
+                string.Create(CultureInfo.InvariantCulture, $"{line.Updated}/{line.Total}"),
+                line.Phase == RolloutLine.Complete ? null : line.Message.ReplaceLineEndings(" | ")
+            );
+        }
+
+        changes.Write(console.Out);
     }
 }

@@ -9,8 +9,8 @@ namespace Cpctl.Cluster.Dns;
 /// <param name="signers">Returns the signers of the operator's node; null while it has none.</param>
 public sealed class DnsSource(ClusterCaches caches, Func<SignerSet?> signers)
 {
-    /// <summary>Returns the CoreDNS manifest set for the manifests controller.</summary>
-    public IReadOnlyList<LoadedManifestSet> ReadSets(ControlPlaneSpec spec)
+    /// <inheritdoc cref="DnsManifests.Render"/>
+    public ManifestSet? Read(ControlPlaneSpec spec)
     {
         var keys = signers();
         var facts = new DnsFacts(
@@ -18,6 +18,6 @@ public sealed class DnsSource(ClusterCaches caches, Func<SignerSet?> signers)
             OwnSets.ApiServerVersions(spec, keys, caches.Revisions, caches.Nodes.List()),
             caches.KubeNodes.List()
         );
-        return OwnSets.Loaded(ManifestsReference.Dns, DnsManifests.Render(spec, facts));
+        return DnsManifests.Render(spec, facts);
     }
 }

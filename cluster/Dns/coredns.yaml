@@ -1,4 +1,4 @@
-# The parts of spec.dns that never vary; DnsManifests fills in the rest. Service, Deployment, container, ports and volume have kubeadm's
+# The parts of spec.dns that never vary; DnsManifests fills in the rest. Service, Deployment, container and ports have kubeadm's
 # names, so that applying them takes over such a CoreDNS in place. The ConfigMap has another name, so that its Corefile is not lost.
 apiVersion: v1
 kind: ServiceAccount
@@ -79,22 +79,18 @@ spec:
           periodSeconds: 3
           timeoutSeconds: 3
         volumeMounts:
-        - {name: config-volume, mountPath: /etc/coredns, readOnly: true}
+        - {name: corefile, mountPath: /etc/coredns, readOnly: true}
         - {name: api-access, mountPath: /var/run/secrets/kubernetes.io/serviceaccount, readOnly: true}
       volumes:
-      - name: config-volume
-        configMap:
-          name: cpctl-coredns
-          items: [{key: Corefile, path: Corefile}]
-      # CoreDNS reads ca.crt only when it starts. The file comes from the ConfigMap whose change replaces the pods, because
+      - name: corefile
+        downwardAPI: {}
+      # CoreDNS reads ca.crt only when it starts. The file comes from the template whose change replaces the pods, because
       # kube-root-ca.crt lags behind in a rotation.
       - name: api-access
         projected:
           sources:
           - serviceAccountToken: {path: token}
-          - configMap:
-              name: cpctl-coredns
-              items: [{key: ca.crt, path: ca.crt}]
+          - downwardAPI: {}
 ---
 apiVersion: policy/v1
 kind: PodDisruptionBudget

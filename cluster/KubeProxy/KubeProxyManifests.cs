@@ -1,3 +1,4 @@
+using System.Net;
 using System.Text.Json.Nodes;
 using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
@@ -7,7 +8,7 @@ using Cpctl.StaticPods.Rendering;
 namespace Cpctl.Cluster.KubeProxy;
 
 /// <summary>
-/// Renders kube-proxy as a DaemonSet. Names, labels and volumes match kubeadm's, so it replaces an existing kubeadm DaemonSet and no node
+/// Renders kube-proxy as a DaemonSet. Names, labels and mounts match kubeadm's, so it replaces an existing kubeadm DaemonSet and no node
 /// ever runs two proxies.
 /// </summary>
 internal static class KubeProxyManifests
@@ -25,6 +26,11 @@ internal static class KubeProxyManifests
     /// it restarts no pod.
     /// </summary>
     public const string EndpointAnnotation = "cpctl.dev/endpoint";
+
+    /// <summary>The volume with the configuration. kubeadm's has another name, because a volume can't change its type in place.</summary>
+    private const string FilesVolume = "configuration";
+
+    private const int HealthPort = 10256;
 
     /// <param name="spec">A validated spec with defaults applied, including <see cref="KubeProxyDefault"/>.</param>
     /// <param name="facts">The observed state of the cluster.</param>
@@ -44,6 +50,10 @@ internal static class KubeProxyManifests
     {
         var files = KubeProxyConfiguration.Files(spec, facts, ReleaseVersion.Parse(version));
         var hash = OwnSets.Hash(files.ToJsonString());
+        var daemonSet = DaemonSet(Image(spec, facts, version), hash, facts.Endpoint);
+        var template = daemonSet["spec"]!["template"]!;
+        template["spec"]!["volumes"]![0]!["downwardAPI"]!["items"] = OwnSets.Embed(template, files, [.. files.Select(file => file.Key)]);
+        template["spec"]!["containers"]![0]!["readinessProbe"] = Probe(spec.KubeProxy.Config?["healthzBindAddress"]?.ToString());
         return
         [
             new()
@@ -60,8 +70,26 @@ internal static class KubeProxyManifests
                 ["metadata"] = Metadata(),
                 ["data"] = files,
             },
-            DaemonSet(Image(spec, facts, version), hash, facts.Endpoint),
+            daemonSet,
         ];
+    }
+
+    /// <summary>The readiness probe. It must pass twice, because kube-proxy opens the port before it has written its rules.</summary>
+    /// <param name="address">The healthzBindAddress of spec.kubeProxy.config; null for the default.</param>
+    private static JsonObject Probe(string? address)
+    {
+        var bound = IPEndPoint.TryParse(address ?? "", out var parsed) ? parsed : new IPEndPoint(IPAddress.Any, 0);
+        var request = new JsonObject { ["path"] = "/healthz", ["port"] = bound.Port == 0 ? HealthPort : bound.Port };
+        if (!bound.Address.Equals(IPAddress.Any) && !bound.Address.Equals(IPAddress.IPv6Any))
+            request["host"] = bound.Address.ToString();
+        return new()
+        {
+            ["httpGet"] = request,
+            ["periodSeconds"] = 3,
+            ["timeoutSeconds"] = 5,
+            ["successThreshold"] = 2,
+            ["failureThreshold"] = 10,
+        };
     }
 
     /// <summary>
@@ -134,11 +162,7 @@ internal static class KubeProxyManifests
                         ["serviceAccountName"] = Name,
                         ["tolerations"] = new JsonArray((JsonNode)new JsonObject { ["operator"] = "Exists" }),
                         ["volumes"] = new JsonArray(
-                            new JsonObject
-                            {
-                                ["name"] = Name,
-                                ["configMap"] = new JsonObject { ["name"] = Name },
-                            },
+                            new JsonObject { ["name"] = FilesVolume, ["downwardAPI"] = new JsonObject() },
                             HostPath("xtables-lock", "/run/xtables.lock", "FileOrCreate"),
                             HostPath("lib-modules", "/lib/modules", "")
                         ),
@@ -177,7 +201,7 @@ internal static class KubeProxyManifests
             // kube-proxy sets kernel parameters, for which capabilities do not suffice.
             ["securityContext"] = new JsonObject { ["privileged"] = true },
             ["volumeMounts"] = new JsonArray(
-                new JsonObject { ["name"] = Name, ["mountPath"] = KubeProxyConfiguration.Directory },
+                new JsonObject { ["name"] = FilesVolume, ["mountPath"] = KubeProxyConfiguration.Directory },
                 new JsonObject { ["name"] = "xtables-lock", ["mountPath"] = "/run/xtables.lock" },
                 new JsonObject
                 {

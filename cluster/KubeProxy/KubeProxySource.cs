@@ -44,10 +44,6 @@ public sealed class KubeProxySource
         nodes.Subscribe(OnNodeChanged, routineToo: true);
     }
 
-    /// <summary>Returns the kube-proxy manifest set for the manifests controller.</summary>
-    public async Task<IReadOnlyList<LoadedManifestSet>> ReadSetsAsync(ControlPlane controlPlane, CancellationToken cancellationToken) =>
-        OwnSets.Loaded(KubeProxyManifests.Name, await ReadAsync(controlPlane, cancellationToken));
-
     /// <returns>
     /// As <see cref="KubeProxyManifests.Render"/>; also null while the spec is invalid and a kube-proxy exists or is requested.
     /// </returns>

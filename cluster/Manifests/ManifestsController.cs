@@ -47,12 +47,8 @@ public sealed partial class ManifestsController : ControlPlaneController
         _stopped = new StoppedWorkloads(() => KubeNode.HaveNoNetworkPlugin(caches.KubeNodes.List()), time);
         _logger = logger;
         Follow(caches.ControlPlanes, change => ResetBackoffIf(change.Previous?.Metadata.Generation != change.Object.Metadata.Generation));
-        Follow(caches.Nodes, change => change.Previous?.Status?.LastGoodRevision != change.Object.Status?.LastGoodRevision);
-        Follow(caches.KubeNodes, change =>
-            change.Type == WatchEventType.Deleted
-            || change.Previous?.Spec?.Taints?.Count != change.Object.Spec?.Taints?.Count
-            || change.Previous?.Status?.NodeInfo?.KubeletVersion != change.Object.Status?.NodeInfo?.KubeletVersion
-        );
+        Follow(caches.Nodes, OwnSets.DependOn);
+        Follow(caches.KubeNodes, OwnSets.DependOn);
         Follow(caches.ConfigMaps, change =>
             ResetBackoffIf(
                 (change.Type == WatchEventType.Deleted && _report is not { KeptSets.Count: 0 })
@@ -69,8 +65,11 @@ public sealed partial class ManifestsController : ControlPlaneController
     /// <summary>A reconcile applies every object of every set.</summary>
     protected override TimeSpan Limit => TimeSpan.FromMinutes(5);
 
-    /// <summary>Applies all sets again soon, because an object has disappeared.</summary>
+    /// <summary>Applies all sets again soon, because an object has disappeared or one of cpctl's own sets has changed.</summary>
     public void Resync() => Enqueue();
+
+    /// <summary>Called after each reconciliation. Set it before the controller runs.</summary>
+    public Action? Applied { get; set; }
 
     protected override async Task<ReconcileResult> ReconcileAsync(ControlPlane controlPlane, CancellationToken cancellationToken)
     {
@@ -120,6 +119,7 @@ public sealed partial class ManifestsController : ControlPlaneController
         foreach (var problem in report.Problems.Except(_report?.Problems ?? [], StringComparer.Ordinal))
             LogProblem(_logger, problem);
         _report = report;
+        Applied?.Invoke();
         if (report.Problems.Count > 0)
             return ReconcileResult.After(TimeSpan.FromSeconds(Math.Min(60, 1 << Math.Min(_failures++, 6))));
         _failures = 0;

@@ -1,7 +1,10 @@
 using System.Security.Cryptography;
 using System.Text;
+using System.Text.Json.Nodes;
 using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Kubernetes;
+using Cpctl.Api.Kubernetes.Runtime;
 using Cpctl.Pki.Signers;
 using Cpctl.StaticPods.Rendering;
 using Cpctl.StaticPods.RevisionStorage;
@@ -39,6 +42,34 @@ internal static class OwnSets
             { Objects.Count: 0 } => [],
             _ => [new(name, set, null)],
         };
+
+    /// <summary>Whether a node's change may alter the sets: it has committed another revision.</summary>
+    public static bool DependOn(InformerChange<ControlPlaneNode> change) =>
+        change.Previous?.Status?.LastGoodRevision != change.Object.Status?.LastGoodRevision;
+
+    /// <summary>Whether a Node's change may alter the sets.</summary>
+    public static bool DependOn(InformerChange<KubeNode> change) =>
+        change.Type == WatchEventType.Deleted
+        || change.Previous?.Spec?.Taints?.Count != change.Object.Spec?.Taints?.Count
+        || change.Previous?.Status?.NodeInfo?.KubeletVersion != change.Object.Status?.NodeInfo?.KubeletVersion;
+
+    /// <summary>
+    /// Stores files in annotations of a pod template, and returns the downward API items that mount them. Each pod then keeps the files
+    /// that it was created with, whereas a ConfigMap would change under all pods at once.
+    /// </summary>
+    public static JsonArray Embed(JsonNode template, JsonObject files, params string[] names)
+    {
+        var annotations = template["metadata"]!["annotations"] ??= new JsonObject();
+        var items = new JsonArray();
+        foreach (var name in names)
+        {
+            annotations[$"cpctl.dev/{name}"] = files[name]!.DeepClone();
+            var field = new JsonObject { ["apiVersion"] = "v1", ["fieldPath"] = $"metadata.annotations['cpctl.dev/{name}']" };
+            items.Add((JsonNode)new JsonObject { ["path"] = name, ["fieldRef"] = field });
+        }
+
+        return items;
+    }
 
     /// <summary>A short digest for a pod template, so that a change of the configuration replaces the pods.</summary>
     public static string Hash(string configuration) =>

@@ -15,6 +15,7 @@ internal static class ControlPlaneStatusBuilder
         var degraded = DegradedRule.Decide(inputs);
         var progressing = ProgressingRule.Decide(inputs);
         var available = AvailableRule.Decide(inputs);
+        var rollouts = inputs.Waves ?? previous?.Rollouts;
         Verdict[] verdicts =
         [
             available,
@@ -23,6 +24,7 @@ internal static class ControlPlaneStatusBuilder
             UpgradeableRule.Decide(inputs.ControlPlane.Spec.Version, spec, degraded, progressing),
             EtcdConsistentRule.Decide(inputs),
             .. inputs.Rules.Select(rule => rule.Decide(inputs.ControlPlane, inputs.Now)).OfType<Verdict>(),
+            RolloutsRule.Decide(rollouts, generation),
             spec,
             .. ReadyRule.Decide(available, spec, progressing),
         ];
@@ -45,6 +47,7 @@ internal static class ControlPlaneStatusBuilder
             ObservedGeneration = inputs.RevisionMismatch is null ? generation : previous?.ObservedGeneration,
             ProvenGeneration = isProven ? generation : previous?.ProvenGeneration,
             LatestRevision = inputs.Latest,
+            Rollouts = rollouts,
             Version = Version(inputs) ?? previous?.Version,
             CpctlImage = isProven ? inputs.CpctlImage : previous?.CpctlImage ?? inputs.CpctlImage,
             Endpoint = inputs.Endpoint ?? previous?.Endpoint,

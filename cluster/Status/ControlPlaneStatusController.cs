@@ -64,6 +64,7 @@ public sealed partial class ControlPlaneStatusController : ControlPlaneControlle
         progress.Subscribe(Enqueue);
         foreach (var rule in rules)
             rule.Subscribe(Enqueue);
+        progress.Waves.Subscribe(Enqueue);
     }
 
     protected override async Task<ReconcileResult> ReconcileAsync(ControlPlane controlPlane, CancellationToken cancellationToken)
@@ -118,6 +119,7 @@ public sealed partial class ControlPlaneStatusController : ControlPlaneControlle
             Workers = [.. all.Where(node => node.Spec.Role == NodeRoles.Worker)],
             Rollout = NodeReader.Read(all, controlPlane, now),
             Step = _progress.Step,
+            Waves = _progress.Waves.Lines,
             Problems = problems,
             RevisionMismatch = problems.Count > 0 ? null : _ofSpec.Difference(controlPlane, latest, told, files.Files),
             Latest = Math.Max(latest?.Number ?? 0, told) is > 0 and var number ? number : null,

@@ -71,8 +71,8 @@ public sealed class NodePoolsRule(Func<IReadOnlyList<NodePool>?> listPools, Func
         : null;
 
     private static bool HasFailedKubelet(ControlPlaneNode node) =>
-        node is { Spec: { Pool: null, PoolKubelet: { } given }, Status: { Phase: AgentPhases.Failed or AgentPhases.FallingBack } status }
-        && status.PoolKubeletId != PoolKubelet.IdOf(given);
+        node is { Spec: { Pool: null, PoolKubelet: not null }, Status.Phase: AgentPhases.Failed or AgentPhases.FallingBack }
+        && PoolKubelet.IsPending(node);
 
     /// <summary>Returns no problems, because node pools never degrade the control plane.</summary>
     public IEnumerable<(string Reason, string Message)> Problems(ControlPlane controlPlane, DateTimeOffset now) => [];

@@ -155,6 +155,7 @@ public static class StatusAssessment
                 $"manifests without running pods: {Text(condition)}",
             (ConditionTypes.DataPlaneReady, ConditionStatus.False) => Text(condition),
             ("NodePoolsApplied", ConditionStatus.False) => $"node pools are not applied: {Text(condition)}",
+            ("RolloutsComplete", _) when condition.Reason == ConditionReasons.ChangeFailed => $"a change failed: {Text(condition)}",
             ("EtcdConsistent", ConditionStatus.False) => $"etcd's members differ: {Text(condition)}",
             // Allow a minute: after an API outage, nodes first report the failures that they observed during it.
             ("EndpointReachable", _)

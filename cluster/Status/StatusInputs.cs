@@ -22,6 +22,9 @@ internal sealed record StatusInputs
     /// <summary>What the rollout decided last; null before its first decision.</summary>
     public RolloutStep? Step { get; init; }
 
+    /// <summary>What the waves decided last; null before all of them have.</summary>
+    public IReadOnlyList<RolloutLine>? Waves { get; init; }
+
     /// <summary>The spec's validation problems; empty if it is valid.</summary>
     public IReadOnlyList<ConfigProblem> Problems { get; init; } = [];
 

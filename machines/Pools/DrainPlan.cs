@@ -57,6 +57,13 @@ internal static class DrainPlan
             : null;
 
     /// <summary>
+    /// Why a node must be drained before it returns from an image to its machine's own kubelet, whose version is unknown; null when it need
+    /// not.
+    /// </summary>
+    public static string? ForOwnKubelet(DrainSpec policy) =>
+        policy.KubeletUpgrades is DrainSpec.Always or DrainSpec.Minor ? "the machine's own kubelet" : null;
+
+    /// <summary>
     /// A node that is shutting down counts as unavailable, whoever requested that and even if the request is withdrawn. Its etcd member
     /// looks healthy until the last moment.
     /// </summary>
@@ -70,6 +77,5 @@ internal static class DrainPlan
     /// Whether a kubelet change is pending. After a failed one the node stays drained for the retry, unless it was drained for a reboot.
     /// </summary>
     private static bool IsKubeletChanging(ControlPlaneNode node) =>
-        PoolKubelet.IdOf(node.Spec.PoolKubelet) != node.Status?.PoolKubeletId
-        && node is not { Spec.Drain.Reason: ForReboot, Status.Phase: AgentPhases.Failed };
+        PoolKubelet.IsPending(node) && node is not { Spec.Drain.Reason: ForReboot, Status.Phase: AgentPhases.Failed };
 }

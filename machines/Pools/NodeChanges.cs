@@ -2,17 +2,20 @@ using System.Text.Json.Nodes;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.StaticPods.NodeObjects;
 using Cpctl.StaticPods.Rendering;
+using Cpctl.StaticPods.Rollouts;
 
 namespace Cpctl.Machines.Pools;
 
 /// <summary>
-/// Decides the operator's next changes to ControlPlaneNodes: pool settings (after a drain where needed) and reboots. At most one change per
-/// node. Pure.
+/// Decides the operator's next changes to ControlPlaneNodes: pool settings (after a drain where needed), workers' settings and reboots. At
+/// most one change per node. Pure.
 /// </summary>
 internal static class NodeChanges
 {
     public static IReadOnlyList<NodeChange> Next(
+        ControlPlane cluster,
         IReadOnlyList<PoolView> pools,
+        WorkerWave workers,
         IReadOnlyList<ControlPlaneNode> nodes,
         IReadOnlyList<KubeNode> kubeNodes,
         DateTimeOffset now
@@ -27,11 +30,10 @@ internal static class NodeChanges
             foreach (var (change, kubelet) in Turns(pool))
             {
                 var name = change.Node.Metadata.Name!;
-                var reason = DrainPlan.ForKubelet(
-                    pool.Pool.Spec.Drain,
-                    kubeNodes.FirstOrDefault(node => node.Metadata.Name == name),
-                    kubelet
-                );
+                var reason =
+                    kubelet is null && change is NodeChange.GiveKubelet && PoolView.RunsImage(change.Node)
+                        ? DrainPlan.ForOwnKubelet(pool.Pool.Spec.Drain)
+                        : DrainPlan.ForKubelet(pool.Pool.Spec.Drain, kubeNodes.FirstOrDefault(node => node.Metadata.Name == name), kubelet);
                 if (reason is not null)
                     drains.TryAdd(name, reason);
                 if (reason is null || change.Node.Spec is { Drain.State: NodeDrain.Done, Reboot: null })
@@ -39,12 +41,18 @@ internal static class NodeChanges
             }
         }
 
-        changes.AddRange(nodes.Where(HasFormerSettings).Select(node => new NodeChange.GiveKubelet(node, null)));
+        // Pools go first, so that the workers' wave sees which nodes they occupy.
+        if (changes.Count == 0)
+            changes.AddRange(nodes.Select(node => OfWorker(node, workers)).OfType<NodeChange>());
         changes.AddRange(
             DrainPlan.Next(
                 nodes,
                 drains,
-                name => pools.FirstOrDefault(pool => pool.Pool.Metadata.Name == name)?.Pool.Spec.MaxUnavailable ?? 1,
+                name =>
+                    PoolView.MaxUnavailable(
+                        pools.FirstOrDefault(pool => pool.Pool.Metadata.Name == name)?.Pool ?? PoolView.Unpooled,
+                        cluster
+                    ),
                 now
             )
         );
@@ -52,12 +60,20 @@ internal static class NodeChanges
     }
 
     /// <summary>
-    /// Whether the node has left its pool and must drop its kubelet settings at once. A kubelet from an image waits for its turn.
+    /// Assigns the cluster's settings, or removes an assignment that the worker has committed. A backup then holds no settings that a
+    /// restore would give to every worker at once.
     /// </summary>
-    private static bool HasFormerSettings(ControlPlaneNode node) =>
-        node.Spec is { Pool: null, PoolKubelet: { } given } && PoolKubelet.Read(given)?.Program is null;
+    private static NodeChange.GiveWorkerSettings? OfWorker(ControlPlaneNode node, WorkerWave workers) =>
+        IsTurnOf(node, workers.Step) ? new(node, workers.Settings)
+        : node is { Spec.WorkerSettings: { } given, Status: { PendingWorkerSettingsId: null } status }
+        && WorkerSettings.IdOf(given) == status.WorkerSettingsId
+            ? new(node, null)
+        : null;
 
-    /// <summary>The changes that are due in a pool, each with the kubelet version that it installs, if any.</summary>
+    /// <summary>
+    /// The changes that are due in a pool, each with the kubelet version that it installs, if any. Kubelet settings that a node has not
+    /// proved do not wait for the machines, because they may be what blocks a machine's configuration.
+    /// </summary>
     private static IEnumerable<(NodeChange Change, ReleaseVersion? Kubelet)> Turns(PoolView pool)
     {
         var package = ReleaseVersion.TryParse(pool.Machine.Configuration.KubeletPackage);
@@ -67,18 +83,13 @@ internal static class NodeChanges
                 yield return (new NodeChange.GiveMachine(node, pool.Machine), package);
             else if (pool.Machine.NeedsSealing(node))
                 yield return (new NodeChange.GiveMachine(node, pool.Machine), null);
-            else if (IsTurnOf(node, pool.Step) && (!pool.AreMachinesChanging || IsCorrection(node)))
-                yield return (new NodeChange.GiveKubelet(node, pool.Kubelet), PoolKubelet.Read(pool.Kubelet)?.Program?.Version);
+            else if (IsTurnOf(node, pool.Step) && (!pool.AreMachinesChanging || PoolKubelet.IsPending(node)))
+                yield return (new NodeChange.GiveKubelet(node, pool.Kubelet), PoolKubelet.Read(pool.Kubelet)?.Program?.Version ?? package);
         }
     }
 
-    /// <summary>
-    /// Whether the node's kubelet does not run its assigned settings yet. Those settings may be blocking a machine configuration change.
-    /// </summary>
-    private static bool IsCorrection(ControlPlaneNode node) => PoolKubelet.IdOf(node.Spec.PoolKubelet) != node.Status?.PoolKubeletId;
-
-    private static bool IsTurnOf(ControlPlaneNode node, PoolStep step) =>
-        step is PoolStep.Give give && give.Nodes.Contains(node.Metadata.Name, StringComparer.Ordinal);
+    private static bool IsTurnOf(ControlPlaneNode node, WaveStep step) =>
+        step is WaveStep.Give give && give.Nodes.Contains(node.Metadata.Name, StringComparer.Ordinal);
 }
 
 /// <summary>One change of a node's spec.</summary>
@@ -89,7 +100,12 @@ internal abstract record NodeChange(ControlPlaneNode Node, string Text)
     public JsonObject Patch(Guid clusterId) =>
         this switch
         {
-            GiveKubelet give => NodePatch.Of("poolKubelet", give.Settings, ApiJson.Default.String),
+            GiveKubelet give => new JsonObject
+            {
+                ["metadata"] = new JsonObject { ["annotations"] = new JsonObject { [PoolKubelet.RestoredAnnotation] = null } },
+                ["spec"] = new JsonObject { ["poolKubelet"] = give.Settings },
+            },
+            GiveWorkerSettings give => NodePatch.Of("workerSettings", give.Settings, ApiJson.Default.String),
             GiveMachine { Machine: var machine } => NodePatch.Of(
                 "poolMachine",
                 machine.Configuration.Assign(Node, machine.Secrets, clusterId),
@@ -100,6 +116,9 @@ internal abstract record NodeChange(ControlPlaneNode Node, string Text)
         };
 
     internal sealed record GiveKubelet(ControlPlaneNode Node, string? Settings) : NodeChange(Node, "gets other kubelet settings");
+
+    internal sealed record GiveWorkerSettings(ControlPlaneNode Node, string? Settings)
+        : NodeChange(Node, Settings is null ? "runs the cluster's settings" : "gets the cluster's settings");
 
     internal sealed record GiveMachine(ControlPlaneNode Node, PoolMachine Machine)
         : NodeChange(Node, $"gets machine configuration {Machine.Configuration.Id}");

@@ -7,13 +7,15 @@ using Cpctl.Api.Kubernetes.Runtime;
 using Cpctl.Machines.Configuration;
 using Cpctl.StaticPods.Caches;
 using Cpctl.StaticPods.NodeObjects;
+using Cpctl.StaticPods.Rollouts;
 using Microsoft.Extensions.Logging;
 
 namespace Cpctl.Machines.Pools;
 
 /// <summary>
-/// Assigns pools' settings to nodes: kubelet and machine settings as <see cref="NodeChanges"/> decides, the rest at once. Agents read only
-/// their ControlPlaneNode, so a node keeps its settings when its pool is invalid or deleted. Runs in the leading operator.
+/// Assigns pools' and the cluster's settings to nodes: kubelet, machine and worker settings as <see cref="NodeChanges"/> decides, the rest
+/// at once. Agents read only their ControlPlaneNode, so a node keeps its settings when its pool is invalid or deleted. Runs in the leading
+/// operator.
 /// </summary>
 public sealed partial class NodePoolController : ControlPlaneController
 {
@@ -27,6 +29,7 @@ public sealed partial class NodePoolController : ControlPlaneController
     private readonly Informer<ControlPlaneNode> _nodes;
     private readonly Informer<KubeNode> _kubeNodes;
     private readonly MachineSecrets _secrets;
+    private readonly WaveBoard _board;
     private readonly Guid _clusterId;
     private readonly TimeProvider _time;
     private readonly ILogger _logger;
@@ -35,6 +38,7 @@ public sealed partial class NodePoolController : ControlPlaneController
     public NodePoolController(
         IKubernetesClient client,
         ClusterCaches caches,
+        WaveBoard board,
         Guid clusterId,
         TimeProvider time,
         ILogger<NodePoolController> logger
@@ -46,14 +50,12 @@ public sealed partial class NodePoolController : ControlPlaneController
         _nodes = caches.Nodes;
         _kubeNodes = caches.KubeNodes;
         _secrets = new MachineSecrets(client, caches.OtherSecrets);
+        _board = board;
         _clusterId = clusterId;
         _time = time;
         _logger = logger;
         Follow(caches.ControlPlanes, change =>
-            change.Previous?.Metadata.Generation != change.Object.Metadata.Generation
-            || !Annotations(change.Previous).SequenceEqual(Annotations(change.Object))
-            || change.Previous?.Status?.Version != change.Object.Status?.Version
-            || change.Object.Spec.Updates is not null
+            !Equals(WaveHold.Inputs(change.Previous), WaveHold.Inputs(change.Object)) || change.Object.Spec.Updates is not null
         );
         Follow(caches.Pools);
         Follow(caches.Nodes, change =>
@@ -70,14 +72,18 @@ public sealed partial class NodePoolController : ControlPlaneController
 
     protected override async Task<ReconcileResult> ReconcileAsync(ControlPlane controlPlane, CancellationToken cancellationToken)
     {
+        // Deciding now would end running drains, only to begin them again when the spec turns out to be valid.
+        if (WaveHold.IsBeingJudged(controlPlane))
+            return ReconcileResult.After(ResyncInterval);
+
         var nodes = _nodes.List();
         var secrets = await _secrets.ReadAsync(_pools.List(), cancellationToken);
-        var (views, changes) = Decide(controlPlane, nodes, secrets);
+        var (views, workers, changes) = Decide(controlPlane, nodes, secrets);
         if (changes.Count > 0 || nodes.Any(HasLeftovers))
         {
             // The cache may lag behind this controller's own writes, so decide again from a fresh list before acting.
             nodes = [.. (await _client.ListAllAsync(ResourceTypes.ControlPlaneNodes, null, null, cancellationToken)).Select(WithOwnClock)];
-            (views, changes) = Decide(controlPlane, nodes, secrets);
+            (views, workers, changes) = Decide(controlPlane, nodes, secrets);
         }
 
         foreach (var change in changes)
@@ -94,16 +100,22 @@ public sealed partial class NodePoolController : ControlPlaneController
 
         foreach (var node in nodes.Where(HasLeftovers))
             await MarkAsync(await GiveRegistriesAsync(node, null, cancellationToken), PoolLabelsAndTaints.None, cancellationToken);
-        foreach (var view in views.Where(view => view.Pool != PoolView.Unpooled))
+        List<RolloutLine> lines = workers.Members.Count == 0 ? [] : [workers.Line(controlPlane)];
+        foreach (var view in views.OrderBy(view => view.Pool.Metadata.Name, StringComparer.Ordinal))
         {
-            var refusal = view.Problems.Count > 0 ? null : await MarkAsync(view, cancellationToken);
-            await ReportAsync(view.Pool, view.Status(_kubeNodes.List(), refusal, _time.GetUtcNow()), cancellationToken);
+            var isPool = view.Pool != PoolView.Unpooled;
+            var refusal = isPool && view.Problems.Count == 0 ? await MarkAsync(view, cancellationToken) : null;
+            var status = view.Status(_kubeNodes.List(), refusal, _time.GetUtcNow());
+            lines.Add(view.Line(controlPlane, status));
+            if (isPool)
+                await ReportAsync(view.Pool, status, cancellationToken);
         }
 
+        _board.Publish(WaveSource.Nodes, lines);
         return ReconcileResult.After(ResyncInterval);
     }
 
-    private (List<PoolView> Views, IReadOnlyList<NodeChange> Changes) Decide(
+    private (List<PoolView> Views, WorkerWave Workers, IReadOnlyList<NodeChange> Changes) Decide(
         ControlPlane controlPlane,
         IReadOnlyList<ControlPlaneNode> nodes,
         IReadOnlyDictionary<string, Secret> secrets
@@ -112,7 +124,8 @@ public sealed partial class NodePoolController : ControlPlaneController
         var (kubeNodes, now) = (_kubeNodes.List(), _time.GetUtcNow());
         var pools = PoolView.IsUnpooledManaged(controlPlane, nodes) ? _pools.List().Append(PoolView.Unpooled) : _pools.List();
         var views = pools.Select(pool => PoolView.Of(pool, controlPlane, nodes, kubeNodes, secrets, now)).ToList();
-        return (views, NodeChanges.Next(views, nodes, kubeNodes, now));
+        var workers = WorkerWave.Of(controlPlane, _pools.List(), nodes, kubeNodes, now);
+        return (views, workers, NodeChanges.Next(controlPlane, views, workers, nodes, kubeNodes, now));
     }
 
     /// <summary>
@@ -125,10 +138,6 @@ public sealed partial class NodePoolController : ControlPlaneController
                 Status = status with { LastHeartbeat = heard.LastHeartbeat },
             }
             : node;
-
-    /// <summary>The cluster's annotations, which can pause a rollout or request a retry.</summary>
-    private static IEnumerable<KeyValuePair<string, string>> Annotations(ControlPlane? cluster) =>
-        cluster?.Metadata.Annotations?.AsEnumerable() ?? [];
 
     /// <summary>Whether a node without a pool still has a former pool's registries, labels or taints.</summary>
     private static bool HasLeftovers(ControlPlaneNode node) =>
@@ -203,6 +212,9 @@ public sealed partial class NodePoolController : ControlPlaneController
             : (
                 node.Metadata.Generation,
                 node.Status?.PoolKubeletId,
+                node.Status?.WorkerSettingsId,
+                node.Status?.PendingWorkerSettingsId,
+                node.Status?.LastGoodRevision,
                 node.Status?.Phase,
                 JsonSerializer.Serialize(node.Status?.Machine ?? new(), ApiJson.Default.MachineStatus),
                 AgentLiveness.IsSilent(node, _time.GetUtcNow())

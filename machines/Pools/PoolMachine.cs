@@ -2,6 +2,7 @@ using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Contract.Status;
 using Cpctl.Machines.Configuration;
 using Cpctl.StaticPods.NodeObjects;
+using Cpctl.StaticPods.Rollouts;
 
 namespace Cpctl.Machines.Pools;
 
@@ -24,12 +25,12 @@ public sealed record PoolMachine(MachineConfiguration Configuration, Dictionary<
     }
 
     /// <summary>
-    /// Builds the <see cref="PoolPlan"/> input for rolling out a machine configuration to a node. Control-plane nodes take turns like
+    /// Builds the <see cref="WavePlan"/> input for rolling out a machine configuration to a node. Control-plane nodes take turns like
     /// workers, because no control-plane rollout carries the change; each then waits for the same approval as a restart of etcd.
     /// </summary>
     /// <param name="node">The node's object.</param>
     /// <param name="kubelet">The same node as input to the plan for kubelets.</param>
-    internal static PoolMember Member(ControlPlaneNode node, PoolMember kubelet) =>
+    internal static WaveMember Member(ControlPlaneNode node, WaveMember kubelet) =>
         kubelet with
         {
             IsControlPlane = false,

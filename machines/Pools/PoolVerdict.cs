@@ -1,6 +1,7 @@
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Machines.Drains;
 using Cpctl.StaticPods.NodeObjects;
+using Cpctl.StaticPods.Rollouts;
 
 namespace Cpctl.Machines.Pools;
 
@@ -15,22 +16,22 @@ internal static class PoolVerdict
     {
         if (pool.Problems.Count > 0)
             return (PoolReasons.Invalid, $"{string.Join(" ", pool.Problems)} Until then, its nodes keep what they have.");
-        if (pool.MachineStep is PoolStep.Stopped machine)
+        if (pool.MachineStep is WaveStep.Stopped machine)
             return (PoolReasons.MachineFailed, $"{machine.Reason}; no other node gets these settings (correct the pool)");
-        if (pool.Step is PoolStep.Stopped kubelet)
+        if (pool.Step is WaveStep.Stopped kubelet)
             return (PoolReasons.KubeletFailed, $"{kubelet.Reason}; no other node gets these settings (correct the pool)");
         if (refusal is not null)
             return (PoolReasons.MarksRefused, refusal);
         if (DrainProgress.Blocked(pool.Nodes) is { } blocked)
             return (PoolReasons.DrainBlocked, blocked);
-        if (Array.Find([pool.MachineStep, pool.Step], step => step is not PoolStep.Settled) is { } open)
+        if (Array.Find([pool.MachineStep, pool.Step], step => step is not WaveStep.Settled) is { } open)
             return (PoolReasons.RollingOut, Some(pool.Nodes.Select(Progress)) ?? open.Reason);
 
         return
             Some(pool.Nodes.SelectMany(node => (node.Status?.Machine?.Drift ?? []).Select(drift => $"on {node.Metadata.Name}, {drift}")))
                 is { } drifted
             ? (PoolReasons.Drifted, drifted)
-            : (PoolReasons.AsExpected, pool.Step.Reason);
+            : (PoolReasons.AsExpected, "every node has the pool's settings");
     }
 
     private static string? Progress(ControlPlaneNode node) =>

@@ -1,6 +1,7 @@
 using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Contract.Status;
+using Cpctl.Machines.Configuration;
 using Cpctl.StaticPods.NodeObjects;
 using Cpctl.StaticPods.Rendering;
 using Cpctl.StaticPods.Rollouts;
@@ -20,10 +21,10 @@ public sealed record PoolView(
     NodePool Pool,
     IReadOnlyList<ControlPlaneNode> Nodes,
     IReadOnlyList<ConfigProblem> Problems,
-    PoolStep Step,
+    WaveStep Step,
     string? Kubelet,
     PoolMachine Machine,
-    PoolStep MachineStep
+    WaveStep MachineStep
 )
 {
     /// <summary>A pseudo-pool for the nodes without a pool, which get kubelets from images and packages by the same rules.</summary>
@@ -33,14 +34,17 @@ public sealed record PoolView(
     /// Whether a machine configuration is being rolled out in the pool. Kubelet changes wait meanwhile, because their settings may name a
     /// file that the machines are about to get.
     /// </summary>
-    public bool AreMachinesChanging => MachineStep is PoolStep.Give || Nodes.Any(MachineProgress.IsUnderWay);
+    public bool AreMachinesChanging => MachineStep is WaveStep.Give || Nodes.Any(MachineProgress.IsUnderWay);
 
     /// <summary>Whether <see cref="Unpooled"/> has any settings to assign or remove.</summary>
     public static bool IsUnpooledManaged(ControlPlane cluster, IEnumerable<ControlPlaneNode> nodes) =>
         cluster.Spec.Kubelet?.Source is { Type: not KubeletSourceSpec.NoneType }
         || nodes.Any(node =>
             node.Spec.Pool is null
-            && (PoolKubelet.Read(node.Spec.PoolKubelet)?.Program is not null || MachineProgress.Given(node) != MachineAssignment.NoneId)
+            && (
+                (PoolKubelet.Given(node) ?? node.Status?.PoolKubeletId) is not null
+                || MachineProgress.Given(node) != MachineAssignment.NoneId
+            )
         );
 
     public static PoolView Of(
@@ -62,29 +66,74 @@ public sealed record PoolView(
         );
         var kubelet = PoolKubelet.Write(KubeletSources.Resolve(pool.Spec.Kubelet, cluster.Spec));
         var machine = PoolMachine.Of(pool, cluster, secrets);
+        var (image, package) = (PoolKubelet.Read(kubelet)?.Program?.Image, machine.Configuration.KubeletPackage);
         var members = Members(nodes, kubeNodes, now);
+        WaveMember[] machines = [.. nodes.Zip(members, PoolMachine.Member)];
+
+        // A node keeps its kubelet from an image until its machine has the package. The package that it had before may be years old.
+        var kubelets = members.Where((_, i) => package is null || !RunsImage(nodes[i]) || machines[i].Has(machine.Configuration.Id));
+
+        // Nodes that only give a former pool's settings back do not wait for the many that never had any.
+        if (pool == Unpooled && kubelet is null)
+            kubelets = kubelets.Where(node => !node.Has(null));
+
+        var changesImage = nodes.Any(node => PoolKubelet.Read(node.Spec.PoolKubelet)?.Program?.Image != image);
+        var changesPackage = nodes.Any(node =>
+            (node.Spec.PoolMachine is { } given ? MachineConfiguration.Read(given)?.KubeletPackage : null) != package
+        );
         return new(
             pool,
             nodes,
             problems,
-            Next(PoolKubelet.IdOf(kubelet), members, KubeletSourceSpec.ImageType),
+            Next(PoolKubelet.IdOf(kubelet), [.. kubelets], KubeletSourceSpec.ImageType, changesImage),
             kubelet,
             machine,
-            Next(machine.Configuration.Id, [.. nodes.Zip(members, PoolMachine.Member)], KubeletSourceSpec.PackageType)
+            Next(machine.Configuration.Id, machines, KubeletSourceSpec.PackageType, changesPackage)
         );
 
-        // A kubelet from an image comes with the kubelet's settings, one from a package with the machine's.
-        PoolStep Next(string? wanted, PoolMember[] of, string source)
+        // A kubelet from an image comes with the kubelet's settings, one from a package with the machine's. The choice of the program
+        // depends on the cluster's spec, so that must be valid.
+        WaveStep Next(string? wanted, WaveMember[] of, string source, bool changesProgram)
         {
-            return problems.Count > 0 ? new PoolStep.Wait("its nodes keep what they have")
-                : KubeletSources.Of(pool.Spec.Kubelet, cluster.Spec)?.Type != source ? Plan(of)
-                : KubeletSources.Delay(pool.Spec.Kubelet, cluster.Spec, cluster.Status?.Version) is { } delay ? new PoolStep.Wait(delay)
-                : UpdateGate.UnderWay(cluster) is null ? Plan(of)
+            var isSource = KubeletSources.Of(pool.Spec.Kubelet, cluster.Spec)?.Type == source;
+            var hold = changesProgram ? WaveHold.OfSpec(cluster) : WaveHold.OfPause(cluster);
+            if (isSource && KubeletSources.Delay(pool.Spec.Kubelet, cluster.Spec, cluster.Status?.Version) is { } delay)
+                hold ??= new WaveStep.Wait(delay);
+
+            return problems.Count > 0 ? new WaveStep.Wait("its nodes keep what they have")
+                : !isSource || UpdateGate.UnderWay(cluster) is null ? Plan(of)
                 : DuringUpdate(Plan, of, UpdateGate.ForKubelets(cluster, kubeNodes, now));
 
-            PoolStep Plan(PoolMember[] some) =>
-                PoolPlan.Next(wanted, pool.Spec.MaxUnavailable, PauseAnnotation.IsRolloutPaused(cluster), some);
+            WaveStep Plan(WaveMember[] some) => WavePlan.Next(wanted, MaxUnavailable(pool, cluster), hold, some);
         }
+    }
+
+    /// <summary>How many workers of a pool, or of <see cref="Unpooled"/>, may change or be drained at a time.</summary>
+    internal static int MaxUnavailable(NodePool pool, ControlPlane cluster) =>
+        pool == Unpooled ? cluster.Spec.Rollout.MaxUnavailable ?? 1 : pool.Spec.MaxUnavailable;
+
+    /// <summary>Whether the node's kubelet was taken from an image.</summary>
+    internal static bool RunsImage(ControlPlaneNode node) =>
+        node.Status?.Kubelet is { } started ? started.Image is not null : PoolKubelet.Read(node.Spec.PoolKubelet)?.Program is not null;
+
+    /// <summary>The pool's line in <c>cpctl rollout status</c>.</summary>
+    /// <param name="status">The result of <see cref="Status"/>.</param>
+    internal RolloutLine Line(ControlPlane cluster, NodePoolStatus status)
+    {
+        var (condition, open) = (status.Conditions[0], Array.Find([MachineStep, Step], step => step is not WaveStep.Settled));
+        var step =
+            condition.Reason is PoolReasons.Invalid or PoolReasons.KubeletFailed or PoolReasons.MachineFailed
+                ? new WaveStep.Stopped(condition.Message!)
+            : open is null ? Step
+            : open with { Reason = condition.Message! };
+        return WaveBoard.Line(
+            RolloutLine.PoolPrefix + (Pool.Metadata.Name ?? "-"),
+            cluster,
+            step,
+            status.Updated,
+            status.Nodes,
+            Nodes.Where(node => PoolKubelet.IsPending(node) || MachineProgress.IsUnderWay(node)).Select(node => node.Metadata.Name!)
+        );
     }
 
     /// <param name="kubeNodes">Every Node.</param>
@@ -119,25 +168,25 @@ public sealed record PoolView(
     /// Plans a pool's next step during an automatic cluster update, which may pause between nodes, so control-plane nodes take turns like
     /// workers. A node that has just joined does not wait for the update.
     /// </summary>
-    private static PoolStep DuringUpdate(Func<PoolMember[], PoolStep> plan, PoolMember[] members, string? gate)
+    private static WaveStep DuringUpdate(Func<WaveMember[], WaveStep> plan, WaveMember[] members, string? gate)
     {
         var step = plan([.. members.Select(node => node with { IsControlPlane = false })]);
-        return step is not PoolStep.Give || gate is null ? step
-            : plan([.. members.Where(node => node.Given is null or MachineAssignment.NoneId)]) is PoolStep.Give joined ? joined
-            : new PoolStep.Wait(gate);
+        return step is not WaveStep.Give || gate is null ? step
+            : plan([.. members.Where(node => node.Given is null or MachineAssignment.NoneId)]) is WaveStep.Give joined ? joined
+            : new WaveStep.Wait(gate);
     }
 
-    private static PoolMember[] Members(IEnumerable<ControlPlaneNode> nodes, IReadOnlyList<KubeNode> kubeNodes, DateTimeOffset now)
+    private static WaveMember[] Members(IEnumerable<ControlPlaneNode> nodes, IReadOnlyList<KubeNode> kubeNodes, DateTimeOffset now)
     {
         var ready = kubeNodes.Where(node => node.IsReady()).Select(node => node.Metadata.Name).ToHashSet(StringComparer.Ordinal);
         return [.. nodes.Select(node => Member(node, ready.Contains(node.Metadata.Name), now))];
     }
 
-    private static PoolMember Member(ControlPlaneNode node, bool isReady, DateTimeOffset now) =>
+    private static WaveMember Member(ControlPlaneNode node, bool isReady, DateTimeOffset now) =>
         new(
             node.Metadata.Name!,
             node.Spec.Role == NodeRoles.ControlPlane,
-            PoolKubelet.IdOf(node.Spec.PoolKubelet),
+            PoolKubelet.Given(node),
             node.Status?.PoolKubeletId,
             isReady,
             !AgentLiveness.IsSilent(node, now),
@@ -145,5 +194,6 @@ public sealed record PoolView(
         )
         {
             IsCordoned = node.Spec.Drain is not null,
+            IsOccupied = WorkerWave.IsChanging(node) && !AgentLiveness.IsSilent(node, now),
         };
 }

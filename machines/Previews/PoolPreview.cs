@@ -71,7 +71,17 @@ public sealed record PoolPreview(string? Name, NodePoolSpec Present, NodePoolSpe
             yield return $"the kubelet restarts, from {program?.Image ?? "the machine's own program"}";
         if (isOtherPackage)
             yield return package is null ? "cpctl releases the kubelet package" : $"cpctl installs and holds the kubelet package {package}";
-        var drained = Nodes.Where(node => DrainPlan.ForKubelet(Wanted.Drain, node, program?.Version ?? package) is not null).ToList();
+        var returnsToOwn = program is null && package is null && KubeletSources.Of(Present.Kubelet, present) is { IsImage: true };
+        var drained = Nodes
+            .Where(node =>
+                (
+                    returnsToOwn
+                        ? DrainPlan.ForOwnKubelet(Wanted.Drain)
+                        : DrainPlan.ForKubelet(Wanted.Drain, node, program?.Version ?? package)
+                )
+                    is not null
+            )
+            .ToList();
         if ((isOtherKubelet || isOtherPackage) && drained.Count > 0)
             yield return $"the new kubelet drains {Names(drained)}";
     }

@@ -142,6 +142,15 @@ rules:
   resources: [daemonsets]
   resourceNames: [kube-proxy]
   verbs: [get]
+# To roll out kube-proxy and DNS.
+- apiGroups: [apps]
+  resources: [deployments]
+  resourceNames: [coredns]
+  verbs: [get]
+- apiGroups: [""]
+  resources: [configmaps]
+  resourceNames: [kube-proxy, cpctl-coredns]
+  verbs: [get]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding

@@ -39,6 +39,7 @@ internal static class ReturnedControlPlane
                 Take(etcd, target, "version");
             }
 
+            KeepKubeletSource(running, spec);
             var isChanged = !JsonNode.DeepEquals(running, spec);
             now["spec"] = spec;
             if (isChanged && now["metadata"]?["generation"] is JsonValue generation)
@@ -61,6 +62,15 @@ internal static class ReturnedControlPlane
     }
 
     private static readonly string[] Running = ["version", "controlPlaneEndpoint", "images", "imageRepository", "updates"];
+
+    /// <summary>The source decides the kubelets' version: without it, nodes would return to whatever package their machines have.</summary>
+    private static void KeepKubeletSource(JsonObject running, JsonObject spec)
+    {
+        if (running["kubelet"]?["source"] is { } source)
+            (spec["kubelet"] ??= new JsonObject())["source"] = source.DeepClone();
+        else
+            (spec["kubelet"] as JsonObject)?.Remove("source");
+    }
 
     private static string? EndpointOf(JsonObject stored) =>
         (string?)(stored["status"]?["endpoint"] ?? stored["spec"]!["controlPlaneEndpoint"]);

@@ -8,6 +8,7 @@ using Cpctl.Etcd.Database;
 using Cpctl.Etcd.Membership;
 using Cpctl.Etcd.Restoration;
 using Cpctl.Pki.Joining;
+using Cpctl.StaticPods.Rendering;
 
 namespace Cpctl.Recovery.Restore;
 
@@ -79,12 +80,17 @@ internal sealed class RestoredObjects(SnapshotFacts facts, RestoredSpec spec)
 
     /// <summary>
     /// Returns a worker's ControlPlaneNode without pending requests and status.endpoints, so that this cluster does not announce itself to
-    /// a worker of the original.
+    /// a worker of the original. The worker keeps the settings that it runs until its turn: the backup's may be older, and all workers
+    /// would take them at once.
     /// </summary>
     private static byte[] Worker(ReadOnlySpan<byte> value)
     {
         var stored = Parse(WithoutIntents(value));
         (stored["status"] as JsonObject)?.Remove("endpoints");
+        (stored["spec"] as JsonObject)?.Remove("poolMachine");
+        (stored["spec"] as JsonObject)?.Remove("workerSettings");
+        if (stored["metadata"] is JsonObject metadata)
+            (metadata["annotations"] ??= new JsonObject())[PoolKubelet.RestoredAnnotation] = "true";
         return Bytes(stored);
     }
 

@@ -35,7 +35,7 @@ public static class NodePatch
         CancellationToken cancellationToken
     )
     {
-        patch["metadata"] = new JsonObject { ["resourceVersion"] = node.Metadata.ResourceVersion };
+        (patch["metadata"] ??= new JsonObject())["resourceVersion"] = node.Metadata.ResourceVersion;
         return client.MergePatchAsync(ResourceTypes.ControlPlaneNodes, null, node.Metadata.Name!, patch, cancellationToken);
     }
 }

@@ -37,6 +37,7 @@ public static class NodeSettings
 
         // Only the operator uses these fields, so changing them must not create a revision.
         settings["rollout"]!.AsObject().Remove("paused");
+        settings["rollout"]!.AsObject().Remove("maxUnavailable");
         settings["certificates"]!.AsObject().Remove("rotateEvery");
         settings["encryption"]!.AsObject().Remove("resources");
         return new(FilePath, ComponentNames.Settings, Yaml.Write(settings));

@@ -16,6 +16,12 @@ public sealed record PoolKubelet(string Id, KubeletSpec Settings)
     /// <summary>The prefix of the line that records the id of the pool's settings in the kubelet's environment file.</summary>
     internal const string Mark = "# Settings of the node's NodePool: ";
 
+    /// <summary>
+    /// The annotation of a worker's ControlPlaneNode that came from a backup. The worker may run newer settings than the object names, and
+    /// keeps them until the operator removes the annotation when it is the worker's turn.
+    /// </summary>
+    public const string RestoredAnnotation = "cpctl.dev/restored";
+
     /// <summary>The kubelet binary that the node runs; null for the host's own.</summary>
     public KubeletProgram? Program { get; } = KubeletProgram.Of(Settings.Source?.Image);
 
@@ -46,6 +52,15 @@ public sealed record PoolKubelet(string Id, KubeletSpec Settings)
     /// <summary>The id of pool settings that were serialized by <see cref="Write"/>; null if there is no text.</summary>
     public static string? IdOf(string? text) =>
         text is null ? null : Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(text)))[..12];
+
+    /// <summary>Whether the object carries <see cref="RestoredAnnotation"/>.</summary>
+    public static bool IsRestored(ControlPlaneNode node) => node.Metadata.Annotations?.ContainsKey(RestoredAnnotation) == true;
+
+    /// <summary>The id of the pool settings that the node is to run; null for none.</summary>
+    public static string? Given(ControlPlaneNode node) => IsRestored(node) ? node.Status?.PoolKubeletId : IdOf(node.Spec.PoolKubelet);
+
+    /// <summary>Whether the node's kubelet does not run its assigned settings yet.</summary>
+    public static bool IsPending(ControlPlaneNode node) => Given(node) != node.Status?.PoolKubeletId;
 
     /// <summary>The id with which the kubelet's files were rendered; null if they have no pool settings.</summary>
     public static string? IdIn(IReadOnlyList<RevisionFile> files) =>

@@ -65,13 +65,20 @@ public static class RevisionRenderer
     /// <param name="spec">As for <see cref="Render"/>.</param>
     /// <param name="facts">As for <see cref="Render"/>.</param>
     /// <param name="pool">The kubelet overrides from the worker's pool; null if there are none.</param>
-    public static RevisionContent RenderWorker(ControlPlaneSpec spec, ClusterFacts facts, PoolKubelet? pool = null) =>
-        RevisionContent.Of([
+    /// <param name="settings">The text of the <see cref="WorkerSettings"/> that the spec contains; null derives it from the spec.</param>
+    public static RevisionContent RenderWorker(ControlPlaneSpec spec, ClusterFacts facts, PoolKubelet? pool = null, string? settings = null)
+    {
+        var file = NodeSettings.Render(spec, facts);
+        return RevisionContent.Of([
             .. KubeletConfigRenderer.Render(spec, NodeRole.Worker, facts, pool),
-            NodeSettings.Render(spec, facts),
+            file with
+            {
+                Text = $"{file.Text}{WorkerSettings.Mark}{settings ?? WorkerSettings.Write(spec, facts.CpctlImage)}\n",
+            },
             .. RevisionKeys.Render(RevisionKeys.OfWorker(facts.Keys)),
             Manifest(StaticPod.Agent, AgentManifest.Render(spec, facts, NodeRole.Worker)),
         ]);
+    }
 
     private static RevisionFile Manifest(StaticPod pod, string text) => new(NodeFiles.Manifest(pod), pod.Component, text);
 

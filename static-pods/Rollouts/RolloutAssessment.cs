@@ -42,6 +42,11 @@ public static class RolloutAssessment
             (phase, reason) = (RolloutPhase.RollingOut, $"{other.Metadata.Name} does not run revision {latest}");
         }
 
+        // An operator of an earlier release drops the condition, and leaves status.rollouts as it was.
+        var waves = status?.Conditions.FirstOrDefault(condition => condition.Type == ConditionTypes.RolloutsComplete);
+        if (phase == RolloutPhase.Complete && waves is { Status: not ConditionStatus.True })
+            (phase, reason) = (PhaseOfWaves(waves, controlPlane), waves.Message ?? "");
+
         if (phase is RolloutPhase.Pending or RolloutPhase.RollingOut && LeaderFailure(nodes, now) is { } failure)
             reason = $"{reason}; {failure}";
 
@@ -54,6 +59,7 @@ public static class RolloutAssessment
         )
         {
             IsSpecInvalid = isSpecInvalid,
+            Changes = waves is null ? [] : status?.Rollouts ?? [],
         };
     }
 
@@ -94,6 +100,16 @@ public static class RolloutAssessment
             { Reason: ConditionReasons.Paused } => RolloutPhase.Paused,
             { Reason: ConditionReasons.RevisionFailed } => RolloutPhase.Failed,
             _ => RolloutPhase.Complete,
+        };
+
+    private static RolloutPhase PhaseOfWaves(Condition waves, ControlPlane controlPlane) =>
+        waves.Reason switch
+        {
+            _ when controlPlane.Status?.Rollouts?.All(line => line.ObservedGeneration == controlPlane.Metadata.Generation) != true =>
+                RolloutPhase.Pending,
+            ConditionReasons.ChangeFailed or ConditionReasons.PoolNotApplied => RolloutPhase.Failed,
+            ConditionReasons.Paused when PauseAnnotation.IsRolloutPaused(controlPlane) => RolloutPhase.Paused,
+            _ => RolloutPhase.RollingOut,
         };
 
     private static NodeRollout Of(ControlPlaneNode node, long? latest, RolloutPhase phase, DateTimeOffset now)

@@ -6,6 +6,9 @@ public sealed class RolloutProgress
     private readonly List<Action> _subscribers = [];
     private volatile RolloutStep? _step;
 
+    /// <summary>The progress of the changes that are no part of a revision.</summary>
+    public WaveBoard Waves { get; } = new();
+
     /// <summary>The rollout's latest decision; null before the first.</summary>
     public RolloutStep? Step
     {

@@ -1,4 +1,5 @@
 using System.Text.Json.Serialization;
+using Cpctl.Api.Contract.Resources;
 
 namespace Cpctl.StaticPods.Rollouts;
 
@@ -10,6 +11,9 @@ namespace Cpctl.StaticPods.Rollouts;
 /// <param name="Nodes">The control-plane nodes, by name.</param>
 public sealed record RolloutReport(long? LatestRevision, RolloutPhase Phase, string Reason, bool Paused, IReadOnlyList<NodeRollout> Nodes)
 {
+    /// <summary>The changes that are no part of a revision: workers, pools, kube-proxy and DNS.</summary>
+    public IReadOnlyList<RolloutLine> Changes { get; init; } = [];
+
     /// <summary>Whether the spec is invalid; a failure then refers to the spec, not to the latest revision.</summary>
     [JsonIgnore]
     public bool IsSpecInvalid { get; init; }
@@ -48,7 +52,7 @@ public enum RolloutPhase
     [JsonStringEnumMemberName("failed")]
     Failed,
 
-    /// <summary>Every node runs the latest revision.</summary>
+    /// <summary>Every node runs the latest revision, and every other change is complete.</summary>
     [JsonStringEnumMemberName("complete")]
     Complete,
 }

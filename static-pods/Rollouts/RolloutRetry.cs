@@ -1,6 +1,7 @@
 using System.Text.Json.Nodes;
 using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Contract.Status;
 using Cpctl.Api.Contract.Text;
 using Cpctl.Api.Kubernetes;
 
@@ -24,15 +25,17 @@ public sealed class RolloutRetry(IKubernetesClient api, TimeProvider time, TextW
     /// <exception cref="CpctlException">Failed (1): a node was changed at the same time.</exception>
     public async Task RunAsync(bool dryRun, CancellationToken cancellationToken)
     {
-        var failed = (await _objects.NodesAsync(cancellationToken))
-            .Where(node => node.Status?.FailedRevision is { } revision && revision == node.Spec.TargetRevision)
+        var failed = (await api.ListAllAsync(ResourceTypes.ControlPlaneNodes, null, null, cancellationToken))
+            .Where(HasFailed)
+            .OrderBy(node => node.Metadata.Name, StringComparer.Ordinal)
             .ToArray();
-        if (failed.Length == 0)
+        var hasAddons = await RetryAddonsAsync(dryRun, cancellationToken);
+        if (failed.Length == 0 && !hasAddons)
             await news.WriteLineAsync("nothing to retry: no node failed to apply its target revision");
 
         foreach (var node in failed)
         {
-            var (name, revision) = (node.Metadata.Name, node.Spec.TargetRevision);
+            var (name, revision) = (node.Metadata.Name, node.Status!.FailedRevision);
             if (!dryRun)
                 await RetryAsync(node, cancellationToken);
             await news.WriteLineAsync(
@@ -42,8 +45,32 @@ public sealed class RolloutRetry(IKubernetesClient api, TimeProvider time, TextW
             );
         }
 
-        if (failed.Length > 0 && !dryRun)
+        if ((failed.Length > 0 || hasAddons) && !dryRun)
             await WaitForBeginAsync([.. failed.Select(node => node.Metadata.Name!)], cancellationToken);
+    }
+
+    /// <summary>Whether the node has given up its target revision. A worker numbers its own revisions, so its phase decides.</summary>
+    private static bool HasFailed(ControlPlaneNode node) =>
+        node.Status is { FailedRevision: { } revision } status
+        && (node.Spec.Role == NodeRoles.Worker ? status.Phase == AgentPhases.Failed : revision == node.Spec.TargetRevision);
+
+    /// <returns>Whether a change of kube-proxy or DNS has failed.</returns>
+    private async Task<bool> RetryAddonsAsync(bool dryRun, CancellationToken cancellationToken)
+    {
+        var controlPlane = await api.TryGetAsync(ResourceTypes.ControlPlanes, null, ControlPlane.OnlyName, cancellationToken);
+        var failed = (controlPlane?.Status?.Rollouts ?? [])
+            .Where(line => line is { Phase: RolloutLine.Failed, Name: RolloutLine.KubeProxy or RolloutLine.Dns })
+            .ToArray();
+        if (failed.Length > 0 && !dryRun)
+        {
+            var annotations = new JsonObject { [RolloutLine.RetryAnnotation] = CompactTime.Milliseconds(time.GetUtcNow()) };
+            var patch = new JsonObject { ["metadata"] = new JsonObject { ["annotations"] = annotations } };
+            await api.MergePatchAsync(ResourceTypes.ControlPlanes, null, ControlPlane.OnlyName, patch, cancellationToken);
+        }
+
+        foreach (var name in failed.Select(line => line.Name))
+            await news.WriteLineAsync(dryRun ? $"would have {name} try its change once more" : $"{name} tries its change once more");
+        return failed.Length > 0;
     }
 
     private async Task RetryAsync(ControlPlaneNode node, CancellationToken cancellationToken)

@@ -34,6 +34,13 @@ public static class UpdateGate
         : IsVerificationDue(target, nodes.Count(node => HasKubeletOf(controlPlane.Spec, node))) ? Verifies(target)
         : null;
 
+    /// <returns>Why no further worker may get the release's cpctl and settings, as a clause; null when one may.</returns>
+    public static string? ForWorkers(ControlPlane controlPlane, DateTimeOffset now) =>
+        UnderWay(controlPlane) is not { } target ? null
+        : target.CompletedAt is null ? $"workers change when the control plane runs release {target.Name}"
+        : Pause(controlPlane.Spec, now) is { } pause ? Waits(target, pause.Message)
+        : null;
+
     /// <summary>Whether a node's kubelet, of any source, has the version of the API servers.</summary>
     public static bool HasKubeletOf(ControlPlaneSpec spec, KubeNode node) =>
         EffectiveSpec.IsSame(node.Status?.NodeInfo?.KubeletVersion, spec.Version);

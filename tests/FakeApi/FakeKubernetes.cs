@@ -262,6 +262,7 @@ internal sealed class FakeKubernetes : IKubernetesClient
                 : (path.Contains("k8s.io", StringComparison.Ordinal) && !path.Contains(':', StringComparison.Ordinal))
                 || path.Contains("/configmaps/", StringComparison.Ordinal)
                 || path.Contains("/daemonsets/", StringComparison.Ordinal)
+                || path.Contains("/deployments/", StringComparison.Ordinal)
                     ? Task.FromException<string>(new KubernetesApiException(HttpStatusCode.NotFound, "NotFound", $"{path} not found"))
                 : Task.FromResult("{}");
         }

@@ -9,7 +9,7 @@ using Cpctl.StaticPods.Rollouts;
 namespace Cpctl.Updates.Automatic;
 
 /// <summary>
-/// The progress of the kubelets that follow the API servers' version. A node that is off is ignored; it catches up when it returns.
+/// The progress of the kubelets that follow the API servers' version. A silent node counts as behind: the update may be what silenced it.
 /// </summary>
 internal sealed record KubeletOutcome
 {
@@ -43,7 +43,7 @@ internal sealed record KubeletOutcome
             .Select(pool => pool.Metadata.Name)
             .ToHashSet(StringComparer.Ordinal);
         var followers = nodes
-            .Where(node => following.Contains(node.Spec.Pool) && node.Spec.Leave != true && !AgentLiveness.IsSilent(node, now))
+            .Where(node => following.Contains(node.Spec.Pool) && node.Spec.Leave != true)
             .OrderBy(node => node.Metadata.Name, StringComparer.Ordinal)
             .ToArray();
         var changed = kubeNodes
@@ -58,14 +58,13 @@ internal sealed record KubeletOutcome
             [
                 .. followers.Where(node => !changed.Contains(node.Metadata.Name) || !HasProved(node)).Select(node => node.Metadata.Name!),
             ],
-            IsBusy = followers.Any(node => node.Spec.Drain?.State == NodeDrain.Done),
+            IsBusy = followers.Any(node => node.Spec.Drain?.State == NodeDrain.Done && !AgentLiveness.IsSilent(node, now)),
             Failure = followers.Select(node => FailureOf(node, version)).FirstOrDefault(failure => failure is not null),
             BlockedDrains = DrainProgress.Blocked(followers),
         };
     }
 
-    private static bool HasProved(ControlPlaneNode node) =>
-        PoolKubelet.IdOf(node.Spec.PoolKubelet) == node.Status?.PoolKubeletId && !MachineProgress.IsUnderWay(node);
+    private static bool HasProved(ControlPlaneNode node) => !PoolKubelet.IsPending(node) && !MachineProgress.IsUnderWay(node);
 
     private static ReleaseFailure? FailureOf(ControlPlaneNode node, ReleaseVersion? version)
     {

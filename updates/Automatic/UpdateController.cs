@@ -2,6 +2,7 @@ using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Contract.Text;
 using Cpctl.Api.Kubernetes;
 using Cpctl.Api.Kubernetes.Runtime;
+using Cpctl.Machines.Pools;
 using Cpctl.StaticPods.Caches;
 using Cpctl.StaticPods.NodeObjects;
 using Cpctl.StaticPods.Rollouts;
@@ -26,6 +27,9 @@ public sealed partial class UpdateController : ControlPlaneController
     private static readonly TimeSpan PlanLifetime = TimeSpan.FromMinutes(10);
 
     private static readonly TimeSpan VerifyRetryDelay = TimeSpan.FromSeconds(5);
+
+    /// <summary>The time after which a verification is repeated less often. One that can't run is repeated without end.</summary>
+    private static readonly TimeSpan LongVerification = TimeSpan.FromMinutes(10);
 
     private readonly ClusterCaches _caches;
     private readonly RolloutProgress _progress;
@@ -123,6 +127,7 @@ public sealed partial class UpdateController : ControlPlaneController
     {
         var (all, now) = (_caches.Nodes.List(), _time.GetUtcNow());
         var nodes = NodeReader.Read(all, controlPlane, now);
+        var workers = WorkerWave.Of(controlPlane, _caches.Pools.List(), all, _caches.KubeNodes.List(), now);
         return new UpdateSituation
         {
             ControlPlane = controlPlane,
@@ -132,6 +137,7 @@ public sealed partial class UpdateController : ControlPlaneController
             Release = look.Index is { } index ? ReleaseChoice.Of(index, controlPlane, known.Failed, now) : null,
             Outcome = TargetOutcome.Of(controlPlane.Spec, _caches.Revisions, nodes, _progress.Step),
             Kubelets = KubeletOutcome.Of(controlPlane.Spec, _caches.Pools.List(), all, _caches.KubeNodes.List(), now),
+            WorkersBehind = workers.Behind.Count == 0 ? null : workers.Step.Reason,
             Nodes = nodes.Count,
             Now = now,
         };
@@ -160,8 +166,8 @@ public sealed partial class UpdateController : ControlPlaneController
 
     private async Task VerifyAsync(UpdateTarget target, VerificationStep step, CancellationToken cancellationToken)
     {
-        if (_verifier.ResultOf(step) is not null)
-            await Task.Delay(VerifyRetryDelay, _time, cancellationToken);
+        if (_verifier.ResultOf(step) is { } last)
+            await Task.Delay(last.Elapsed > LongVerification ? PollInterval : VerifyRetryDelay, _time, cancellationToken);
         var result = await _verifier.RunAsync(step, node => IsExcused(node, target), cancellationToken);
         var found = result.Problems.Count == 0 ? "every check passed" : string.Join("; ", result.Problems.Select(problem => problem.Text));
         LogVerified(_logger, target.Name, step.Changed, found);
@@ -175,8 +181,7 @@ public sealed partial class UpdateController : ControlPlaneController
         {
             (null, _) => true,
             ({ } node, _) when node.Metadata.CreationTimestamp > target.SetAt => true,
-            ({ } node, null) => !node.IsReady(),
-            (_, { } member) => AgentLiveness.IsSilent(member, _time.GetUtcNow()),
+            ({ } node, var member) => !node.IsReady() && (member is null || AgentLiveness.IsSilent(member, _time.GetUtcNow())),
         };
 
     [LoggerMessage(4201, LogLevel.Information, "Update to {Release}, verified with {Changed} changed: {Result}")]

@@ -58,7 +58,8 @@ internal static class UpdateProgress
             {
                 Target = target with { CompletedAt = now, Verified = situation.Kubelets.Changed },
             },
-            { CompletedAt: not null } when situation is { Kubelets: { Behind: [], IsBusy: false }, Outcome.IsBusy: false } => status with
+            { CompletedAt: not null }
+                when situation is { Kubelets: { Behind: [], IsBusy: false }, Outcome.IsBusy: false, WorkersBehind: null } => status with
             {
                 Target = target with { FinishedAt = now },
             },
@@ -74,15 +75,30 @@ internal static class UpdateProgress
 
     private static UpdateObstacle? Obstacle(UpdateSituation situation) =>
         UpdateGate.Pause(situation.ControlPlane.Spec, situation.Now)
-        ?? (situation.Kubelets.BlockedDrains is { } drains ? UpdateObstacles.Of(ConditionReasons.DrainBlocked, drains) : null);
+        ?? (situation.Kubelets.BlockedDrains is { } drains ? UpdateObstacles.Of(ConditionReasons.DrainBlocked, drains) : null)
+        ?? (
+            situation is { Status.Target.CompletedAt: not null, WorkersBehind: { } why }
+                ? UpdateObstacles.Of(ConditionReasons.WorkersBehind, $"not every worker has the release: {why}")
+                : null
+        );
 
     /// <summary>Evaluates a verification. The cluster has spec.rollout.verifyTimeout, and at least two attempts, to pass.</summary>
     private static UpdatesStatus Judge(UpdatesStatus status, int changed, VerificationResult result, UpdateSituation situation)
     {
         var target = status.Target!;
         var problems = result
-            .Problems.Where(problem => !problem.IsExcused && !target.KnownProblems.Contains(problem.Key, StringComparer.Ordinal))
+            .Problems.Where(problem =>
+                problem.IsUnchecked || (!problem.IsExcused && !target.KnownProblems.Contains(problem.Key, StringComparer.Ordinal))
+            )
             .ToArray();
+
+        // A check that can't run now could not judge the release either, so no node changes until it can.
+        if (target.Verified is null && Array.Find(problems, problem => problem.IsUnchecked) is { } obstacle)
+        {
+            var message = $"the cluster can't be verified, so no node changes: {obstacle.Text} (`cpctl verify` runs the same checks)";
+            return status with { Blocked = UpdateObstacles.Of(ConditionReasons.NotVerified, message) };
+        }
+
         var limit = GoDuration.Parse(situation.ControlPlane.Spec.Rollout.VerifyTimeout);
         if (problems.Length > 0 && (result.Attempts < 2 || result.Elapsed < limit))
             return status;

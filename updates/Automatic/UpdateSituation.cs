@@ -28,6 +28,9 @@ internal sealed record UpdateSituation
 
     public KubeletOutcome Kubelets { get; init; } = new();
 
+    /// <summary>Why not every worker runs the effective spec's cpctl and settings; null when all do.</summary>
+    public string? WorkersBehind { get; init; }
+
     /// <summary>What the verification that is due has found; null when none is due, or it has yet to run.</summary>
     public VerificationResult? Verification { get; init; }
 

@@ -36,12 +36,15 @@ internal sealed class UpdateVerifier(Func<CancellationToken, Task<IReadOnlyList<
                 .. from check in await verify(cancellationToken)
                 from problem in check.Problems
                 let key = problem.Node is null ? check.Name : $"{check.Name}/{problem.Node}"
-                select new VerificationProblem(key, $"{key}: {problem.What}", problem.Node is not null && isExcused(problem.Node)),
+                select new VerificationProblem(key, $"{key}: {problem.What}", problem.Node is not null && isExcused(problem.Node))
+                {
+                    IsUnchecked = problem.IsUnchecked,
+                },
             ];
         }
         catch (Exception e) when (e is KubernetesApiException or KubernetesTransportException or CpctlException)
         {
-            return [new(CheckNames.Api, $"{CheckNames.Api}: {e.Message}")];
+            return [new(CheckNames.Api, $"{CheckNames.Api}: {e.Message}") { IsUnchecked = true }];
         }
     }
 }
@@ -62,4 +65,8 @@ internal sealed record VerificationResult(IReadOnlyList<VerificationProblem> Pro
 /// <param name="Key">As in <see cref="UpdateTarget.KnownProblems"/>.</param>
 /// <param name="Text">A human-readable clause.</param>
 /// <param name="IsExcused">Whether it concerns a node whose problems say nothing about the release.</param>
-internal sealed record VerificationProblem(string Key, string Text, bool IsExcused = false);
+internal sealed record VerificationProblem(string Key, string Text, bool IsExcused = false)
+{
+    /// <summary>Whether the check could not run. It then never counts as a known problem.</summary>
+    public bool IsUnchecked { get; init; }
+}

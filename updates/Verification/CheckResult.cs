@@ -12,7 +12,11 @@ public sealed record CheckResult(string Name, CheckOutcome Outcome, TimeSpan Tim
 /// <param name="Node">The affected node; null if the problem is not specific to one.</param>
 /// <param name="What">What does not work and why, as a clause.</param>
 /// <param name="Remedy">What to do, as a sentence.</param>
-public sealed record CheckProblem(string? Node, string What, string Remedy);
+public sealed record CheckProblem(string? Node, string What, string Remedy)
+{
+    /// <summary>Whether a failed request kept the check from running, so that it says nothing about what it tests.</summary>
+    public bool IsUnchecked { get; init; }
+}
 
 /// <summary>How a check ended.</summary>
 public enum CheckOutcome

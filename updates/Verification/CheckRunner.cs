@@ -21,7 +21,10 @@ internal sealed class CheckRunner(TimeProvider time, TimeSpan limit)
         }
         catch (Exception e) when (e is KubernetesApiException or KubernetesTransportException)
         {
-            verdict = CheckVerdict.Of("", new CheckProblem(null, RefusalClassifier.Explain(e), "Check the control plane: `cpctl status`."));
+            verdict = CheckVerdict.Of(
+                "",
+                new CheckProblem(null, RefusalClassifier.Explain(e), "Check the control plane: `cpctl status`.") { IsUnchecked = true }
+            );
         }
 
         return new CheckResult(name, verdict.Outcome, time.GetElapsedTime(started), verdict.Detail, verdict.Problems);

@@ -224,6 +224,11 @@ spec:
                 description: Name of the NodePool to which the node belongs. Set by `cpctl node pool`; absent for none.
                 pattern: ^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$
                 maxLength: 253
+              workerSettings:
+                type: string
+                description: >-
+                  A worker's next settings from the ControlPlane, as JSON. Set by the operator when it is the
+                  worker's turn, and removed when the worker runs them.
               poolKubelet:
                 type: string
                 description: >-
@@ -515,6 +520,12 @@ spec:
               renewedCertificates:
                 type: string
                 description: Id of the last renewal request that was carried out.
+              workerSettingsId:
+                type: string
+                description: Identifies the settings from the ControlPlane that a worker has committed.
+              pendingWorkerSettingsId:
+                type: string
+                description: Identifies the settings from the ControlPlane that a worker is applying or has given up.
               poolKubeletId:
                 type: string
                 description: >-

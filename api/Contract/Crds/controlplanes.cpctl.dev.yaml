@@ -1171,6 +1171,13 @@ spec:
                       With two etcd members, a restart of one briefly stops writes. True accepts this outage;
                       false waits for a third member.
                     default: false
+                  maxUnavailable:
+                    type: integer
+                    format: int32
+                    description: >-
+                      How many workers without a pool, and how many kube-proxy pods, change at a time once the first
+                      one has. If absent, a tenth of them; a new kubelet program or a drain then takes one worker at a time.
+                    minimum: 1
               manifests:
                 type: array
                 description: >-
@@ -1585,7 +1592,40 @@ spec:
                 format: int64
                 description: >-
                   Newest generation of the object whose revision a control-plane node has verified and none has
-                  given up. Workers apply its settings, and no newer ones.
+                  given up. No worker gets the settings of a newer one.
+              rollouts:
+                type: array
+                description: Progress of the changes that are no part of a revision.
+                items:
+                  type: object
+                  description: The workers' settings, one pool, kube-proxy or DNS.
+                  properties:
+                    name:
+                      type: string
+                      description: What changes. One of workers, pool/NAME (pool/- for nodes without a pool), kube-proxy and dns.
+                    phase:
+                      type: string
+                      description: One of rollingOut, paused, failed and complete.
+                    message:
+                      type: string
+                      description: What the change waits for, or why it failed.
+                    updated:
+                      type: integer
+                      format: int32
+                      description: Number of nodes or pods that have the change.
+                    total:
+                      type: integer
+                      format: int32
+                      description: Number of nodes or pods that the change is for.
+                    changing:
+                      type: array
+                      description: Nodes whose turn it is, at most 100.
+                      items:
+                        type: string
+                    observedGeneration:
+                      type: integer
+                      format: int64
+                      description: Generation of the object for which the progress was computed.
               renewedAt:
                 type: string
                 format: date-time

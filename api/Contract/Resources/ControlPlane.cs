@@ -189,6 +189,9 @@ public sealed record RolloutSpec
 
     /// <summary>Whether a rollout may restart etcd in a cluster of two voters, although that causes an outage.</summary>
     public bool AllowOutage { get; set; }
+
+    /// <summary>How many workers without a pool, and how many kube-proxy pods, change at a time; null for the defaults.</summary>
+    public int? MaxUnavailable { get; set; }
 }
 
 /// <summary>Refers to a ConfigMap that holds a set of the user's manifests.</summary>

@@ -61,6 +61,12 @@ public sealed record ControlPlaneNodeSpec
 
     public CertificateRenewal? RenewCertificates { get; set; }
 
+    /// <summary>
+    /// A worker's next settings from the ControlPlane, as JSON. The operator writes them when it is the worker's turn, and removes them
+    /// when the worker runs them. Without them, a worker keeps the settings that it has.
+    /// </summary>
+    public string? WorkerSettings { get; set; }
+
     /// <summary>The name of the node's <see cref="NodePool"/>, set by the user; null for none.</summary>
     public string? Pool { get; set; }
 

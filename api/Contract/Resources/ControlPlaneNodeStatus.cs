@@ -60,6 +60,12 @@ public sealed record ControlPlaneNodeStatus
     /// </summary>
     public string? PoolKubeletId { get; set; }
 
+    /// <summary>Identifies the settings from the ControlPlane that a worker has committed; null on control-plane nodes.</summary>
+    public string? WorkerSettingsId { get; set; }
+
+    /// <summary>Identifies the settings from the ControlPlane that a worker is applying or has given up; null if there are none.</summary>
+    public string? PendingWorkerSettingsId { get; set; }
+
     /// <summary>The version and source of the node's kubelet; null until cpctl's systemd unit has started it.</summary>
     public KubeletStatus? Kubelet { get; set; }
 

@@ -42,6 +42,9 @@ public sealed record ControlPlaneStatus
 
     public IReadOnlyList<NodeRevision> Nodes { get; set; } = [];
 
+    /// <summary>The changes that are no part of a revision; null until the operator has decided on all of them.</summary>
+    public IReadOnlyList<RolloutLine>? Rollouts { get; set; }
+
     public EtcdClusterStatus? Etcd { get; set; }
 
     public DateTimeOffset? SoonestCertificateExpiry { get; set; }

@@ -65,6 +65,9 @@ public static class ConditionReasons
 
     public const string DrainBlocked = "DrainBlocked";
 
+    // RolloutsComplete (which also uses Starting, RollingOut, Paused and PoolNotApplied)
+    public const string ChangeFailed = "ChangeFailed";
+
     // UpdateAvailable (which also uses Starting and IndexUnusable)
     public const string ReleaseAvailable = "ReleaseAvailable";
     public const string ReleaseInstalling = "ReleaseInstalling";
@@ -80,6 +83,8 @@ public static class ConditionReasons
     public const string OutsideWindow = "OutsideWindow";
     public const string RemovedApiInUse = "RemovedApiInUse";
     public const string KubeletsBehind = "KubeletsBehind";
+    public const string WorkersBehind = "WorkersBehind";
+    public const string NotVerified = "NotVerified";
 
     // SpecValid
     public const string Invalid = "Invalid";

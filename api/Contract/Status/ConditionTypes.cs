@@ -34,6 +34,12 @@ public static class ConditionTypes
     /// </summary>
     public const string NodePoolsApplied = "NodePoolsApplied";
 
+    /// <summary>
+    /// Workers, pools, kube-proxy and DNS have their present settings. The condition also shows workers that the leading operator gives
+    /// them turns: an operator of an earlier release drops it.
+    /// </summary>
+    public const string RolloutsComplete = "RolloutsComplete";
+
     /// <summary>There is a newer patch release; only with spec.updates.</summary>
     public const string UpdateAvailable = "UpdateAvailable";
 

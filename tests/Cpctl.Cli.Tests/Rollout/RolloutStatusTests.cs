@@ -50,6 +50,51 @@ public sealed class RolloutStatusTests : IDisposable
         Assert.Contains("unknown flag", (string?)_simulation.Json["nodes"]![0]!["why"], StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("rollingOut", "RollingOut", 1, "rollingOut", 0)]
+    [InlineData("failed", "ChangeFailed", 1, "failed", 1)]
+    [InlineData("failed", "ChangeFailed", 0, "pending", 0)]
+    public async Task Show_ControlPlaneIsDoneAndWorkersAreNot_IsNotComplete(
+        string line,
+        string reason,
+        int seen,
+        string phase,
+        int exitCode
+    )
+    {
+        _simulation.Put("AsExpected", "False", "every node runs revision 5", latest: 5);
+        _simulation.PutNode("cp1", target: 5, runs: 5);
+        var cluster = _simulation.ControlPlane;
+        cluster.Status!.Conditions =
+        [
+            .. cluster.Status.Conditions,
+            new()
+            {
+                Type = "RolloutsComplete",
+                Status = "False",
+                Reason = reason,
+            },
+        ];
+        cluster.Status.Rollouts =
+        [
+            new()
+            {
+                Name = "workers",
+                Phase = line,
+                Message = "w1",
+                Total = 3,
+                ObservedGeneration = seen,
+            },
+        ];
+        _simulation.Api.Put(ResourceTypes.ControlPlanes, cluster);
+
+        Assert.Equal(exitCode, await ShowAsync(OutputFormat.Json));
+        Assert.Equal((phase, line), ((string?)_simulation.Json["phase"], (string?)_simulation.Json["changes"]![0]!["phase"]));
+
+        await ShowAsync();
+        Assert.Matches(@"\nworkers +[a-z ]+ 0/3 +w1\n", _simulation.Output.ToString());
+    }
+
     [Fact]
     public async Task Show_SpecIsInvalid_BlamesNoRevision()
     {

@@ -63,6 +63,12 @@ public sealed class ReturnedControlPlaneTests
         Assert.Equal("10.0.0.10", (string?)merged!["spec"]!["virtualIP"]?["address"]);
     }
 
+    [Theory]
+    [InlineData("""{"kubelet":{"source":{"type":"Image"}}}""", "{}", """{"source":{"type":"Image"}}""")]
+    [InlineData("{}", """{"kubelet":{"maxPods":50,"source":{"type":"Image"}}}""", """{"maxPods":50}""")]
+    public void Merge_KubeletSourceChangedSince_KeepsThePresentOne(string present, string backup, string kubelet) =>
+        Assert.Equal(kubelet, Merge($$"""{"spec":{{present}} }""", $$"""{"spec":{{backup}} }""")!["spec"]!["kubelet"]!.ToJsonString());
+
     [Fact]
     public void Merge_SameSettings_NoNewGeneration()
     {

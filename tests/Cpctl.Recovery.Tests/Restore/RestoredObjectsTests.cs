@@ -93,13 +93,17 @@ public sealed class RestoredObjectsTests
         var edited = Edit(
             "/registry/cpctl.dev/controlplanenodes/w1",
             """
-            {"metadata":{"name":"w1"},"spec":{"targetRevision":7,"role":"worker","ip":"10.0.0.5","leave":true,"replacedBy":"w2","restart":{"id":"a"},"reboot":{"id":"c"},"drain":{"state":"Done"},"renewCertificates":{"id":"b"},"retry":2}}
+            {"metadata":{"name":"w1"},"spec":{"targetRevision":7,"role":"worker","ip":"10.0.0.5","leave":true,"replacedBy":"w2","restart":{"id":"a"},"reboot":{"id":"c"},"drain":{"state":"Done"},"renewCertificates":{"id":"b"},"retry":2,"poolMachine":{"id":"m"},"workerSettings":"{}"}}
             """
         );
 
         Assert.True(
             JsonNode.DeepEquals(
-                JsonNode.Parse("""{"metadata":{"name":"w1"},"spec":{"targetRevision":7,"role":"worker","ip":"10.0.0.5"}}"""),
+                JsonNode.Parse(
+                    """
+                    {"metadata":{"name":"w1","annotations":{"cpctl.dev/restored":"true"}},"spec":{"targetRevision":7,"role":"worker","ip":"10.0.0.5"}}
+                    """
+                ),
                 edited
             ),
             edited?.ToJsonString()

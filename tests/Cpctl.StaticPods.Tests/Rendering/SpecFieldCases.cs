@@ -245,6 +245,7 @@ internal static class SpecFieldCases
             ["encryption.kms.name"] = Kms(kms => kms.Name = "vault", "name: vault"),
             ["encryption.kms.endpoint"] = Kms(kms => kms.Endpoint = "unix:///srv/kms/plugin.sock", "path: /srv/kms"),
             ["encryption.kms.timeout"] = Kms(kms => kms.Timeout = "7s", "timeout: 7s"),
+            ["rollout.maxUnavailable"] = new(s => s.Rollout.MaxUnavailable = 3, [], null),
             ["rollout.paused"] = new(s => s.Rollout.Paused = true, [], null),
             ["rollout.verifyTimeout"] = new(s => s.Rollout.VerifyTimeout = "9m", [Settings], "verifyTimeout: 9m"),
             ["rollout.minReadySeconds"] = new(s => s.Rollout.MinReadySeconds = 17, [Settings], "minReadySeconds: 17"),

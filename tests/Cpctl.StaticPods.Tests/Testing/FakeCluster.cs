@@ -215,6 +215,7 @@ internal sealed class FakeCluster
             using var controller = new NodePoolController(
                 Kubernetes,
                 caches,
+                Progress.Waves,
                 Facts.ClusterId,
                 Time,
                 NullLogger<NodePoolController>.Instance

@@ -51,6 +51,22 @@ public sealed class KubeletProgramSimulationTests : IDisposable
     }
 
     [Fact]
+    public async Task OwnKubelet_TooOldForTheCluster_GoesBackToTheImage()
+    {
+        await _node.AfterFirstRevisionAsync();
+        var image = Offer(Simulation.First, "v1.20.3");
+        await _node.ConvergeAsync();
+        var second = Revision.After(Simulation.First, RevisionRenderer.Render(TestSpecs.Spec("v1.22.0"), TestSpecs.Facts));
+        _node.Offer(Revision.After(second, RevisionRenderer.Render(TestSpecs.Spec("v1.23.0"), TestSpecs.Facts)));
+
+        await _node.UntilAsync(() => _node.State.Failed == 3);
+        await _node.ConvergeAsync();
+
+        Assert.Contains("the machine's own kubelet is too old", _node.State.FailureReason, StringComparison.Ordinal);
+        Assert.Equal(image, _node.Report!.Node.Status!.Kubelet!.Image);
+    }
+
+    [Fact]
     public async Task NewKubelet_ImageHasNone_NothingIsRestarted()
     {
         await _node.AfterFirstRevisionAsync();

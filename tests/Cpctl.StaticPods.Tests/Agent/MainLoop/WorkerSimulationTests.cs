@@ -143,6 +143,38 @@ public sealed class WorkerSimulationTests : IDisposable
         Assert.Equal(PoolKubelet.IdOf("""{"maxPods":50}"""), _staged.TryLoad(2)!.PoolKubeletId);
     }
 
+    [Fact]
+    public async Task Follow_OperatorGivesTurns_KeepsItsSettingsUntilOthersAreAssigned()
+    {
+        await StageFirstAsync();
+        var changed = ControlPlane("v1.20.2", running: "v1.20.2");
+        changed.Spec.Kubelet = new KubeletSpec { Configuration = new JsonObject { ["maxPods"] = 50 } };
+        changed.Spec.Images.Cpctl = "registry.example/cpctl:2";
+        changed.Status!.Conditions = [new Condition { Type = "RolloutsComplete" }];
+        _api.Follow(changed);
+        Assert.Equal(1, _api.Node!.Spec.TargetRevision);
+
+        var settings = WorkerSettings.Write(changed.Spec, "");
+        await ReportAsync(new ControlPlaneNodeSpec { WorkerSettings = settings });
+        _api.Follow(changed);
+
+        var expected = RevisionRenderer.RenderWorker(changed.Spec, new(TestSpecs.Node.ClusterId, TestSpecs.Node.Endpoint, ""));
+        Assert.Equal(expected.Hash, (await _api.GetRevisionAsync(2, TestContext.Current.CancellationToken)).Content.Hash);
+        var status = await ReportAsync(new ControlPlaneNodeSpec { WorkerSettings = settings });
+        Assert.Equal(WorkerSettings.IdOf(settings), status.PendingWorkerSettingsId);
+        Assert.Equal(WorkerSettings.IdOf(WorkerSettings.Write(ControlPlane("v1.20.2", null).Spec, "")), status.WorkerSettingsId);
+    }
+
+    [Fact]
+    public async Task PatchStatusAsync_ObjectFromABackup_KeepsThePoolSettingsThatItRuns()
+    {
+        _memory.Update(state => state with { PoolKubelet = """{"maxPods":60}""" });
+
+        await ReportAsync(new ControlPlaneNodeSpec { PoolKubelet = """{"maxPods":50}""" }, PoolKubelet.RestoredAnnotation);
+
+        Assert.Equal("""{"maxPods":60}""", _memory.State.PoolKubelet);
+    }
+
     /// <summary>Before it has heard of its pool, it would take the pool's registries away.</summary>
     [Fact]
     public async Task Registries_OfClusterAndPool_AreKnownWithTheFirstAnswer()
@@ -180,6 +212,15 @@ public sealed class WorkerSimulationTests : IDisposable
         await Assert.ThrowsAsync<InvalidDataException>(() => _api.GetRevisionAsync(9, TestContext.Current.CancellationToken));
 
     public void Dispose() => _root.Delete(recursive: true);
+
+    private async Task<ControlPlaneNodeStatus> ReportAsync(ControlPlaneNodeSpec assigned, params string[] annotations)
+    {
+        var metadata = new ObjectMeta { Name = TestSpecs.Node.Name, Annotations = annotations.ToDictionary(key => key, _ => "true") };
+        _kubernetes.Put(ResourceTypes.ControlPlaneNodes, new ControlPlaneNode { Metadata = metadata, Spec = assigned });
+        var patch = new JsonObject { ["status"] = new JsonObject { ["lastGoodRevision"] = 1L } };
+        await _api.PatchStatusAsync(patch, TestContext.Current.CancellationToken);
+        return _kubernetes.Get(ResourceTypes.ControlPlaneNodes, null, TestSpecs.Node.Name).Status!;
+    }
 
     private async Task StageFirstAsync()
     {

@@ -20,6 +20,8 @@ public class ControlPlaneStatusTests
     public async Task Reconcile_AllIsWell_SaysSo()
     {
         await _cluster.WellAsync();
+        await _cluster.ReconcilePoolsAsync();
+        _cluster.Progress.Waves.Publish(WaveSource.Addons, []);
         await _cluster.ReconcileStatusAsync();
 
         var status = _cluster.ControlPlane.Status!;
@@ -30,6 +32,7 @@ public class ControlPlaneStatusTests
                 "Degraded=False",
                 "Upgradeable=True",
                 "EtcdConsistent=Unknown",
+                "RolloutsComplete=True",
                 "SpecValid=True",
                 "Ready=True",
                 "Stalled=False",

@@ -9,6 +9,7 @@ using Cpctl.Pki.Sealing;
 using Cpctl.StaticPods.Tests.Machines.Configuration;
 using Cpctl.StaticPods.Tests.Machines.Drains;
 using Cpctl.StaticPods.Tests.Rendering;
+using Cpctl.StaticPods.Tests.Rollouts;
 using Cpctl.StaticPods.Tests.Testing;
 using static Cpctl.Api.Contract.Status.MachinePhases;
 
@@ -24,7 +25,12 @@ public sealed class MachineRolloutTests
 
     public MachineRolloutTests()
     {
-        _cluster.Kubernetes.Put(ResourceTypes.ControlPlanes, _cluster.ControlPlane with { Status = new() { Version = "v1.20.2" } });
+        var status = new ControlPlaneStatus
+        {
+            Version = "v1.20.2",
+            Conditions = [Waves.SpecValid(_cluster.ControlPlane.Metadata.Generation)],
+        };
+        _cluster.Kubernetes.Put(ResourceTypes.ControlPlanes, _cluster.ControlPlane with { Status = status });
         foreach (var name in new[] { "w1", "w2" })
         {
             var machine = MachineReport.Untouched.Status;

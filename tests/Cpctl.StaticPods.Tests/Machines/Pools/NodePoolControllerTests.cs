@@ -5,6 +5,7 @@ using Cpctl.Api.Contract.Status;
 using Cpctl.StaticPods.NodeObjects;
 using Cpctl.StaticPods.Rendering;
 using Cpctl.StaticPods.Tests.Rendering;
+using Cpctl.StaticPods.Tests.Rollouts;
 using Cpctl.StaticPods.Tests.Testing;
 
 namespace Cpctl.StaticPods.Tests.Machines.Pools;
@@ -184,7 +185,11 @@ public sealed class NodePoolControllerTests
                 {
                     Kubelet = new KubeletSpec { Source = new KubeletSourceSpec { Type = KubeletSourceSpec.ImageType } },
                 },
-                Status = new ControlPlaneStatus { Version = servers },
+                Status = new ControlPlaneStatus
+                {
+                    Version = servers,
+                    Conditions = [Waves.SpecValid(_cluster.ControlPlane.Metadata.Generation)],
+                },
             }
         );
 

@@ -1,5 +1,6 @@
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Contract.Status;
+using Cpctl.Api.Kubernetes;
 using Cpctl.StaticPods.Rollouts;
 using Cpctl.StaticPods.Tests.Updates.Releases;
 using Cpctl.Updates.Automatic;
@@ -204,6 +205,29 @@ public sealed class UpdateProgressTests
         var next = UpdateDecision.Next(Of(Begun()) with { Verification = new([Logs with { IsExcused = true }], 1, default) });
 
         Assert.Equal((0, "logs/w1"), (next.Target!.Verified, next.Target.KnownProblems.Single()));
+    }
+
+    [Fact]
+    public async Task Verification_CannotRun_HoldsTheUpdateAndBecomesNoKnownProblem()
+    {
+        var verifier = new UpdateVerifier(_ => throw new KubernetesTransportException("no answer", null), TimeProvider.System);
+        var result = await verifier.RunAsync(new(null, null, 0), _ => false, TestContext.Current.CancellationToken);
+
+        var next = UpdateDecision.Next(Of(Begun()) with { Verification = result with { Attempts = 9, Elapsed = 2 * Limit } });
+
+        Assert.Equal((null, ConditionReasons.NotVerified), (next.Target!.Verified, next.Blocked?.Reason));
+        Assert.Empty(next.Target.KnownProblems);
+    }
+
+    [Fact]
+    public void Update_AWorkerLacksTheRelease_DoesNotFinish()
+    {
+        var situation = Of(Begun(target => target with { CompletedAt = Now, Verified = 0 }));
+
+        var next = UpdateDecision.Next(situation with { WorkersBehind = "w1 is not Ready" });
+
+        Assert.Equal((null, ConditionReasons.WorkersBehind), (next.Target!.FinishedAt, next.Blocked?.Reason));
+        Assert.NotNull(UpdateDecision.Next(situation).Target!.FinishedAt);
     }
 
     private static UpdatesStatus Begun(Func<UpdateTarget, UpdateTarget>? change = null) =>

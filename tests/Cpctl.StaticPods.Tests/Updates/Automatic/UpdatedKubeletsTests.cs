@@ -2,6 +2,8 @@ using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Contract.Status;
 using Cpctl.Machines.Pools;
 using Cpctl.StaticPods.Rendering;
+using Cpctl.StaticPods.Rollouts;
+using Cpctl.StaticPods.Tests.Rollouts;
 using Cpctl.Updates.Automatic;
 
 namespace Cpctl.StaticPods.Tests.Updates.Automatic;
@@ -31,9 +33,9 @@ public sealed class UpdatedKubeletsTests
     [InlineData(Old, Old, AgentPhases.Failed, 0, "cp1", null)]
     [InlineData(New, Old, AgentPhases.Applying, 0, "cp1", null)]
     [InlineData(New, Old, AgentPhases.Failed, 0, "cp1", "kubelet v1.30.3 failed on cp1: it ended")]
-    [InlineData(New, Old, AgentPhases.Failed, 60, null, null)]
+    [InlineData(New, Old, AgentPhases.Applying, 60, "cp1", null)]
     [InlineData(New, New, AgentPhases.Ready, 0, null, null)]
-    public void Outcome_CountsWhatLivingNodesDidWithThisRelease(
+    public void Outcome_CountsWhatNodesDidWithThisRelease(
         string given,
         string runs,
         string phase,
@@ -60,7 +62,7 @@ public sealed class UpdatedKubeletsTests
             new Dictionary<string, Secret>(StringComparer.Ordinal),
             Now
         );
-        return (pool.Step as PoolStep.Give)?.Nodes.Single();
+        return (pool.Step as WaveStep.Give)?.Nodes.Single();
     }
 
     private static ControlPlane Cluster(int verified, bool hold)
@@ -68,6 +70,7 @@ public sealed class UpdatedKubeletsTests
         var controlPlane = Situations.ControlPlane(Situations.Updates with { Hold = hold });
         controlPlane.Spec.Kubelet = new() { Source = new() { Type = KubeletSourceSpec.ImageType } };
         controlPlane.Status!.Version = New;
+        controlPlane.Status.Conditions = [.. controlPlane.Status.Conditions, Waves.SpecValid(controlPlane.Metadata.Generation)];
         var begun = Situations.Begun(Situations.Next);
         return Situations
             .Of(controlPlane, begun with { Target = begun.Target! with { CompletedAt = Now, Verified = verified } })

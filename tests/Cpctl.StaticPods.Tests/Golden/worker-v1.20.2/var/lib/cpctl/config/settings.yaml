@@ -19,3 +19,4 @@ rollout:
 controlPlaneEndpoint: 10.0.0.1:6443
 etcd:
   version: "3.5.30"
+# Settings of this worker: {"apiServer":{"featureGates":{}},"images":{"cpctl":"registry.example/cpctl:0.1.0-abc","pause":null},"kubelet":{},"networking":{"dnsDomain":"cluster.local","podSubnet":"10.244.0.0/16","serviceSubnet":"10.96.0.0/12"},"version":"v1.20.2"}

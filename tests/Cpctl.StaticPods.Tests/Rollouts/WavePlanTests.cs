@@ -1,13 +1,13 @@
-using Cpctl.Machines.Pools;
+using Cpctl.StaticPods.Rollouts;
 
-namespace Cpctl.StaticPods.Tests.Machines.Pools;
+namespace Cpctl.StaticPods.Tests.Rollouts;
 
 /// <summary>
 /// Each node as "name given/runs", "off" when the machine is, "down" when only its kubelet is, "failed" when its agent went back; the pool
 /// wants the settings "new".
 /// </summary>
 [Trait("Category", "Unit")]
-public sealed class PoolPlanTests
+public sealed class WavePlanTests
 {
     [Theory]
     [InlineData("the first one goes alone", 3, "w1 old/old; w2 old/old; w3 old/old", "Give w1")]
@@ -50,14 +50,16 @@ public sealed class PoolPlanTests
         "Give w1"
     )]
     [InlineData("the first control-plane node is not back yet", 1, "cp1 new/- off; cp2 new/old; w1 old/old", "Wait")]
+    [InlineData("a node that another wave changes takes a place", 1, "w1 new/new; w2 old/old occupied; w3 old/old", "Wait")]
+    [InlineData("and is not given a second change", 2, "w1 new/new; w2 old/old occupied; w3 old/old", "Give w3")]
     [InlineData("all have them", 1, "cp1 new/new; w1 new/new off", "Settled")]
     [InlineData("an empty pool", 1, "", "Settled")]
     public void Next_Pool_IsTheRightStep(string why, int maxUnavailable, string nodes, string expected) =>
         Assert.True(expected == Text(Next(maxUnavailable, nodes)), $"{why}: {Text(Next(maxUnavailable, nodes))}");
 
     [Theory]
-    [InlineData("w1 old/old; w2 new/new", "Wait")]
-    [InlineData("w1 bad/old; w2 old/old", "Wait")]
+    [InlineData("w1 old/old; w2 new/new", "Paused")]
+    [InlineData("w1 bad/old; w2 old/old", "Paused")]
     [InlineData("w1 new/new", "Settled")]
     public void Next_Paused_StartsOnNoFurtherNode(string nodes, string expected) =>
         Assert.Equal(expected, Text(Next(1, nodes, isPaused: true)));
@@ -66,10 +68,15 @@ public sealed class PoolPlanTests
     public void Next_Failure_IsToldWithItsReason() =>
         Assert.Equal("w1 went back to its previous settings: it starts no pod", Next(1, "w1 new/old failed; w2 old/old").Reason);
 
-    private static PoolStep Next(int maxUnavailable, string nodes, bool isPaused = false) =>
-        PoolPlan.Next("new", maxUnavailable, isPaused, [.. nodes.Split("; ", StringSplitOptions.RemoveEmptyEntries).Select(Node)]);
+    private static WaveStep Next(int maxUnavailable, string nodes, bool isPaused = false) =>
+        WavePlan.Next(
+            "new",
+            maxUnavailable,
+            isPaused ? new WaveStep.Paused("paused") : null,
+            [.. nodes.Split("; ", StringSplitOptions.RemoveEmptyEntries).Select(Node)]
+        );
 
-    private static PoolMember Node(string text)
+    private static WaveMember Node(string text)
     {
         var parts = text.Split(' ', '/');
         return new(
@@ -80,8 +87,11 @@ public sealed class PoolPlanTests
             !parts.Contains("off") && !parts.Contains("down"),
             !parts.Contains("off"),
             parts.Contains("failed") ? "it starts no pod" : null
-        );
+        )
+        {
+            IsOccupied = parts.Contains("occupied"),
+        };
     }
 
-    private static string Text(PoolStep step) => step is PoolStep.Give give ? $"Give {string.Join(", ", give.Nodes)}" : step.GetType().Name;
+    private static string Text(WaveStep step) => step is WaveStep.Give give ? $"Give {string.Join(", ", give.Nodes)}" : step.GetType().Name;
 }

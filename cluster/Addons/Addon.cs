@@ -1,0 +1,35 @@
+using System.Text.Json.Nodes;
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Cluster.KubeProxy;
+
+namespace Cpctl.Cluster.Addons;
+
+/// <summary>A workload that cpctl renders from the spec and rolls out.</summary>
+/// <param name="Name">The name of its line in <c>cpctl rollout status</c>.</param>
+/// <param name="Set">The name of its manifest set.</param>
+/// <param name="Kind">The workload's kind.</param>
+/// <param name="Workload">The workload's name.</param>
+/// <param name="ConfigMap">The ConfigMap that shows its configuration. Pods of earlier releases and of kubeadm mount it.</param>
+/// <param name="Selector">Selects its pods.</param>
+internal sealed record Addon(string Name, string Set, string Kind, string Workload, string ConfigMap, string Selector)
+{
+    public const string Namespace = KubeProxyManifests.Namespace;
+
+    public static Addon KubeProxy { get; } =
+        new(RolloutLine.KubeProxy, ManifestsReference.KubeProxy, "DaemonSet", "kube-proxy", "kube-proxy", "k8s-app=kube-proxy");
+
+    public static Addon Dns { get; } =
+        new(RolloutLine.Dns, ManifestsReference.Dns, "Deployment", "coredns", "cpctl-coredns", "k8s-app=kube-dns");
+
+    /// <summary>Whether the operator replaces the pods itself. A Deployment starts each new pod before it stops an old one.</summary>
+    public bool IsDaemonSet => Kind == "DaemonSet";
+
+    /// <summary>A manifest that only identifies the workload.</summary>
+    public JsonObject Reference =>
+        new()
+        {
+            ["apiVersion"] = "apps/v1",
+            ["kind"] = Kind,
+            ["metadata"] = new JsonObject { ["name"] = Workload, ["namespace"] = Namespace },
+        };
+}

@@ -1,0 +1,94 @@
+using System.Text.Json.Nodes;
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Kubernetes;
+using Cpctl.Api.Kubernetes.Runtime;
+using Cpctl.Cluster.Manifests;
+using Cpctl.StaticPods.Caches;
+using Cpctl.StaticPods.Rollouts;
+using Microsoft.Extensions.Logging;
+
+namespace Cpctl.Cluster.Addons;
+
+/// <summary>
+/// Drives the rollouts of kube-proxy and DNS: it replaces kube-proxy's pods in turns, reports the progress, and has the manifests
+/// controller apply each new state. Runs in the leading operator.
+/// </summary>
+public sealed class AddonController : ControlPlaneController
+{
+    private static readonly TimeSpan Debounce = TimeSpan.FromMilliseconds(250);
+
+    /// <summary>The poll interval during a change. Pods are not cached, because they are many and rarely matter.</summary>
+    private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(2);
+
+    private static readonly TimeSpan PausedInterval = TimeSpan.FromSeconds(20);
+    private static readonly TimeSpan ResyncInterval = TimeSpan.FromMinutes(5);
+
+    private readonly IKubernetesClient _client;
+    private readonly AddonRollouts _rollouts;
+    private readonly WaveBoard _board;
+    private readonly Action _apply;
+    private string _requested = "";
+
+    /// <param name="caches">The caller runs these.</param>
+    /// <param name="apply">Makes the manifests controller reconcile.</param>
+    public AddonController(
+        IKubernetesClient client,
+        ClusterCaches caches,
+        AddonRollouts rollouts,
+        WaveBoard board,
+        Action apply,
+        TimeProvider time,
+        ILogger<AddonController> logger
+    )
+        : base("addons", caches.ControlPlanes, Debounce, time, logger)
+    {
+        (_client, _rollouts, _board, _apply) = (client, rollouts, board, apply);
+        Follow(caches.ControlPlanes, change => !Equals(WaveHold.Inputs(change.Previous), WaveHold.Inputs(change.Object)));
+        Follow(caches.Nodes, OwnSets.DependOn);
+        Follow(caches.KubeNodes, OwnSets.DependOn);
+        Read(caches.RevisionSecrets);
+    }
+
+    /// <summary>Reconciles soon, because the workloads may have changed.</summary>
+    public void Refresh() => Enqueue();
+
+    protected override async Task<ReconcileResult> ReconcileAsync(ControlPlane controlPlane, CancellationToken cancellationToken)
+    {
+        var decisions = await _rollouts.DecideAsync(controlPlane, cancellationToken);
+        RolloutLine[] lines = [.. decisions.Select(decision => decision.Line).OfType<RolloutLine>()];
+        _board.Publish(WaveSource.Addons, lines);
+
+        // Each state is requested once. The manifests controller retries a refused object with its own back-off.
+        var request = string.Join('\n', decisions.Select(decision => $"{decision.Unapplied} {decision.Sets is [{ Set: null }]}"));
+        if (request != _requested)
+            _apply();
+        _requested = request;
+
+        foreach (var pod in decisions.SelectMany(decision => decision.Replace))
+            await ReplaceAsync(pod, cancellationToken);
+
+        var onTrial = decisions.Where(decision => decision.IsOnTrial).ToArray();
+        return ReconcileResult.After(
+            onTrial.Length == 0 ? ResyncInterval
+            : Array.TrueForAll(onTrial, decision => decision.Line?.Phase == RolloutLine.Paused) ? PausedInterval
+            : PollInterval
+        );
+    }
+
+    private async Task ReplaceAsync(Pod pod, CancellationToken cancellationToken)
+    {
+        var eviction = new PodEviction
+        {
+            Metadata = new ObjectMeta { Name = pod.Metadata.Name, Namespace = pod.Metadata.Namespace },
+            DeleteOptions = new JsonObject { ["preconditions"] = new JsonObject { ["uid"] = pod.Metadata.Uid } },
+        };
+        try
+        {
+            await _client.CreateAsync(ResourceTypes.Evictions(pod.Metadata.Name!), eviction, cancellationToken);
+        }
+        catch (KubernetesApiException e) when (e.IsNotFound || e.IsConflict)
+        {
+            // The pod is gone already.
+        }
+    }
+}

@@ -1,0 +1,54 @@
+using System.Text.Json.Nodes;
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Cluster.Manifests;
+using Cpctl.StaticPods.Rollouts;
+
+namespace Cpctl.Cluster.Addons;
+
+/// <summary>
+/// Turns the steps of <see cref="WavePlan"/> into the state of an add-on's workload. Invariants: the pod template does not change while the
+/// wave is held; a template that fails on one node is replaced by the previous one, and is not tried again until a user asks. Pure.
+/// </summary>
+internal static class AddonPlan
+{
+    /// <param name="wanted">The state that is rendered from the spec.</param>
+    /// <param name="live">The workload; null if there is none.</param>
+    /// <param name="members">The pods; only read while the wanted template is on trial.</param>
+    public static (AddonState State, WaveStep Step) Next(
+        Addon addon,
+        ControlPlane cluster,
+        AddonState wanted,
+        JsonObject? live,
+        IReadOnlyList<WaveMember> members
+    )
+    {
+        var present = live is null ? wanted : AddonState.Live(live) with { IsPaused = false };
+        var attempt = $"{wanted.Id}/{cluster.Metadata.Annotations?.GetValueOrDefault(RolloutLine.RetryAnnotation)}";
+        var hold = WaveHold.OfSpec(cluster);
+        if (present.Id == wanted.Id && present.Previous is null)
+            return (wanted, new WaveStep.Settled());
+        if (present.FailedAttempt == attempt)
+            return (present, Stopped(present.Failure));
+
+        var pauses = !addon.IsDaemonSet && present.Previous is not null && hold is not null;
+        if (present.Id != wanted.Id)
+        {
+            // If no pod serves, there is nothing to protect and nothing to fall back to.
+            return hold is not null ? (present with { IsPaused = pauses }, hold)
+                : present is { Previous: null, FailedAttempt: null } && WorkloadPods.Of(live!)!.Available == 0
+                    ? (wanted, new WaveStep.Settled())
+                : (wanted with { Previous = present.Previous ?? present.Template }, new WaveStep.Wait("the first pod changes"));
+        }
+
+        var batch = addon.IsDaemonSet ? WavePlan.BatchOf(cluster.Spec.Rollout, members.Count) : 1;
+        return WavePlan.Next(wanted.Id, batch, hold, members) switch
+        {
+            WaveStep.Settled settled => (wanted, settled),
+            WaveStep.Stopped stopped => (new AddonState(present.Previous!, null, attempt, stopped.Reason), Stopped(stopped.Reason)),
+            var step => (wanted with { Previous = present.Previous, IsPaused = pauses }, step),
+        };
+    }
+
+    private static WaveStep.Stopped Stopped(string? failure) =>
+        new($"{failure} (correct the spec, or run `cpctl rollout retry` when the cause is gone)");
+}

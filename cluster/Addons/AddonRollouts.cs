@@ -1,0 +1,106 @@
+using System.Text.Json.Nodes;
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Contract.Status;
+using Cpctl.Api.Kubernetes;
+using Cpctl.Cluster.Manifests;
+using Cpctl.StaticPods.Rollouts;
+
+namespace Cpctl.Cluster.Addons;
+
+/// <summary>Observes kube-proxy and DNS, and decides which objects are applied for them. It writes nothing and keeps no state.</summary>
+/// <param name="nodes">Lists all Nodes.</param>
+/// <param name="kubeProxy">Renders kube-proxy; null while it must stay as it is.</param>
+/// <param name="dns">Renders DNS in the same way.</param>
+public sealed class AddonRollouts(
+    IKubernetesClient client,
+    Func<IReadOnlyList<KubeNode>> nodes,
+    Func<ControlPlane, CancellationToken, Task<ManifestSet?>> kubeProxy,
+    Func<ControlPlaneSpec, ManifestSet?> dns,
+    TimeProvider time
+)
+{
+    /// <summary>Returns the manifest sets for the manifests controller.</summary>
+    public async Task<IReadOnlyList<LoadedManifestSet>> ReadSetsAsync(ControlPlane controlPlane, CancellationToken cancellationToken) =>
+        [.. (await DecideAsync(controlPlane, cancellationToken)).SelectMany(decision => decision.Sets)];
+
+    internal async Task<AddonDecision[]> DecideAsync(ControlPlane controlPlane, CancellationToken cancellationToken) =>
+        [
+            await DecideAsync(Addon.KubeProxy, controlPlane, await kubeProxy(controlPlane, cancellationToken), cancellationToken),
+            await DecideAsync(Addon.Dns, controlPlane, dns(controlPlane.Spec), cancellationToken),
+        ];
+
+    private async Task<AddonDecision> DecideAsync(Addon addon, ControlPlane cluster, ManifestSet? set, CancellationToken cancellationToken)
+    {
+        var live = await client.TryGetAsync(addon.Reference, cancellationToken);
+        if (set is { Objects.Count: 0 })
+        {
+            var isOwn = (string?)live?["metadata"]?["labels"]?[AppliedObject.Label] == addon.Set;
+            return isOwn && WaveHold.OfSpec(cluster) is { } hold
+                ? new([new(addon.Set, null, $"{addon.Set} is not removed yet: {hold.Reason}")], Line(hold, 0, 0))
+                : new([], null);
+        }
+
+        if (set is null || WaveHold.Judgement(cluster) == ConditionStatus.False)
+            return new(OwnSets.Loaded(addon.Set, null), Line(new WaveStep.Wait("it waits for a valid spec and its revision"), 0, 0));
+
+        var wanted = AddonState.Rendered(set.Objects.Single(obj => (string?)obj["kind"] == addon.Kind));
+        var present = live is null ? null : AddonState.Live(live);
+        var isOnTrial = present?.Previous is not null && present.Id == wanted.Id;
+        var pods = isOnTrial ? await client.ListAllAsync(ResourceTypes.Pods, Addon.Namespace, addon.Selector, cancellationToken) : [];
+        var limit = GoDuration.Parse(cluster.Spec.Rollout.VerifyTimeout);
+        var members = isOnTrial ? AddonMembers.Of(addon, wanted.Id!, pods, nodes(), limit, time.GetUtcNow()) : [];
+        var (state, step) = AddonPlan.Next(addon, cluster, wanted, live, members);
+
+        var total = isOnTrial ? members.Count : (live is null ? null : WorkloadPods.Of(live))?.Desired ?? 0;
+        var updated = step is WaveStep.Settled ? total : members.Count(member => member.Has(wanted.Id));
+        if (step is WaveStep.Settled && cluster.Status?.Version != cluster.Spec.Version)
+            step = new WaveStep.Wait("its version follows the API servers'");
+
+        // The ConfigMap changes last, because pods that mount it would read it when they restart.
+        var kept =
+            state == wanted
+                ? null
+                : await client.TryGetAsync(ResourceTypes.ConfigMaps, Addon.Namespace, addon.ConfigMap, cancellationToken);
+        return new(OwnSets.Loaded(addon.Set, set with { Objects = [.. set.Objects.Select(Adapt)] }), Line(step, updated, total))
+        {
+            Unapplied = state.Key == present?.Key ? null : $"{addon.Name} {state.Key}",
+            IsOnTrial = state.Previous is not null,
+            Replace =
+                addon.IsDaemonSet && step is WaveStep.Give give && IsObserved(live!)
+                    ? [.. pods.Where(pod => give.Nodes.Contains(pod.Spec?.NodeName, StringComparer.Ordinal))]
+                    : [],
+        };
+
+        RolloutLine Line(WaveStep of, int done, int all) => WaveBoard.Line(addon.Name, cluster, of, done, all, []);
+
+        JsonObject Adapt(JsonObject obj) =>
+            (string?)obj["kind"] == addon.Kind ? state.On(addon, obj)
+            : (string?)obj["kind"] == "ConfigMap" && kept?.Data is { } data ? WithData(obj, data)
+            : obj;
+    }
+
+    /// <summary>Whether the workload's controller has seen the present template. Before that, it would recreate a pod as it was.</summary>
+    private static bool IsObserved(JsonObject workload) =>
+        ((long?)workload["status"]?["observedGeneration"] ?? 0) >= ((long?)workload["metadata"]?["generation"] ?? 0);
+
+    private static JsonObject WithData(JsonObject configMap, IEnumerable<KeyValuePair<string, string>> data)
+    {
+        var copy = configMap.DeepClone().AsObject();
+        copy["data"] = new JsonObject(data.Select(file => KeyValuePair.Create(file.Key, (JsonNode?)file.Value)));
+        return copy;
+    }
+}
+
+/// <summary>What happens next with one add-on.</summary>
+/// <param name="Sets">What the manifests controller applies.</param>
+/// <param name="Line">The add-on's progress; null if cpctl does not run it.</param>
+internal sealed record AddonDecision(IReadOnlyList<LoadedManifestSet> Sets, RolloutLine? Line)
+{
+    /// <summary>Identifies the state that has yet to be applied; null if the workload is in it.</summary>
+    public string? Unapplied { get; init; }
+
+    public bool IsOnTrial { get; init; }
+
+    /// <summary>The pods whose turn it is to be replaced.</summary>
+    public IReadOnlyList<Pod> Replace { get; init; } = [];
+}

@@ -1,0 +1,89 @@
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Cluster.Manifests;
+
+namespace Cpctl.Cluster.Addons;
+
+/// <summary>
+/// The state of an add-on's rollout. It is stored in annotations of the workload, so it changes together with the pod template, and only
+/// those who may change the pods can change what they fall back to.
+/// </summary>
+/// <param name="Template">The pod template.</param>
+/// <param name="Previous">The template to fall back to; null unless <paramref name="Template"/> is on trial.</param>
+/// <param name="FailedAttempt">Identifies the template and the retry that failed; null if none did.</param>
+/// <param name="Failure">Why that attempt failed.</param>
+internal sealed record AddonState(JsonObject Template, JsonObject? Previous = null, string? FailedAttempt = null, string? Failure = null)
+{
+    /// <summary>The pod annotation that identifies the template as cpctl rendered it.</summary>
+    public const string IdAnnotation = "cpctl.dev/template";
+
+    private const string PreviousAnnotation = "cpctl.dev/previous-template";
+    private const string AttemptAnnotation = "cpctl.dev/failed-attempt";
+    private const string FailureAnnotation = "cpctl.dev/failure";
+
+    /// <summary>The template's id; null if an earlier release or another tool wrote it.</summary>
+    public string? Id => (string?)Template["metadata"]?["annotations"]?[IdAnnotation];
+
+    /// <summary>Whether a Deployment replaces no further pod.</summary>
+    public bool IsPaused { get; init; }
+
+    /// <summary>Equal for two states exactly if the workload need not be applied to get from one to the other.</summary>
+    public (string?, bool, string?, bool) Key => (Id, Previous is null, FailedAttempt, IsPaused);
+
+    /// <summary>The state in which a rendered workload is complete.</summary>
+    public static AddonState Rendered(JsonObject workload)
+    {
+        var template = workload["spec"]!["template"]!.DeepClone().AsObject();
+        var id = OwnSets.Hash(template.ToJsonString());
+        (template["metadata"]!["annotations"] ??= new JsonObject())[IdAnnotation] = id;
+        return new(template);
+    }
+
+    public static AddonState Live(JsonObject workload)
+    {
+        var template = workload["spec"]!["template"]!.DeepClone().AsObject();
+        (template["metadata"] as JsonObject)?.Remove("creationTimestamp");
+        var notes = workload["metadata"]?["annotations"];
+        return new(
+            template,
+            Parse((string?)notes?[PreviousAnnotation]),
+            (string?)notes?[AttemptAnnotation],
+            (string?)notes?[FailureAnnotation]
+        )
+        {
+            IsPaused = (bool?)workload["spec"]!["paused"] == true,
+        };
+    }
+
+    /// <summary>A copy of the rendered workload in this state.</summary>
+    public JsonObject On(Addon addon, JsonObject rendered)
+    {
+        var workload = rendered.DeepClone().AsObject();
+        var (spec, notes) = (workload["spec"]!, workload["metadata"]!["annotations"] ??= new JsonObject());
+        spec["template"] = Template.DeepClone();
+        if (Previous is not null)
+            notes[PreviousAnnotation] = Previous.ToJsonString();
+        if (FailedAttempt is not null)
+            (notes[AttemptAnnotation], notes[FailureAnnotation]) = (FailedAttempt, Failure);
+
+        // Outside a trial the DaemonSet replaces pods itself, which completes a fall-back and lets `kubectl rollout restart` work.
+        if (addon.IsDaemonSet && Previous is not null)
+            spec["updateStrategy"]!["type"] = "OnDelete";
+        if (IsPaused)
+            spec["paused"] = true;
+        return workload;
+    }
+
+    private static JsonObject? Parse(string? text)
+    {
+        try
+        {
+            return text is null ? null : StrictJson.Parse(text) as JsonObject;
+        }
+        catch (JsonException)
+        {
+            return null;
+        }
+    }
+}

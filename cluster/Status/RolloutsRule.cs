@@ -1,0 +1,37 @@
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Contract.Status;
+using Cpctl.Api.Contract.Text;
+
+namespace Cpctl.Cluster.Status;
+
+/// <summary>Decides the RolloutsComplete condition.</summary>
+internal static class RolloutsRule
+{
+    private const string Type = ConditionTypes.RolloutsComplete;
+
+    /// <param name="lines">The value of status.rollouts.</param>
+    /// <param name="generation">The present generation of the spec.</param>
+    public static Verdict Decide(IReadOnlyList<RolloutLine>? lines, long? generation)
+    {
+        if (lines is null)
+            return new(Type, ConditionStatus.Unknown, ConditionReasons.Starting, "the operator has not checked them yet");
+
+        // NodePoolsApplied reports a pool's failure as a problem, so it has a reason of its own here.
+        return Of(ConditionReasons.ChangeFailed, line =>
+            line.Phase == RolloutLine.Failed && !line.Name.StartsWith(RolloutLine.PoolPrefix, StringComparison.Ordinal)
+        )
+            ?? Of(ConditionReasons.PoolNotApplied, line => line.Phase == RolloutLine.Failed)
+            ?? Of(ConditionReasons.Paused, line => line.Phase == RolloutLine.Paused)
+            ?? Of(ConditionReasons.RollingOut, line => line.Phase != RolloutLine.Complete)
+            ?? (
+                lines.Any(line => line.ObservedGeneration != generation)
+                    ? Verdict.False(Type, ConditionReasons.RollingOut, "the operator has not checked them against the present spec yet")
+                    : Verdict.True(Type, ConditionReasons.AsExpected, "workers, pools, kube-proxy and DNS have their settings")
+            );
+
+        Verdict? Of(string reason, Func<RolloutLine, bool> concerns) =>
+            lines.Any(concerns)
+                ? Verdict.False(Type, reason, FewNames.Of(lines.Where(concerns).Select(line => $"{line.Name}: {line.Message}"), "; "))
+                : null;
+    }
+}

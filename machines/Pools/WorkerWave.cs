@@ -1,0 +1,118 @@
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Contract.Status;
+using Cpctl.StaticPods.NodeObjects;
+using Cpctl.StaticPods.Rendering;
+using Cpctl.StaticPods.Rollouts;
+
+namespace Cpctl.Machines.Pools;
+
+/// <summary>
+/// Gives workers the ControlPlane's <see cref="WorkerSettings"/>: after the control plane, one worker of the cluster first, then each
+/// pool's workers by that pool's limit. Pure.
+/// </summary>
+/// <param name="Settings">The text of the desired settings; null while the agent's image is unknown.</param>
+/// <param name="Members">Every worker that is not leaving.</param>
+/// <param name="Step">The next step.</param>
+public sealed record WorkerWave(string? Settings, IReadOnlyList<WaveMember> Members, WaveStep Step)
+{
+    /// <summary>The workers that do not run the settings, or can't show that they do.</summary>
+    public IReadOnlyList<string> Behind
+    {
+        get
+        {
+            var wanted = WorkerSettings.IdOf(Settings);
+            return [.. Members.Where(node => wanted is null || !node.Has(wanted)).Select(node => node.Name).Order(StringComparer.Ordinal)];
+        }
+    }
+
+    /// <param name="cluster">Must carry the effective spec.</param>
+    public static WorkerWave Of(
+        ControlPlane cluster,
+        IReadOnlyList<NodePool> pools,
+        IReadOnlyList<ControlPlaneNode> nodes,
+        IReadOnlyList<KubeNode> kubeNodes,
+        DateTimeOffset now
+    )
+    {
+        var settings = (cluster.Spec.Images.Cpctl ?? cluster.Status?.CpctlImage) is { } image
+            ? WorkerSettings.Write(cluster.Spec, image)
+            : null;
+        var wanted = WorkerSettings.IdOf(settings);
+        var ready = kubeNodes.Where(node => node.IsReady()).Select(node => node.Metadata.Name).ToHashSet(StringComparer.Ordinal);
+        var workers = nodes
+            .Where(node => node.Spec is { Role: NodeRoles.Worker, Leave: not true })
+            .Select(node => (node.Spec.Pool, Member: Member(node, wanted, ready.Contains(node.Metadata.Name), now)))
+            .ToArray();
+        WaveMember[] members = [.. workers.Select(worker => worker.Member)];
+        if (wanted is null)
+            return new(null, members, new WaveStep.Wait("the image of cpctl is not known yet"));
+
+        var step = WavePlan.Next(wanted, members.Length, Hold(cluster, nodes, now), members);
+        if (step is not WaveStep.Give || !members.Any(node => node.Has(wanted) && node.IsReady))
+            return new(settings, members, step);
+
+        var steps = workers
+            .GroupBy(worker => worker.Pool, worker => worker.Member, StringComparer.Ordinal)
+            .OrderBy(pool => pool.Key, StringComparer.Ordinal)
+            .Select(pool => WavePlan.Next(wanted, Limit(pool.Key, pool.Count()), null, [.. pool]))
+            .ToArray();
+        string[] next = [.. steps.OfType<WaveStep.Give>().SelectMany(give => give.Nodes)];
+        return new(settings, members, next.Length > 0 ? new WaveStep.Give(next) : steps.First(one => one is not WaveStep.Settled));
+
+        int Limit(string? name, int count) =>
+            pools.FirstOrDefault(pool => pool.Metadata.Name == name)?.Spec.MaxUnavailable ?? WavePlan.BatchOf(cluster.Spec.Rollout, count);
+    }
+
+    /// <summary>Whether the worker is applying settings from the ControlPlane.</summary>
+    internal static bool IsChanging(ControlPlaneNode node) =>
+        Given(node) != node.Status?.WorkerSettingsId && PoolView.FailureOf(node) is null;
+
+    internal RolloutLine Line(ControlPlane cluster) =>
+        WaveBoard.Line(
+            RolloutLine.Workers,
+            cluster,
+            Step,
+            Members.Count - Behind.Count,
+            Members.Count,
+            Members.Where(node => node.Given != node.Runs && node.Failure is null).Select(node => node.Name)
+        );
+
+    private static string? Given(ControlPlaneNode node) =>
+        WorkerSettings.IdOf(node.Spec.WorkerSettings) ?? node.Status?.PendingWorkerSettingsId ?? node.Status?.WorkerSettingsId;
+
+    private static WaveMember Member(ControlPlaneNode node, string? wanted, bool isReady, DateTimeOffset now)
+    {
+        var answers = !AgentLiveness.IsSilent(node, now);
+
+        // A joining worker and an agent of an earlier release report no settings, and take the proven ones without a turn.
+        var isUnpaced = Given(node) is null;
+        var given = isUnpaced && answers ? wanted : Given(node);
+
+        // Until the agent has heard of a correction, its failure is that of the settings before.
+        var failure = isUnpaced || node.Status?.PendingWorkerSettingsId == given ? PoolView.FailureOf(node) : null;
+        return new(node.Metadata.Name!, IsControlPlane: false, given, node.Status?.WorkerSettingsId, isReady && answers, answers, failure)
+        {
+            IsOccupied =
+                answers
+                && (
+                    MachinePhases.IsChanging(MachineProgress.Phase(node))
+                    || (PoolKubelet.IsPending(node) && PoolView.FailureOf(node) is null)
+                ),
+        };
+    }
+
+    private static WaveStep? Hold(ControlPlane cluster, IReadOnlyList<ControlPlaneNode> nodes, DateTimeOffset now) =>
+        WaveHold.OfSpec(cluster)
+        ?? (
+            !HasControlPlaneFinished(cluster, nodes, now) ? new WaveStep.Wait("workers change after the control plane")
+            : UpdateGate.ForWorkers(cluster, now) is { } update ? new WaveStep.Wait(update)
+            : null
+        );
+
+    /// <summary>Whether the spec is proven, and every control-plane node that reports has committed its revision.</summary>
+    private static bool HasControlPlaneFinished(ControlPlane cluster, IReadOnlyList<ControlPlaneNode> nodes, DateTimeOffset now) =>
+        cluster.Status is { } status
+        && status.ProvenGeneration == cluster.Metadata.Generation
+        && status.Version == cluster.Spec.Version
+        && NodeReader.Read(nodes, cluster, now).All(node => node.IsNew || !node.Reachable || node.LastGood == status.LatestRevision);
+}

@@ -1,0 +1,65 @@
+using System.Collections.Concurrent;
+using Cpctl.Api.Contract.Resources;
+
+namespace Cpctl.StaticPods.Rollouts;
+
+/// <summary>What each wave last decided, for the controller that writes it to status.rollouts.</summary>
+public sealed class WaveBoard
+{
+    private const int MostNodesNamed = 100;
+
+    private readonly ConcurrentDictionary<WaveSource, IReadOnlyList<RolloutLine>> _lines = new();
+    private readonly List<Action> _subscribers = [];
+
+    /// <summary>The lines of all waves; null until every source has reported, because a partial list would look complete.</summary>
+    public IReadOnlyList<RolloutLine>? Lines =>
+        _lines.Count < Enum.GetValues<WaveSource>().Length ? null : [.. _lines.OrderBy(one => one.Key).SelectMany(one => one.Value)];
+
+    /// <summary>Describes one wave.</summary>
+    /// <param name="controlPlane">The object from which the step was decided.</param>
+    /// <param name="updated">How many of the <paramref name="total"/> nodes have the change.</param>
+    /// <param name="changing">The nodes whose turn it is.</param>
+    public static RolloutLine Line(
+        string name,
+        ControlPlane controlPlane,
+        WaveStep step,
+        int updated,
+        int total,
+        IEnumerable<string> changing
+    ) =>
+        new()
+        {
+            Name = name,
+            Phase = step switch
+            {
+                WaveStep.Settled => RolloutLine.Complete,
+                WaveStep.Stopped => RolloutLine.Failed,
+                WaveStep.Paused => RolloutLine.Paused,
+                _ => RolloutLine.RollingOut,
+            },
+            Message = step.Reason,
+            Updated = updated,
+            Total = total,
+            Changing = [.. changing.Order(StringComparer.Ordinal).Take(MostNodesNamed)],
+            ObservedGeneration = controlPlane.Metadata.Generation,
+        };
+
+    public void Publish(WaveSource source, IReadOnlyList<RolloutLine> lines)
+    {
+        _lines[source] = lines;
+        _subscribers.ForEach(notify => notify());
+    }
+
+    /// <summary>Calls <paramref name="notify"/>, which must be quick, after each report. Subscribe before the controllers run.</summary>
+    public void Subscribe(Action notify) => _subscribers.Add(notify);
+}
+
+/// <summary>The controllers that run waves.</summary>
+public enum WaveSource
+{
+    /// <summary>The workers' settings, and pools.</summary>
+    Nodes,
+
+    /// <summary>kube-proxy and DNS.</summary>
+    Addons,
+}

@@ -1,0 +1,47 @@
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Contract.Status;
+
+namespace Cpctl.StaticPods.Rollouts;
+
+/// <summary>Decides whether the ControlPlane holds back every <see cref="WavePlan"/>. Pure.</summary>
+public static class WaveHold
+{
+    /// <summary>The hold of a change that comes from the ControlPlane's spec; null if the spec is valid and nothing is paused.</summary>
+    public static WaveStep? OfSpec(ControlPlane controlPlane) =>
+        Judgement(controlPlane) switch
+        {
+            ConditionStatus.True => OfPause(controlPlane),
+            ConditionStatus.False => new WaveStep.Wait("the spec is invalid"),
+            _ => new WaveStep.Wait("the operator has not checked the spec yet"),
+        };
+
+    /// <summary>The hold of a change that takes nothing from the spec. Such a change may be what makes a refused spec valid.</summary>
+    public static WaveStep? OfPause(ControlPlane controlPlane) =>
+        PauseAnnotation.IsRolloutPaused(controlPlane) ? new WaveStep.Paused("the rollout is paused") : null;
+
+    /// <summary>The status of the condition SpecValid; null unless it describes the present spec.</summary>
+    public static string? Judgement(ControlPlane controlPlane) =>
+        SpecValid(controlPlane) is { } condition && condition.ObservedGeneration == controlPlane.Metadata.Generation
+            ? condition.Status
+            : null;
+
+    /// <summary>Whether the spec has changed since the operator last checked it. The next status corrects that within a second.</summary>
+    public static bool IsBeingJudged(ControlPlane controlPlane) => SpecValid(controlPlane) is not null && Judgement(controlPlane) is null;
+
+    /// <summary>The parts of the ControlPlane that waves depend on, so that other updates of its status trigger no reconcile.</summary>
+    public static object? Inputs(ControlPlane? controlPlane) =>
+        controlPlane is null
+            ? null
+            : (
+                controlPlane.Metadata.Generation,
+                string.Join('\n', controlPlane.Metadata.Annotations?.AsEnumerable() ?? []),
+                Judgement(controlPlane),
+                controlPlane.Status?.Version,
+                controlPlane.Status?.ProvenGeneration,
+                controlPlane.Status?.LatestRevision,
+                controlPlane.Status?.CpctlImage
+            );
+
+    private static Condition? SpecValid(ControlPlane controlPlane) =>
+        controlPlane.Status?.Conditions.FirstOrDefault(condition => condition.Type == ConditionTypes.SpecValid);
+}

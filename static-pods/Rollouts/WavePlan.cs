@@ -1,0 +1,65 @@
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Contract.Text;
+
+namespace Cpctl.StaticPods.Rollouts;
+
+/// <summary>
+/// Decides which nodes get a change next: a pool's kubelets or machines, the workers' settings, kube-proxy or DNS. Invariants: no node
+/// begins while the change is held; no other node changes until the first runs the settings and is ready; no more change at once than is
+/// allowed; settings that failed on one node go to no other; a node that is off delays only itself. Control-plane nodes whose change comes
+/// with a revision are assigned first and together, because <see cref="RolloutPlan"/> updates them one at a time. Pure.
+/// </summary>
+public static class WavePlan
+{
+    private const int DefaultShare = 10;
+
+    /// <summary>How many of these nodes may change at once: spec.rollout.maxUnavailable, or else a tenth.</summary>
+    public static int BatchOf(RolloutSpec rollout, int nodes) => rollout.MaxUnavailable ?? Math.Max(1, nodes / DefaultShare);
+
+    /// <param name="wanted">Id of the settings; null for none.</param>
+    /// <param name="maxUnavailable">How many nodes may be unavailable at once.</param>
+    /// <param name="hold">The step while no further node may begin, as from <see cref="WaveHold"/>; null if one may.</param>
+    /// <param name="members">Every node that the change is for.</param>
+    public static WaveStep Next(string? wanted, int maxUnavailable, WaveStep? hold, IReadOnlyList<WaveMember> members)
+    {
+        var outdated = members.Where(node => node.Given != wanted).ToArray();
+        var given = members.Where(node => node.Given == wanted).ToArray();
+        if (given.FirstOrDefault(node => node.Runs != wanted && node.Failure is not null) is { } failed)
+            return new WaveStep.Stopped($"{failed.Name} went back to its previous settings: {failed.Failure}");
+
+        if (outdated.Length == 0 && given.All(node => node.Has(wanted)))
+            return new WaveStep.Settled();
+        if (hold is not null && outdated.Length > 0)
+            return hold with { Reason = $"{hold.Reason}; {Names(outdated)} would change next" };
+        if (outdated.Where(node => node.IsControlPlane).ToArray() is { Length: > 0 } controlPlane)
+            return Give(controlPlane);
+        var busy = given.Where(node => !node.Has(wanted) || !node.IsReady).ToArray();
+        var isProved = given.Any(node => node.Has(wanted) && node.IsReady);
+        if (busy.Where(node => node.IsControlPlane && (node.IsReady || !isProved)).ToArray() is { Length: > 0 } first)
+            return new WaveStep.Wait($"{Names(first)} changes first");
+
+        var hasWorker = given.Any(node => !node.IsControlPlane && node.Has(wanted) && node.IsReady);
+        busy = [.. busy.Union(members.Where(node => node.IsOccupied && node.Given == node.Runs))];
+        var room = (hasWorker ? maxUnavailable : 1) - busy.Count(node => !node.IsControlPlane);
+
+        // Nodes that failed or have not finished earlier settings go first, because those may be why they are not Ready. Unready nodes with
+        // proved settings go last: they may have another fault and would block the others.
+        var able = outdated
+            .Except(busy)
+            .Where(node => node.IsReady || node.Answers || node.Given != node.Runs)
+            .OrderByDescending(node => node.Given != node.Runs)
+            .ThenByDescending(node => node.IsCordoned)
+            .ThenByDescending(node => node.IsReady)
+            .ThenBy(node => node.Name, StringComparer.Ordinal)
+            .ToArray();
+        return room > 0 && able.Length > 0 ? Give(able.Take(room))
+            : busy.Length > 0 ? new WaveStep.Wait($"{Names(busy)} changes, or is not Ready")
+            : new WaveStep.Wait($"{Names(outdated)} is not Ready, and changes when it is");
+    }
+
+    private static WaveStep.Give Give(IEnumerable<WaveMember> nodes) =>
+        new([.. nodes.Select(node => node.Name).Order(StringComparer.Ordinal)]);
+
+    private static string Names(IEnumerable<WaveMember> nodes) =>
+        FewNames.Of(nodes.Select(node => node.Name).Order(StringComparer.Ordinal));
+}

@@ -1,0 +1,59 @@
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Contract.Status;
+using Cpctl.StaticPods.Tests.Rendering;
+
+namespace Cpctl.StaticPods.Tests.Rollouts;
+
+/// <summary>The objects that waves are decided from.</summary>
+internal static class Waves
+{
+    public const string Version = "v1.30.2";
+
+    public static DateTimeOffset Now { get; } = new(2030, 1, 1, 0, 0, 0, TimeSpan.Zero);
+
+    public static Condition SpecValid(long? generation, string status = ConditionStatus.True) =>
+        new()
+        {
+            Type = ConditionTypes.SpecValid,
+            Status = status,
+            ObservedGeneration = generation,
+        };
+
+    /// <param name="state">proven, paused, refused, unchecked or unproven.</param>
+    public static ControlPlane Cluster(string state = "proven")
+    {
+        var spec = TestSpecs.Spec(Version) with { Images = new() { Cpctl = "cpctl:2" } };
+        spec.Rollout.Paused = state == "paused";
+        return new()
+        {
+            Metadata = new() { Name = ControlPlane.OnlyName, Generation = 5 },
+            Spec = spec,
+            Status = new()
+            {
+                Conditions = [SpecValid(state == "unchecked" ? 4 : 5, state == "refused" ? ConditionStatus.False : ConditionStatus.True)],
+                ProvenGeneration = state == "unproven" ? 4 : 5,
+                Version = Version,
+                LatestRevision = 2,
+            },
+        };
+    }
+
+    public static KubeNode Node(string name, string kubelet = Version, string ready = ConditionStatus.True) =>
+        new()
+        {
+            Metadata = new() { Name = name },
+            Status = new()
+            {
+                NodeInfo = new() { KubeletVersion = kubelet },
+                Conditions = [new() { Type = "Ready", Status = ready }],
+            },
+        };
+
+    public static ControlPlaneNode Worker(string name, string? pool = null) =>
+        new()
+        {
+            Metadata = new() { Name = name },
+            Spec = new() { Role = NodeRoles.Worker, Pool = pool },
+            Status = new() { LastHeartbeat = Now, Phase = AgentPhases.Ready },
+        };
+}
