@@ -13,7 +13,8 @@ public sealed class ClusterLoad : IAsyncDisposable
     /// <summary>How often the clients reload the cluster's CA bundle. A pod's copy is refreshed every minute.</summary>
     private static readonly TimeSpan TrustReloadInterval = TimeSpan.FromSeconds(30);
 
-    private static readonly TimeSpan EventsArriveWithin = TimeSpan.FromSeconds(10);
+    /// <summary>A watch that began to connect while its node dropped packets may wait 64 s for the kernel's next attempt.</summary>
+    private static readonly TimeSpan EventsArriveWithin = TimeSpan.FromSeconds(75);
 
     private readonly CancellationTokenSource _stopRequests = new();
     private readonly CancellationTokenSource _stopWatches = new();
@@ -23,6 +24,7 @@ public sealed class ClusterLoad : IAsyncDisposable
     private readonly List<ApiProber> _probers = [];
     private readonly List<WatchFollower> _watches = [];
     private readonly List<EtcdWriter> _writers = [];
+    private readonly List<HistoryClient> _historyClients = [];
     private readonly WriteLedger _keys = new();
     private readonly WriteLedger _objects = new();
     private readonly IReadOnlyList<Node> _nodes;
@@ -52,6 +54,7 @@ public sealed class ClusterLoad : IAsyncDisposable
         var load = new ClusterLoad(nodes, options, await LoadAccess.PrepareAsync(nodes[0], cancellationToken));
         load._lastTerm = load._firstTerm = await TermAsync(load.Members(load._access), cancellationToken);
         load.StartWriters();
+        load.StartHistoryClients();
         await load.StartProbersAsync(loadBalancer);
         return load;
     }
@@ -73,7 +76,8 @@ public sealed class ClusterLoad : IAsyncDisposable
         _access.User.Token.Value = await LoadAccess.TokenAsync(_nodes[0], cancellationToken);
 
     /// <summary>
-    /// Ends the clients, and verifies that everything acknowledged is there, was announced to watchers, and is the same on all members.
+    /// Ends the clients, and verifies that everything acknowledged is there, was announced to watchers, and is the same on all members,
+    /// and that the history of the shared keys is linearizable.
     /// </summary>
     /// <param name="from">The start of the interval that the report covers.</param>
     public async Task<LoadReport> StopAsync(TimeSpan from, CancellationToken cancellationToken)
@@ -91,15 +95,21 @@ public sealed class ClusterLoad : IAsyncDisposable
         _lastTerm = await TermAsync(members, cancellationToken);
         var present = await LoadVerification.ObjectsAsync(_nodes[0], cancellationToken);
         var keys = await LoadVerification.KeysAsync(_nodes[0], _prefix, cancellationToken);
+        KeyOperation[] history = [.. _historyClients.SelectMany(client => client.History)];
         string?[] findings =
         [
             LoadVerification.Missing("writes to etcd", _keys, keys),
             LoadVerification.Missing("writes to the API", _objects, present),
             .. _watches.Select(watch => LoadVerification.Missing($"objects as seen by {watch.Log.Name}", _objects, watch.Seen())),
+            LoadVerification.NotLinearizable(history),
             await LoadVerification.DifferenceAsync(members, cancellationToken),
         ];
-        await LoadVerification.CleanAsync(_nodes[0], _prefix, keys, cancellationToken);
-        return Seen(from, to, [.. findings.OfType<string>()]);
+        await LoadVerification.CleanAsync(_nodes[0], _prefix, keys, present, cancellationToken);
+        return Seen(from, to, [.. findings.OfType<string>()]) with
+        {
+            Lost = _keys.LostFrom(keys).Count + _objects.LostFrom(present).Count,
+            OperationsChecked = history.Length,
+        };
     }
 
     public async ValueTask DisposeAsync()
@@ -128,6 +138,21 @@ public sealed class ClusterLoad : IAsyncDisposable
             _writers.Select(writer =>
                 Task.Run(() => writer.RunAsync((double)_options.EtcdWritesPerSecond / _options.EtcdWriters, _stopRequests.Token))
             )
+        );
+    }
+
+    private void StartHistoryClients()
+    {
+        if (_options.SharedKeyTurnsPerSecond == 0)
+            return;
+        var members = Members(_access);
+        _historyClients.AddRange(
+            members.Concat(members).Select((member, number) => new HistoryClient(number, $"{_prefix}shared/", member, Clock))
+        );
+
+        // The clients start together and have one pace, so that their requests overlap even at a low rate.
+        _requests.AddRange(
+            _historyClients.Select(client => Task.Run(() => client.RunAsync(_options.SharedKeyTurnsPerSecond, _stopRequests.Token)))
         );
     }
 

@@ -9,6 +9,9 @@ public sealed record LoadOptions
     /// <summary>The number of etcd writers, each with one request in flight.</summary>
     public int EtcdWriters { get; init; } = 8;
 
+    /// <summary>How often each of two clients per member works on shared keys, for the check of linearizability; 0 for never.</summary>
+    public int SharedKeyTurnsPerSecond { get; init; }
+
     /// <summary>The request rate on each route to the API, with one request in flight.</summary>
     public int ApiRequestsPerSecond { get; init; } = 10;
 

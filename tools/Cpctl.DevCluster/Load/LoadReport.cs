@@ -7,7 +7,7 @@ namespace Cpctl.DevCluster.Load;
 /// <param name="WorstEtcdClientGap">The longest time that any single client of etcd could not write.</param>
 /// <param name="Acknowledged">The number of acknowledged etcd and API writes during the whole load.</param>
 /// <param name="Elections">The number of etcd leader elections during the whole load, measured in Raft terms.</param>
-/// <param name="Findings">Lost writes, missed events, members that differ; empty when all is well.</param>
+/// <param name="Findings">Lost writes, missed events, members that differ, violations of linearizability; empty when all is well.</param>
 public sealed record LoadReport(
     IReadOnlyList<RouteSummary> Api,
     IReadOnlyList<WatchSummary> Watches,
@@ -18,6 +18,12 @@ public sealed record LoadReport(
     IReadOnlyList<string> Findings
 )
 {
+    /// <summary>The number of acknowledged writes that were missing at the end.</summary>
+    public int Lost { get; init; }
+
+    /// <summary>The number of operations on shared keys that were checked for linearizability.</summary>
+    public int OperationsChecked { get; init; }
+
     /// <summary>Returns all faults: the findings, and every failed request to the API.</summary>
     /// <param name="cutsPerWay">
     /// The number of requests per kept connection that may be cut off without counting. An API server before 1.21 exits without flushing

@@ -29,11 +29,18 @@ internal static class LoadVerification
 
     /// <summary>
     /// Deletes the load's keys and objects in batches, with retries. Deleting hundreds of thousands of keys at once can make a busy etcd
-    /// lose its leader.
+    /// lose its leader. The objects are deleted in etcd too, because the API server deletes them one by one, which takes minutes.
     /// </summary>
-    public static async Task CleanAsync(Node node, string prefix, IEnumerable<string> keys, CancellationToken cancellationToken)
+    public static async Task CleanAsync(
+        Node node,
+        string prefix,
+        IEnumerable<string> keys,
+        IEnumerable<string> objects,
+        CancellationToken cancellationToken
+    )
     {
-        foreach (var portion in keys.Order(StringComparer.Ordinal).Chunk(Portion))
+        var stored = objects.Select(name => $"/registry/configmaps/{LoadNamespace.Name}/{name}");
+        foreach (var portion in new[] { keys, stored }.SelectMany(range => range.Order(StringComparer.Ordinal).Chunk(Portion)))
             await UntilDoneAsync(node, $"{Etcdctl} del {portion[0]} {portion[^1]}", cancellationToken);
         await UntilDoneAsync(node, $"{Etcdctl} del --prefix {prefix}", cancellationToken);
         await UntilDoneAsync(
@@ -50,6 +57,12 @@ internal static class LoadVerification
     public static string? Missing(string what, WriteLedger ledger, IReadOnlySet<string> present) =>
         ledger.LostFrom(present) is { Count: > 0 } lost
             ? $"{lost.Count} of {ledger.Count} acknowledged {what} are lost: {string.Join(", ", lost.Take(Shown))}{(lost.Count > Shown ? ", …" : "")}"
+            : null;
+
+    /// <summary>Describes the first violations of linearizability; null if there are none.</summary>
+    public static string? NotLinearizable(IReadOnlyList<KeyOperation> history) =>
+        Linearizability.Violations(history) is { Count: > 0 } violations
+            ? $"{violations.Count} violations of linearizability in {history.Count} operations: {string.Join("; ", violations.Take(Shown))}"
             : null;
 
     /// <summary>Describes how the members' data differ at one revision; null if they are equal.</summary>
