@@ -14,33 +14,47 @@ internal static class EtcdInterventions
         ask alarm "{\"action\":\"ACTIVATE\",\"alarm\":\"NOSPACE\",\"memberID\":\"$id\"}" || true
         """;
 
+    private const string Stray = @"192\.0\.2\.1\b|stray";
     private const string RemoveStray = "$ETCD member list | grep 192.0.2.1 | cut -d, -f1 | xargs -r -n1 $ETCD member remove";
 
     public static IReadOnlyList<Intervention> All { get; } =
     [
-        Damaged("etcd's data damaged", "f=$(ls member/wal/*.wal | tail -1); truncate -s 100 \"$f\""),
+        new("etcd's data damaged", InterventionKind.Machine, target =>
+            MemberFaults.DamageAsync(target.Node, "f=$(ls member/wal/*.wal | tail -1); truncate -s 100 \"$f\"")
+        )
+        {
+            Needs = InterventionNeeds.Boot | InterventionNeeds.EtcdData,
+        },
         new("a value changed in a member's database", InterventionKind.Machine, async target =>
         {
-            await target.Other.EtcdctlAsync("put /interventions/value value-as-it-was-written");
+            await EtcdctlAsync(
+                target.Other,
+                "for i in $(seq 30); do $ETCD put /interventions/value value-as-it-was-written && exit 0; sleep 1; done; exit 1"
+            );
             await MemberFaults.DamageAsync(
                 target.Node,
                 "LC_ALL=C sed -i 's/value-as-it-was-written/value-as-it-was-changed/g' member/snap/db"
             );
-            return target.Node.Name;
-        }),
-        InterventionCatalogue.OnNode("etcd's data directory deleted", "rm -rf /var/lib/etcd/member && pkill -9 -x etcd || true"),
-        InterventionCatalogue.OnNode("NOSPACE raised by hand", Alarm),
+        }) { Needs = InterventionNeeds.Boot | InterventionNeeds.EtcdData },
+        InterventionCatalogue.OnNode("etcd's data directory deleted", "rm -rf /var/lib/etcd/member && pkill -9 -x etcd || true") with
+        {
+            Needs = InterventionNeeds.EtcdData,
+        },
+        // On another node, because the member of the drawn one may be among what was killed.
+        new("NOSPACE raised by hand", InterventionKind.Refusal, target => target.Other.BashAsync(Alarm))
+        {
+            Needs = InterventionNeeds.Writes | InterventionNeeds.EtcdData,
+        },
         ByHand(
             "a learner added by hand",
+            Stray,
             InterventionKind.Objects,
             _ => "$ETCD member add stray --learner --peer-urls=https://192.0.2.1:2380",
             _ => RemoveStray
-        ) with
-        {
-            Changes = "members",
-        },
+        ),
         ByHand(
             "a voter added by hand",
+            Stray,
             InterventionKind.Alone,
             _ => "$ETCD member add stray --peer-urls=https://192.0.2.1:2380",
             _ => RemoveStray
@@ -50,6 +64,7 @@ internal static class EtcdInterventions
         },
         ByHand(
             "a member's peer URL changed by hand",
+            @"192\.0\.2\.2|peer URL",
             InterventionKind.Alone,
             target => PeerUrl(target.Node, "https://192.0.2.2:2380"),
             target => PeerUrl(target.Node, $"https://{target.Node.Address}:2380")
@@ -60,18 +75,23 @@ internal static class EtcdInterventions
         // etcdctl has the command from 3.6 on, and the operator cancels the downgrade.
         ByHand(
             "a downgrade of etcd enabled",
+            "downgrade",
             InterventionKind.Alone,
             _ => "$ETCD downgrade enable 3.5",
             _ => "$ETCD downgrade cancel || true"
         ) with
         {
+            Applies = cluster =>
+                !cluster.EtcdImage.Contains(":3.4.", StringComparison.Ordinal)
+                && !cluster.EtcdImage.Contains(":3.5.", StringComparison.Ordinal),
             AtMost = 1,
         },
         ByHand(
             "etcd's authentication enabled",
+            "authentication",
             InterventionKind.Alone,
             _ => "$ETCD user add root:secret; $ETCD role add root; $ETCD user grant-role root root; $ETCD auth enable",
-            _ => "$ETCD --user root:secret auth disable; $ETCD user delete root; $ETCD role delete root"
+            _ => "$ETCD --user root:secret auth disable; $ETCD user delete root; $ETCD role delete root; $ETCD get health"
         ) with
         {
             AtMost = 1,
@@ -81,14 +101,9 @@ internal static class EtcdInterventions
     private static string PeerUrl(Node node, string url) =>
         $"id=$($ETCD member list | grep ' {node.Name},' | cut -d, -f1); $ETCD member update $id --peer-urls={url}";
 
-    private static Intervention Damaged(string name, string script) => new(name, InterventionKind.Machine, async target =>
-        {
-            await MemberFaults.DamageAsync(target.Node, script);
-            return target.Node.Name;
-        });
-
     private static Intervention ByHand(
         string name,
+        string namedBy,
         InterventionKind kind,
         Func<InterventionTarget, string> command,
         Func<InterventionTarget, string> undo
@@ -96,14 +111,12 @@ internal static class EtcdInterventions
         new(
             name,
             kind,
-            async target =>
-            {
-                await EtcdctlAsync(target.Other, $"({command(target)}) || true");
-                return target.Node.Name;
-            },
-            InterventionCatalogue.Lastingly,
+            target => EtcdctlAsync(target.Other, $"({command(target)}) || true"),
             target => EtcdctlAsync(target.Other, undo(target))
-        );
+        )
+        {
+            NamedBy = namedBy,
+        };
 
     private static Task<string> EtcdctlAsync(Node node, string script) =>
         node.BashAsync($"export ETCDCTL_API=3; ETCD=\"{NodeCommands.Etcdctl}\"; {script}");

@@ -12,21 +12,18 @@ internal static class Eviction
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(75);
 
     /// <summary>Tokens of service accounts are accepted for a day by default.</summary>
-    private const string ShortRetirement = SettingInterventions.Patch + """ '{"spec":{"certificates":{"tokenRetirement":"1m"}}}'""";
+    private static readonly string ShortRetirement = SettingInterventions.PatchSpec("""{"certificates":{"tokenRetirement":"1m"}}""");
 
     public static Intervention Once { get; } =
         new(
             "a node evicted",
             InterventionKind.Alone,
-            async target =>
-            {
-                await target.Other.AsAdministratorAsync($"{ShortRetirement}; cpctl node remove {target.Node.Name} --evict --no-wait");
-                return target.Node.Name;
-            },
+            target => target.Other.AsAdministratorAsync($"{ShortRetirement}; cpctl node remove {target.Node.Name} --evict --no-wait"),
             UndoAsync: JoinAgainAsync
         )
         {
             AtMost = 1,
+            Applies = _ => FaultSettings.HasTime,
         };
 
     public static Task EverythingIsRotatedAsync(Node node) =>
@@ -48,6 +45,6 @@ internal static class Eviction
                 : null
         );
         (await target.Node.CpctlAsync("reset", "--yes")).EnsureSuccess();
-        await target.Installer.JoinAsync(target.Other, [target.Node], cancellationToken: TestContext.Current.CancellationToken);
+        await target.Cluster.Installer.JoinAsync(target.Other, [target.Node], cancellationToken: TestContext.Current.CancellationToken);
     }
 }

@@ -9,7 +9,14 @@ internal static class FaultSettings
 
     public static int Rounds => Number("CPCTL_FAULT_ROUNDS", 200);
 
-    public static int AtOnce => Number("CPCTL_FAULT_AT_ONCE", 6);
+    public static int AtOnce => Number("CPCTL_FAULT_AT_ONCE", 10);
+
+    /// <summary>Whether the run may take hours, or has named what it wants.</summary>
+    public static bool HasTime => Rounds >= 200 || Only.Length > 0;
+
+    private static string Only => Environment.GetEnvironmentVariable("CPCTL_FAULT_ONLY") ?? "";
+
+    public static bool Selects(string name) => Only.Split(',').Any(part => name.Contains(part, StringComparison.Ordinal));
 
     private static int Number(string name, int otherwise) =>
         Environment.GetEnvironmentVariable(name) is { Length: > 0 } text ? int.Parse(text, CultureInfo.InvariantCulture) : otherwise;

@@ -1,52 +1,72 @@
+using System.Numerics;
+
 namespace Cpctl.EndToEnd.Tests.Faults;
 
 /// <summary>Draws which interventions come in which round, so that no round costs more than one node.</summary>
-/// <param name="catalogue">What is drawn from.</param>
-/// <param name="atOnce">How many a round may have.</param>
-/// <param name="random">Decides; equal seeds give equal orders.</param>
-internal sealed class InterventionOrder(IReadOnlyList<Intervention> catalogue, int atOnce, Random random)
+internal static class InterventionOrder
 {
-    private readonly Dictionary<Intervention, int> _drawn = [];
-
     /// <summary>
-    /// Each intervention comes once before any comes again. Those that last stand together: a round takes as long as its longest.
+    /// Each intervention comes once before any comes again. A round takes about as long with ten as with one, so repetitions fill the
+    /// rounds that exist before they open another.
     /// </summary>
-    /// <param name="count">Of interventions, in all rounds together.</param>
-    public IEnumerable<IReadOnlyList<Intervention>> Rounds(int count)
-    {
-        while (count > 0)
-        {
-            var all = catalogue.Where(one => _drawn.GetValueOrDefault(one) < one.AtMost).ToArray();
-            random.Shuffle(all);
-            var drawn = all.Take(count).ToList();
-            if (drawn.Count == 0)
-                yield break;
-            drawn.ForEach(one => _drawn[one] = _drawn.GetValueOrDefault(one) + 1);
-            count -= drawn.Count;
-            var rounds = drawn.GroupBy(one => one.Lasts).SelectMany(Together).ToArray();
-            random.Shuffle(rounds);
-            foreach (var round in rounds)
-                yield return [.. round.OrderBy(one => one.Kind)];
-        }
-    }
-
-    private List<List<Intervention>> Together(IEnumerable<Intervention> drawn)
+    /// <param name="count">The number of interventions in all rounds together.</param>
+    /// <param name="atOnce">How many a round may have.</param>
+    /// <param name="random">Equal seeds give equal orders.</param>
+    public static IReadOnlyList<IReadOnlyList<Intervention>> Rounds(
+        IReadOnlyList<Intervention> catalogue,
+        int count,
+        int atOnce,
+        Random random
+    )
     {
         var rounds = new List<List<Intervention>>();
-        foreach (var one in drawn)
+
+        // The most demanding go first, while there is the most room.
+        foreach (var one in Shuffled(catalogue, random).Take(count).OrderByDescending(Demands))
         {
-            if (rounds.Find(round => round.Count < atOnce && round.TrueForAll(other => CanStandTogether(one, other))) is { } room)
-                room.Add(one);
-            else
+            if (!TryAdd(one))
                 rounds.Add([one]);
         }
 
-        return rounds;
+        while (Drawn() < count && catalogue.Where(one => Times(one) < one.AtMost).ToList() is [_, ..] left)
+        {
+            var rarestFirst = Shuffled(left, random).OrderBy(Times).ToList();
+            if (!rarestFirst.Exists(TryAdd))
+                rounds.Add([rarestFirst[0]]);
+        }
+
+        return [.. Shuffled(rounds, random).Select(round => Shuffled(round, random).OrderBy(one => one.Kind).ToList())];
+
+        int Drawn() => rounds.Sum(round => round.Count);
+
+        int Times(Intervention one) => rounds.Count(round => round.Contains(one));
+
+        bool TryAdd(Intervention one)
+        {
+            var room = rounds
+                .Where(round => round.Count < atOnce && round.TrueForAll(other => CanStandTogether(one, other)))
+                .MinBy(round => round.Count);
+            room?.Add(one);
+            return room is not null;
+        }
     }
 
+    private static T[] Shuffled<T>(IEnumerable<T> items, Random random)
+    {
+        var all = items.ToArray();
+        random.Shuffle(all);
+        return all;
+    }
+
+    private static int Demands(Intervention one) => BitOperations.PopCount((uint)one.Needs) + (IsOnceARound(one.Kind) ? 1 : 0);
+
+    private static bool IsOnceARound(InterventionKind kind) =>
+        kind is InterventionKind.Refusal or InterventionKind.Machine or InterventionKind.Host;
+
     private static bool CanStandTogether(Intervention one, Intervention other) =>
-        one.Kind != InterventionKind.Alone
+        one != other
+        && one.Kind != InterventionKind.Alone
         && other.Kind != InterventionKind.Alone
-        && (one.Changes is null || one.Changes != other.Changes)
-        && (one.Kind != other.Kind || one.Kind is InterventionKind.Objects or InterventionKind.Node);
+        && (one.Needs & other.Needs) == InterventionNeeds.None
+        && (one.Kind != other.Kind || !IsOnceARound(one.Kind));
 }

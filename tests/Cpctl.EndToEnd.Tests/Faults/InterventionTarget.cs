@@ -1,15 +1,17 @@
-using Cpctl.DevCluster.Installation;
 using Cpctl.DevCluster.Nodes;
 
 namespace Cpctl.EndToEnd.Tests.Faults;
 
 /// <summary>What one intervention works on.</summary>
-/// <param name="Nodes">Every node of the cluster.</param>
-/// <param name="Node">The one that was drawn.</param>
-/// <param name="Round">Counts from 1: for values that no round before it used.</param>
-/// <param name="Installer">Lets a machine join.</param>
-internal sealed record InterventionTarget(IReadOnlyList<Node> Nodes, Node Node, int Round, Installer Installer)
+/// <param name="Node">The node that was drawn.</param>
+/// <param name="Number">Counts the run's interventions from 1: for values that none before it used.</param>
+internal sealed record InterventionTarget(SharedCluster Cluster, Node Node, int Number)
 {
+    public IReadOnlyList<Node> Nodes => Cluster.Nodes;
+
     /// <summary>A node that the intervention leaves alone: there a person works.</summary>
     public Node Other => Nodes.First(node => node != Node);
+
+    /// <summary>Machines that the intervention has added, and that its undo removes.</summary>
+    public Stack<Node> Added { get; } = [];
 }

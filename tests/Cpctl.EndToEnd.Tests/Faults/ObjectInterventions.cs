@@ -8,25 +8,27 @@ internal static class ObjectInterventions
     public static IReadOnlyList<Intervention> All { get; } =
     [
         Of("a setting changed and its revision deleted", target =>
-            $"{SettingInterventions.Patch} '{{\"spec\":{{\"apiServer\":{{\"eventTTL\":\"{target.Round + 60}m\"}}}}}}'; sleep 3; "
-            + $"{Revisions} --sort-by .metadata.creationTimestamp | tail -1 | xargs kubectl -n cpctl-system delete --wait=false"
+            $"{SettingInterventions.ChangeEventTtl(target)}; sleep 3; "
+            + $"{Revisions} --sort-by .metadata.creationTimestamp | tail -1 | xargs -r kubectl -n cpctl-system delete --wait=false"
         ) with
         {
-            Changes = "eventTTL",
+            Kind = InterventionKind.Request,
+            Needs = InterventionNeeds.EventTtl,
+            AtMost = 2,
         },
         Of("every revision deleted", _ => $"{Revisions} | xargs -r kubectl -n cpctl-system delete --wait=false"),
         Of("cluster-info deleted", _ => "kubectl -n kube-public delete configmap cluster-info --ignore-not-found") with
         {
-            Changes = "cluster-info",
+            Needs = InterventionNeeds.ClusterInfo,
         },
         Of("cluster-info names another server", _ =>
             "kubectl -n kube-public get configmap cluster-info -o json | sed 's#server: https://[^\\]*#server: https://192.0.2.1:6443#' | kubectl replace -f -"
         ) with
         {
-            Changes = "cluster-info",
+            Needs = InterventionNeeds.ClusterInfo,
         },
         Of("roles and bindings of cpctl deleted", _ =>
-            "kubectl get clusterrolebindings,clusterroles -o name | grep cpctl | xargs -r kubectl delete --wait=false --ignore-not-found"
+            "kubectl get clusterrolebindings,clusterroles -o name | grep cpctl | grep -v cpctl-load | xargs -r kubectl delete --wait=false --ignore-not-found"
         ),
         Of("ControlPlaneNodes deleted with their definition", _ =>
             "kubectl delete crd controlplanenodes.cpctl.dev --wait=false --ignore-not-found"
@@ -38,21 +40,26 @@ internal static class ObjectInterventions
         Of("a Node deleted", target => $"kubectl delete node {target.Node.Name} --wait=false --ignore-not-found"),
         Of("a Node's labels removed", target => $"kubectl label node {target.Node.Name} node-role.kubernetes.io/control-plane- || true"),
         Of("leases of cpctl deleted", _ => "kubectl -n cpctl-system delete lease --all --wait=false"),
-        Of("the namespace cpctl-system deleted", _ => "kubectl delete namespace cpctl-system --wait=false --ignore-not-found"),
+        Of("the namespace cpctl-system deleted", _ => "kubectl delete namespace cpctl-system --wait=false --ignore-not-found") with
+        {
+            Needs = InterventionNeeds.OwnNamespace,
+        },
         Of("mirror pods deleted", target =>
             $"kubectl -n kube-system delete pod --field-selector spec.nodeName={target.Node.Name} --wait=false --grace-period=0 --force"
         ),
-        Of("every certificate renewed by request", _ => "cpctl certs renew --no-wait"),
+        Of("every certificate renewed by request", _ => "cpctl certs renew --no-wait") with
+        {
+            Kind = InterventionKind.Request,
+            AtMost = 2,
+        },
         Of("the front proxy's authority rotated", _ => "cpctl certs rotate front-proxy --no-wait || [ $? = 3 ]") with
         {
-            AtMost = 3,
+            Kind = InterventionKind.Request,
+            AtMost = 1,
         },
-        new("two nodes' etcds restarted at once by request", InterventionKind.Objects, async target =>
-        {
-            var pair = target.Nodes.Take(2).ToList();
-            await Task.WhenAll(pair.Select(node => node.CpctlAsync("node", "restart", node.Name, "etcd", "--no-wait")));
-            return string.Join(", ", pair.Select(node => node.Name));
-        }),
+        new("two nodes' etcds restarted at once by request", InterventionKind.Request, target =>
+            Task.WhenAll(target.Nodes.Take(2).Select(node => node.CpctlAsync("node", "restart", node.Name, "etcd", "--no-wait")))
+        ),
     ];
 
     private static Intervention Of(string name, Func<InterventionTarget, string> script) =>

@@ -1,122 +1,135 @@
-using System.Globalization;
 using Cpctl.DevCluster.Load;
 
 namespace Cpctl.EndToEnd.Tests.Faults;
 
 /// <summary>
 /// Faults and interventions in random order on three nodes under load, several at once. After each round the cluster recovers; no
-/// acknowledged write is lost, members are equal, and the status never says healthy for long while something is wrong. What a run finds is
-/// told at its end: it goes on, on a new cluster where the old one does not recover. CPCTL_FAULT_ROUNDS says how many interventions (200),
-/// CPCTL_FAULT_AT_ONCE how many a round may have (6), CPCTL_FAULT_SEED repeats a run's order, CPCTL_FAULT_ONLY takes those alone whose name
-/// has the text.
+/// acknowledged write is lost, histories are linearizable, members are equal, and the status never says healthy for long while the
+/// <see cref="Oracle"/> fails. The run reports its findings at the end: it goes on, on a new cluster if the old one does not recover.
+/// docs/development.md describes its settings.
 /// </summary>
 [Collection(SharedCluster.Collection)]
 [Trait("Category", "Soak")]
 public sealed class RandomInterventionsTests(SharedCluster cluster)
 {
     /// <summary>The load is verified and begins anew after so many rounds: what is found then was done by one of these.</summary>
-    private const int RoundsOfALoad = 3;
+    private const int RoundsOfALoad = 4;
 
-    /// <summary>What comes of an intervention is not to be seen at once: operators and agents have their turns.</summary>
-    private static readonly TimeSpan Settles = TimeSpan.FromSeconds(20);
+    private static readonly TimeSpan UndoLimit = TimeSpan.FromMinutes(1);
 
     private static readonly LoadOptions Load = new()
     {
-        EtcdWritesPerSecond = 20,
+        EtcdWritesPerSecond = 6,
         EtcdWriters = 2,
+        SharedKeyTurnsPerSecond = 1,
         ApiRequestsPerSecond = 1,
-        RequestTimeout = TimeSpan.FromSeconds(20),
+        RequestTimeout = TimeSpan.FromSeconds(10),
     };
 
-    private readonly List<string> _findings = [];
-    private int _done;
+    private readonly SoakSummary _summary = new(FaultSettings.Seed);
 
     [Fact]
     public async Task Interventions_InRandomOrder_CostNoDataAndTheStatusTellsTheTruth()
     {
-        var seed = FaultSettings.Seed;
-        var count = FaultSettings.Rounds;
-        var only = Environment.GetEnvironmentVariable("CPCTL_FAULT_ONLY") ?? "";
-        var catalogue = InterventionCatalogue.All.Where(one => one.Name.Contains(only, StringComparison.Ordinal)).ToArray();
-        Log.Progress.Say($"{count} times one of {catalogue.Length} interventions, seed {seed}");
+        var catalogue = InterventionCatalogue.All.Where(one => FaultSettings.Selects(one.Name) && one.Applies(cluster)).ToArray();
+        Assert.NotEmpty(catalogue);
+        var random = new Random(FaultSettings.Seed);
+        var rounds = InterventionOrder.Rounds(catalogue, FaultSettings.Rounds, FaultSettings.AtOnce, random);
+        Log.Progress.Say(
+            $"{rounds.Sum(round => round.Count)} faults of {catalogue.Length} in {rounds.Count} rounds, seed {FaultSettings.Seed}"
+        );
         await ControlPlaneHealth.IsWholeAsync(cluster.Nodes);
-        var random = new Random(seed);
-        var order = new InterventionOrder(catalogue, FaultSettings.AtOnce, random);
-        foreach (var rounds in order.Rounds(count).Chunk(RoundsOfALoad))
+        foreach (var part in rounds.Chunk(RoundsOfALoad))
         {
-            try
-            {
-                await UnderLoadAsync(rounds, random);
-            }
-            catch (Exception finding) when (finding is not OperationCanceledException)
-            {
-                await NoteAsync(finding);
-            }
+            if (!await TryAsync("the load", () => UnderLoadAsync(part, random)))
+                await ReinstallUnlessWholeAsync();
         }
 
-        await Eviction.EverythingIsRotatedAsync(cluster.Nodes[0]);
-        Assert.True(_findings.Count == 0, string.Join(Environment.NewLine, _findings));
+        await TryAsync("the rotations", () => Eviction.EverythingIsRotatedAsync(cluster.Nodes[0]));
+        foreach (var line in _summary.Lines())
+            Log.Progress.Say(line);
+        Assert.True(_summary.Findings.Count == 0, string.Join(Environment.NewLine, _summary.Findings));
     }
 
     private async Task UnderLoadAsync(IReadOnlyList<Intervention>[] rounds, Random random)
     {
         await using var load = await ClusterLoad.StartAsync(cluster.Nodes, loadBalancer: null, Load, TestContext.Current.CancellationToken);
+        await using var oracle = await Oracle.StartAsync(cluster.Nodes, cluster.Endpoint);
+        var watch = new StatusWatch(cluster.Nodes, oracle, _summary);
         foreach (var round in rounds)
-            await RoundAsync(round, random.Next(cluster.Nodes.Count));
+        {
+            var findings = _summary.Findings.Count;
+            var isWell = await RoundAsync(round, random.Next(cluster.Nodes.Count), watch);
+            if (_summary.Findings.Count > findings)
+                await Task.WhenAll(cluster.Nodes.Select(node => Evidence.KeepAsync(node, $"round-{_summary.Rounds}")));
+            if (!isWell)
+                Assert.Null(await ControlPlaneHealth.ProblemOrSilenceAsync(cluster.Nodes));
+        }
+
+        _summary.Pods += oracle.Pods;
         var report = await load.StopAsync(TimeSpan.Zero, TestContext.Current.CancellationToken);
-        NothingIsLost.In(report);
-        Log.Progress.Say($"{_done} interventions; {report.Acknowledged} acknowledged writes since the last look, none lost");
+        _summary.Loads.Add(report);
+        foreach (var finding in report.Findings)
+            _summary.Find(finding);
     }
 
-    private async Task NoteAsync(Exception finding)
+    /// <returns>Whether the cluster is well again.</returns>
+    private async Task<bool> RoundAsync(IReadOnlyList<Intervention> round, int node, StatusWatch watch)
     {
-        _findings.Add($"up to intervention {_done}: {finding.Message}");
-        Log.Progress.Say("FINDING " + _findings[^1]);
-        var evidence = $"interventions-{_done}";
-        foreach (var node in cluster.Nodes)
-            await Evidence.KeepAsync(node, evidence);
-        try
+        var started = _summary.Clock.Now;
+        Log.Progress.Say($"round {++_summary.Rounds}, on {cluster.Nodes[node].Name}");
+        var begun = new Stack<(Intervention Fault, InterventionTarget Target)>();
+        foreach (var fault in round)
         {
-            await ControlPlaneHealth.IsWholeAsync(cluster.Nodes);
-        }
-        catch (Exception stillIll) when (stillIll is not OperationCanceledException)
-        {
-            Log.Progress.Say($"a new cluster, for this one does not recover: {stillIll.Message}");
-            await cluster.InstallAsync(olderRelease: false, evidence);
-        }
-    }
-
-    private async Task RoundAsync(IReadOnlyList<Intervention> round, int node)
-    {
-        var started = TimeProvider.System.GetTimestamp();
-        var standing = new Stack<(Intervention Intervention, InterventionTarget Target)>();
-        try
-        {
-            foreach (var intervention in round)
-            {
-                var target = new InterventionTarget(cluster.Nodes, cluster.Nodes[node], ++_done, cluster.Installer);
-                standing.Push((intervention, target));
-                Log.Progress.Say($"{target.Round}: {intervention} ({await intervention.DoAsync(target)})");
-            }
-
-            var lasts = round.Max(one => one.Lasts);
-            await new StatusWatch(cluster.Nodes).ForAsync(lasts > Settles ? lasts : Settles);
-        }
-        finally
-        {
-            while (standing.TryPop(out var last))
-            {
-                if (last.Intervention.UndoAsync is { } undo)
-                    await undo(last.Target);
-            }
+            var target = new InterventionTarget(cluster, cluster.Nodes[node], _summary.Done.Count + 1);
+            begun.Push((fault, target));
+            Log.Progress.Say($"{target.Number}: {fault}");
+            if (await TryAsync(fault.Name, () => fault.DoAsync(target)))
+                _summary.Done.Add(fault);
         }
 
-        await new StatusWatch(cluster.Nodes).UntilWellAsync();
+        await TryAsync("the status", () => watch.UntilNamedAsync(begun));
+        foreach (var (fault, target) in begun.Where(one => one.Fault.UndoAsync is not null))
+        {
+            // A member or a runtime that was killed in the same round may not be back yet.
+            await TryAsync($"undoing '{fault}'", () => Eventually.HoldsAsync("its script succeeds", UndoLimit, async () =>
+                {
+                    await fault.UndoAsync!(target);
+                    return null;
+                }));
+        }
+
+        var undone = _summary.Clock.Now;
+        var isWell = await TryAsync("recovery", watch.UntilWellAsync);
+        foreach (var (fault, target) in begun.Where(one => one.Fault.CheckAsync is not null))
+            await TryAsync(fault.Name, () => fault.CheckAsync!(target));
         Log.Progress.Say(
-            string.Create(
-                CultureInfo.InvariantCulture,
-                $"{_done}: well after {TimeProvider.System.GetElapsedTime(started).TotalSeconds:0} s"
-            )
+            $"faults for {(undone - started).TotalSeconds:0} s, recovery for {(_summary.Clock.Now - undone).TotalSeconds:0} s"
         );
+        return isWell;
+    }
+
+    /// <summary>Records a failure as a finding, so that the run can go on.</summary>
+    private async Task<bool> TryAsync(string what, Func<Task> action)
+    {
+        try
+        {
+            await action();
+            return true;
+        }
+        catch (Exception finding) when (!TestContext.Current.CancellationToken.IsCancellationRequested)
+        {
+            _summary.Find($"{what}: {finding.Message}");
+            return false;
+        }
+    }
+
+    private async Task ReinstallUnlessWholeAsync()
+    {
+        if (await ControlPlaneHealth.ProblemOrSilenceAsync(cluster.Nodes) is not { } problem)
+            return;
+        Log.Progress.Say($"installing a new cluster, because this one does not recover: {problem}");
+        _summary.Reinstallations++;
+        await cluster.InstallAsync(olderRelease: false);
     }
 }

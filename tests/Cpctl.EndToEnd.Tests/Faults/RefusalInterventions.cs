@@ -1,3 +1,5 @@
+using Cpctl.Api.Contract.Resources;
+
 namespace Cpctl.EndToEnd.Tests.Faults;
 
 /// <summary>What is set up in a cluster and refuses, or loses, the control plane's own requests.</summary>
@@ -43,34 +45,49 @@ internal static class RefusalInterventions
             resourceRules: [{verbs: ["*"], apiGroups: ["*"], resources: ["*"], clusterScope: true, namespaces: ["*"]}]
         """;
 
-    private const string DeadServer = """
+    private static readonly string ApiService = $"{OwnApi.RequestedVersion}.{OwnApi.Group}";
+
+    /// <summary>Without the label, the API server would put its own registration back at once.</summary>
+    private static readonly string DeadServer = $$"""
         apiVersion: apiregistration.k8s.io/v1
         kind: APIService
-        metadata: {name: v1alpha1.cpctl.dev}
-        spec: {group: cpctl.dev, version: v1alpha1, groupPriorityMinimum: 1000, versionPriority: 100, insecureSkipTLSVerify: true, service: {name: nobody, namespace: default}}
+        metadata: {name: {{ApiService}}, labels: {kube-aggregator.kubernetes.io/automanaged: "false"} }
+        spec: {group: cpctl.dev, version: {{OwnApi.RequestedVersion}}, groupPriorityMinimum: 1000, versionPriority: 100, insecureSkipTLSVerify: true, service: {name: nobody, namespace: default} }
         """;
 
     public static IReadOnlyList<Intervention> All { get; } =
     [
         Of(
             "a webhook that is down refuses every write",
+            "webhook",
             Apply(Webhook),
             "kubectl delete validatingwebhookconfiguration down --ignore-not-found"
         ),
-        Of("a quota refuses new objects", Apply(Quota), "kubectl -n cpctl-system delete resourcequota nothing --ignore-not-found"),
+        Of(
+            "a quota refuses new objects",
+            "quota",
+            Apply(Quota),
+            "kubectl -n cpctl-system delete resourcequota nothing --ignore-not-found"
+        ) with
+        {
+            Needs = InterventionNeeds.OwnNamespace,
+        },
         Of(
             "a flow schema starves everybody",
+            "429|flow ?schema|too many requests",
             "version=$(kubectl api-versions | grep flowcontrol | tail -1 | cut -d/ -f2); case $version in v1*1|v1beta2) shares=assuredConcurrencyShares;; *) shares=nominalConcurrencyShares;; esac\n"
                 + $"sed \"s/VERSION/$version/; s/SHARES/$shares/\" <<'END' | kubectl apply -f -\n{Starvation}\nEND",
             "kubectl delete flowschema starving --ignore-not-found; kubectl delete prioritylevelconfiguration starving --ignore-not-found"
         ),
         Of(
             "another server is named for cpctl.dev, and is down",
-            $"kubectl delete apiservice v1alpha1.cpctl.dev --ignore-not-found; {Apply(DeadServer)}",
-            "kubectl delete apiservice v1alpha1.cpctl.dev --ignore-not-found"
+            "APIService|503|unable to handle",
+            Apply(DeadServer),
+            $"kubectl delete apiservice {ApiService} --ignore-not-found"
         ),
         Of(
             "the ControlPlane deleted with its definition",
+            "ControlPlane\\b",
             "kubectl get controlplane cluster -o json > /run/deleted.json; kubectl delete crd controlplanes.cpctl.dev --wait=false",
             "kubectl get controlplane cluster || kubectl create -f /run/deleted.json"
         ),
@@ -78,6 +95,10 @@ internal static class RefusalInterventions
 
     private static string Apply(string manifest) => $"kubectl apply -f - <<'END'\n{manifest}\nEND";
 
-    private static Intervention Of(string name, string script, string undo) =>
-        InterventionCatalogue.OnApi(name, InterventionKind.Refusal, _ => script, InterventionCatalogue.Lastingly, _ => undo);
+    private static Intervention Of(string name, string namedBy, string script, string undo) =>
+        InterventionCatalogue.OnApi(name, InterventionKind.Refusal, _ => script, _ => undo) with
+        {
+            NamedBy = namedBy,
+            Needs = InterventionNeeds.Writes,
+        };
 }

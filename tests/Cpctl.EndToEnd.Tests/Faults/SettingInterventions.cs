@@ -3,15 +3,12 @@ namespace Cpctl.EndToEnd.Tests.Faults;
 /// <summary>Edits of the ControlPlane, good ones and such as nodes must give up.</summary>
 internal static class SettingInterventions
 {
-    public const string Patch = "kubectl patch controlplane cluster --type merge -p";
-
     public static IReadOnlyList<Intervention> All { get; } =
     [
-        InterventionCatalogue.OnApi("a setting changed", InterventionKind.Objects, target =>
-            $"{Patch} '{{\"spec\":{{\"apiServer\":{{\"eventTTL\":\"{target.Round + 60}m\"}}}}}}'"
-        ) with
+        InterventionCatalogue.OnApi("a setting changed", InterventionKind.Request, ChangeEventTtl) with
         {
-            Changes = "eventTTL",
+            Needs = InterventionNeeds.EventTtl,
+            AtMost = 2,
         },
         Bad(
             "a setting that API servers do not take",
@@ -35,16 +32,20 @@ internal static class SettingInterventions
         ),
     ];
 
-    /// <summary>One at a time: a revision with two faults would show one of them.</summary>
+    /// <param name="spec">JSON, which the shell gets in single quotes.</param>
+    public static string PatchSpec(string spec) => $$"""kubectl patch controlplane cluster --type merge -p '{"spec":{{spec}}}'""";
+
+    public static string EventTtl(InterventionTarget target) => $"{target.Number + 60}m";
+
+    public static string ChangeEventTtl(InterventionTarget target) =>
+        PatchSpec($$"""{"apiServer": {"eventTTL": "{{EventTtl(target)}}"} }""");
+
+    /// <summary>The API server may refuse the setting at once.</summary>
     private static Intervention Bad(string name, string spec, string correction) =>
-        InterventionCatalogue.OnApi(
-            name,
-            InterventionKind.Objects,
-            _ => $$"""{{Patch}} '{"spec":{{spec}}}' || true""",
-            InterventionCatalogue.Lastingly,
-            _ => $$"""{{Patch}} '{"spec":{{correction}}}'"""
-        ) with
+        InterventionCatalogue.OnApi(name, InterventionKind.Request, _ => $"{PatchSpec(spec)} || true", _ => PatchSpec(correction)) with
         {
-            Changes = "bad setting",
+            NamedBy = "^(?=.*revision).*(fail|fell back)|SpecValid",
+            Needs = InterventionNeeds.Rollout,
+            AtMost = 2,
         };
 }

@@ -1,81 +1,99 @@
-using System.Text.Json.Nodes;
+using System.Text.RegularExpressions;
 using Cpctl.DevCluster.Nodes;
 using Cpctl.EndToEnd.Tests.Rollouts;
 
 namespace Cpctl.EndToEnd.Tests.Faults;
 
-/// <summary>Compares again and again what `cpctl status` says with what the machines themselves show.</summary>
-internal sealed class StatusWatch(IReadOnlyList<Node> nodes)
+/// <summary>Compares again and again what `cpctl status` says on each node with the oracle, and with the components themselves.</summary>
+internal sealed class StatusWatch(IReadOnlyList<Node> nodes, Oracle oracle, SoakSummary summary)
 {
+    private static readonly TimeSpan Recovers = TimeSpan.FromMinutes(7);
+    private static readonly TimeSpan Pause = TimeSpan.FromSeconds(3);
+
+    private string? _logged;
+
     /// <summary>
-    /// A status may be this late: the operator's turn, a lost leader's lease and a heartbeat that stays away, on a machine that is busy.
+    /// Watches until the status has named every lasting fault, or until the time in which it should have is over. While the status is
+    /// wrong, the faults stay until there is a verdict.
     /// </summary>
-    private static readonly TimeSpan Late = TimeSpan.FromSeconds(90);
-
-    private static readonly TimeSpan Recovers = TimeSpan.FromMinutes(8);
-    private static readonly TimeSpan Interval = TimeSpan.FromSeconds(2);
-
-    /// <summary>So often in a row: on a machine where a look takes a minute, two of them prove nothing of what was between.</summary>
-    private const int Looks = 5;
-
-    private long? _wrongSince;
-    private int _wrongLooks;
-
-    /// <summary>Looks for a time.</summary>
-    public Task ForAsync(TimeSpan time) => UntilAsync(elapsed => elapsed >= time, isLimited: false);
-
-    /// <summary>Looks until the cluster is whole and the status says so.</summary>
-    public Task UntilWellAsync() => UntilAsync(_ => false, isLimited: true);
-
-    private async Task UntilAsync(Func<TimeSpan, bool> isOver, bool isLimited)
+    public async Task UntilNamedAsync(IEnumerable<(Intervention Fault, InterventionTarget Target)> faults)
     {
-        var started = TimeProvider.System.GetTimestamp();
-        using var timer = new PeriodicTimer(Interval);
+        var started = summary.Clock.Now;
+        var waiting = faults.Where(one => one.Fault.NamedBy is not null).ToList();
+        while (waiting.Count > 0 && (summary.Clock.Now - started < summary.ByOracle.Limit || summary.ByOracle.IsOpen))
+        {
+            await PauseAsync();
+            var (claims, _) = await ObserveAsync();
+            foreach (var (fault, target) in waiting.ToArray())
+            {
+                var pattern = fault.NamedBy!.Replace(Intervention.DrawnNode, target.Node.Name, StringComparison.Ordinal);
+                var line = claims
+                    .SelectMany(claim => claim.Lines)
+                    .FirstOrDefault(line => Regex.IsMatch(line, pattern, RegexOptions.IgnoreCase | RegexOptions.Singleline, Pause));
+                if (line is null && (fault.IsOverAsync is null || !await fault.IsOverAsync(target)))
+                    continue;
+                waiting.Remove((fault, target));
+                Log.Progress.Say($"  {fault}, after {(summary.Clock.Now - started).TotalSeconds:0} s: {line ?? "over without help"}");
+            }
+        }
+
+        summary.Unnamed.AddRange(waiting.Select(one => one.Fault));
+    }
+
+    /// <summary>Watches until the cluster is whole, the oracle is content, and the status says so on every node.</summary>
+    public async Task UntilWellAsync()
+    {
+        var started = summary.Clock.Now;
+        var pods = oracle.Pods;
         while (true)
         {
-            var broken = await ControlPlaneHealth.ProblemOrSilenceAsync(nodes);
-            var problem = broken ?? await SettingProblemAsync();
-            var claim = await ClaimAsync();
-            JudgeTheClaim(problem, broken is null ? claim.IsComplete : claim.IsHealthy);
-            if (isLimited && problem is null && claim.IsWell)
-                problem = await Eventually.AskAsync(ObjectProblemAsync);
-            var elapsed = TimeProvider.System.GetElapsedTime(started);
-            if (isOver(elapsed) || (isLimited && problem is null && claim.IsWell))
+            await PauseAsync();
+            var (claims, problem) = await ObserveAsync();
+            problem ??= claims.All(claim => claim.IsWell) ? null : "the status is not healthy, or a rollout is under way";
+            problem ??= oracle.Pods > pods ? null : "the oracle has not run a pod yet";
+            problem ??= await Eventually.AskAsync(ObjectProblemAsync);
+            if (problem is null)
                 return;
-            if (isLimited && elapsed > Recovers)
-            {
-                Assert.Fail(
-                    $"not well again within {Recovers.TotalMinutes} minutes; on the machines: {problem ?? "nothing wrong"}; the status: {claim.Text}"
-                );
-            }
-            if (isLimited)
-                await FollowAdviceAsync(claim.Text);
-            await timer.WaitForNextTickAsync(TestContext.Current.CancellationToken);
+            Assert.True(
+                summary.Clock.Now - started < Recovers,
+                $"not well again within {Recovers.TotalMinutes} minutes: {problem}; the status: {Text(claims)}"
+            );
+
+            // A person replaces a member that serves other keys than the majority, and the status says how.
+            if (Text(claims).Contains("cpctl etcd repair", StringComparison.Ordinal))
+                await nodes[0].CpctlAsync("etcd", "repair");
         }
     }
 
-    /// <summary>A member that serves other keys than the majority is replaced by a person, whom the status tells how.</summary>
-    private async Task FollowAdviceAsync(string status)
-    {
-        if (status.Contains("cpctl etcd repair", StringComparison.Ordinal))
-            await nodes[0].CpctlAsync("etcd", "repair");
-    }
+    private static Task PauseAsync() => Task.Delay(Pause, TimeProvider.System, TestContext.Current.CancellationToken);
 
-    /// <summary>"Healthy" is believed; so it must not stand for long where something is wrong.</summary>
-    private void JudgeTheClaim(string? problem, bool saysWell)
+    private static string Text(StatusClaim[] claims) => string.Join("; ", claims.SelectMany(claim => claim.Lines).Distinct());
+
+    /// <summary>A user may ask any node, so the status says "healthy" when it does so on one of them.</summary>
+    private async Task<(StatusClaim[] Claims, string? Problem)> ObserveAsync()
     {
-        if (problem is null || !saysWell)
+        var claims = await Task.WhenAll(nodes.Select(StatusClaim.OfAsync));
+        var (now, failure) = (summary.Clock.Now, oracle.Problem);
+        var saysHealthy = claims.Any(claim => claim.IsHealthy);
+
+        // Asking the components is expensive, and only "healthy" can be contradicted.
+        var broken = saysHealthy ? await ControlPlaneHealth.ProblemOrSilenceAsync(nodes) : null;
+        broken ??= claims.Any(claim => claim.IsComplete) ? await SettingProblemAsync() : null;
+        summary.ByOracle = Judge(summary.ByOracle, failure);
+        summary.ByComponents = Judge(summary.ByComponents, broken);
+
+        var state = $"  status: {(saysHealthy ? "healthy" : "not healthy")}; oracle: {failure ?? "content"}; components: {broken ?? "-"}";
+        if (state != _logged)
+            Log.Progress.Say(_logged = state);
+        return (claims, failure ?? broken);
+
+        StatusVerdict Judge(StatusVerdict before, string? problem)
         {
-            (_wrongSince, _wrongLooks) = (null, 0);
-            return;
+            var verdict = before.After(now, saysHealthy, problem);
+            if (verdict.ReachesLimit)
+                summary.Find($"the status has said healthy for {verdict.Limit.TotalSeconds} s, but {problem}");
+            return verdict;
         }
-
-        _wrongSince ??= TimeProvider.System.GetTimestamp();
-        _wrongLooks++;
-        Assert.False(
-            _wrongLooks >= Looks && TimeProvider.System.GetElapsedTime(_wrongSince.Value) > Late,
-            $"the status says that all is well for {Late.TotalSeconds} s while {problem}"
-        );
     }
 
     /// <summary>What the user asked for and what the API servers run with are one.</summary>
@@ -97,39 +115,11 @@ internal sealed class StatusWatch(IReadOnlyList<Node> nodes)
     {
         foreach (var definition in new[] { "controlplanes", "controlplanenodes", "etcdbackups" })
             await nodes[0].GetAsync("customresourcedefinitions", $"{definition}.cpctl.dev");
+        if ((await nodes[0].ListAsync("nodes")).FirstOrDefault(node => (bool?)node["spec"]?["unschedulable"] == true) is { } cordoned)
+            return $"{cordoned["metadata"]!["name"]} is cordoned";
         await nodes[0].GetAsync("secrets", "signers", "cpctl-system");
         var info = (string?)(await nodes[0].GetAsync("configmaps", "cluster-info", "kube-public"))["data"]?["kubeconfig"];
         var endpoint = (string?)(await nodes[0].ControlPlaneAsync())["spec"]?["controlPlaneEndpoint"];
         return info?.Contains($"https://{endpoint}", StringComparison.Ordinal) == true ? null : $"cluster-info does not name {endpoint}";
-    }
-
-    private async Task<Claim> ClaimAsync()
-    {
-        var answers = await Task.WhenAll(nodes.Select(node => node.CpctlAsync("status", "-o", "json")));
-        var answer = answers.FirstOrDefault(candidate => candidate.Output.StartsWith('{'));
-        if (answer is null)
-            return new Claim(string.Join("; ", answers.Select(candidate => candidate.Error.Trim())), false, false, false);
-        var report = JsonNode.Parse(answer.Output)!;
-        var isHealthy = (string?)report["health"] == "healthy";
-        var rollsOut =
-            report["conditions"]
-                ?.AsArray()
-                .Any(condition => (string?)condition!["type"] == "Progressing" && (string?)condition["status"] == "True") == true;
-        return new Claim(
-            (string?)report["health"]
-                + (rollsOut ? ", rolling out: " : ": ")
-                + string.Join("; ", report["problems"]?.AsArray().Select(problem => (string?)problem) ?? []),
-            isHealthy,
-            isHealthy && !rollsOut,
-            report["rotation"] is not null
-        );
-    }
-
-    /// <summary>What `cpctl status` says.</summary>
-    /// <param name="IsComplete">Healthy, and every node runs what was asked for.</param>
-    /// <param name="Rotates">A key is being rotated, with a revision for each step: for most of a run, when a node was evicted.</param>
-    private sealed record Claim(string Text, bool IsHealthy, bool IsComplete, bool Rotates)
-    {
-        public bool IsWell => IsComplete || (IsHealthy && Rotates);
     }
 }
