@@ -9,6 +9,7 @@ public static class NoticeReasons
     public const string EndpointIsOneNode = "EndpointIsOneNode";
     public const string NoBackups = "NoBackups";
     public const string EtcdSlow = "EtcdSlow";
+    public const string SetKept = "SetKept";
     public const string NoNetworkPlugin = "NoNetworkPlugin";
     public const string WorkersNotReady = ConditionReasons.WorkersNotReady;
 }

@@ -79,6 +79,20 @@ public class ManifestsRuleTests
     }
 
     [Fact]
+    public async Task Reconcile_KeptSet_IsANoticeWithTheCommandAlsoUnderANewLeader()
+    {
+        _cluster.Manifests = new ManifestsReport(0, 0, [], []) { KeptSets = [new KeptSet("net", "kubectl delete it")] };
+        await _cluster.ReconcileStatusAsync();
+        _cluster.Manifests = null;
+        await _cluster.ReconcileStatusAsync();
+
+        var status = _cluster.ControlPlane.Status!;
+        var notice = Assert.Single(status.Notices, one => one.Reason == NoticeReasons.SetKept);
+        Assert.Matches("^set net has left the spec.*`kubectl delete it`", notice.Message);
+        Assert.Equal(ConditionReasons.ObjectsKept, status.Conditions.Single(one => one.Type == ConditionTypes.ManifestsApplied).Reason);
+    }
+
+    [Fact]
     public async Task Reconcile_AnotherOperatorLeads_RepeatsTheConditionUntilItKnows()
     {
         _cluster.Manifests = new ManifestsReport(1, 1, [], []);
