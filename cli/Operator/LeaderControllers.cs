@@ -238,7 +238,16 @@ internal sealed class LeaderControllers(
             ),
             Owned(new DrainController(client, caches, time, loggers.CreateLogger<DrainController>())),
             Owned(new NodeLabelController(client, caches.Nodes, caches.KubeNodes, time, loggers.CreateLogger<NodeLabelController>())),
-            Owned(new NodeAddressController(client, recorder, caches.Nodes, time, loggers.CreateLogger<NodeAddressController>())),
+            Owned(
+                new NodeAddressController(
+                    client,
+                    recorder,
+                    caches.Nodes,
+                    IdentityProbe.Of(paths, time).AnswersAsync,
+                    time,
+                    loggers.CreateLogger<NodeAddressController>()
+                )
+            ),
             new ServiceEndpointsController(
                 client,
                 caches.ControlPlanes,

@@ -8,10 +8,19 @@ using Microsoft.Extensions.Logging;
 namespace Cpctl.Cluster.Nodes;
 
 /// <summary>
-/// Copies a control-plane node's changed address into its spec, so that clients and members find it there. Runs in the leading operator.
+/// Copies a control-plane node's changed address into its spec, so that clients and members find it there, unless the node still
+/// answers at the old one. Runs in the leading operator.
 /// </summary>
 public sealed partial class NodeAddressController : IController, IDisposable
 {
+    /// <summary>How long status.duplicate stays without renewal. A second machine renews it every few seconds.</summary>
+    internal static readonly TimeSpan DuplicateLifetime = TimeSpan.FromSeconds(45);
+
+    private static readonly TimeSpan Recheck = TimeSpan.FromSeconds(10);
+
+    private readonly Dictionary<string, (DuplicateStatus Record, long Since)> _duplicates = new(StringComparer.Ordinal);
+    private readonly Func<string, string, CancellationToken, Task<bool>> _answers;
+    private readonly TimeProvider _time;
     private readonly IKubernetesClient _client;
     private readonly EventRecorder _events;
     private readonly Informer<ControlPlaneNode> _nodes;
@@ -22,15 +31,19 @@ public sealed partial class NodeAddressController : IController, IDisposable
     private readonly Dictionary<string, string> _refused = new(StringComparer.Ordinal);
 
     /// <summary>Creates the controller. The caller runs the informer.</summary>
+    /// <param name="answers">Whether a node, given by its name, answers at an address (<see cref="IdentityProbe"/>).</param>
     public NodeAddressController(
         IKubernetesClient client,
         EventRecorder events,
         Informer<ControlPlaneNode> nodes,
+        Func<string, string, CancellationToken, Task<bool>> answers,
         TimeProvider time,
         ILogger<NodeAddressController> logger
     )
     {
         _client = client;
+        _answers = answers;
+        _time = time;
         _events = events;
         _nodes = nodes;
         _logger = logger;
@@ -57,6 +70,14 @@ public sealed partial class NodeAddressController : IController, IDisposable
             return ReconcileResult.Done;
 
         var (address, refusal) = AddressPlan.For(node, _nodes.List());
+        var isDuplicate = address is not null && await _answers(name, node.Spec.Ip, cancellationToken);
+        if (isDuplicate)
+        {
+            if (node.Status!.Duplicate?.Address != address)
+                await PatchStatusAsync(name, DuplicatePatch.Seen(address!, _time.GetUtcNow()), cancellationToken);
+            (address, refusal) = (null, $"a second machine claims {name} at {address}, but {name} still answers at {node.Spec.Ip}");
+        }
+
         if (address is not null)
         {
             var patch = new JsonObject { ["spec"] = new JsonObject { ["ip"] = address } };
@@ -81,8 +102,29 @@ public sealed partial class NodeAddressController : IController, IDisposable
             await _events.RecordAsync(node, EventSeverity.Warning, EventReasons.AddressRefused, refusal, cancellationToken);
         }
 
-        return ReconcileResult.Done;
+        return isDuplicate || await KeepsDuplicateAsync(name, node, cancellationToken)
+            ? ReconcileResult.After(Recheck)
+            : ReconcileResult.Done;
     }
+
+    /// <summary>Removes a record of a second machine that has not changed for its lifetime, so that no two clocks are compared.</summary>
+    private async Task<bool> KeepsDuplicateAsync(string name, ControlPlaneNode node, CancellationToken cancellationToken)
+    {
+        if (node.Status?.Duplicate is { } duplicate)
+        {
+            if (!_duplicates.TryGetValue(name, out var known) || known.Record != duplicate)
+                _duplicates[name] = known = (duplicate, _time.GetTimestamp());
+            if (_time.GetElapsedTime(known.Since) < DuplicateLifetime)
+                return true;
+            await PatchStatusAsync(name, DuplicatePatch.Gone(), cancellationToken);
+        }
+
+        _duplicates.Remove(name);
+        return false;
+    }
+
+    private Task<ControlPlaneNode> PatchStatusAsync(string name, JsonObject patch, CancellationToken cancellationToken) =>
+        _client.MergePatchStatusAsync(ResourceTypes.ControlPlaneNodes, null, name, patch, cancellationToken);
 
     [LoggerMessage(4121, LogLevel.Information, "The address of node {Name} changed from {Old} to {Address}.")]
     private static partial void LogChanged(ILogger logger, string name, string old, string address);

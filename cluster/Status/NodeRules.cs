@@ -47,6 +47,7 @@ internal static class NodeRules
 
     private static IEnumerable<(string Reason, string Message)> Problems(StatusInputs inputs, RefusalCause? cause) =>
         [
+            .. Duplicates(inputs),
             .. FailedRevisions(inputs),
             .. SilentNodes(inputs),
             .. UnobservedNodes(inputs),
@@ -57,6 +58,15 @@ internal static class NodeRules
             .. UnreadyComponents(inputs, cause),
             .. VirtualAddress(inputs),
         ];
+
+    private static IEnumerable<(string, string)> Duplicates(StatusInputs inputs) =>
+        from node in inputs.Nodes.Concat(inputs.Workers)
+        where node.Status?.Duplicate is not null
+        select (
+            ConditionReasons.DuplicateMachine,
+            $"two machines claim to be {node.Metadata.Name}: the one at {node.Spec.Ip} keeps its place, and the one at "
+                + $"{node.Status!.Duplicate!.Address} stands still (switch that one off, or run `cpctl reset` on it)"
+        );
 
     private static IEnumerable<(string, string)> FailedRevisions(StatusInputs inputs) =>
         from node in inputs.Rollout

@@ -27,6 +27,7 @@ internal static class MemberRequestReader
             MemberId.TryParse(etcd?.MemberId, out var id) ? id : null
         )
         {
+            HasUnconfirmedAddress = node.Status?.Address is { Length: > 0 } address && address != node.Spec.Ip,
             ReceivedBytes = etcd?.ReceivedBytes,
             StillServes = node.Spec.Leave == true && etcd?.WantsToLeave != true,
         };

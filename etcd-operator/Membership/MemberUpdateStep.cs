@@ -15,7 +15,7 @@ internal static class MemberUpdateStep
         {
             // A learner must first be promoted, or removed and added again: etcd before 3.5.31 would promote it on update.
             if (
-                request is not { WantsToJoin: false, MemberId: { } id }
+                request is not { WantsToJoin: false, HasUnconfirmedAddress: false, MemberId: { } id }
                 || view.Find(id) is not { IsVoter: true } member
                 || member.Info.HasPeerUrl(request.PeerUrl)
             )

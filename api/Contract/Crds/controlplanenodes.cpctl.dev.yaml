@@ -574,6 +574,17 @@ spec:
                     description: Public key to which the operator encrypts files from Secrets.
                     pattern: ^[^\x00]*$
                     maxLength: 1024
+              duplicate:
+                type: object
+                description: A second machine with this node's identity, such as a clone of its disks; absent if there is none.
+                properties:
+                  address:
+                    type: string
+                    description: The second machine's address. The first one has `spec.ip`.
+                  seenAt:
+                    type: string
+                    format: date-time
+                    description: When the second machine was last seen.
               registryProblem:
                 type: string
                 description: >-

@@ -81,6 +81,9 @@ public sealed record ControlPlaneNodeStatus
     /// <summary>The address the node is reached by now, as its agent found it.</summary>
     public string? Address { get; set; }
 
+    /// <summary>A second machine with this node's identity; null if there is none. That machine or the operator writes it.</summary>
+    public DuplicateStatus? Duplicate { get; set; }
+
     /// <summary>The state of the node's operator; null for workers, and until the agent has probed it.</summary>
     public OperatorStatus? Operator { get; set; }
 
@@ -96,6 +99,15 @@ public sealed record ControlPlaneNodeStatus
     public NodeDiagnostics? Diagnostics { get; set; }
 
     public DateTimeOffset? LastHeartbeat { get; set; }
+}
+
+/// <summary>A machine that claims to be a node which another machine already is.</summary>
+public sealed record DuplicateStatus
+{
+    public string Address { get; set; } = "";
+
+    /// <summary>When the machine was last seen, by the writer's clock. The operator removes a record that is not renewed.</summary>
+    public DateTimeOffset? SeenAt { get; set; }
 }
 
 /// <summary>One component of a node.</summary>

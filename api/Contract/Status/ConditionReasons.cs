@@ -24,6 +24,7 @@ public static class ConditionReasons
     public const string ActivityFailing = "ActivityFailing";
     public const string SignersMissing = "SignersMissing";
     public const string KmsPluginNotReady = "KmsPluginNotReady";
+    public const string DuplicateMachine = "DuplicateMachine";
     public const string VirtualIPProblem = "VirtualIPProblem";
     public const string StrayManifest = "StrayManifest";
     public const string ClockDiffers = "ClockDiffers";

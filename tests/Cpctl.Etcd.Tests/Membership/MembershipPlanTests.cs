@@ -168,6 +168,12 @@ public sealed class MembershipPlanTests
                 Requests(Stays(1), Stays(2), Moves(3, 9)),
                 new MembershipStep.UpdatePeerUrl(3, "cp3", PeerUrl(9))
             },
+            {
+                "only the one whose old address is proved silent",
+                Of(Voter(1), Voter(2), Voter(3)),
+                Requests(Stays(1), Moves(2, 8) with { HasUnconfirmedAddress = true }, Moves(3, 9)),
+                new MembershipStep.UpdatePeerUrl(3, "cp3", PeerUrl(9))
+            },
             { "the only voter", Of(Voter(1)), Requests(Moves(1, 9)), new MembershipStep.UpdatePeerUrl(1, "cp1", PeerUrl(9)) },
             {
                 "before somebody joins",

@@ -1,0 +1,16 @@
+using System.Text.Json.Nodes;
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Contract.Text;
+
+namespace Cpctl.Cluster.Nodes;
+
+/// <summary>Patches of <see cref="ControlPlaneNodeStatus.Duplicate"/>. They touch nothing that the node's own agent reports.</summary>
+public static class DuplicatePatch
+{
+    public static JsonObject Seen(string address, DateTimeOffset now) =>
+        Of(new JsonObject { ["address"] = address, ["seenAt"] = Rfc3339.Seconds(now) });
+
+    public static JsonObject Gone() => Of(null);
+
+    private static JsonObject Of(JsonObject? duplicate) => new() { ["status"] = new JsonObject { ["duplicate"] = duplicate } };
+}
