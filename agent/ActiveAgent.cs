@@ -1,3 +1,4 @@
+using Cpctl.Agent.Addresses;
 using Cpctl.Agent.Archiving;
 using Cpctl.Agent.Certificates;
 using Cpctl.Agent.Endpoint;
@@ -12,11 +13,15 @@ using Cpctl.Agent.Reporting;
 using Cpctl.Agent.Shutdown;
 using Cpctl.Agent.VirtualIP;
 using Cpctl.Api.Contract.Configuration;
+using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Kubernetes.Runtime;
 using Cpctl.Api.Node;
 using Cpctl.Api.Node.Cri;
 using Cpctl.Api.Node.Registries;
 using Cpctl.Cluster.Endpoint;
+using Cpctl.Cluster.KubernetesService;
+using Cpctl.Cluster.Nodes;
+using Cpctl.StaticPods.Room;
 
 namespace Cpctl.Agent;
 
@@ -36,7 +41,7 @@ internal sealed class ActiveAgent : IDisposable
         var (paths, time, node, api, view) = (core.Options.Paths, core.Options.Time, core.Node, core.Api, core.View);
         var pods = new PodObserver(core.Cri, node.Name);
         var parts = Parts(pods);
-        var proof = new MachineProof(node.Name, parts.Manifests, view, core.Connect, time);
+        var proof = new MachineProof(node.Name, parts.Manifests, view, core.Connect, Room(name => name == MachineProof.PodName), time);
         var machine = new MachineKeeper(paths, node, api, view, proof, core.Wakeup.Set, time);
         var reachability = ReachabilityWatch.Of(() => api.ControlPlane, Path.Combine(paths.PkiDirectory, "ca.crt"), time);
         var hook = new PreStopHook(paths, pods, core.Cri, core.Shutdown, view, time);
@@ -98,26 +103,32 @@ internal sealed class ActiveAgent : IDisposable
     public async Task RunAsync(CancellationToken cancellationToken)
     {
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        Task[] all =
-        [
-            // A file system that blocks the first observation must not keep the other tasks from starting.
-            Task.Run(() => _loop.RunAsync(stop.Token), CancellationToken.None),
-            _core.Api.RunAsync(stop.Token),
-            _core.Reporter.RunAsync(stop.Token),
-            _core.Events.RunAsync(stop.Token),
-            _local.RunAsync(ComponentPorts.Agent, stop.Token),
-            _duties.RunAsync(stop.Token),
-            .. Role.Watches.Select(watch => watch(stop.Token)),
-        ];
+        var guard = Guard();
+
+        // A second machine with this node's identity serves only the local API, which the kubelet probes.
+        var held = guard.HoldAsync(stop.Token);
+        List<Task> all = [_local.RunAsync(ComponentPorts.Agent, stop.Token)];
         try
         {
-            // Only the loop and the address watch end normally. If any other task ends, restart the whole agent rather than run without it.
+            await await Task.WhenAny(held, all[0]);
+            all.AddRange([
+                // A file system that blocks the first observation must not keep the other tasks from starting.
+                Task.Run(() => _loop.RunAsync(stop.Token), CancellationToken.None),
+                _core.Api.RunAsync(stop.Token),
+                _core.Reporter.RunAsync(stop.Token),
+                _core.Events.RunAsync(stop.Token),
+                _duties.RunAsync(stop.Token),
+                guard.WatchAsync(stop.Token),
+                .. Role.Watches.Select(watch => watch(stop.Token)),
+            ]);
+
+            // Only the loop and the watches end normally. If any other task ends, restart the whole agent rather than run without it.
             await await Task.WhenAny(all);
         }
         finally
         {
             await stop.CancelAsync();
-            await Task.WhenAll(all).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            await Task.WhenAll([held, .. all]).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
 
             // After a hand-over the next agent on this node keeps the virtual address. A stopped agent may have no successor.
             if (Role.VirtualIP is not null && cancellationToken.IsCancellationRequested)
@@ -163,6 +174,16 @@ internal sealed class ActiveAgent : IDisposable
             ),
             Registries = new RegistryHostsKeeper(new RegistryHosts(paths, time), cri, time, _core.Logger),
             Shutdown = _core.Shutdown,
+            Checks = new RevisionChecks(
+                paths,
+                Room(RevisionChecks.IsCountedFromDisk),
+                new AddressProof(
+                    spec => new VirtualAddress(spec, node.Addresses.Split(','), time),
+                    _core.Own(new ApiServerProbe(Path.Combine(paths.PkiDirectory, "ca.crt"))).IsReadyAsync,
+                    () => Role.VirtualIP?.Status?.Held == true
+                ),
+                _core.Options.Failures
+            ),
             Memory = _core.Memory,
             Journal = _core.Journal,
             Failures = _core.Options.Failures,
@@ -189,6 +210,24 @@ internal sealed class ActiveAgent : IDisposable
             _core.Wakeup,
             time,
             logger
+        );
+    }
+
+    private Func<CancellationToken, Task<NodeRoom?>> Room(Func<string, bool> isIgnored) =>
+        token => NodeRoom.ReadAsync(_core.Options.Paths, _core.Node.Name, isIgnored, _core.Options.Time, token);
+
+    private DuplicateGuard Guard()
+    {
+        var (paths, time, node, api) = (_core.Options.Paths, _core.Options.Time, _core.Node, _core.Api);
+        var probe = IdentityProbe.Of(paths, time);
+        return new DuplicateGuard(
+            node,
+            new NodeFence(paths, node, _core.Cri, _core.View, time, _core.Logger),
+            () => HostAddresses.All,
+            (address, token) => probe.AnswersAsync(node.Name, address, token),
+            () => api.Assigned is { } spec ? new ControlPlaneNode { Spec = spec, Status = api.Node?.Status } : null,
+            _core.Client,
+            time
         );
     }
 

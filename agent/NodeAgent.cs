@@ -41,7 +41,7 @@ public static class NodeAgent
         var hasLeft = RememberedNode.HasLeft(options.Paths);
         using var endpoint = new LocalEndpoint(
             ComponentPorts.LocalEndpoint,
-            () => hasLeft ? [] : ServerList.Complete(discovery.AddTo(servers.Read()), node),
+            () => hasLeft || File.Exists(options.Paths.FirstMachineFile) ? [] : ServerList.Complete(discovery.AddTo(servers.Read()), node),
             probe.IsReadyAsync,
             options.Time,
             logger

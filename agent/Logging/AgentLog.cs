@@ -152,6 +152,12 @@ internal static partial class AgentLog
     [LoggerMessage(4048, LogLevel.Information, "no known API server answers; the local endpoint uses {Server}, which announced itself")]
     public static partial void ServerAnnounced(ILogger logger, string server);
 
+    [LoggerMessage(4071, LogLevel.Error, "Another machine works as node {Node} at {First}. This one stops everything but its agent.")]
+    public static partial void SecondMachine(ILogger logger, string node, string first);
+
+    [LoggerMessage(4072, LogLevel.Warning, "No other machine works as node {Node} any more. This one takes its place.")]
+    public static partial void NoLongerSecond(ILogger logger, string node);
+
     [LoggerMessage(4090, LogLevel.Warning, "the journal can't be written: {Reason}")]
     public static partial void NotJournaled(ILogger logger, string reason);
 

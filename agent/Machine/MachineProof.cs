@@ -3,6 +3,7 @@ using Cpctl.Agent.LocalApi;
 using Cpctl.Agent.Planning;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Kubernetes;
+using Cpctl.StaticPods.Room;
 
 namespace Cpctl.Agent.Machine;
 
@@ -13,11 +14,13 @@ namespace Cpctl.Agent.Machine;
 /// <param name="manifests">Receives the manifest of the test pod.</param>
 /// <param name="view">The agent's latest observation.</param>
 /// <param name="connect">Creates a client that has no open connections.</param>
+/// <param name="readRoom">Reads the node's room without the test pod.</param>
 internal sealed class MachineProof(
     string nodeName,
     ManifestDirectory manifests,
     LocalView view,
     Func<IKubernetesClient> connect,
+    Func<CancellationToken, Task<NodeRoom?>> readRoom,
     TimeProvider time
 )
 {
@@ -29,6 +32,7 @@ internal sealed class MachineProof(
     private static readonly TimeSpan Outdated = TimeSpan.FromSeconds(20);
 
     private (long Trial, long Since)? _healthy;
+    private long? _admitted;
 
     /// <summary>Why the node is not healthy, as a clause; null when it is.</summary>
     public string? HealthProblem() =>
@@ -39,8 +43,14 @@ internal sealed class MachineProof(
     /// <summary>Why the new machine configuration can't be confirmed yet, as a clause; null when it can.</summary>
     public async Task<string?> ObjectionAsync(NodeObservation node, long trial, CancellationToken cancellationToken)
     {
-        manifests.Write(node.Target.ProofPod(PodName, trial));
-        var problem = HealthProblem() ?? await ApiProblemAsync(cancellationToken);
+        var full = _admitted == trial ? null : await RoomProblemAsync(cancellationToken);
+        if (full is null)
+        {
+            _admitted = trial;
+            manifests.Write(node.Target.ProofPod(PodName, trial));
+        }
+
+        var problem = HealthProblem() ?? await ApiProblemAsync(cancellationToken) ?? full;
         var unsteady = Unsteady(problem, node, trial);
         return problem is null && !node.HasStarted(PodName, trial) ? "the kubelet does not start a new pod" : unsteady;
     }
@@ -64,6 +74,20 @@ internal sealed class MachineProof(
             _healthy = (trial, time.GetTimestamp());
         var healthyFor = time.GetElapsedTime(_healthy.Value.Since);
         return healthyFor < LeastHealthy || healthyFor < node.Settings.MinReady ? "the node has not stayed healthy for long enough" : null;
+    }
+
+    private async Task<string?> RoomProblemAsync(CancellationToken cancellationToken)
+    {
+        try
+        {
+            return await readRoom(cancellationToken) is { Free.Pods: < 1 }
+                ? "the node has reached its limit of pods, and the kubelet would evict one for the test pod"
+                : null;
+        }
+        catch (IOException e)
+        {
+            return $"it is unknown whether the node has room for the test pod: {e.Message}";
+        }
     }
 
     private async Task<string?> ApiProblemAsync(CancellationToken cancellationToken)

@@ -32,7 +32,7 @@ internal sealed class AgentLoop(
     /// <summary>The poll interval while a step is awaited. No action of the kubelet is faster.</summary>
     private static readonly TimeSpan BusyPollInterval = TimeSpan.FromMilliseconds(200);
 
-    /// <summary>The poll interval while a committed node is degraded or images are missing.</summary>
+    /// <summary>The poll interval while a committed node is degraded, or images or room are missing.</summary>
     private static readonly TimeSpan DegradedPollInterval = TimeSpan.FromSeconds(1);
 
     /// <summary>The poll interval while there is nothing to do.</summary>
@@ -145,6 +145,7 @@ internal sealed class AgentLoop(
             node = node with { IsLeaving = true };
         }
 
+        node = await parts.Checks.RunAsync(node, cancellationToken);
         statusReporter.Observed(node, _step = ApplyPlan.Next(node));
         return node;
     }
@@ -164,7 +165,9 @@ internal sealed class AgentLoop(
             outcome switch
             {
                 StepOutcome.Idle => IdlePollInterval,
-                StepOutcome.Waiting => node.IsCommitted || node.MissingImages.Count > 0 ? DegradedPollInterval : BusyPollInterval,
+                StepOutcome.Waiting => node.IsCommitted || node.MissingImages.Count > 0 || node.Room is not null
+                    ? DegradedPollInterval
+                    : BusyPollInterval,
                 _ => TimeSpan.Zero,
             }
         );
@@ -182,7 +185,8 @@ internal sealed class AgentLoop(
     private async Task<StepOutcome> ExecuteAsync(ApplyStep step, NodeObservation node, CancellationToken cancellationToken)
     {
         // The wait between two pulls must not count as a success.
-        if (step is ApplyStep.Wait && node.ImageProblem is { } problem && node.MissingImages.Contains(problem.Image))
+        var missing = node.MissingImages.Append(node.ImageMissingForRestart);
+        if (step is ApplyStep.Wait && node.ImageProblem is { } problem && missing.Contains(problem.Image, StringComparer.Ordinal))
             Attempt.Fail($"image {problem.Image} can't be pulled: {problem.Reason}");
 
         var running = executor.ExecuteAsync(step, node, cancellationToken);

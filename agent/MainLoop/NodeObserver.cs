@@ -12,7 +12,7 @@ namespace Cpctl.Agent.MainLoop;
 internal sealed class NodeObserver(NodeParts parts, PodObserver pods, IPodHealth health, StandbyMarker standby, string? selfPodName)
 {
     private readonly ContainerEnds _ends = new(parts.Cri);
-    private readonly HashSet<string> _presentImages = new(StringComparer.Ordinal);
+    private readonly NeededImages _images = new(parts.Cri);
 
     public async Task<NodeObservation> ObserveAsync(
         TargetRevision target,
@@ -71,6 +71,7 @@ internal sealed class NodeObserver(NodeParts parts, PodObserver pods, IPodHealth
             KmsPlugins = await plugins,
             Ends = await _ends.ObserveAsync([.. target.Pods.Where(node.IsWritten)], runs, cancellationToken),
             MissingImages = await MissingImagesAsync(node, cancellationToken),
+            ImageMissingForRestart = await _images.MissingForRestartAsync(node, cancellationToken),
         };
     }
 
@@ -109,26 +110,10 @@ internal sealed class NodeObserver(NodeParts parts, PodObserver pods, IPodHealth
         return (await Task.WhenAll(asked)).ToDictionary(answer => answer.PodName, answer => answer.Health, StringComparer.Ordinal);
     }
 
-    /// <summary>The missing images of pods whose manifests are not written yet, and of a kubelet that is not extracted yet.</summary>
-    private async Task<IReadOnlyCollection<string>> MissingImagesAsync(NodeObservation node, CancellationToken cancellationToken)
-    {
-        var missing = new HashSet<string>(StringComparer.Ordinal);
-        foreach (
-            var image in node
-                .Target.Pods.Where(pod => !node.IsWritten(pod))
-                .SelectMany(pod => pod.Images)
-                .Where(image => !_presentImages.Contains(image))
-        )
-        {
-            if (await parts.Cri.TryGetImageAsync(image, cancellationToken) is null)
-                missing.Add(image);
-            else
-                _presentImages.Add(image);
-        }
-
-        if (node.Target.KubeletProgram is { } kubelet && !parts.KubeletPrograms.Has(kubelet))
-            missing.Add(kubelet.Image);
-
-        return missing;
-    }
+    /// <summary>The missing images of pods, and that of a kubelet that is not extracted yet.</summary>
+    private async Task<IReadOnlyCollection<string>> MissingImagesAsync(NodeObservation node, CancellationToken cancellationToken) =>
+        [
+            .. await _images.MissingAsync(node, cancellationToken),
+            .. node.Target.KubeletProgram is { } kubelet && !parts.KubeletPrograms.Has(kubelet) ? [kubelet.Image] : Array.Empty<string>(),
+        ];
 }

@@ -42,6 +42,8 @@ internal sealed record NodeParts
 
     public required ShutdownRequest Shutdown { get; init; }
 
+    public required RevisionChecks Checks { get; init; }
+
     public required AgentMemory Memory { get; init; }
 
     public required Journal Journal { get; init; }

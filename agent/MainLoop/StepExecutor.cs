@@ -66,7 +66,9 @@ internal sealed class StepExecutor(NodeParts parts, StagedRevisions revisions, E
                 break;
             case ApplyStep.StartKubeletProof:
                 await exited.ForgetAsync(KubeletProofManifest.PodName, cancellationToken);
-                parts.Manifests.Write(node.Target.ProofPod(KubeletProofManifest.PodName, node.Target.Number));
+                parts.Manifests.Write(
+                    node.Target.ProofPod(KubeletProofManifest.PodName, node.Target.Number, KubeletSteps.UnprovedPaths(node))
+                );
                 break;
             case ApplyStep.NoteKubeletProof:
                 parts.Memory.Update(state => state with { KubeletProvedFor = node.Target.Number });

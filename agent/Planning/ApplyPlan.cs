@@ -23,6 +23,7 @@ internal static class ApplyPlan
             return FailoverSteps.CloseWhenDone(node) ?? LeavingSteps.Next(node);
 
         var step = FailoverSteps.CloseWhenDone(node) ?? Preparing(node) ?? StartingSteps.Next(node) ?? Applying(node) ?? Finishing(node);
+        step = Prerequisites.Obstacle(step, node) ?? step;
         return step is not ApplyStep.Wait wait ? step
             : FallBackReason(wait, node) is { } reason ? new ApplyStep.FallBack(node.Target.Number, wait.Component, reason)
             : StartBackOff.End(wait, node) ?? step;
@@ -49,10 +50,18 @@ internal static class ApplyPlan
             };
         }
 
-        return node.IsPullBackingOff && node.ImageProblem is { } problem && problem.Image == image
-            ? new ApplyStep.Wait(problem.IsRateLimited ? Waits.Others : Waits.Image(image), $"{Lacks(node, image)}: {problem.Reason}")
-            : new ApplyStep.PullImage(image);
+        return Pulling(node, image, null);
     }
+
+    /// <summary>Pulls an image, or waits until a failed pull may be retried.</summary>
+    internal static ApplyStep Pulling(NodeObservation node, string image, string? component) =>
+        node.IsPullBackingOff && node.ImageProblem is { } problem && problem.Image == image
+            ? new ApplyStep.Wait(
+                problem.IsRateLimited ? Waits.Others : Waits.Image(image),
+                $"{Lacks(node, image)}: {problem.Reason}",
+                component
+            )
+            : new ApplyStep.PullImage(image);
 
     private static string Lacks(NodeObservation node, string image) =>
         image == node.Target.KubeletProgram?.Image ? $"the kubelet can't be taken out of image {image}" : $"image {image} can't be pulled";

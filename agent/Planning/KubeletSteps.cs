@@ -1,5 +1,7 @@
+using Cpctl.Agent.State;
 using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
+using Cpctl.StaticPods.Rendering;
 using Cpctl.StaticPods.Rendering.Components;
 using Cpctl.StaticPods.Validation;
 
@@ -47,12 +49,39 @@ internal static class KubeletSteps
                 : Waits.ForKubelet($"the kubelet is not healthy, and no pod can be started or stopped without it: {node.Kubelet.Message}");
         }
 
-        // A committed revision needs no proof: it has passed one, and has no fallback.
-        var isOpen = canGoBack && node is { KubeletIsRewritten: true, KubeletIsProved: false };
-        return isOpen ? Proving(node)
+        return NeedsProof(node) ? Proving(node)
             : node.Manifest(KubeletProofManifest.PodName) is null ? null
             : new ApplyStep.RemoveManifest(KubeletProofManifest.PodName);
     }
+
+    /// <summary>Whether the test pod has yet to start. A committed revision has passed its proof, and has no fallback.</summary>
+    public static bool NeedsProof(NodeObservation node) =>
+        node is { IsCommitted: false, LastGood: not null }
+        && (node.KubeletFilesDiffer || (!node.KubeletIsProved && (node.KubeletIsRewritten || UnprovedPods(node).Any())));
+
+    /// <summary>
+    /// The host paths that the test pod mounts. A pod that is replaced in place stops before its successor can find one missing, and the
+    /// agent can't see them.
+    /// </summary>
+    public static IReadOnlyList<HostPath> UnprovedPaths(NodeObservation node) =>
+        [.. UnprovedPods(node).SelectMany(pod => pod.ExtraPaths).Distinct()];
+
+    private static IEnumerable<TargetPod> UnprovedPods(NodeObservation node) =>
+        node.Target.Pods.Where(pod =>
+            pod.ExtraPaths.Count > 0
+            && StaticPod.Of(pod.Component) is { SideBySide: false }
+            && !node.IsWritten(pod)
+            && node.HasLiveRunOf(pod.Component)
+        );
+
+    private static ApplyStep.Wait NotStarted(NodeObservation node) =>
+        UnprovedPods(node).FirstOrDefault() is { } pod
+            ? Waits.ForComponent(
+                pod.Component,
+                "the kubelet does not start a test pod with the host paths of extraVolumes (see its log): "
+                    + string.Join(", ", UnprovedPaths(node).Select(path => $"{path.Path} ({path.Type})"))
+            )
+            : Waits.ForComponent(ComponentNames.Kubelet, "the kubelet does not start a pod with its new configuration (see its log)");
 
     /// <summary>
     /// Whether the kubelet runs from another binary than the revision's: its restart is pending, or a replaced machine started its own.
@@ -86,12 +115,10 @@ internal static class KubeletSteps
 
         if (node.Manifest(KubeletProofManifest.PodName) is not null)
         {
-            return node.HasStarted(KubeletProofManifest.PodName, node.Target.Number)
-                ? new ApplyStep.NoteKubeletProof()
-                : Waits.ForComponent(ComponentNames.Kubelet, "the kubelet does not start a pod with its new configuration (see its log)");
+            return node.HasStarted(KubeletProofManifest.PodName, node.Target.Number) ? new ApplyStep.NoteKubeletProof() : NotStarted(node);
         }
 
-        return Waits.For(node, Waits.KubeletRestart) < RestartTakes
+        return node.KubeletIsRewritten && Waits.For(node, Waits.KubeletRestart) < RestartTakes
                 ? new ApplyStep.Wait(Waits.KubeletRestart, "the kubelet restarts with its new configuration", ComponentNames.Kubelet)
             : node.IsAlive(KubeletProofManifest.PodName)
                 ? Waits.ForOthers($"{KubeletProofManifest.PodName} has not stopped yet", ComponentNames.Kubelet)

@@ -33,8 +33,17 @@ internal sealed record NodeObservation
     /// </summary>
     public bool IsPrepared { get; init; }
 
-    /// <summary>Images of the target revision's pods that the node does not have.</summary>
+    /// <summary>Images that the target revision needs and the node does not have.</summary>
     public IReadOnlyCollection<string> MissingImages { get; init; } = [];
+
+    /// <summary>A missing image of <see cref="RestartNext"/>, without which it would not start again.</summary>
+    public string? ImageMissingForRestart { get; init; }
+
+    /// <summary>The room for cpctl's pods; null unless the next step needs it and the node is registered.</summary>
+    public RoomFacts? Room { get; init; }
+
+    /// <summary>Why a changed virtual address does not work; null if it does, or the next step does not depend on it.</summary>
+    public AddressFault? AddressFault { get; init; }
 
     /// <summary>The last failure to pull one of the missing images; null if there was none.</summary>
     public ImageProblem? ImageProblem { get; init; }

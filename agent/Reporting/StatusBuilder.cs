@@ -90,6 +90,7 @@ internal static class StatusBuilder
             step is ApplyStep.Wait wait && wait.Component == pod.Component ? wait.Reason
             : run is null && node.ImageProblem is { } problem && node.MissingImages.Contains(problem.Image)
                 ? $"image {problem.Image} can't be pulled: {problem.Reason}"
+            : run is null && node.MissingImages.FirstOrDefault() is { } image ? $"image {image} is not on this node yet"
             : null;
         return new ComponentStatus
         {

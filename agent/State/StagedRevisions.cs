@@ -139,7 +139,10 @@ internal sealed class StagedRevisions(NodePaths paths, NodeIdentity node)
     private static TargetPod ToPod(RevisionFile file, long revision)
     {
         var facts = ManifestFacts.Read(file.Text);
-        return new(file.Component, Path.GetFileNameWithoutExtension(file.Path), revision, file.Text, facts.Images, facts.User);
+        return new(file.Component, Path.GetFileNameWithoutExtension(file.Path), revision, file.Text, facts.Images, facts.User)
+        {
+            ExtraPaths = facts.ExtraPaths,
+        };
     }
 
     private void Write(Revision revision, int slot, List<RevisionFile> files)

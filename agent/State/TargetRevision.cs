@@ -33,6 +33,9 @@ internal sealed record TargetRevision(long Number, int Slot, IReadOnlyList<Targe
         : Kms is { } kms ? [.. KmsEndpoints.Union([kms.Endpoint], StringComparer.Ordinal)]
         : KmsEndpoints;
 
+    /// <summary>spec.virtualIP as the revision has it; null for none.</summary>
+    public VirtualIPSpec? VirtualIP => Settings?.VirtualIP;
+
     /// <summary>spec.rollout as the revision has it.</summary>
     public RolloutSpec Rollout => Settings?.Rollout ?? new RolloutSpec();
 
@@ -51,10 +54,11 @@ internal sealed record TargetRevision(long Number, int Slot, IReadOnlyList<Targe
 
     /// <summary>A test pod that proves that the kubelet starts pods. It uses the agent's image, which every node has.</summary>
     /// <param name="revision">Distinguishes the pod from earlier ones of the same name.</param>
-    public TargetPod ProofPod(string podName, long revision)
+    /// <param name="paths">Host paths without which the pod must not start.</param>
+    public TargetPod ProofPod(string podName, long revision, IReadOnlyList<HostPath>? paths = null)
     {
         var image = Pod(ComponentNames.Agent)!.Images[0];
-        return new TargetPod(podName, podName, revision, KubeletProofManifest.Render(image, revision, podName), [image]);
+        return new TargetPod(podName, podName, revision, KubeletProofManifest.Render(image, revision, podName, paths), [image]);
     }
 
     public IEnumerable<RevisionFile> FilesOf(string component) => Files.Where(file => file.Component == component);
@@ -76,4 +80,8 @@ internal sealed record TargetPod(
     string Manifest,
     IReadOnlyList<string> Images,
     int User = 0
-);
+)
+{
+    /// <inheritdoc cref="ManifestFacts.ExtraPaths"/>
+    public IReadOnlyList<HostPath> ExtraPaths { get; init; } = [];
+}

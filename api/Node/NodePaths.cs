@@ -42,6 +42,9 @@ public sealed class NodePaths
 
     // cpctl.
     public string StateDirectory => At("var/lib/cpctl");
+
+    /// <summary>Exists while another machine works as this node, and holds that machine's address.</summary>
+    public string FirstMachineFile => At("var/lib/cpctl/first-machine");
     public string SignersDirectory => At("var/lib/cpctl/signers");
     public string SignersFile => At("var/lib/cpctl/signers/signers.json");
     public string SealingKeyFile => At("var/lib/cpctl/signers/sealing.key");

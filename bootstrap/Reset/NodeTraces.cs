@@ -44,6 +44,7 @@ internal static class NodeTraces
             paths.JournalDirectory,
             LeftClusterMarker.PathOf(paths),
             paths.NodeIdentityFile,
+            paths.FirstMachineFile,
         ];
 
     // Lists the entries to archive. The directory itself stays, because it may be a mount point, and so does the archive in it.

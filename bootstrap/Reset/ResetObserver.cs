@@ -14,7 +14,9 @@ internal sealed class ResetObserver(NodePaths paths, TimeProvider time)
     {
         var identity = NodeIdentity.TryLoad(paths);
         var traces = NodeTraces.Of(paths).Any(Path.Exists);
-        if (identity is not { Role: NodeRole.ControlPlane } || LeftClusterMarker.Exists(paths))
+
+        // On the second of two machines with one identity, the node's member and objects belong to the first.
+        if (identity is not { Role: NodeRole.ControlPlane } || LeftClusterMarker.Exists(paths) || File.Exists(paths.FirstMachineFile))
             return new ResetSituation(identity, traces, IsMember: false, 0, 0, null);
         try
         {

@@ -11,6 +11,7 @@ using Cpctl.Recovery.Age;
 using Cpctl.Recovery.Bundles;
 using Cpctl.Recovery.Destinations;
 using Cpctl.Recovery.Destinations.S3;
+using Cpctl.StaticPods.Room;
 using Microsoft.Extensions.Logging;
 
 namespace Cpctl.Recovery.Drills;
@@ -121,6 +122,19 @@ internal sealed class Drill(NodePaths paths, NodeIdentity node, ICri cri, TimePr
         }
     }
 
+    private async Task<bool> LacksRoomAsync(CancellationToken cancellationToken)
+    {
+        try
+        {
+            return await NodeRoom.ReadAsync(paths, node.Name, _ => false, time, cancellationToken) is { Free.Pods: < 2 };
+        }
+        catch (IOException)
+        {
+            // A backup must be testable when the cluster's API is gone.
+            return false;
+        }
+    }
+
     private async Task<DrillReport> WithinAsync(long size, Func<DrillPorts, Task<DrillReport>> work, CancellationToken cancellationToken)
     {
         using var only = FileLock.TryAcquire(paths.DrillLock)
@@ -141,6 +155,16 @@ internal sealed class Drill(NodePaths paths, NodeIdentity node, ICri cri, TimePr
                     $"there is not enough space for a drill in {_files.Directory}",
                     missing,
                     "Free space, or run the drill on another control-plane node."
+                );
+            }
+
+            if (await LacksRoomAsync(cancellationToken))
+            {
+                throw new CpctlException(
+                    ExitCode.Refused,
+                    "a drill can't run now",
+                    "the node is at its limit of pods, and the kubelet would evict others for the drill's two",
+                    "Move pods away from the node, or run the drill on another control-plane node."
                 );
             }
 

@@ -34,6 +34,9 @@ public static class AgentCapabilities
     /// </summary>
     public const string PlainLoaderName = "plain-loader-name";
 
+    /// <summary>The agent starts a pod only if the kubelet can admit it without evicting another.</summary>
+    public const string RoomCheck = "room-check";
+
     /// <summary>The capabilities of this release, sorted.</summary>
     public static IReadOnlyList<string> All { get; } =
     [
@@ -43,6 +46,7 @@ public static class AgentCapabilities
         LocalEndpoint,
         NodeKubelets,
         PlainLoaderName,
+        RoomCheck,
     ];
 
     /// <summary>The capabilities of this release on one node, sorted.</summary>
@@ -70,6 +74,9 @@ public static class AgentCapabilities
     /// </summary>
     public static bool LacksLocalEndpoint(ControlPlaneNode node) =>
         ReportedCapabilities(node) is { } told && !told.Contains(LocalEndpoint, StringComparer.Ordinal);
+
+    internal static bool LacksRoomCheck(ControlPlaneNode node) =>
+        ReportedCapabilities(node) is { } told && !told.Contains(RoomCheck, StringComparer.Ordinal);
 
     /// <summary>Whether the node's reported capabilities have changed, which may require a new revision.</summary>
     internal static bool IsChanged(ControlPlaneNode before, ControlPlaneNode now) =>

@@ -8,6 +8,8 @@ namespace Cpctl.StaticPods.Rendering;
 /// </summary>
 internal static class ComponentExtras
 {
+    public const string VolumePrefix = "extra-";
+
     private static readonly string Folder = Path.GetFileName(ComponentSpec.FilesDirectory);
 
     /// <summary>
@@ -59,5 +61,5 @@ internal static class ComponentExtras
     /// Converts an extra volume to a mount. A prefix keeps its name from colliding with a volume that a later release adds.
     /// </summary>
     private static HostMount Mount(ExtraVolume volume) =>
-        new($"extra-{volume.Name}", volume.HostPath, volume.PathType, volume.ReadOnly) { SeenAs = volume.MountPath };
+        new(VolumePrefix + volume.Name, volume.HostPath, volume.PathType, volume.ReadOnly) { SeenAs = volume.MountPath };
 }

@@ -9,6 +9,9 @@ namespace Cpctl.StaticPods.Rendering;
 /// <param name="User">The uid that its first container runs as; 0 when it names none.</param>
 public sealed record ManifestFacts(IReadOnlyList<string> Images, int User)
 {
+    /// <summary>The host paths of the user's extraVolumes that must exist before the pod can start.</summary>
+    public IReadOnlyList<HostPath> ExtraPaths { get; init; } = [];
+
     /// <exception cref="InvalidDataException">The text is not a pod manifest.</exception>
     public static ManifestFacts Read(string manifest)
     {
@@ -31,7 +34,18 @@ public sealed record ManifestFacts(IReadOnlyList<string> Images, int User)
                 )
                     ? user
                     : 0
-            );
+            )
+            {
+                ExtraPaths =
+                [
+                    .. (spec["volumes"] as JsonArray ?? [])
+                        .Where(volume =>
+                            volume?["name"]?.ToString().StartsWith(ComponentExtras.VolumePrefix, StringComparison.Ordinal) == true
+                        )
+                        .Select(volume => new HostPath($"{volume!["hostPath"]?["path"]}", $"{volume["hostPath"]?["type"]}"))
+                        .Where(path => path.Type is not ("" or "DirectoryOrCreate")),
+                ],
+            };
         }
         catch (Exception e) when (e is YamlFormatException or InvalidOperationException)
         {
@@ -39,3 +53,7 @@ public sealed record ManifestFacts(IReadOnlyList<string> Images, int User)
         }
     }
 }
+
+/// <summary>A path on the host that a pod mounts.</summary>
+/// <param name="Type">A hostPath type such as Directory or File.</param>
+public sealed record HostPath(string Path, string Type);

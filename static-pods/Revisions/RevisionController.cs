@@ -94,8 +94,11 @@ public sealed partial class RevisionController : ControlPlaneController
         _isMoving = _ofSpec.MoveOf(controlPlane, latest) is not null;
         var content = _ofSpec.Render(controlPlane, latest, files.Files);
         var isNewest = latest is not null && latest.Number >= RevisionNumbers.HighestReferenced(controlPlane, _caches.Nodes.List());
-        var made =
-            isNewest && latest!.Content.Hash == content.Hash ? null : await CreateAsync(controlPlane, latest, content, cancellationToken);
+        var isCurrent = isNewest && latest!.Content.Hash == content.Hash;
+        if (isNewest && !isCurrent && AgentsFirst.Holds(controlPlane, latest!, content, _caches.Nodes.List(), _time.GetUtcNow()))
+            return ReconcileResult.After(TimeSpan.FromSeconds(5));
+
+        var made = isCurrent ? null : await CreateAsync(controlPlane, latest, content, cancellationToken);
 
         // Include the new revision explicitly: the cache may not have it yet, and the next reconciliation may be a long way off.
         await PruneAsync(

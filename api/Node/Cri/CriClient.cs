@@ -66,9 +66,9 @@ public sealed class CriClient : ICri, IDisposable
 
     public async Task<CriSandbox?> TryGetSandboxAsync(string id, CancellationToken cancellationToken)
     {
-        var request = new PodSandboxStatusRequest { PodSandboxId = id };
+        var request = new PodSandboxStatusRequest { PodSandboxId = id, Verbose = true };
         var answer = await TryAsk("PodSandboxStatus", QueryTimeout, o => _runtime.PodSandboxStatusAsync(request, o), cancellationToken);
-        return answer?.Status is { } status ? CriMapping.ToSandbox(status) : null;
+        return answer?.Status is { } status ? CriMapping.ToSandbox(status) with { Image = RuntimeConfiguration.ImageOf(answer) } : null;
     }
 
     public async Task<IReadOnlyList<CriContainer>> ListContainersAsync(

@@ -18,4 +18,8 @@ public sealed record CriSandbox(
     DateTimeOffset CreatedAt,
     IReadOnlyDictionary<string, string> Labels,
     IReadOnlyDictionary<string, string> Annotations
-);
+)
+{
+    /// <summary>The image that the sandbox was made from; null in lists, and if the runtime does not name it.</summary>
+    public string? Image { get; init; }
+}

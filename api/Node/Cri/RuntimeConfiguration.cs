@@ -37,6 +37,10 @@ internal static class RuntimeConfiguration
         };
     }
 
+    /// <summary>The image in a sandbox's verbose status, where containerd and CRI-O name it; null if it is not there.</summary>
+    public static string? ImageOf(PodSandboxStatusResponse status) =>
+        status.Info.TryGetValue("info", out var text) ? Text(Parse(text)?["image"]) : null;
+
     /// <summary>The runtime that pods use by default; its settings are null if not reported.</summary>
     private static (string Name, JsonObject? Runtime) DefaultRuntime(JsonObject? containerd)
     {

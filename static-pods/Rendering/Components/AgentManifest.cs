@@ -40,7 +40,7 @@ internal static class AgentManifest
                 HookSeconds = role == NodeRole.ControlPlane ? GracefulShutdown.HookSeconds(spec, facts) : null,
 
                 // Below 29m, cgroup v2 assigns the lowest possible weight. A worker's agent requests little more than that, because its
-                // successor starts beside it and the kubelet evicts pods from a full node to make room.
+                // successor starts beside it and has to wait for room on a full node.
                 CpuRequest = role == NodeRole.ControlPlane ? "100m" : "30m",
                 MemoryRequest = "48Mi",
 

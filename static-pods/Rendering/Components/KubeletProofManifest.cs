@@ -13,7 +13,8 @@ public static class KubeletProofManifest
     /// <param name="image">cpctl's image, which is already on the node.</param>
     /// <param name="revision">The revision whose configuration is tested.</param>
     /// <param name="podName">The pod's name; each kind of proof uses its own.</param>
-    public static string Render(string image, long revision, string podName = PodName) =>
+    /// <param name="paths">Host paths that the pod mounts, which proves that they exist.</param>
+    public static string Render(string image, long revision, string podName = PodName, IReadOnlyList<HostPath>? paths = null) =>
         PodManifest.Render(
             new PodDescription
             {
@@ -24,8 +25,10 @@ public static class KubeletProofManifest
                 Image = image,
                 Command = [ComponentNames.CpctlPath, "version"],
                 GracePeriodSeconds = 1,
-                CpuRequest = "1m",
-                MemoryRequest = "8Mi",
+                Mounts = [.. (paths ?? []).Select((one, i) => new HostMount($"path-{i}", one.Path, one.Type) { SeenAs = $"/path-{i}" })],
+                // Without requests the pod fits on a node whose CPU and memory are fully requested.
+                CpuRequest = null,
+                MemoryRequest = null,
             }
         );
 }

@@ -81,6 +81,10 @@ public sealed class VirtualAddressTests(FreshNodes nodes)
             await stranger.BashAsync($"ip addr del {Address}/32 dev eth0");
             await StatusSaysAsync(node, "health: healthy");
             await StatusSaysAsync(node, $"virtual address: on {node.Name}");
+
+            await new ControlPlaneEdit(node).SetAsync("virtualIP", "interface", "eth9", Cancellation);
+            await StatusSaysAsync(node, "spec.virtualIP does not fit this node: this machine has no interface eth9");
+            Assert.Equal([node], await AddressHolders.OfAsync(Address, [node], Cancellation));
         });
 
     [Fact]

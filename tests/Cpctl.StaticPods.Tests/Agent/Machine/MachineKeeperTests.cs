@@ -6,6 +6,7 @@ using Cpctl.Api.Kubernetes;
 using Cpctl.Cluster.Status;
 using Cpctl.Machines.Configuration;
 using Cpctl.Pki.Sealing;
+using Cpctl.StaticPods.Room;
 using Cpctl.StaticPods.Tests.Agent.Planning;
 using Cpctl.StaticPods.Tests.Agent.Simulated;
 using Cpctl.StaticPods.Tests.Machines.Configuration;
@@ -120,7 +121,14 @@ public sealed class MachineKeeperTests : IDisposable
 
     private MachineKeeper StartAgent()
     {
-        var proof = new MachineProof("w1", new ManifestDirectory(_machine.Paths, _machine.Time), _view, () => _server, _machine.Time);
+        var proof = new MachineProof(
+            "w1",
+            new ManifestDirectory(_machine.Paths, _machine.Time),
+            _view,
+            () => _server,
+            _ => Task.FromResult<NodeRoom?>(null),
+            _machine.Time
+        );
         var keeper = new MachineKeeper(_machine.Paths, TestSpecs.Node, _api, _view, proof, () => { }, _machine.Time);
         keeper.Resume();
         return keeper;

@@ -10,6 +10,8 @@ internal sealed class SimulatedCri(SimulatedNode node) : ICri
     /// <summary>What a registry says about an image that can't be had.</summary>
     public string Refusal { get; set; } = "not found";
 
+    public string? ImageOfSandboxes { get; set; }
+
     public CriSettings Settings { get; set; } = new();
 
     /// <summary>Names of the pods whose container was stopped.</summary>
@@ -23,7 +25,9 @@ internal sealed class SimulatedCri(SimulatedNode node) : ICri
     ) => Task.FromResult<IReadOnlyList<CriSandbox>>([.. node.Pods.Select(ToSandbox)]);
 
     public Task<CriSandbox?> TryGetSandboxAsync(string id, CancellationToken cancellationToken) =>
-        Task.FromResult(node.Pods.Where(pod => Id(pod) == id).Select(ToSandbox).FirstOrDefault());
+        Task.FromResult(
+            node.Pods.Where(pod => Id(pod) == id).Select(pod => ToSandbox(pod) with { Image = ImageOfSandboxes }).FirstOrDefault()
+        );
 
     public Task<IReadOnlyList<CriContainer>> ListContainersAsync(
         string? sandboxId,

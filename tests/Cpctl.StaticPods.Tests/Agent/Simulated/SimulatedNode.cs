@@ -69,6 +69,9 @@ internal sealed class SimulatedNode
 
     public HashSet<string> AbsentImages { get; } = new(StringComparer.Ordinal);
 
+    /// <summary>Host paths that do not exist. A pod that mounts one does not start.</summary>
+    public List<string> AbsentPaths { get; } = [];
+
     /// <summary>What went wrong that must never go wrong.</summary>
     public List<string> Violations { get; } = [];
 
@@ -165,7 +168,7 @@ internal sealed class SimulatedNode
         foreach (var manifest in manifests)
         {
             var present = _pods.FindLast(pod => pod.Name == manifest.PodName && pod.Manifest == manifest.Text && !pod.IsStopping);
-            if (present is { IsAlive: true })
+            if (present is { IsAlive: true } || AbsentPaths.Exists(path => manifest.Text.Contains(path, StringComparison.Ordinal)))
                 continue;
 
             if (present is not null && Now - present.EndedAt < KubeletBackOff)

@@ -19,6 +19,7 @@ using Cpctl.Api.Node.Cri;
 using Cpctl.Api.Node.Registries;
 using Cpctl.Cluster.Status;
 using Cpctl.StaticPods.Rendering;
+using Cpctl.StaticPods.Room;
 using Cpctl.StaticPods.Tests.Rendering;
 using Microsoft.Extensions.Logging.Abstractions;
 
@@ -50,6 +51,11 @@ internal sealed class Simulation : IDisposable
     public SimulatedApi Api { get; } = new();
 
     public SimulatedPreparation Preparation { get; } = new();
+
+    public SimulatedNetwork Network { get; } = new();
+
+    /// <summary>What the API says about the room on the node.</summary>
+    public Func<NodeRoom?> Room { get; set; } = () => null;
 
     /// <summary>Why the node's KMS plugins can't be used.</summary>
     public string? KmsProblem { get; set; }
@@ -287,9 +293,10 @@ internal sealed class Simulation : IDisposable
             KubeletTrial = new KubeletTrial(Paths, () => _time.GetUtcNow() - DateTimeOffset.UnixEpoch),
             KubeletPrograms = new KubeletPrograms(Paths, Node.Cri, Node.Images, _time),
             Registries = new RegistryHostsKeeper(new RegistryHosts(Paths, _time), Node.Cri, _time, NullLogger.Instance),
+            Checks = new RevisionChecks(Paths, _ => Task.FromResult(Room()), Network.Proof, Failures = new FailureTracker(_time)),
             Memory = _memory,
             Journal = _journal,
-            Failures = Failures = new FailureTracker(_time),
+            Failures = Failures,
         };
         var news = new NodeEvents(node, () => Api.Node, Events, new WorkMetrics(_meter, _time));
         return new AgentLoop(

@@ -1,0 +1,135 @@
+using System.Net;
+using System.Text.Json.Nodes;
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Kubernetes;
+using Cpctl.Api.Kubernetes.Runtime;
+using Cpctl.Api.Node;
+using Cpctl.Cluster.Nodes;
+
+namespace Cpctl.Agent.Addresses;
+
+/// <summary>
+/// Detects that another machine works as this node, as after a disk was cloned, and keeps this one behind its <see cref="NodeFence"/>.
+/// The first machine is the one at spec.ip of the ControlPlaneNode, which the operator changes only when that address is silent.
+/// </summary>
+/// <param name="addresses">This machine's addresses.</param>
+/// <param name="answers">Whether another machine answers as this node at an address.</param>
+/// <param name="observed">The node's last observed object; null until it has been read.</param>
+internal sealed class DuplicateGuard(
+    NodeIdentity node,
+    NodeFence fence,
+    Func<IReadOnlyList<IPAddress>> addresses,
+    Func<string, CancellationToken, Task<bool>> answers,
+    Func<ControlPlaneNode?> observed,
+    IKubernetesClient client,
+    TimeProvider time
+)
+{
+    /// <summary>How long the first machine must be silent before the second takes its place. A reboot takes less.</summary>
+    internal static readonly TimeSpan TakeOverAfter = TimeSpan.FromMinutes(10);
+
+    /// <summary>Longer than the time between two heartbeats of an agent.</summary>
+    private static readonly TimeSpan HeartbeatWait = TimeSpan.FromSeconds(40);
+
+    private static readonly TimeSpan Interval = TimeSpan.FromSeconds(5);
+
+    private readonly long _started = time.GetTimestamp();
+    private long _firstSeen = time.GetTimestamp();
+    private DateTimeOffset? _heartbeat;
+
+    /// <summary>Returns when this machine may work as the node: at once, if it has the node's address and no fence.</summary>
+    public Task HoldAsync(CancellationToken cancellationToken) =>
+        new PeriodicLoop("identity", time).RunAsync(
+            async token => await IsHeldAsync(token) ? Interval : PeriodicLoop.End,
+            cancellationToken
+        );
+
+    /// <summary>Returns after it has raised the fence. The caller must stop all work, and call <see cref="HoldAsync"/>.</summary>
+    public Task WatchAsync(CancellationToken cancellationToken) =>
+        new PeriodicLoop("identity", time) { FirstPause = Interval }.RunAsync(
+            async token => await FindFirstAsync(token) ? PeriodicLoop.End : Interval,
+            cancellationToken
+        );
+
+    /// <summary>One round of <see cref="HoldAsync"/>.</summary>
+    internal async Task<bool> IsHeldAsync(CancellationToken cancellationToken)
+    {
+        if (fence.First is null && !await FindFirstAsync(cancellationToken))
+            return await IsUndecidedAsync(cancellationToken);
+
+        await fence.EnforceAsync(cancellationToken);
+        var own = IsOwn(node.Ip) ? node.Ip : PrimaryAddress()?.ToString() ?? "an unknown address";
+        var stored = await PatchAsync(DuplicatePatch.Seen(own, time.GetUtcNow()), cancellationToken);
+        var first = stored is { Spec.Ip: { Length: > 0 } recorded } ? recorded : fence.First ?? node.Ip;
+        if (HasNewHeartbeat(stored) || await answers(first, cancellationToken))
+            _firstSeen = time.GetTimestamp();
+
+        if (!IsOwn(first) && time.GetElapsedTime(_firstSeen) < TakeOverAfter)
+        {
+            fence.Raise(first);
+            return true;
+        }
+
+        await PatchAsync(DuplicatePatch.Gone(), cancellationToken);
+        fence.Lower();
+        return false;
+    }
+
+    /// <summary>One round of <see cref="WatchAsync"/>: raises the fence if another machine has the node's address.</summary>
+    internal async Task<bool> FindFirstAsync(CancellationToken cancellationToken)
+    {
+        var stored = observed();
+        var first = stored is { Spec.Ip: { Length: > 0 } recorded } ? recorded : node.Ip;
+
+        // The operator may reach the first machine although this one does not.
+        if (IsOwn(first) || (stored?.Status?.Duplicate?.Address != node.Ip && !await answers(first, cancellationToken)))
+            return false;
+
+        fence.Raise(first);
+        return true;
+    }
+
+    /// <summary>
+    /// Firewalls may keep workers from reaching each other. A worker that lacks its address therefore waits for one heartbeat, which can
+    /// only be another machine's.
+    /// </summary>
+    private async Task<bool> IsUndecidedAsync(CancellationToken cancellationToken)
+    {
+        if (node.Role != NodeRole.Worker || IsOwn(node.Ip))
+            return false;
+        if (!HasNewHeartbeat(await PatchAsync(new JsonObject { ["status"] = new JsonObject() }, cancellationToken)))
+            return time.GetElapsedTime(_started) < HeartbeatWait;
+
+        fence.Raise(node.Ip);
+        return true;
+    }
+
+    private bool HasNewHeartbeat(ControlPlaneNode? stored)
+    {
+        var before = _heartbeat;
+        _heartbeat = stored?.Status?.LastHeartbeat ?? before;
+        return before is not null && _heartbeat != before;
+    }
+
+    private IPAddress? PrimaryAddress() =>
+        IPAddress.TryParse(node.Ip, out var own)
+        && HostAddresses.PrimaryOf(own.AddressFamily) is { } primary
+        && addresses().Contains(primary)
+            ? primary
+            : addresses().FirstOrDefault(IpAddressRules.IsUsable);
+
+    private bool IsOwn(string address) => IPAddress.TryParse(address, out var parsed) && addresses().Contains(parsed);
+
+    /// <summary>A worker may not read its object, but gets it as the answer to a patch. Null if the API does not answer.</summary>
+    private async Task<ControlPlaneNode?> PatchAsync(JsonObject patch, CancellationToken cancellationToken)
+    {
+        try
+        {
+            return await client.MergePatchStatusAsync(ResourceTypes.ControlPlaneNodes, null, node.Name, patch, cancellationToken);
+        }
+        catch (Exception e) when (e is KubernetesApiException or KubernetesTransportException)
+        {
+            return null;
+        }
+    }
+}

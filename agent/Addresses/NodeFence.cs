@@ -1,0 +1,85 @@
+using Cpctl.Agent.Execution;
+using Cpctl.Agent.LocalApi;
+using Cpctl.Agent.Logging;
+using Cpctl.Api.Contract.Configuration;
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Contract.Status;
+using Cpctl.Api.Node;
+using Cpctl.Api.Node.Cri;
+using Cpctl.Cluster.Status;
+using Microsoft.Extensions.Logging;
+
+namespace Cpctl.Agent.Addresses;
+
+/// <summary>
+/// Keeps the second of two machines with one identity from working as the node. Only its agent runs, and its data stays. The fence is on
+/// disk, so that it outlasts a reboot; the local endpoint offers the kubelet no API server while it is up.
+/// </summary>
+internal sealed class NodeFence(NodePaths paths, NodeIdentity node, ICri cri, LocalView view, TimeProvider time, ILogger logger)
+{
+    private long _rounds;
+
+    /// <summary>The address of the machine that works as this node; null while the fence is down.</summary>
+    public string? First => File.Exists(paths.FirstMachineFile) ? File.ReadAllText(paths.FirstMachineFile).Trim() : null;
+
+    public void Raise(string first)
+    {
+        if (AtomicFile.Write(paths.FirstMachineFile, first + "\n", FileModes.Public))
+            AgentLog.SecondMachine(logger, node.Name, first);
+    }
+
+    public void Lower()
+    {
+        File.Delete(paths.FirstMachineFile);
+        AgentLog.NoLongerSecond(logger, node.Name);
+    }
+
+    /// <summary>Stops the control plane, and the pods that the cluster has given to the first machine.</summary>
+    public async Task EnforceAsync(CancellationToken cancellationToken)
+    {
+        var manifests = new ManifestDirectory(paths, time);
+        foreach (var manifest in manifests.Read().Where(manifest => manifest.Component != ComponentNames.Agent))
+            manifests.Remove(manifest.PodName);
+        view.Update(Report());
+
+        // A restart ends the kubelet's connections, over which it would report for the first machine's Node. The local endpoint has
+        // dropped its servers by the second round.
+        if (++_rounds == 2)
+            KubeletRestart.Request(paths);
+
+        try
+        {
+            var copies = (await cri.ListSandboxesAsync(null, cancellationToken))
+                .Where(sandbox => sandbox.IsReady && sandbox.Annotations.GetValueOrDefault("kubernetes.io/config.source") == "api")
+                .ToList();
+
+            // A kubelet that restarts without an API server forgets these pods, and does not start them again.
+            if (copies.Count > 0)
+                KubeletRestart.Request(paths);
+            foreach (var sandbox in copies)
+                await cri.StopSandboxAsync(sandbox.Id, cancellationToken);
+        }
+        catch (CriException e)
+        {
+            AgentLog.StepFailed(logger, "stop the pods of the first machine", e.Message);
+        }
+    }
+
+    /// <summary>The report for readers on this machine.</summary>
+    private NodeReport Report() =>
+        new()
+        {
+            Time = time.GetUtcNow(),
+            Node = new ControlPlaneNode
+            {
+                Metadata = new ObjectMeta { Name = node.Name },
+                Spec = new ControlPlaneNodeSpec
+                {
+                    Role = node.Role == NodeRole.ControlPlane ? NodeRoles.ControlPlane : NodeRoles.Worker,
+                    Ip = First ?? node.Ip,
+                },
+                Status = new ControlPlaneNodeStatus { Phase = AgentPhases.Waiting, LastHeartbeat = time.GetUtcNow() },
+            },
+            Waiting = $"another machine works as {node.Name} at {First}, so this one runs nothing",
+        };
+}

@@ -1,0 +1,100 @@
+using Cpctl.Agent.Planning;
+using Cpctl.Agent.VirtualIP;
+using Cpctl.Api.Contract.Configuration;
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Kubernetes.Runtime;
+using Cpctl.Api.Node;
+using Cpctl.StaticPods.Rendering;
+using Cpctl.StaticPods.Rendering.Components;
+using Cpctl.StaticPods.RevisionStorage;
+using Cpctl.StaticPods.Room;
+
+namespace Cpctl.Agent.MainLoop;
+
+/// <summary>Runs the checks that the next step needs (<see cref="Prerequisites"/>), and adds their results to the observation.</summary>
+/// <param name="readRoom">Reads the node's room without the pods of <see cref="IsCountedFromDisk"/>.</param>
+internal sealed class RevisionChecks(
+    NodePaths paths,
+    Func<CancellationToken, Task<NodeRoom?>> readRoom,
+    AddressProof address,
+    FailureTracker failures
+)
+{
+    private const string Activity = "checking the next revision";
+
+    private (long Revision, VirtualIPSpec? Spec)? _lastGood;
+
+    /// <summary>Whether the plan counts a static pod by its manifest, because its mirror pod appears and disappears late.</summary>
+    public static bool IsCountedFromDisk(string podName) => ManifestFile.IsOurs(podName) || podName == KubeletProofManifest.PodName;
+
+    public async Task<NodeObservation> RunAsync(NodeObservation node, CancellationToken cancellationToken)
+    {
+        var step = ApplyPlan.Next(node);
+        if (Prerequisites.NeedsRoom(step, node))
+        {
+            node = node with { Room = await RoomAsync(node, cancellationToken) };
+        }
+        else if (Prerequisites.NeedsAddress(step, node) && node.Target.VirtualIP is { } wanted)
+        {
+            var from = AddressOf(node.LastGood!.Value);
+            node = node with { AddressFault = await address.FaultAsync(from, wanted, node.IsPrepared, cancellationToken) };
+        }
+
+        if (Prerequisites.Obstacle(step, node) is ApplyStep.Wait wait)
+            failures.Failed(Activity, wait.Reason);
+        else
+            failures.Succeeded(Activity);
+        return node;
+    }
+
+    private async Task<RoomFacts?> RoomAsync(NodeObservation node, CancellationToken cancellationToken)
+    {
+        try
+        {
+            return await readRoom(cancellationToken) is { } room ? new(room.Free.Plus(KubeletChange(node, room.Capacity))) : null;
+        }
+        catch (IOException e)
+        {
+            return new(default, e.Message);
+        }
+    }
+
+    /// <summary>How the revision's kubelet settings change the allocatable resources. The kubelet is the first thing to change.</summary>
+    private Amounts KubeletChange(NodeObservation node, Amounts capacity)
+    {
+        if (!node.KubeletFilesDiffer || !File.Exists(paths.KubeletConfigFile) || !File.Exists(paths.KubeletEnvironmentFile))
+            return default;
+
+        try
+        {
+            return Allocatable(Wanted).Minus(Allocatable(File.ReadAllText));
+        }
+        catch (YamlFormatException)
+        {
+            // The file on disk is damaged, and the revision repairs it.
+            return default;
+        }
+
+        Amounts Allocatable(Func<string, string> read) =>
+            KubeletReservation.Allocatable(capacity, read(paths.KubeletConfigFile), read(paths.KubeletEnvironmentFile));
+
+        string Wanted(string path) => node.Target.KubeletFiles.FirstOrDefault(file => paths.At(file.Path) == path)?.Text ?? "";
+    }
+
+    private VirtualIPSpec? AddressOf(long revision)
+    {
+        if (_lastGood?.Revision == revision)
+            return _lastGood.Value.Spec;
+
+        try
+        {
+            _lastGood = (revision, new RevisionFiles(paths).TryRead(revision) is { } good ? NodeSettings.Of(good).VirtualIP : null);
+            return _lastGood.Value.Spec;
+        }
+        catch (InvalidDataException)
+        {
+            // The address is then proved as if it were new.
+            return null;
+        }
+    }
+}

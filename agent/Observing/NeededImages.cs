@@ -1,0 +1,65 @@
+using Cpctl.Agent.Planning;
+using Cpctl.Api.Contract.Configuration;
+using Cpctl.Api.Node.Cri;
+
+namespace Cpctl.Agent.Observing;
+
+/// <summary>Finds the images that the next steps need and the node lacks. Asks every time, because images get collected.</summary>
+internal sealed class NeededImages(ICri cri)
+{
+    private (long Revision, string? Image)? _sandbox;
+
+    /// <summary>The missing images of pods that are yet to be written, of the kubelet's test pod, and of their sandboxes.</summary>
+    public async Task<IReadOnlyList<string>> MissingAsync(NodeObservation node, CancellationToken cancellationToken)
+    {
+        var unwritten = node.Target.Pods.Where(pod => !node.IsWritten(pod)).ToList();
+        var needsProof = KubeletSteps.NeedsProof(node);
+        var proof = needsProof ? node.Target.Pod(ComponentNames.Agent)?.Images ?? [] : [];
+        var missing = await AbsentAsync(unwritten.SelectMany(pod => pod.Images).Concat(proof), cancellationToken);
+
+        // A pod that replaces nothing need not wait: the runtime pulls the sandbox image itself.
+        var replaces = node.LastGood is not null && unwritten.Exists(pod => node.ManifestsOf(pod.Component).Any());
+        if ((replaces || needsProof) && await MissingSandboxAsync(node.Target.Number, cancellationToken) is { } sandbox)
+            missing.Add(sandbox);
+        return missing;
+    }
+
+    /// <summary>A missing image of the component that is to restart next; null if there is none. Its sandbox stays.</summary>
+    public async Task<string?> MissingForRestartAsync(NodeObservation node, CancellationToken cancellationToken) =>
+        node.RestartNext is { } component && node.Target.Pod(component) is { } pod
+            ? (await AbsentAsync(pod.Images, cancellationToken)).FirstOrDefault()
+            : null;
+
+    private async Task<List<string>> AbsentAsync(IEnumerable<string> images, CancellationToken cancellationToken)
+    {
+        var missing = new List<string>();
+        foreach (var image in images.Distinct(StringComparer.Ordinal))
+        {
+            if (await cri.TryGetImageAsync(image, cancellationToken) is null)
+                missing.Add(image);
+        }
+
+        return missing;
+    }
+
+    private async Task<string?> MissingSandboxAsync(long revision, CancellationToken cancellationToken)
+    {
+        if (_sandbox?.Revision != revision)
+            _sandbox = (revision, await SandboxImageAsync(cancellationToken));
+        if (_sandbox.Value.Image is not { } image || await cri.TryGetImageAsync(image, cancellationToken) is not null)
+            return null;
+
+        // The remedy may be another image in the runtime's configuration, so the name is read again.
+        _sandbox = null;
+        return image;
+    }
+
+    /// <summary>containerd 2 does not report its setting, and the agent can't read the host's: the newest sandbox shows it.</summary>
+    private async Task<string?> SandboxImageAsync(CancellationToken cancellationToken) =>
+        (await cri.SettingsAsync(cancellationToken)).SandboxImage
+        ?? (
+            (await cri.ListSandboxesAsync(null, cancellationToken)).Where(one => one.IsReady).MaxBy(one => one.CreatedAt) is { } newest
+                ? (await cri.TryGetSandboxAsync(newest.Id, cancellationToken))?.Image
+                : null
+        );
+}

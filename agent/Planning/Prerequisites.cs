@@ -1,0 +1,105 @@
+using Cpctl.Api.Contract.Configuration;
+using Cpctl.StaticPods.Rendering;
+using Cpctl.StaticPods.Rendering.Components;
+using Cpctl.StaticPods.Room;
+
+namespace Cpctl.Agent.Planning;
+
+/// <summary>
+/// Holds a step back until the checks that it needs have passed. They ask the API or the network, so the agent runs them only right before
+/// such a step. A first revision, a fallback and the start of a missing component need none: nothing that works is at stake.
+/// </summary>
+internal static class Prerequisites
+{
+    /// <summary>The virtual address's name in waits and failures.</summary>
+    public const string VirtualAddress = "virtual-ip";
+
+    /// <summary>The step that replaces <paramref name="step"/> because a check has not passed; null if it may go on.</summary>
+    public static ApplyStep? Obstacle(ApplyStep step, NodeObservation node) =>
+        NeedsRoom(step, node) && node.Room is { } room ? WithoutRoom(room, node)
+        : !NeedsAddress(step, node) || node.AddressFault is not { } fault ? null
+        : fault.IsFinal ? new ApplyStep.FallBack(node.Target.Number, null, $"spec.virtualIP does not fit this node: {fault.Reason}")
+        : Waits.ForComponent(VirtualAddress, fault.Reason);
+
+    /// <summary>Whether the step makes the kubelet admit a pod, or stops a pod whose successor the kubelet has to admit.</summary>
+    public static bool NeedsRoom(ApplyStep step, NodeObservation node) =>
+        IsOnTrial(node)
+        && step switch
+        {
+            ApplyStep.WriteKubeletFiles or ApplyStep.StartKubeletProof => true,
+            ApplyStep.WriteManifest(var pod) => node.OldManifestsOf(pod).Any(),
+            ApplyStep.RemoveManifest(var name) => StaticPod.Of(name) is { SideBySide: false } && node.Target.Pod(name) is not null,
+            _ => false,
+        };
+
+    /// <summary>Whether the step gives the revision's settings to the virtual address's holder, or leads to the commit.</summary>
+    public static bool NeedsAddress(ApplyStep step, NodeObservation node) =>
+        IsOnTrial(node)
+        && node.Target.Pod(ComponentNames.ApiServer) is not null
+        && step is ApplyStep.Prepare or ApplyStep.Commit or ApplyStep.Wait { Key: Waits.Settled };
+
+    /// <summary>
+    /// The most that cpctl's pods request at any moment of the rest of the revision. The kubelet stops counting a static pod when its
+    /// manifest is removed.
+    /// </summary>
+    internal static Amounts Peak(NodeObservation node)
+    {
+        var level = Sum(node.Manifests.Where(manifest => manifest.PodName != KubeletProofManifest.PodName));
+        var peak = KubeletSteps.NeedsProof(node) ? level.Plus(Amounts.OnePod) : level;
+        foreach (var pod in node.Target.Pods)
+        {
+            var wanted = Amounts.OfManifest(pod.Manifest);
+            if (!node.IsWritten(pod) && StaticPod.Of(pod.Component) is { SideBySide: true })
+                peak = peak.Max(level.Plus(wanted));
+            level = level.Minus(Sum(node.ManifestsOf(pod.Component))).Plus(wanted);
+            peak = peak.Max(level);
+        }
+
+        return peak;
+    }
+
+    private static bool IsOnTrial(NodeObservation node) =>
+        node is { IsCommitted: false, LastGood: not null, IsLeaving: false, IsShuttingDown: false };
+
+    private static ApplyStep.Wait? WithoutRoom(RoomFacts room, NodeObservation node)
+    {
+        var component = node.Target.Pods.FirstOrDefault(pod => !node.IsWritten(pod))?.Component ?? ComponentNames.Kubelet;
+        if (room.Problem is { } problem)
+        {
+            return MayRepairApi(node)
+                ? null
+                : new(
+                    Waits.RoomUnknown,
+                    $"it is unknown whether the node has room for revision {node.Target.Number}: {problem}",
+                    component
+                );
+        }
+
+        return Peak(node).Beyond(room.Available) is { } lack
+            ? new(
+                Waits.Room,
+                $"the node lacks {lack} for revision {node.Target.Number}, and the kubelet would evict a pod "
+                    + "(move pods away from the node, or lower their requests)",
+                component
+            )
+            : null;
+    }
+
+    /// <summary>Whether no API server works for this control-plane node, so that the revision may be the only way to get one.</summary>
+    private static bool MayRepairApi(NodeObservation node) =>
+        node.Target.Pod(ComponentNames.ApiServer) is not null
+        && (!node.HasLiveRunOf(ComponentNames.ApiServer) || Waits.IsOver(node, Waits.RoomUnknown));
+
+    private static Amounts Sum(IEnumerable<ManifestFile> manifests) =>
+        manifests.Aggregate(default(Amounts), (sum, manifest) => sum.Plus(Amounts.OfManifest(manifest.Text)));
+}
+
+/// <summary>The room for cpctl's own pods on the node.</summary>
+/// <param name="Available">What the other pods leave, under the kubelet's present settings and under the revision's.</param>
+/// <param name="Problem">Why the room could not be read; null if it was.</param>
+internal sealed record RoomFacts(Amounts Available, string? Problem = null);
+
+/// <summary>Why the revision's virtual address does not work on this node.</summary>
+/// <param name="Reason">A human-readable clause.</param>
+/// <param name="IsFinal">The settings do not fit the machine, so waiting would not help.</param>
+internal sealed record AddressFault(string Reason, bool IsFinal = false);

@@ -1,0 +1,30 @@
+using Cpctl.Api.Contract.Resources;
+using Cpctl.StaticPods.NodeObjects;
+using Cpctl.StaticPods.Rendering;
+
+namespace Cpctl.StaticPods.Revisions;
+
+/// <summary>
+/// During an upgrade of cpctl, the new operator renders an unchanged spec differently. That revision waits until the one that replaces the
+/// agents has reached all nodes, because an agent of an earlier release starts pods without checking for room. Pure.
+/// </summary>
+internal static class AgentsFirst
+{
+    /// <summary>Whether <paramref name="content"/> has to wait. An edit never does, nor anything after a failure or in a pause.</summary>
+    public static bool Holds(
+        ControlPlane controlPlane,
+        Revision latest,
+        RevisionContent content,
+        IReadOnlyList<ControlPlaneNode> nodes,
+        DateTimeOffset now
+    )
+    {
+        var members = nodes.Where(node => node.Spec.Role == NodeRoles.ControlPlane).ToList();
+        return controlPlane.Status?.ObservedGeneration is { } observed
+            && observed == controlPlane.Metadata.Generation
+            && !PauseAnnotation.IsRolloutPaused(controlPlane)
+            && !members.Exists(node => node.Status?.FailedRevision == latest.Number || AgentLiveness.IsSilent(node, now))
+            && members.Exists(node => node.Status?.CurrentRevision != latest.Number && AgentCapabilities.LacksRoomCheck(node))
+            && Images.OfAgent(latest) == Images.OfAgent(Revision.After(latest, content));
+    }
+}

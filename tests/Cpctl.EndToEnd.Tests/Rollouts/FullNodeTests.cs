@@ -1,0 +1,63 @@
+using System.Text.Json.Nodes;
+
+namespace Cpctl.EndToEnd.Tests.Rollouts;
+
+/// <summary>The real kubelet and the real authorizer, for the agent's check that a node has room.</summary>
+[Collection(SharedCluster.Collection)]
+[Trait("Category", "Soak")]
+public sealed class FullNodeTests(SharedCluster cluster)
+{
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
+
+    [Fact]
+    public async Task ApiServerSetting_ANodeIsFull_WaitsThereAndEvictsNothing()
+    {
+        var (node, edit) = (cluster.Nodes[1], cluster.Edit());
+        var before = await edit.SettledAsync();
+        var allocatable = Milli((await node.GetAsync("node", node.Name))["status"]!["allocatable"]!["cpu"]);
+        var requests = await node.KubectlAsync(
+            $"get pods -A --field-selector spec.nodeName={node.Name},status.phase=Running "
+                + "-o jsonpath='{.items[*].spec.containers[*].resources.requests.cpu}'"
+        );
+        var free = allocatable - requests.Split(' ', StringSplitOptions.RemoveEmptyEntries).Sum(text => Milli(text));
+        await node.ApplyAsync(
+            $$"""
+            apiVersion: v1
+            kind: Pod
+            metadata: {name: filler, namespace: default}
+            spec:
+              nodeName: {{node.Name}}
+              hostNetwork: true
+              automountServiceAccountToken: false
+              containers:
+              - name: pause
+                image: {{SharedCluster.PauseImage}}
+                resources:
+                  requests: {cpu: {{free - 40}}m}
+            """
+        );
+        try
+        {
+            await node.KubectlAsync("-n default wait pod/filler --for=condition=Ready --timeout=120s");
+            await edit.SetAsync("apiServer", "eventTTL", "95m", Cancellation);
+
+            await Eventually.HoldsAsync("the rollout says why it waits", RolloutSteps.WaitLimit, async () =>
+                (await node.CpctlAsync("rollout", "status")).Output is var text && text.Contains("m of CPU", StringComparison.Ordinal)
+                    ? null
+                    : text
+            );
+            Assert.Equal("Running", (string?)(await node.GetAsync("pod", "filler", "default"))["status"]!["phase"]);
+        }
+        finally
+        {
+            await node.KubectlAsync("-n default delete pod filler --grace-period=1");
+        }
+
+        await edit.WaitForRolloutAsync(before, RolloutSteps.WaitLimit, Cancellation);
+    }
+
+    private static int Milli(JsonNode? quantity) =>
+        ((string)quantity!).Trim() is [.. var milli, 'm']
+            ? int.Parse(milli, System.Globalization.CultureInfo.InvariantCulture)
+            : 1000 * int.Parse((string)quantity!, System.Globalization.CultureInfo.InvariantCulture);
+}
