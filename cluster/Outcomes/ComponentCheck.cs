@@ -15,6 +15,9 @@ internal static class ComponentCheck
     /// <summary>The time for a standby to take over after the holder's lease has expired.</summary>
     private static readonly TimeSpan TakeOver = TimeSpan.FromSeconds(15);
 
+    /// <summary>A longer lease delays the take-over, but the component does no work meanwhile.</summary>
+    private const int MaxLeaseSeconds = 30;
+
     private static readonly TimeSpan DefaultLeaseDuration = TimeSpan.FromSeconds(15);
 
     /// <summary>Longer than a change of the leading instance, including the start of its caches.</summary>
@@ -35,7 +38,9 @@ internal static class ComponentCheck
     public static IEnumerable<Finding> OfLease(ObservedCluster cluster, string component, Lease? lease)
     {
         var renewed = lease?.Spec?.RenewTime;
-        var duration = lease?.Spec?.LeaseDurationSeconds is { } seconds ? TimeSpan.FromSeconds(seconds) : DefaultLeaseDuration;
+        var duration = lease?.Spec?.LeaseDurationSeconds is { } seconds
+            ? TimeSpan.FromSeconds(Math.Clamp(seconds, 0, MaxLeaseSeconds))
+            : DefaultLeaseDuration;
         var state = renewed is { } at ? $"has not renewed its lease since {Rfc3339.Seconds(at)}" : "holds no lease";
         return Stalled(cluster, component, $"lease/{renewed?.UtcTicks}", state, duration + TakeOver);
     }
@@ -59,19 +64,13 @@ internal static class ComponentCheck
                 )
             );
 
-    /// <summary>Finds a workload whose latest generation the controller manager has not observed.</summary>
-    public static IEnumerable<Finding> OfControllers(ObservedCluster cluster, AddOn addOn) =>
-        // Before Kubernetes 1.26, a DaemonSet whose pods are refused gets no status either.
-        (addOn.Workload.Status.ObservedGeneration ?? 0) < addOn.Workload.Metadata.Generation
-        && addOn.Refusal is null
-            ? Stalled(
-                cluster,
-                ComponentNames.ControllerManager,
-                $"{addOn.Name}/{addOn.Workload.Status.ObservedGeneration}",
-                $"does not act on the last change of {addOn.Name}",
-                ReportAfter
-            )
-            : [];
+    /// <param name="workload">A workload whose latest generation the controller manager has not observed.</param>
+    public static IEnumerable<Finding> OfControllers(ObservedCluster cluster, string kind, Workload workload)
+    {
+        var name = $"{kind} {workload.Metadata.Namespace}/{workload.Metadata.Name}";
+        var key = $"{name}/{workload.Status.ObservedGeneration}";
+        return Stalled(cluster, ComponentNames.ControllerManager, key, $"does not act on the last change of {name}", ReportAfter);
+    }
 
     private static bool MovesLease(ComponentSpec component) =>
         component.ExtraArgs.Keys.Any(flag => flag.Contains("leader-elect-resource-name", StringComparison.Ordinal));

@@ -17,6 +17,7 @@ internal sealed class WorkReader(IKubernetesClient client, Action reapply, TimeP
     private static readonly TimeSpan LongListInterval = TimeSpan.FromMinutes(1);
     private static readonly ListOptions Cached = new() { ResourceVersion = "0" };
 
+    private readonly DeploymentSample _deployments = new(client);
     private int _addOns;
     private long? _longQueueAt;
 
@@ -39,7 +40,13 @@ internal sealed class WorkReader(IKubernetesClient client, Action reapply, TimeP
             reapply();
         _addOns = addOns.Length;
         findings.AddRange(AddOnCheck.Missing(cluster, addOns));
-        findings.AddRange(addOns.SelectMany(addOn => ComponentCheck.OfControllers(cluster, addOn).Concat(AddOnCheck.Of(cluster, addOn))));
+        findings.AddRange(addOns.SelectMany(addOn => AddOnCheck.Of(cluster, addOn)));
+
+        // In older releases, a DaemonSet whose pods are refused gets no status either.
+        foreach (var addOn in addOns.Where(addOn => addOn is { IsDaemonSet: true, Workload.IsUnobserved: true, Refusal: null }))
+            findings.AddRange(ComponentCheck.OfControllers(cluster, ResourceTypes.DaemonSets.Kind, addOn.Workload));
+        if (await _deployments.NextAsync(cancellationToken) is { } lagging)
+            findings.AddRange(ComponentCheck.OfControllers(cluster, ResourceTypes.Deployments.Kind, lagging));
         return findings;
     }
 

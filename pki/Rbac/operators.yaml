@@ -52,6 +52,10 @@ rules:
 - apiGroups: [""]
   resources: [events]
   verbs: [get, create, patch]
+# To check that the controller manager acts on changes.
+- apiGroups: [apps]
+  resources: [deployments]
+  verbs: [get, list]
 # To drain nodes, and to find pods that wait for the scheduler.
 - apiGroups: [""]
   resources: [pods]
@@ -132,7 +136,7 @@ rules:
   resourceNames: [kube-scheduler, kube-controller-manager]
   verbs: [get]
 - apiGroups: [apps]
-  resources: [daemonsets, deployments]
+  resources: [daemonsets]
   verbs: [list]
 - apiGroups: [""]
   resources: [events]

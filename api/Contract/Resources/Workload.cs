@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace Cpctl.Api.Contract.Resources;
 
 /// <summary>An apps/v1 DaemonSet or Deployment, with only the fields that cpctl reads. The items of a list have no kind.</summary>
@@ -12,6 +14,10 @@ public sealed record Workload : IKubeObject
     public WorkloadSpec Spec { get; set; } = new();
 
     public WorkloadStatus Status { get; set; } = new();
+
+    /// <summary>Whether the workload's controller has not yet acted on its last change.</summary>
+    [JsonIgnore]
+    public bool IsUnobserved => (Status.ObservedGeneration ?? 0) < Metadata.Generation;
 }
 
 /// <summary>Spec of a DaemonSet or Deployment.</summary>
@@ -33,6 +39,8 @@ public sealed record WorkloadSelector
 public sealed record WorkloadStatus
 {
     public long? ObservedGeneration { get; set; }
+
+    public IReadOnlyList<Condition> Conditions { get; set; } = [];
 
     /// <summary>The desired pods of a DaemonSet.</summary>
     public int? DesiredNumberScheduled { get; set; }

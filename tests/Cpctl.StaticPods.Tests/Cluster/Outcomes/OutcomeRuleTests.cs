@@ -216,9 +216,45 @@ public sealed class OutcomeRuleTests
     }
 
     [Fact]
-    public async Task Observe_GenerationIsNeverObserved_NamesTheControllerManager()
+    public async Task Observe_LeaseIsHeldForAYear_NamesTheComponent()
     {
-        _cluster.PutWorkload("coredns", generation: 2);
+        _cluster.Renewing.Remove(ComponentNames.Scheduler);
+        var spec = new LeaseSpec { RenewTime = _cluster.Time.GetUtcNow(), LeaseDurationSeconds = 31_536_000 };
+        _cluster.Api.Put(
+            ResourceTypes.Leases,
+            new Lease { Metadata = { Namespace = "kube-system", Name = "kube-scheduler" }, Spec = spec }
+        );
+
+        await ReportsAfterAsync(50, "ComponentStalled: kube-scheduler");
+    }
+
+    [Fact]
+    public async Task Observe_UsersDeploymentIsUnobserved_IsAFaultUnlessItsReplicaSetIsRefused()
+    {
+        var deployment = new Workload
+        {
+            Metadata =
+            {
+                Namespace = "shop",
+                Name = "web",
+                Generation = 1,
+            },
+        };
+        _cluster.Api.Put(ResourceTypes.Deployments, deployment);
+        await ReportsAfterAsync(40, "ComponentStalled: kube-controller-manager");
+        Assert.Contains("Deployment shop/web", _cluster.Faults, StringComparison.Ordinal);
+
+        deployment.Status.Conditions = [Condition("Progressing", "False")];
+        _cluster.Api.Put(ResourceTypes.Deployments, deployment);
+        await QuietAsync(120);
+    }
+
+    [Theory]
+    [InlineData("coredns")]
+    [InlineData("kube-proxy")]
+    public async Task Observe_GenerationIsNeverObserved_NamesTheControllerManager(string name)
+    {
+        _cluster.PutWorkload(name, generation: 2);
         await ReportsAfterAsync(
             40,
             "ComponentStalled: kube-controller-manager answers on cp1, cp2, cp3, but does not act on the last change"
