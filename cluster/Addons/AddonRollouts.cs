@@ -34,7 +34,8 @@ public sealed class AddonRollouts(
         var live = await client.TryGetAsync(addon.Reference, cancellationToken);
         if (set is { Objects.Count: 0 })
         {
-            var isOwn = (string?)live?["metadata"]?["labels"]?[AppliedObject.Label] == addon.Set;
+            // DNS stays until a user deletes its ConfigMap, so only the removal of kube-proxy needs holding.
+            var isOwn = addon == Addon.KubeProxy && (string?)live?["metadata"]?["labels"]?[AppliedObject.Label] == addon.Set;
             return isOwn && WaveHold.OfSpec(cluster) is { } hold
                 ? new([new(addon.Set, null, $"{addon.Set} is not removed yet: {hold.Reason}")], Line(hold, 0, 0))
                 : new([], null);

@@ -229,6 +229,7 @@ spec:
                 description: >-
                   A worker's next settings from the ControlPlane, as JSON. Set by the operator when it is the
                   worker's turn, and removed when the worker runs them.
+                pattern: ^\{.*\}$
               poolKubelet:
                 type: string
                 description: >-

@@ -1178,6 +1178,7 @@ spec:
                       How many workers without a pool, and how many kube-proxy pods, change at a time once the first
                       one has. If absent, a tenth of them; a new kubelet program or a drain then takes one worker at a time.
                     minimum: 1
+                    maximum: 1000
               manifests:
                 type: array
                 description: >-
@@ -1622,6 +1623,7 @@ spec:
                       description: Nodes whose turn it is, at most 100.
                       items:
                         type: string
+                        description: Name of a node.
                     observedGeneration:
                       type: integer
                       format: int64
