@@ -23,7 +23,8 @@ internal sealed record AddOn(string Set, Workload Workload, IReadOnlyList<Pod>? 
     public IEnumerable<Pod> Current =>
         (Pods ?? []).Where(pod => IsDaemonSet || pod is { Metadata.DeletionTimestamp: null, Status.Phase: not ("Failed" or "Succeeded") });
 
-    public bool LacksPods => Pods is not null && Current.Count() < Desired;
+    /// <summary>Whether pods are missing. In older releases, a new DaemonSet whose pods are refused has no desired number.</summary>
+    public bool LacksPods => Pods is not null && Current.Count() < Math.Max(Desired, Workload.IsUnobserved && Refusal is not null ? 1 : 0);
 
     /// <summary>The newest refusal to create one of its pods. A Deployment's ReplicaSets have its name and a suffix.</summary>
     public KubeEvent? Refusal =>

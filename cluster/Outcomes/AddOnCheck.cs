@@ -19,13 +19,15 @@ internal static class AddOnCheck
     private const int RepeatedWarning = 3;
 
     /// <summary>Finds the sets that the spec asks for, but that have no workload.</summary>
-    public static IEnumerable<Finding> Missing(ObservedCluster cluster, IReadOnlyList<AddOn> addOns) =>
+    /// <param name="seen">The sets that have had a workload. Others are expected only while rollouts are not paused.</param>
+    public static IEnumerable<Finding> Missing(ObservedCluster cluster, IReadOnlyList<AddOn> addOns, IReadOnlySet<string> seen) =>
         from wanted in new[]
         {
-            (Set: ManifestsReference.KubeProxy, What: "DaemonSet of kube-proxy", IsWanted: cluster.Spec.KubeProxy.Enabled == true),
+            (Set: ManifestsReference.KubeProxy, What: "DaemonSet of kube-proxy", IsWanted: cluster.Spec.KubeProxy.Enabled),
             (Set: ManifestsReference.Dns, What: "Deployment of CoreDNS", IsWanted: cluster.Spec.Dns is not null),
         }
-        where wanted.IsWanted && cluster is { Settled.Count: > 0, IsPaused: false } && !addOns.Any(addOn => addOn.Set == wanted.Set)
+        where seen.Contains(wanted.Set) ? wanted.IsWanted != false : wanted.IsWanted == true && !cluster.IsPaused
+        where cluster.Settled.Count > 0 && !addOns.Any(addOn => addOn.Set == wanted.Set)
         select new Finding(
             wanted.Set,
             ConditionReasons.PodsUnavailable,

@@ -6,6 +6,8 @@ namespace Cpctl.Cluster.Outcomes;
 /// <summary>Finds Nodes whose own conditions keep pods away. Pure.</summary>
 internal static class NodeCheck
 {
+    public const string NetworkRemedy = "check the network plugin on this node";
+
     /// <summary>Longer than a kubelet is not Ready when it restarts.</summary>
     private static readonly TimeSpan ReportAfter = TimeSpan.FromSeconds(20);
 
@@ -52,7 +54,7 @@ internal static class NodeCheck
             "MemoryPressure" => "free memory there; the kubelet evicts pods meanwhile",
             "DiskPressure" => "free disk space there; the kubelet evicts pods meanwhile",
             "PIDPressure" => "end processes there; the kubelet evicts pods meanwhile",
-            _ when condition.Type != "Ready" || node.LacksNetworkPlugin() => "check the network plugin on this node",
+            _ when condition.Type != "Ready" || node.LacksNetworkPlugin() => NetworkRemedy,
             _ when condition.Status == ConditionStatus.Unknown => "check that the machine is up and that its kubelet reaches the API",
             _ => "check `journalctl -u kubelet` and the container runtime there",
         };

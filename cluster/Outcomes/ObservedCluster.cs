@@ -33,7 +33,6 @@ internal sealed class ObservedCluster
             .ToHashSet(StringComparer.Ordinal);
         Reporting = [.. own.Where(node => states.Any(state => state.Name == node.Metadata.Name && state.IsObserved))];
         Settled = [.. Reporting.Where(node => !IsChanging(node.Metadata.Name))];
-        HasNoNetworkPlugin = KubeNode.HaveNoNetworkPlugin(kubeNodes);
     }
 
     public ControlPlaneSpec Spec { get; }
@@ -56,7 +55,8 @@ internal sealed class ObservedCluster
     /// <summary>The reporting control-plane nodes that nothing changes at the moment.</summary>
     public IReadOnlyList<ControlPlaneNode> Settled { get; }
 
-    public bool HasNoNetworkPlugin { get; }
+    /// <summary>Whether the cluster still waits for its first network plugin.</summary>
+    public bool HasNoNetworkPlugin { get; init; }
 
     /// <summary>Whether a control-plane node joins, leaves, applies a revision, restarts or shuts down.</summary>
     public bool IsChanging(string? node) => node is not null && _changing.Contains(node);

@@ -19,6 +19,7 @@ public sealed class OutcomeRule(IKubernetesClient client, Action reapply, TimePr
     private readonly FindingTimers _ofNodes = new(time);
     private readonly FindingTimers _ofWork = new(time);
     private Action? _changed;
+    private bool _hadNetwork;
     private volatile int _workers;
     private volatile bool _hasNoNetworkPlugin;
 
@@ -72,8 +73,14 @@ public sealed class OutcomeRule(IKubernetesClient client, Action reapply, TimePr
         CancellationToken cancellationToken
     )
     {
-        var cluster = new ObservedCluster(controlPlane, nodes, kubeNodes, time.GetUtcNow());
         var reported = string.Join('\n', (controlPlane.Status?.Conditions ?? []).Select(condition => condition.Message));
+
+        // Losing the network plugin is a fault. A new leader learns of the loss from the status.
+        _hadNetwork |= kubeNodes.Any(node => node.IsReady()) || reported.Contains(NodeCheck.NetworkRemedy, StringComparison.Ordinal);
+        var cluster = new ObservedCluster(controlPlane, nodes, kubeNodes, time.GetUtcNow())
+        {
+            HasNoNetworkPlugin = !_hadNetwork && KubeNode.HaveNoNetworkPlugin(kubeNodes),
+        };
         (_workers, _hasNoNetworkPlugin) = (cluster.Workers.Count(), cluster.HasNoNetworkPlugin);
         if (_ofNodes.Observe([.. NodeCheck.Of(cluster), .. ApiServerCheck.Of(cluster)], reported))
             _changed?.Invoke();

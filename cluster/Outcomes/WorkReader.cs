@@ -18,6 +18,7 @@ internal sealed class WorkReader(IKubernetesClient client, Action reapply, TimeP
     private static readonly ListOptions Cached = new() { ResourceVersion = "0" };
 
     private readonly DeploymentSample _deployments = new(client);
+    private readonly HashSet<string> _seen = new(StringComparer.Ordinal);
     private int _addOns;
     private long? _longQueueAt;
 
@@ -39,7 +40,8 @@ internal sealed class WorkReader(IKubernetesClient client, Action reapply, TimeP
         if (addOns.Length < _addOns)
             reapply();
         _addOns = addOns.Length;
-        findings.AddRange(AddOnCheck.Missing(cluster, addOns));
+        _seen.UnionWith(addOns.Select(addOn => addOn.Set));
+        findings.AddRange(AddOnCheck.Missing(cluster, addOns, _seen));
         findings.AddRange(addOns.SelectMany(addOn => AddOnCheck.Of(cluster, addOn)));
 
         // In older releases, a DaemonSet whose pods are refused gets no status either.
@@ -92,7 +94,7 @@ internal sealed class WorkReader(IKubernetesClient client, Action reapply, TimeP
 
         var selection = Cached with { LabelSelector = string.Join(',', labels.Select(label => $"{label.Key}={label.Value}")) };
         var found = addOn with { Pods = (await client.ListAsync(ResourceTypes.Pods, AddOn.Namespace, selection, cancellationToken)).Items };
-        if (!AddOnCheck.Of(cluster, found).Any())
+        if (!found.Workload.IsUnobserved && !AddOnCheck.Of(cluster, found).Any())
             return found;
 
         var warnings = new ListOptions { FieldSelector = "type=Warning" };

@@ -1771,9 +1771,11 @@ spec:
                               description: Its id, as 16 hexadecimal digits.
                             diskMilliseconds:
                               type: integer
+                              format: int32
                               description: Mean time of a sync of its write-ahead log.
                             networkMilliseconds:
                               type: integer
+                              format: int32
                               description: Round trip to the nearest voters that form a quorum with it.
                             isSlow:
                               type: boolean

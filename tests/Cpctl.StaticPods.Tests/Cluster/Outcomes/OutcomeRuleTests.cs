@@ -112,6 +112,18 @@ public sealed class OutcomeRuleTests
     }
 
     [Fact]
+    public async Task Observe_EveryNodeLosesItsNetworkPlugin_IsAFaultForTheNextLeaderToo()
+    {
+        await _cluster.WatchAsync(0);
+        _cluster.KubeNodes.ForEach(node => node.Status!.Conditions = [Condition("Ready", "False", NoPlugin)]);
+        await ReportsAfterAsync(20, "NodeNotReady: Node cp1 is not Ready");
+
+        _cluster.ControlPlane.Status = new() { Conditions = [Condition("Degraded", "True", _cluster.Faults)] };
+        _cluster.Rule = _cluster.NewRule();
+        await ReportsAfterAsync(0, "NodeNotReady: Node cp1 is not Ready");
+    }
+
+    [Fact]
     public async Task Observe_NewWorker_HasTimeToStartItsNetworkPlugin()
     {
         var worker = _cluster.AddKubeNode("w1");
@@ -302,6 +314,7 @@ public sealed class OutcomeRuleTests
     public async Task Observe_DaemonSetIsDeleted_AsksForItOnceAndReportsIt()
     {
         await _cluster.WatchAsync(0);
+        (_cluster.ControlPlane.Spec.Rollout.Paused, _cluster.ControlPlane.Spec.KubeProxy.Enabled) = (true, null);
         await _cluster.Api.DeleteAsync(ResourceTypes.DaemonSets, "kube-system", "kube-proxy", Cancellation);
 
         await ReportsAfterAsync(30, "PodsUnavailable: the DaemonSet of kube-proxy does not exist");
