@@ -77,7 +77,7 @@ internal static class ClusterAccidents
         },
         new("a rollout on a full node", InterventionKind.Request, FillAsync, EmptyAsync)
         {
-            NamedBy = "cpu|room",
+            NamedBy = "m of CPU",
             IsOverAsync = target =>
                 target.Node.SucceedsAsync(
                     $"grep -L -- --event-ttl={EventTtl(target)} {ManifestFolder}/kube-apiserver* 2>&1 | wc -l | grep -qx 0"

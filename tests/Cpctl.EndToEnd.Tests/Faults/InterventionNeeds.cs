@@ -21,7 +21,7 @@ internal enum InterventionNeeds
     /// <summary>Whether the drawn node runs its agent.</summary>
     Agent = 1 << 5,
 
-    /// <summary>Whether the drawn machine restarts.</summary>
+    /// <summary>Whether the drawn machine restarts, or is out of reach for another reason.</summary>
     Boot = 1 << 6,
 
     /// <summary>The drawn node's folder of static pods.</summary>

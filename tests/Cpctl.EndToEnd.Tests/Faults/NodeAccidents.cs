@@ -33,7 +33,7 @@ internal static class NodeAccidents
         OnHost("a firewall closes an API server", Firewall, "nft add table inet accident; nft delete table inet accident") with
         {
             NamedBy = "^(?=.*NODE).*(firewall|644[345])",
-            Needs = InterventionNeeds.Agent | InterventionNeeds.Writes,
+            Needs = InterventionNeeds.Agent | InterventionNeeds.Boot | InterventionNeeds.Writes,
         },
         new(
             "read-only manifests and a rollout",
@@ -84,7 +84,7 @@ internal static class NodeAccidents
         },
         new("a clone boots beside its original", InterventionKind.Machine, CloneAsync, RemoveCloneAsync)
         {
-            NamedBy = "clone|two machines|another machine|identity",
+            NamedBy = "two machines",
             Needs = InterventionNeeds.Agent | InterventionNeeds.EtcdData | InterventionNeeds.Manifests,
             AtMost = 1,
         },

@@ -50,7 +50,10 @@ internal static class NodeInterventions
         },
         new("node cut off", InterventionKind.Machine, target =>
             MemberFaults.CutOffAsync(target.Node, target.Nodes.Except([target.Node]), 15)
-        ),
+        )
+        {
+            Needs = InterventionNeeds.Boot,
+        },
         new("a Node deleted and its machine restarted", InterventionKind.Machine, async target =>
         {
             await target.Other.AsAdministratorAsync($"kubectl delete node {target.Node.Name} --wait=false --ignore-not-found");
