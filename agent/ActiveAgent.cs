@@ -9,11 +9,13 @@ using Cpctl.Agent.Machine;
 using Cpctl.Agent.MainLoop;
 using Cpctl.Agent.Observing;
 using Cpctl.Agent.Registries;
+using Cpctl.Agent.Repair;
 using Cpctl.Agent.Reporting;
 using Cpctl.Agent.Shutdown;
 using Cpctl.Agent.VirtualIP;
 using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Contract.Status;
 using Cpctl.Api.Kubernetes.Runtime;
 using Cpctl.Api.Node;
 using Cpctl.Api.Node.Cri;
@@ -82,6 +84,7 @@ internal sealed class ActiveAgent : IDisposable
             reachability,
             machine,
             new MachineServiceWatch(paths, core.Options.Failures, time),
+            new HostRepairWatch(paths, () => view.Report?.Node.Status?.Phase == AgentPhases.Ready, core.Options.Failures, time),
             .. role.Duties,
         ];
         foreach (var duty in Duties.OfType<IDisposable>())
@@ -186,6 +189,7 @@ internal sealed class ActiveAgent : IDisposable
             ),
             Memory = _core.Memory,
             Journal = _core.Journal,
+            Upkeep = new NodeUpkeep(paths, node, _core.Memory, _core.Staged, preparation, _core.Options.Failures, time, _core.Logger),
             Failures = _core.Options.Failures,
         };
     }

@@ -1,6 +1,8 @@
 using Cpctl.Agent.Endpoint;
 using Cpctl.Agent.Logging;
 using Cpctl.Agent.Observing;
+using Cpctl.Agent.Repair;
+using Cpctl.Agent.Slots;
 using Cpctl.Agent.State;
 using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Kubernetes.Runtime;
@@ -26,15 +28,30 @@ public static class NodeAgent
     /// </summary>
     private static readonly TimeSpan AfterHandOver = TimeSpan.FromSeconds(5);
 
-    /// <summary>Runs until cancelled (then it throws <see cref="OperationCanceledException"/>).</summary>
+    /// <summary>Runs until a mount is replaced, or until cancelled (then it throws <see cref="OperationCanceledException"/>).</summary>
     public static async Task RunAsync(AgentOptions options, CancellationToken cancellationToken)
     {
         FailureTracker.Current = options.Failures;
         var logger = options.Loggers.CreateLogger("Cpctl.Agent");
-        var node = await IdentityAsync(options, cancellationToken);
+        using var probe = new ApiServerProbe(Path.Combine(options.Paths.PkiDirectory, "ca.crt"), LocalEndpoint.ProbeTimeout);
+        var slots = new ApiServerSlots(options.Paths, options.Time);
+        var port = new PortKeeper(options.Paths, slots, slots.RedirectIfNoneAsync, probe.IsReadyAsync, options.Time, logger);
+        await UntilOneEndsAsync(
+            token => [port.RunAsync(token), WatchMountsAsync(options, logger, token), ServeNodeAsync(options, probe, logger, token)],
+            cancellationToken
+        );
+    }
+
+    private static async Task ServeNodeAsync(
+        AgentOptions options,
+        ApiServerProbe probe,
+        ILogger logger,
+        CancellationToken cancellationToken
+    )
+    {
+        var node = await IdentityAsync(options, logger, cancellationToken);
         AgentLog.Started(logger, options.Version, node.Name, options.PodName ?? "no pod");
 
-        using var probe = new ApiServerProbe(Path.Combine(options.Paths.PkiDirectory, "ca.crt"), LocalEndpoint.ProbeTimeout);
         var servers = new ServersFile(options.Paths);
         var discovery = new ServerDiscovery(ComponentPorts.ServerAnnouncements, probe.IsReadyAsync, options.Time, logger);
         // Read only at startup: after the node leaves, a running kubelet still needs the API to learn that its pods are gone.
@@ -49,16 +66,30 @@ public static class NodeAgent
 
         // Open it before anything reports whether it is available.
         endpoint.Open();
+        await UntilOneEndsAsync(
+            token =>
+                [
+                    endpoint.RunAsync(token),
+                    discovery.RunAsync(
+                        () => node.Role == NodeRole.Worker && !hasLeft && !endpoint.Servers.Any(known => known.IsInRotation),
+                        token
+                    ),
+                    ManageNodeAsync(options, endpoint, logger, token),
+                ],
+            cancellationToken
+        );
+    }
+
+    private static async Task WatchMountsAsync(AgentOptions options, ILogger logger, CancellationToken cancellationToken)
+    {
+        var watch = new MountWatch(options.Paths, () => File.ReadLines("/proc/self/mountinfo"));
+        AgentLog.MountReplaced(logger, await watch.RunAsync(options.Time, cancellationToken));
+    }
+
+    private static async Task UntilOneEndsAsync(Func<CancellationToken, Task[]> start, CancellationToken cancellationToken)
+    {
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        Task[] all =
-        [
-            endpoint.RunAsync(stop.Token),
-            discovery.RunAsync(
-                () => node.Role == NodeRole.Worker && !hasLeft && !endpoint.Servers.Any(known => known.IsInRotation),
-                stop.Token
-            ),
-            ManageNodeAsync(options, endpoint, logger, stop.Token),
-        ];
+        var all = start(stop.Token);
         try
         {
             await await Task.WhenAny(all);
@@ -79,40 +110,66 @@ public static class NodeAgent
     {
         while (true)
         {
-            using (await StandByAsync(options, logger, cancellationToken))
+            try
             {
-                try
-                {
-                    // Reload the identity: the node's address may have changed.
-                    var node = await IdentityAsync(options, cancellationToken);
-                    AgentLog.Active(logger);
-                    using var active = ActiveAgent.Of(options, node, endpoint);
-                    using var recovery = options.Failures.SucceedsAfter(Activity, Recovered);
-                    await active.RunAsync(cancellationToken);
-                }
-                catch (Exception e) when (!cancellationToken.IsCancellationRequested)
-                {
-                    // Keep the process alive, because the kubelet's connections pass through it.
-                    AgentLog.BeginsAgain(logger, e.Message);
-                    options.Failures.Failed(Activity, e);
-                }
+                using var held = await StandByAsync(options, logger, cancellationToken);
+
+                // Reload the identity: the node's address may have changed.
+                var node = await IdentityAsync(options, logger, cancellationToken);
+                foreach (var problem in RepairOf(options, logger).Run(node))
+                    AgentLog.NotRepaired(logger, problem);
+
+                AgentLog.Active(logger);
+                using var active = ActiveAgent.Of(options, node, endpoint);
+                using var recovery = options.Failures.SucceedsAfter(Activity, Recovered);
+                await active.RunAsync(cancellationToken);
+            }
+            catch (Exception e) when (!cancellationToken.IsCancellationRequested)
+            {
+                // Keep the process alive, because the kubelet's connections pass through it.
+                AgentLog.BeginsAgain(logger, e.Message);
+                options.Failures.Failed(Activity, e);
             }
 
             await Task.Delay(AfterHandOver, options.Time, cancellationToken);
         }
     }
 
-    private static async Task<NodeIdentity> IdentityAsync(AgentOptions options, CancellationToken cancellationToken)
+    private static async Task<NodeIdentity> IdentityAsync(AgentOptions options, ILogger logger, CancellationToken cancellationToken)
     {
         // Bootstrap and join may start this agent before they have written node.json.
+        string? logged = null;
         while (true)
         {
-            if (NodeIdentity.TryLoad(options.Paths) is { } node)
-                return node;
+            string? problem;
+            try
+            {
+                if (RepairOf(options, logger).Identity() is { } node)
+                    return node;
+
+                problem = Path.Exists(options.Paths.NodeIdentityFile) ? NodeRepair.LostIdentity : null;
+            }
+            catch (Exception e) when (e is IOException or UnauthorizedAccessException)
+            {
+                // A disk that can't be written may still hold a usable identity.
+                var spares = options.Paths.SparesOf(options.Paths.NodeIdentityFile);
+                if ((TryLoadIdentity(options.Paths) ?? TryLoadIdentity(spares)) is { } node)
+                    return node;
+
+                problem = e.Message;
+            }
+
+            if (problem is not null && problem != logged)
+                AgentLog.NotRepaired(logger, logged = problem);
 
             await Task.Delay(IdentityPoll, options.Time, cancellationToken);
         }
     }
+
+    private static NodeIdentity? TryLoadIdentity(NodePaths paths) => FileRepair.TryLoad(() => NodeIdentity.TryLoad(paths));
+
+    private static NodeRepair RepairOf(AgentOptions options, ILogger logger) =>
+        new(options.Paths, options.Time, text => AgentLog.Repaired(logger, text));
 
     /// <summary>Waits for the node's lock and returns it.</summary>
     private static async Task<FileLock> StandByAsync(AgentOptions options, ILogger logger, CancellationToken cancellationToken)

@@ -158,6 +158,15 @@ internal static partial class AgentLog
     [LoggerMessage(4072, LogLevel.Warning, "No other machine works as node {Node} any more. This one takes its place.")]
     public static partial void NoLongerSecond(ILogger logger, string node);
 
+    [LoggerMessage(4095, LogLevel.Warning, "repair: {Action}")]
+    public static partial void Repaired(ILogger logger, string action);
+
+    [LoggerMessage(4097, LogLevel.Warning, "a file can't be repaired: {Reason}")]
+    public static partial void NotRepaired(ILogger logger, string reason);
+
+    [LoggerMessage(4096, LogLevel.Warning, "{Path} was deleted or moved on the host; the agent ends, so that it starts with the new one")]
+    public static partial void MountReplaced(ILogger logger, string path);
+
     [LoggerMessage(4090, LogLevel.Warning, "the journal can't be written: {Reason}")]
     public static partial void NotJournaled(ILogger logger, string reason);
 

@@ -6,6 +6,7 @@ using Cpctl.Api.Contract.Status;
 using Cpctl.Api.Kubernetes.Runtime;
 using Cpctl.Api.Node;
 using Cpctl.Machines.Configuration;
+using Cpctl.Machines.Service;
 using Cpctl.Pki.Sealing;
 
 namespace Cpctl.Agent.Machine;
@@ -32,7 +33,7 @@ internal sealed class MachineKeeper(
         Phase = MachinePhases.Unavailable,
         Message =
             "the machine has no service of cpctl: it has no systemd, or an earlier release installed it. "
-            + "With systemd, reset it and let it join again",
+            + "With systemd, it gets the service at its next boot",
     };
 
     private MachineRequest? _request;
@@ -54,7 +55,7 @@ internal sealed class MachineKeeper(
     /// <summary>Loads the request that an earlier agent wrote.</summary>
     internal void Resume()
     {
-        _request = MachineJson.Load(paths.MachineRequestFile, MachineJson.Default.MachineRequest);
+        _request = MachineFiles.Request(paths, new FileRepair(paths, time, _ => { }));
         proof.End();
     }
 
@@ -71,6 +72,10 @@ internal sealed class MachineKeeper(
 
     private async Task<MachineStatus?> ExchangeAsync(SealingKey key, CancellationToken cancellationToken)
     {
+        // The service does not report without a usable request. An unchanged file is not written.
+        if (_request is not null)
+            MachineJson.Save(paths.MachineRequestFile, _request, MachineJson.Default.MachineRequest);
+
         var report = _request is null
             ? MachineReport.Untouched
             : MachineJson.Load(paths.MachineReportFile, MachineJson.Default.MachineReport);

@@ -75,6 +75,7 @@ internal sealed class AgentLoop(
         FailureTracker.Current = parts.Failures;
         try
         {
+            await (parts.Upkeep?.RunAsync(cancellationToken) ?? Task.CompletedTask);
             if (await AttemptAsync("following the node's spec", FollowSpecAsync, cancellationToken))
                 return (StepOutcome.HandedOver, TimeSpan.Zero);
 
@@ -219,6 +220,7 @@ internal sealed class AgentLoop(
     {
         var spec = api.Node?.Spec;
         var cluster = api.ControlPlane?.Status?.Etcd;
+        parts.Memory.Update(state => state.Resumed(spec));
         parts.Memory.Update(state =>
             state with
             {

@@ -63,7 +63,7 @@ internal sealed class NodeObserver(NodeParts parts, PodObserver pods, IPodHealth
         var member = parts.Etcd.ObserveAsync(runs, hints, cancellationToken);
         var answers = AskAllAsync(node, cancellationToken);
         var plugins = parts.KmsPlugins.ObserveAsync(target.KnownKmsEndpoints, target.Kms, cancellationToken);
-        return node with
+        node = node with
         {
             Kubelet = await kubelet,
             Etcd = await member,
@@ -73,6 +73,7 @@ internal sealed class NodeObserver(NodeParts parts, PodObserver pods, IPodHealth
             MissingImages = await MissingImagesAsync(node, cancellationToken),
             ImageMissingForRestart = await _images.MissingForRestartAsync(node, cancellationToken),
         };
+        return parts.Upkeep?.WithLostMounts(node) ?? node;
     }
 
     private IReadOnlyList<string> KmsEncryptionConfigs() =>

@@ -4,6 +4,7 @@ using Cpctl.Agent.Execution;
 using Cpctl.Agent.Failover;
 using Cpctl.Agent.Observing;
 using Cpctl.Agent.Registries;
+using Cpctl.Agent.Repair;
 using Cpctl.Agent.Shutdown;
 using Cpctl.Agent.Slots;
 using Cpctl.Agent.State;
@@ -47,6 +48,9 @@ internal sealed record NodeParts
     public required AgentMemory Memory { get; init; }
 
     public required Journal Journal { get; init; }
+
+    /// <summary>Repairs the node's files; null leaves them alone.</summary>
+    public NodeUpkeep? Upkeep { get; init; }
 
     public required FailureTracker Failures { get; init; }
 }

@@ -28,6 +28,7 @@ internal sealed class StepExecutor(NodeParts parts, StagedRevisions revisions, E
 
         var detail = $"revision {node.Target.Number}";
         parts.Journal.Append(Phase, step.Text, JournalState.Started, detail);
+        parts.Upkeep?.KeepEvidence(step, node);
         await DoAsync(step, node, cancellationToken);
         parts.Journal.Append(Phase, step.Text, JournalState.Done, detail);
         return step is ApplyStep.HandOver ? StepOutcome.HandedOver : StepOutcome.Done;

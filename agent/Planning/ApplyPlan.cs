@@ -22,7 +22,12 @@ internal static class ApplyPlan
         if (node.IsLeaving)
             return FailoverSteps.CloseWhenDone(node) ?? LeavingSteps.Next(node);
 
-        var step = FailoverSteps.CloseWhenDone(node) ?? Preparing(node) ?? StartingSteps.Next(node) ?? Applying(node) ?? Finishing(node);
+        var step = FailoverSteps.CloseWhenDone(node)
+            ?? Preparing(node)
+            ?? StartingSteps.Next(node)
+            ?? MountSteps.Next(node)
+            ?? Applying(node)
+            ?? Finishing(node);
         step = Prerequisites.Obstacle(step, node) ?? step;
         return step is not ApplyStep.Wait wait ? step
             : FallBackReason(wait, node) is { } reason ? new ApplyStep.FallBack(node.Target.Number, wait.Component, reason)

@@ -95,7 +95,7 @@ internal static class KubeletSteps
         : node.StartedKubelet is { } started ? started.Fault(wanted)
         : "the kubelet's unit on this node can't start a kubelet from an image: "
             + "an earlier release of cpctl wrote it, or another supervisor "
-            + "starts the kubelet. Reset the node and let it join again, or leave it its own kubelet with source.type None in a NodePool";
+            + "starts the kubelet. With systemd, reboot the node; or leave it its own kubelet with source.type None in a NodePool";
 
     /// <summary>Detects a package that has become too old for the cluster while the node ran kubelets from images.</summary>
     private static string? OwnKubeletFault(NodeObservation node) =>

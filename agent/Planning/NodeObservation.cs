@@ -81,6 +81,9 @@ internal sealed record NodeObservation
 
     public IReadOnlyList<PodRun> Pods { get; init; } = [];
 
+    /// <summary>The pods whose containers mount a directory that was deleted and has been rebuilt.</summary>
+    public IReadOnlyList<string> LostMounts { get; init; } = [];
+
     /// <summary>Health by pod name, of the target revision's pods that run; a missing one counts as not healthy.</summary>
     public IReadOnlyDictionary<string, PodHealth> Health { get; init; } = new Dictionary<string, PodHealth>(StringComparer.Ordinal);
 

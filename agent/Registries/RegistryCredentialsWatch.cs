@@ -76,9 +76,13 @@ internal sealed class RegistryCredentialsWatch : IController
         }
     }
 
+    /// <summary>Applies the Secret again, after a failure or because the node's file may have been damaged.</summary>
     private void Retry()
     {
         lock (_gate)
-            _pending = _pending is null || Apply(_pending) ? null : _pending;
+        {
+            var secret = _secrets.Get(RevisionSecret.Namespace, RegistryCredentialsSecret.Name);
+            _pending = secret is null || Apply(secret) ? null : secret;
+        }
     }
 }

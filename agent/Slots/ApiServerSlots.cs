@@ -59,6 +59,22 @@ public sealed class ApiServerSlots : IApiServerSlots
         );
     }
 
+    /// <summary>Redirects the port to <paramref name="slot"/> unless it is redirected already, whatever to.</summary>
+    /// <returns>False if a redirect existed.</returns>
+    /// <exception cref="SlotException">nft could not be run or refused.</exception>
+    public Task<bool> RedirectIfNoneAsync(int slot, CancellationToken cancellationToken) =>
+        LockedAsync(
+            async () =>
+            {
+                if (await ReadSlotAsync(cancellationToken) is not null)
+                    return false;
+
+                await ApplyAsync(slot, leadsService: true, cancellationToken);
+                return true;
+            },
+            cancellationToken
+        );
+
     /// <summary>
     /// Rewrites the rules for the current slot, which also upgrades a table that an earlier release wrote with fewer rules. Does nothing
     /// without a redirect.

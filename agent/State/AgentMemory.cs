@@ -25,7 +25,19 @@ internal sealed class AgentMemory(NodePaths paths)
             {
                 changed.Save(paths);
                 State = changed;
+                FileRepair.UpdateSpare(paths, at => at.AgentStateFile);
             }
+        }
+    }
+
+    /// <summary>Writes the state again if its file no longer holds it.</summary>
+    public void Repair(FileRepair files)
+    {
+        lock (_gate)
+        {
+            var content = State.ToBytes();
+            if (FileRepair.TryLoad(() => AgentState.Load(paths).ToBytes())?.SequenceEqual(content) != true)
+                files.Restore(paths.AgentStateFile, content);
         }
     }
 }

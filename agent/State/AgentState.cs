@@ -80,6 +80,9 @@ internal sealed record AgentState
     /// <summary>The restored cluster that has taken over from this one; null when there is none, or this node has joined it.</summary>
     public Successor? Successor { get; init; }
 
+    /// <summary>The state was rebuilt after a loss, and the node's object has not been observed since; null otherwise.</summary>
+    public bool? IsRebuilt { get; init; }
+
     /// <summary>The desired revision failed before and is being retried.</summary>
     [JsonIgnore]
     public bool IsRetrying => Failed is not null && Failed == Desired && (Retry ?? 0) > (FailedAtRetry ?? 0);
@@ -87,6 +90,22 @@ internal sealed record AgentState
     /// <summary>The revision to run: the desired one, or the last good one while the desired one counts as failed.</summary>
     [JsonIgnore]
     public long? Effective => Desired is { } desired && desired == Failed && !IsRetrying ? LastGood ?? desired : Desired;
+
+    /// <summary>
+    /// Completes a rebuilt state when the node's spec is first observed. Its requests count as carried out: a user can repeat a request,
+    /// but can't take back a second restart or the retry of a failed revision.
+    /// </summary>
+    public AgentState Resumed(ControlPlaneNodeSpec? spec) =>
+        IsRebuilt != true || spec is null
+            ? this
+            : this with
+            {
+                IsRebuilt = null,
+                Restart = spec.Restart is { } restart ? new RestartProgress(restart.Id, []) : null,
+                RenewedCertificates = spec.RenewCertificates?.Id,
+                RegisteredNode = spec.RegisterNode,
+                FailedAtRetry = Failed is null ? null : spec.Retry ?? 0,
+            };
 
     /// <summary>The state after a commit. An earlier failure is cleared if the committed revision is the desired one.</summary>
     public AgentState Committed(long revision)
@@ -145,10 +164,7 @@ internal sealed record AgentState
     }
 
     /// <returns>False when the same state was there already.</returns>
-    public bool Save(NodePaths paths) =>
-        AtomicFile.Write(
-            paths.AgentStateFile,
-            JsonSerializer.SerializeToUtf8Bytes(this, AgentStateJson.Default.AgentState),
-            FileModes.Secret
-        );
+    public bool Save(NodePaths paths) => AtomicFile.Write(paths.AgentStateFile, ToBytes(), FileModes.Secret);
+
+    public byte[] ToBytes() => JsonSerializer.SerializeToUtf8Bytes(this, AgentStateJson.Default.AgentState);
 }

@@ -24,7 +24,9 @@ internal static class RememberedNode
     /// Whether the cluster has removed the node. The local endpoint then offers no API server, because the kubelet still has a certificate
     /// and would register the machine again at boot.
     /// </summary>
-    internal static bool HasLeft(NodePaths paths)
+    internal static bool HasLeft(NodePaths paths) => SaysLeft(paths) || SaysLeft(paths.SparesOf(paths.AgentStateFile));
+
+    private static bool SaysLeft(NodePaths paths)
     {
         try
         {

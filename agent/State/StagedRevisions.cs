@@ -1,4 +1,6 @@
 using System.Globalization;
+using System.Security.Cryptography;
+using System.Text;
 using System.Text.Json;
 using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Node;
@@ -22,6 +24,27 @@ internal sealed class StagedRevisions(NodePaths paths, NodeIdentity node)
 
     /// <summary>Caches the last loaded revision, which is requested several times a second.</summary>
     private TargetRevision? _loaded;
+
+    /// <summary>The numbers of the revisions' directories, newest first.</summary>
+    public static IReadOnlyList<long> Numbers(NodePaths paths) =>
+        [
+            .. (Directory.Exists(paths.RevisionsDirectory) ? Directory.EnumerateDirectories(paths.RevisionsDirectory) : [])
+                .Select(directory =>
+                    long.TryParse(Path.GetFileName(directory), NumberStyles.None, CultureInfo.InvariantCulture, out var number) ? number : 0
+                )
+                .Where(number => number > 0)
+                .OrderDescending(),
+        ];
+
+    /// <summary>Drops the cached revision, because its files may have been repaired.</summary>
+    public void Forget() => _loaded = null;
+
+    /// <summary>Adds the files' hashes to an index that an earlier release wrote.</summary>
+    public void AddHashes(long number)
+    {
+        if (ReadIndex(number) is { Hashes: null } index)
+            WriteIndex(number, index, TryLoadFiles(number));
+    }
 
     /// <summary>A staged revision, or null when it is missing or incomplete.</summary>
     /// <exception cref="InvalidDataException">The revision's files are damaged.</exception>
@@ -82,18 +105,7 @@ internal sealed class StagedRevisions(NodePaths paths, NodeIdentity node)
     /// <summary>Deletes all revisions except the newest ones and those in <paramref name="keep"/>; the API still has them.</summary>
     public void Prune(IReadOnlyCollection<long> keep)
     {
-        if (!Directory.Exists(paths.RevisionsDirectory))
-            return;
-
-        var numbers = Directory
-            .EnumerateDirectories(paths.RevisionsDirectory)
-            .Select(directory =>
-                long.TryParse(Path.GetFileName(directory), NumberStyles.None, CultureInfo.InvariantCulture, out var number) ? number : 0
-            )
-            .Where(number => number > 0)
-            .OrderDescending()
-            .Skip(Kept);
-        foreach (var number in numbers.Where(number => !keep.Contains(number)))
+        foreach (var number in Numbers(paths).Skip(Kept).Where(number => !keep.Contains(number)))
             Directory.Delete(paths.Revision(number), recursive: true);
     }
 
@@ -107,7 +119,7 @@ internal sealed class StagedRevisions(NodePaths paths, NodeIdentity node)
 
         var files = index
             .Components.OrderBy(file => file.Key, StringComparer.Ordinal)
-            .Select(file => new RevisionFile(file.Key, file.Value, File.ReadAllText(Staged(number, file.Key))))
+            .Select(file => new RevisionFile(file.Key, file.Value, ReadFile(number, index, file.Key)))
             .ToList();
         return new TargetRevision(
             number,
@@ -162,16 +174,37 @@ internal sealed class StagedRevisions(NodePaths paths, NodeIdentity node)
             files.ToDictionary(file => file.Path, file => file.Component, StringComparer.Ordinal),
             node.Addresses
         );
+        WriteIndex(revision.Number, index, files);
+    }
+
+    private void WriteIndex(long number, StagedIndex index, List<RevisionFile> files) =>
         AtomicFile.Write(
-            Path.Combine(directory, IndexName),
-            JsonSerializer.SerializeToUtf8Bytes(index, AgentStateJson.Default.StagedIndex),
+            Path.Combine(paths.Revision(number), IndexName),
+            JsonSerializer.SerializeToUtf8Bytes(
+                index with
+                {
+                    Hashes = files.ToDictionary(file => file.Path, file => Hash(file.Text), StringComparer.Ordinal),
+                },
+                AgentStateJson.Default.StagedIndex
+            ),
             FileModes.Secret
         );
+
+    /// <summary>Hashes a text without its byte-order mark, which reading a file drops.</summary>
+    private static string Hash(string text) => Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(text.TrimStart('\uFEFF'))));
+
+    private string ReadFile(long number, StagedIndex index, string pathOnNode)
+    {
+        var path = Staged(number, pathOnNode);
+        var text = File.Exists(path) ? File.ReadAllText(path) : throw new InvalidDataException($"{path} is missing");
+        return index.Hashes is null || index.Hashes.GetValueOrDefault(pathOnNode) == Hash(text)
+            ? text
+            : throw new InvalidDataException($"{path} has changed since it was staged");
     }
 
     private List<RevisionFile> TryLoadFiles(long number) =>
         ReadIndex(number) is { } index
-            ? [.. index.Components.Select(file => new RevisionFile(file.Key, file.Value, File.ReadAllText(Staged(number, file.Key))))]
+            ? [.. index.Components.Select(file => new RevisionFile(file.Key, file.Value, ReadFile(number, index, file.Key)))]
             : [];
 
     private StagedIndex? ReadIndex(long number)
@@ -183,6 +216,9 @@ internal sealed class StagedRevisions(NodePaths paths, NodeIdentity node)
         try
         {
             var index = JsonSerializer.Deserialize(File.ReadAllBytes(path), AgentStateJson.Default.StagedIndex);
+            if (index is { Components: null })
+                throw new InvalidDataException($"{path} is damaged: it lists no files");
+
             foreach (var file in index?.Components.Keys ?? [])
                 RevisionPath.Check(file);
 
@@ -201,4 +237,10 @@ internal sealed class StagedRevisions(NodePaths paths, NodeIdentity node)
 /// <param name="Slot">The port its API server was given.</param>
 /// <param name="Components">The component of each file, by its path on the node.</param>
 /// <param name="Address">The node's addresses for which the files were filled in; null in an index of an older format.</param>
-internal sealed record StagedIndex(int Slot, IReadOnlyDictionary<string, string> Components, string? Address = null);
+/// <param name="Hashes">The SHA-256 of each file, by its path on the node; null in an index of an older format.</param>
+internal sealed record StagedIndex(
+    int Slot,
+    IReadOnlyDictionary<string, string> Components,
+    string? Address = null,
+    IReadOnlyDictionary<string, string>? Hashes = null
+);

@@ -197,7 +197,9 @@ internal sealed class WorkerApi : IAgentApi
     {
         _renderedFor = _capabilities();
         var last = Staged(_memory.State.Desired) ?? (_memory.State.Desired is null ? null : _latest) ?? Staged(_memory.State.LastGood);
-        if (last is not null && !IsProven(controlPlane))
+
+        // A rebuilt state lacks the pool's settings until the first answer to a status patch.
+        if (last is not null && (!IsProven(controlPlane) || (_memory.State.IsRebuilt == true && Assigned is null)))
             return;
 
         // A ControlPlane just created from a file without an image has no status yet. Keep the agent image from the join.

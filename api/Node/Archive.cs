@@ -68,6 +68,14 @@ public sealed class Archive(string directory, TimeProvider time)
         return target;
     }
 
+    /// <summary>Copies a file into the archive under <paramref name="name"/>; only root can read the copy.</summary>
+    /// <exception cref="IOException">The file could not be read or written.</exception>
+    public void Copy(string source, string name)
+    {
+        NodeDirectory.Ensure(directory, FileModes.SecretDirectory);
+        AtomicFile.Copy(source, FreeName(directory, name), FileModes.Secret);
+    }
+
     /// <summary>Moves across file systems. Internal so that tests need no second file system.</summary>
     internal static void CopyThenRemove(string source, string target)
     {

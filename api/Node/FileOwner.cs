@@ -9,4 +9,12 @@ public static class FileOwner
     /// </summary>
     /// <exception cref="IOException">The file system refused.</exception>
     public static void Give(string path, int user) => LibC.GiveTo(path, user);
+
+    /// <summary>Like <see cref="Give"/>, but touches the path only if it exists and has another owner.</summary>
+    /// <inheritdoc cref="Give"/>
+    public static void Keep(string path, int user)
+    {
+        if (LibC.Owner(path) is { } present && (present.User != user || present.Group != user))
+            Give(path, user);
+    }
 }

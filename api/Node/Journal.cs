@@ -74,6 +74,9 @@ public sealed class Journal : IDisposable
         byte[] line = [.. JsonSerializer.SerializeToUtf8Bytes(entry, NodeJson.Default.JournalEntry), (byte)'\n'];
         lock (_gate)
         {
+            if (_limit is not null && !File.Exists(_path))
+                Reopen();
+
             if (_limit is { } limit && _stream.Length > 0 && _stream.Length + line.Length > limit)
                 Rotate();
             Write(line);
@@ -148,6 +151,15 @@ public sealed class Journal : IDisposable
             CutOff(before);
             throw;
         }
+    }
+
+    /// <summary>Starts a new file after someone has removed the one that a long-running process writes.</summary>
+    private void Reopen()
+    {
+        NodeDirectory.Ensure(Path.GetDirectoryName(Path.GetFullPath(_path))!);
+        var next = Open(_path, FileMode.OpenOrCreate);
+        _stream.Dispose();
+        _stream = next;
     }
 
     private int LastByte(long length)

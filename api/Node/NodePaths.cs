@@ -80,6 +80,9 @@ public sealed class NodePaths
     /// <summary>A marker file that exists once the administrators' group is bound to its role in this node's cluster.</summary>
     public string AdministratorsMarker => At("var/lib/cpctl/administrators-bound");
 
+    /// <summary>A marker file that exists once no cluster needs this node's etcd member; only a reset removes it.</summary>
+    public string LeftMarker => At("var/lib/cpctl/left");
+
     public string ArchiveDirectory => At("var/lib/cpctl/archive");
 
     /// <summary>
@@ -145,6 +148,9 @@ public sealed class NodePaths
     /// <summary>The program that the host runs to restore the kubelet's last known good files.</summary>
     public string KubeletGuardFile => At("var/lib/cpctl/bin/kubelet-guard");
 
+    /// <summary>The drop-in with which systemd runs the kubelet.</summary>
+    public string KubeletDropInFile => At("etc/systemd/system/kubelet.service.d/20-cpctl.conf");
+
     /// <summary>Kubelets that were taken from images, each in a directory of its own.</summary>
     public string KubeletProgramsDirectory => At("var/lib/cpctl/kubelets");
 
@@ -179,6 +185,8 @@ public sealed class NodePaths
 
     public string MachineStateFile => At("var/lib/cpctl/machine/state.json");
 
+    public string MachineLedgerFile => At("var/lib/cpctl/machine/ledger.json");
+
     public string MachineSealingKeyFile => At("var/lib/cpctl/machine/sealing.key");
 
     public string MachineJournal => At("var/lib/cpctl/journal/machine.jsonl");
@@ -192,6 +200,9 @@ public sealed class NodePaths
     /// <summary>A marker file that exists when systemd has the units of the machine service.</summary>
     public string MachineUnitsMarker => At("run/cpctl/machine.units");
 
+    /// <summary>What the host's last repair could not do, a line for each problem. Every run renews the modification time.</summary>
+    public string RepairReportFile => At("run/cpctl/repair.report");
+
     /// <summary>Where the node's container runtime listens.</summary>
     public string RuntimeSocket => At(_runtime);
 
@@ -200,6 +211,13 @@ public sealed class NodePaths
     /// <summary>The same paths with another container runtime.</summary>
     /// <param name="socket">Its socket as seen on the node; null for containerd's usual one.</param>
     public NodePaths WithRuntime(string? socket) => new(Root, socket ?? RuntimeSockets.Containerd);
+
+    /// <summary>
+    /// The paths under which the spare copy of <paramref name="path"/> is kept. It is in the other of the node's two trees, and in a
+    /// directory that the reset of every release archives, so that no spare copy outlives the node's membership.
+    /// </summary>
+    public NodePaths SparesOf(string path) =>
+        new(Path.Combine(path.StartsWith(StateDirectory, StringComparison.Ordinal) ? PkiDirectory : CredentialsDirectory, "spare"));
 
     /// <summary>The directory of one staged revision; its files keep their paths relative to "/".</summary>
     public string Revision(long revision) => At($"var/lib/cpctl/revisions/{revision}");

@@ -1,3 +1,4 @@
+using Cpctl.Agent.Repair;
 using Cpctl.Api.Node;
 
 namespace Cpctl.Bootstrap.Kubelets;
@@ -51,6 +52,7 @@ internal static class KubeletGuard
               done
               ;;
             esac
+            {{HostHook.GuardLine(at(paths.BinDirectory))}}
 
             """;
 }

@@ -1,5 +1,7 @@
+using System.Text.RegularExpressions;
 using Cpctl.Agent.Execution;
 using Cpctl.Api.Contract;
+using Cpctl.Api.Contract.Text;
 using Cpctl.Api.Node;
 using Cpctl.Bootstrap.Host;
 
@@ -9,15 +11,16 @@ namespace Cpctl.Bootstrap.Kubelets;
 /// Runs the kubelet with the configuration and arguments on disk. Under systemd it configures, enables and starts the unit; otherwise the
 /// user's supervisor starts the kubelet as soon as both files exist.
 /// </summary>
-internal sealed class KubeletSupervision(IHost host, NodePaths paths)
+internal sealed partial class KubeletSupervision(IHost host, NodePaths paths)
 {
-    /// <summary>The systemd units that wait for the agent's requests, or for a shutdown.</summary>
+    /// <summary>The systemd units that wait for the agent's requests, for a shutdown, or for something to repair.</summary>
     private static readonly string[] Watches =
     [
         KubeletUnits.RestartPath,
         KubeletUnits.TrialPath,
         MachineUnits.RequestPath,
         MachineUnits.Shutdown,
+        MachineUnits.Repair,
     ];
 
     /// <summary>
@@ -25,6 +28,10 @@ internal sealed class KubeletSupervision(IHost host, NodePaths paths)
     /// configuration.
     /// </summary>
     private static readonly string[] Checkpoints = ["cpu_manager_state", "memory_manager_state"];
+
+    /// <summary>Runs systemctl; replaced by tests.</summary>
+    internal Func<IReadOnlyList<string>, CancellationToken, Task<ProgramRun>> Systemctl { get; init; } =
+        (arguments, token) => ProgramRun.RunAsync("systemctl", arguments, token);
 
     /// <summary>
     /// Stops the kubelet of a package before our files are written. With kubeadm's drop-in it restarts until our configuration file
@@ -46,7 +53,7 @@ internal sealed class KubeletSupervision(IHost host, NodePaths paths)
         AtomicFile.Write(paths.KubeletGuardFile, KubeletGuard.Script(paths, paths.OnNode, Program), FileModes.Public);
         if (!host.HasSystemd)
             return;
-        var written = Units().Select(unit => AtomicFile.Write(unit.File, unit.Text, FileModes.Public)).ToList();
+        var written = Units(Program).Select(unit => AtomicFile.Write(unit.File, unit.Text, FileModes.Public)).ToList();
         if (written.Contains(true))
             await SystemctlAsync(["daemon-reload"], cancellationToken);
         await SystemctlAsync(["enable", .. Watches, KubeletUnits.Kubelet], cancellationToken);
@@ -61,6 +68,40 @@ internal sealed class KubeletSupervision(IHost host, NodePaths paths)
         }
 
         await SystemctlAsync(["start", .. Watches], cancellationToken);
+    }
+
+    /// <summary>
+    /// Restores the guard and the units, and enables and starts those that are not. It never waits for a unit, because it also runs inside
+    /// the kubelet's start. A kubelet that an administrator has stopped stays stopped until the next boot.
+    /// </summary>
+    /// <exception cref="CpctlException">systemd refused.</exception>
+    public async Task RepairAsync(FileRepair repair, CancellationToken cancellationToken)
+    {
+        var kubelet = InstalledProgram();
+        repair.Restore(paths.KubeletGuardFile, KubeletGuard.Script(paths, paths.OnNode, kubelet), FileModes.Public);
+        if (!host.HasSystemd)
+            return;
+
+        // A masked unit is a link to /dev/null, which an administrator has made on purpose.
+        var units = Units(kubelet).Where(unit => new FileInfo(unit.File).LinkTarget != "/dev/null").ToList();
+        var restored = units.Where(unit => repair.Restore(unit.File, unit.Text, FileModes.Public)).Select(unit => unit.File).ToList();
+        if (restored.Count > 0)
+            await SystemctlAsync(["daemon-reload"], cancellationToken);
+
+        string[] watches = [.. Watches.Where(watch => units.Exists(unit => unit.File == KubeletUnits.FileOf(paths, watch)))];
+        string[] disabled = [.. watches.Append(KubeletUnits.Kubelet).Where(unit => !IsEnabled(unit))];
+        if (disabled.Length > 0)
+            await SystemctlAsync(["enable", .. disabled], cancellationToken);
+
+        var states = (await Systemctl(["is-active", .. watches], cancellationToken)).Output.Split('\n');
+        string[] stopped = [.. watches.Zip(states).Where(unit => unit.Second is "inactive" or "failed").Select(unit => unit.First)];
+        if (stopped.Length > 0)
+            await SystemctlAsync(["start", "--no-block", .. stopped], cancellationToken);
+
+        // Without its drop-in, the kubelet has not started, or has started with its package's arguments.
+        var ownUnit = KubeletUnits.FileOf(paths, KubeletUnits.Kubelet);
+        if ((restored.Contains(paths.KubeletDropInFile) || restored.Contains(ownUnit)) && Find() is null)
+            await SystemctlAsync(["restart", "--no-block", KubeletUnits.Kubelet], cancellationToken);
     }
 
     /// <summary>Stops the kubelet of a node that leaves its cluster, and keeps it from restarting.</summary>
@@ -102,12 +143,32 @@ internal sealed class KubeletSupervision(IHost host, NodePaths paths)
     /// <summary>The path of the kubelet that is installed on the machine.</summary>
     private string Program => host.FindProgram("kubelet") ?? "/usr/bin/kubelet";
 
-    private IReadOnlyList<(string File, string Text)> Units() =>
-        KubeletUnits.All(paths, Program, host.FindProgram("systemctl") ?? "/bin/systemctl");
+    private IReadOnlyList<(string File, string Text)> Units(string kubelet) =>
+        KubeletUnits.All(paths, kubelet, host.FindProgram("systemctl") ?? "/bin/systemctl");
 
-    private static async Task SystemctlAsync(IReadOnlyList<string> arguments, CancellationToken cancellationToken)
+    private bool IsEnabled(string unit) =>
+        new FileInfo(KubeletUnits.FileOf(paths, $"multi-user.target.wants/{unit}")).LinkTarget is not null;
+
+    /// <summary>The kubelet that the installation chose, which the PATH of a unit may not contain.</summary>
+    private string InstalledProgram() =>
+        new[] { paths.KubeletDropInFile, paths.KubeletGuardFile }
+            .Where(File.Exists)
+            .Select(file => NamedKubelet().Match(File.ReadAllText(file)))
+            .FirstOrDefault(match => match.Success)
+            ?.Groups["path"]
+            .Value
+        ?? Program;
+
+    [GeneratedRegex(
+        @"(CPCTL_KUBELET|ExecStart)=(?<path>(/[\w.+@-]+)*/kubelet)(?=[\s;])",
+        RegexOptions.ExplicitCapture,
+        RegexTimeout.Milliseconds
+    )]
+    private static partial Regex NamedKubelet();
+
+    private async Task SystemctlAsync(IReadOnlyList<string> arguments, CancellationToken cancellationToken)
     {
-        var run = await ProgramRun.RunAsync("systemctl", arguments, cancellationToken);
+        var run = await Systemctl(arguments, cancellationToken);
         if (run.ExitCode == 0)
             return;
         throw new CpctlException(

@@ -1,3 +1,4 @@
+using Cpctl.Agent.Repair;
 using Cpctl.Api.Node;
 
 namespace Cpctl.Bootstrap.Kubelets;
@@ -107,7 +108,7 @@ internal static class KubeletUnits
 
             [Service]
             EnvironmentFile={paths.OnNode(paths.KubeletEnvironmentFile)}
-            ExecStartPre=-/bin/sh {paths.OnNode(paths.KubeletGuardFile)} before-start
+            {HostHook.DropInLine(paths)}
             ExecStart=
             ExecStart=/bin/sh -c 'test -x "$$CPCTL_KUBELET" || CPCTL_KUBELET={kubelet}; exec "$$CPCTL_KUBELET" "$$@"' kubelet $CPCTL_KUBELET_ARGS
             SyslogIdentifier=kubelet

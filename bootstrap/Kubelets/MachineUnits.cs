@@ -1,16 +1,18 @@
+using Cpctl.Agent.Repair;
 using Cpctl.Api.Node;
 
 namespace Cpctl.Bootstrap.Kubelets;
 
 /// <summary>
-/// The systemd units through which the agent acts on the host. One runs the agent's requests; another hands the node's work to other nodes
-/// before a shutdown. Both run the agent's copy of cpctl, so they are upgraded with it.
+/// The systemd units through which the agent acts on the host. One runs the agent's requests, one hands the node's work to other nodes
+/// before a shutdown, and one repairs the node. All run the agent's copy of cpctl, so they are upgraded with it.
 /// </summary>
 internal static class MachineUnits
 {
     public const string RequestPath = "cpctl-machine.path";
     public const string Service = "cpctl-machine.service";
     public const string Shutdown = "cpctl-shutdown.service";
+    public const string Repair = "cpctl-repair.service";
 
     /// <summary>A drop-in for every container's scope: systemd also matches drop-in directories by unit name prefix.</summary>
     private const string Containers = "cri-containerd-.scope.d/20-cpctl.conf";
@@ -31,15 +33,39 @@ internal static class MachineUnits
     {
         var bin = paths.OnNode(paths.BinDirectory);
         // Start it through a shell, because SELinux does not let systemd itself execute a program in /var/lib.
-        var machine = $"exec {bin}/ld.so --library-path {bin}/lib {bin}/cpctl machine";
+        var machine = $"exec {HostHook.Machine(bin)}";
         return
         [
             (RequestPath, Watch(paths)),
             (Service, Serve(paths, machine)),
             (Shutdown, HandOver(paths, machine)),
+            (Repair, Repairing(paths, bin)),
             (Containers, KeepContainers),
         ];
     }
+
+    /// <summary>
+    /// The text of the unit that brings a lost agent back. It is a loop, because a timer would write three lines to the journal each time.
+    /// The kubelet starts no agent without the state directory, and the directory's loss takes the host's copy of cpctl along.
+    /// </summary>
+    private static string Repairing(NodePaths paths, string bin) =>
+        $"""
+            {KubeletUnits.Mark}
+            [Unit]
+            Description=Repair what cpctl's agent needs to start
+            After=local-fs.target remote-fs.target
+            StartLimitIntervalSec=0
+
+            [Service]
+            ExecStart=/bin/sh -c 'while mkdir -p {paths.OnNode(paths.StateDirectory)}; do {HostHook.Repair(bin)}; sleep 20; done'
+            SyslogIdentifier=cpctl-repair
+            Restart=always
+            RestartSec=20
+
+            [Install]
+            WantedBy=multi-user.target
+
+            """;
 
     private static string Watch(NodePaths paths) =>
         $"""

@@ -44,6 +44,7 @@ internal static class KeyDestruction
                 paths.MachineSealingKeyFile,
                 paths.MachineRequestFile,
                 paths.MachineStateFile,
+                paths.SparesOf(paths.MachineStateFile).MachineStateFile,
                 paths.ControllerManagerKubeconfig,
                 paths.SchedulerKubeconfig,
                 paths.KubeletKubeconfig,

@@ -9,7 +9,7 @@ namespace Cpctl.Bootstrap.Reset;
 /// </summary>
 internal static class LeftClusterMarker
 {
-    public static string PathOf(NodePaths paths) => Path.Combine(paths.StateDirectory, "left");
+    public static string PathOf(NodePaths paths) => paths.LeftMarker;
 
     public static bool Exists(NodePaths paths) => File.Exists(PathOf(paths));
 

@@ -61,6 +61,7 @@ internal sealed class NodeCleaning(
             archive.Move(trace, NameOf(trace), Path.GetDirectoryName(trace) == paths.EtcdDataDirectory ? paths.EtcdArchiveDirectory : null);
         File.Delete(paths.AgentSocket);
         File.Delete(paths.MachineReportFile);
+        File.Delete(paths.RepairReportFile);
         return advice;
     }
 

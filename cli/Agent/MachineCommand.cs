@@ -1,5 +1,7 @@
 using System.CommandLine;
 using Cpctl.Agent.LocalApi;
+using Cpctl.Api.Contract;
+using Cpctl.Bootstrap.Repair;
 using Cpctl.Cli.Services;
 using Cpctl.Machines.Service;
 
@@ -14,10 +16,12 @@ internal static class MachineCommand
         serve.SetAction((_, cancellationToken) => ServeAsync(services, cancellationToken));
         var shutdown = new Command("shutdown", "Waits until the agent has handed the node's work to other nodes.") { Hidden = true };
         shutdown.SetAction((_, cancellationToken) => ShutDownAsync(services, cancellationToken));
+        var repair = new Command("repair", "Repairs the node's units, and brings a lost agent back.") { Hidden = true };
+        repair.SetAction((_, cancellationToken) => RepairAsync(services, cancellationToken));
         return new Command("machine", "Runs in units of systemd; not for interactive use.")
         {
             Hidden = true,
-            Subcommands = { serve, shutdown },
+            Subcommands = { serve, shutdown, repair },
         };
     }
 
@@ -35,6 +39,23 @@ internal static class MachineCommand
         {
             // systemd is stopping the unit, which is no failure.
         }
+    }
+
+    private static async Task<int> RepairAsync(CliServices services, CancellationToken cancellationToken)
+    {
+        if (!services.Host.IsRoot)
+            throw new CpctlException(
+                ExitCode.Refused,
+                "the node can't be repaired",
+                "its files belong to root",
+                "Run the command as root."
+            );
+
+        var problems = await new HostRepair(services, services.Console.Error.WriteLine).RunAsync(cancellationToken);
+        foreach (var problem in problems)
+            await services.Console.Error.WriteLineAsync(problem);
+
+        return (int)(problems.Count == 0 ? ExitCode.Done : ExitCode.Failed);
     }
 
     private static async Task ShutDownAsync(CliServices services, CancellationToken cancellationToken)

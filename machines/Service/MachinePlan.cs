@@ -28,7 +28,7 @@ internal static class MachinePlan
 
         if (state.Phase == MachinePhases.FallingBack)
             return new MachineStep.FallBack();
-        if (!MachinePhases.IsChanging(state.Phase) && request.Reboot is { } reboot && reboot != state.Rebooted)
+        if (!MachinePhases.IsChanging(state.Phase) && request.Reboot is { } reboot && reboot != state.Rebooted && reboot != state.Doubted)
             return new MachineStep.Reboot(reboot);
 
         // A new configuration interrupts a trial, unless the machine has rebooted for it: the node stays drained, and may reboot again,

@@ -12,6 +12,10 @@ namespace Cpctl.Machines.Service;
 /// </summary>
 public sealed class MachineService
 {
+    private const string DoubtedReboot =
+        "the machine service's state was damaged, so the requested reboot may have happened already and is not carried out: "
+        + "cancel it with `cpctl node reboot NAME --cancel`, and request it again if it is still needed";
+
     private static readonly TimeSpan Pause = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan DriftInterval = TimeSpan.FromSeconds(20);
 
@@ -37,7 +41,7 @@ public sealed class MachineService
         _ledger = new MachineLedger(paths);
         _systemd = new Systemd(programs);
         _settings = new MachineSettings(paths, _ledger, programs, log);
-        _state = MachineJson.Load(paths.MachineStateFile, MachineServiceJson.Default.MachineState) ?? new();
+        _state = MachineFiles.State(paths, new FileRepair(paths, time, log));
         _boot = BootOf(paths);
         // Delay the first drift check: after a boot, units may not have started yet.
         _nextCheck = Uptime + DriftInterval;
@@ -60,7 +64,7 @@ public sealed class MachineService
     private TimeSpan Uptime => _time.GetElapsedTime(0);
 
     /// <summary>Runs until the request is removed, or the agent installs another release of cpctl, which systemd then starts.</summary>
-    /// <exception cref="InvalidDataException">One of its files is damaged.</exception>
+    /// <exception cref="InvalidDataException">The request is damaged; the agent writes it again.</exception>
     public static async Task RunAsync(NodePaths paths, TextWriter output, TimeProvider time, CancellationToken cancellationToken)
     {
         using var journal = new Journal(paths.MachineJournal, time, limit: 1 << 20);
@@ -89,7 +93,7 @@ public sealed class MachineService
     internal async Task<bool> StepAsync(MachineRequest request, CancellationToken cancellationToken)
     {
         var step = MachinePlan.Next(_state, request, _boot, Uptime);
-        _rebootProblem = null;
+        _rebootProblem = request.Reboot is { } asked && asked == _state.Doubted ? DoubtedReboot : null;
         var next = step switch
         {
             MachineStep.NoteBoot(var booted) => NoteBoot(booted),
@@ -163,6 +167,7 @@ public sealed class MachineService
     private async Task CheckDriftAsync(CancellationToken cancellationToken)
     {
         _nextCheck = Uptime + DriftInterval;
+        MachineFiles.Rewrite(_paths, new FileRepair(_paths, _time, _log), _state);
         _drift = await _settings.CompareAsync(_state.Good, cancellationToken);
         if (_drift.Count == 0 || !_state.Good.CorrectsDrift)
             return;
@@ -178,7 +183,7 @@ public sealed class MachineService
         if (state == _state)
             return false;
 
-        MachineJson.Save(_paths.MachineStateFile, state, MachineServiceJson.Default.MachineState);
+        MachineFiles.Save(_paths, state);
         if ((state.Target.Id, state.Phase) != (_state.Target.Id, _state.Phase))
             _log($"configuration {state.Target.Id} is {state.Phase}{(state.Failure is null ? "" : ": ")}{state.Failure}");
         _state = state;

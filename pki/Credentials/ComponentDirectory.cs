@@ -26,7 +26,10 @@ internal sealed class ComponentDirectory(string directory, int user)
     {
         var wanted = files.ToDictionary(file => file.Key, file => File.ReadAllBytes(file.Value), StringComparer.Ordinal);
         if (IsSame(wanted))
+        {
+            KeepAccess(directory);
             return false;
+        }
 
         Ensure(directory);
         var version = $"..{RandomNumberGenerator.GetHexString(8, lowercase: true)}";
@@ -62,6 +65,19 @@ internal sealed class ComponentDirectory(string directory, int user)
 
     private static bool IsSame(string path, byte[] content, UnixFileMode mode) =>
         File.Exists(path) && File.GetUnixFileMode(path) == mode && content.AsSpan().SequenceEqual(File.ReadAllBytes(path));
+
+    /// <summary>Corrects owners, and the modes of directories, without which the component could not read its files.</summary>
+    private void KeepAccess(string path)
+    {
+        FileOwner.Keep(path, user);
+        if (!Directory.Exists(path))
+            return;
+
+        NodeDirectory.Ensure(path, FileModes.SecretDirectory);
+        var withoutLinks = new EnumerationOptions { AttributesToSkip = FileAttributes.ReparsePoint };
+        foreach (var entry in Directory.EnumerateFileSystemEntries(path, "*", withoutLinks))
+            KeepAccess(entry);
+    }
 
     private void EnsureBelow(string path)
     {

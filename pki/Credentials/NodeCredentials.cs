@@ -133,6 +133,8 @@ public static class NodeCredentials
     {
         if (AtomicFile.Write(path, content, mode))
             written.Add(path);
+        else
+            FileOwner.Keep(path, ComponentUsers.Root);
     }
 }
 

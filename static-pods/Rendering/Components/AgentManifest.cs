@@ -97,6 +97,9 @@ internal static class AgentManifest
             FollowsHost = true,
         };
         yield return HostMount.Writable("registries", NodeFiles.Paths.RegistryHostsDirectory);
+
+        // A kubelet's drop-in from the first release runs nothing of cpctl's on the host; the agent adds the line that does.
+        yield return HostMount.Writable("kubelet-unit", Path.GetDirectoryName(NodeFiles.Paths.KubeletDropInFile)!);
         yield return HostMount.Writable("run", NodeFiles.Paths.RunDirectory);
         yield return new HostMount("pod-logs", NodeFiles.Paths.PodLogsDirectory, "DirectoryOrCreate");
     }

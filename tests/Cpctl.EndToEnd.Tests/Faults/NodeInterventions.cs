@@ -66,13 +66,14 @@ internal static class NodeInterventions
             async target =>
             {
                 var others = string.Join(',', target.Nodes.Except([target.Node]).Select(node => node.Name));
+                await target.Node.BashAsync("systemctl stop cpctl-repair");
                 await target.Node.BashAsync(
                     $"mkdir -p /root/away; mv {ManifestFolder}/etcd*.yaml {ManifestFolder}/cpctl-agent*.yaml /root/away/ || true"
                 );
                 var answer = await target.Node.CpctlAsync("recover", "quorum", "--yes", "--absent-are-off", others);
                 Assert.True(answer.ExitCode != 0, $"recover quorum went on while the others serve: {answer.Output}{answer.Error}");
             },
-            target => target.Node.BashAsync(PutBack)
+            target => target.Node.BashAsync($"{PutBack}; systemctl start cpctl-repair")
         )
         {
             Needs = InterventionNeeds.Agent | InterventionNeeds.Manifests,

@@ -162,7 +162,8 @@ public sealed class QuorumTests(FreshNodes nodes)
             var writes = await WriteAsync(others[0], others[0]);
             await writes.StopAsync();
             await first.BashAsync(
-                "mkdir -p /root/aside && mv /etc/kubernetes/manifests/cpctl-agent-*.yaml /etc/kubernetes/manifests/etcd-*.yaml /root/aside/"
+                "systemctl stop cpctl-repair && mkdir -p /root/aside && "
+                    + "mv /etc/kubernetes/manifests/cpctl-agent-*.yaml /etc/kubernetes/manifests/etcd-*.yaml /root/aside/"
             );
             await Eventually.HoldsAsync("an etcd that has ended", TimeSpan.FromMinutes(1), async () =>
                 await first.BashAsync("pgrep -x etcd || true") is { Length: > 0 } running ? running : null
@@ -185,7 +186,7 @@ public sealed class QuorumTests(FreshNodes nodes)
             Assert.Contains("2 of 3 voters are healthy", members, StringComparison.Ordinal);
             Assert.Equal("", await first.BashAsync("ls /var/lib/cpctl/recovery 2>/dev/null || true"));
 
-            await first.BashAsync("mv /root/aside/*.yaml /etc/kubernetes/manifests/");
+            await first.BashAsync("mv /root/aside/*.yaml /etc/kubernetes/manifests/ && systemctl start cpctl-repair");
             await ControlPlaneHealth.IsWholeAsync(all);
             Assert.Empty(await writes.LostAsync());
 

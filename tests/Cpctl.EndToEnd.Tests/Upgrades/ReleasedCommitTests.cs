@@ -15,6 +15,12 @@ namespace Cpctl.EndToEnd.Tests.Upgrades;
 [Trait("Category", "Full")]
 public sealed class ReleasedCommitTests(FreshNodes nodes)
 {
+    /// <summary>Prints nothing if the unit runs, or if systemd has yet to load the drop-in that installs it.</summary>
+    private const string HasRepair =
+        "systemctl -q is-active cpctl-repair || { ! systemctl show -p ExecStartPre kubelet | grep -q guard "
+        + "&& grep -q guard /etc/systemd/system/kubelet.service.d/20-cpctl.conf "
+        + "&& grep -q 'machine repair' /var/lib/cpctl/bin/kubelet-guard; } || echo no";
+
     private const string Released = "/root/cpctl-released";
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(10);
     private static readonly string Fixtures = Path.Combine(DevPaths.Repository, "tests/Releases");
@@ -47,6 +53,9 @@ public sealed class ReleasedCommitTests(FreshNodes nodes)
                 await UpgradeAsync(old);
                 await IsHealthyAsync(old);
                 Assert.Equal("hunter2", await PasswordAsync(old));
+                await Eventually.HoldsAsync("the host has the repair unit, or gets it at the next boot", Limit, async () =>
+                    await old.BashAsync(HasRepair) == "" ? null : "it has not"
+                );
             });
 
             // The machine has the images of both builds, and the restore must choose one that works.

@@ -28,6 +28,7 @@ public sealed class ActiveAgentTests : IDisposable
         "ReachabilityWatch",
         "MachineKeeper",
         "MachineServiceWatch",
+        "HostRepairWatch",
     ];
 
     private readonly FakeTimeProvider _time = new();

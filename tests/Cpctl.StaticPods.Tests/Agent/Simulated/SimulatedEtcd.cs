@@ -2,6 +2,7 @@ using Cpctl.Agent.Etcd;
 using Cpctl.Agent.Planning;
 using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
+using Cpctl.Etcd.Launch;
 using Cpctl.Etcd.Membership;
 
 namespace Cpctl.StaticPods.Tests.Agent.Simulated;
@@ -91,8 +92,7 @@ internal sealed class SimulatedEtcd(SimulatedNode node) : INodeEtcd
         Listed = MemberState.Learner;
 
         // In a first install the agent asks no component for its health until this file exists.
-        Directory.CreateDirectory(Path.GetDirectoryName(node.Paths.MembershipFile)!);
-        File.WriteAllText(node.Paths.MembershipFile, "{}");
+        MemberIdentity.First("cp1", "https://10.0.0.1:2380", 1, "token").Save(node.Paths.MembershipFile);
     }
 
     public void MarkStarted() => HasStarted = true;

@@ -1,4 +1,5 @@
 using System.Diagnostics.Metrics;
+using Cpctl.Agent.Certificates;
 using Cpctl.Agent.ClusterApi;
 using Cpctl.Agent.Etcd;
 using Cpctl.Agent.Execution;
@@ -7,6 +8,7 @@ using Cpctl.Agent.MainLoop;
 using Cpctl.Agent.Observing;
 using Cpctl.Agent.Planning;
 using Cpctl.Agent.Registries;
+using Cpctl.Agent.Repair;
 using Cpctl.Agent.Reporting;
 using Cpctl.Agent.Shutdown;
 using Cpctl.Agent.State;
@@ -18,6 +20,8 @@ using Cpctl.Api.Node;
 using Cpctl.Api.Node.Cri;
 using Cpctl.Api.Node.Registries;
 using Cpctl.Cluster.Status;
+using Cpctl.Pki.Sealing;
+using Cpctl.Pki.Signers;
 using Cpctl.StaticPods.Rendering;
 using Cpctl.StaticPods.Room;
 using Cpctl.StaticPods.Tests.Rendering;
@@ -56,6 +60,9 @@ internal sealed class Simulation : IDisposable
 
     /// <summary>What the API says about the room on the node.</summary>
     public Func<NodeRoom?> Room { get; set; } = () => null;
+
+    /// <summary>The node has an identity, keys and certificates, and its agent repairs its files.</summary>
+    public bool HasRealFiles { get; init; }
 
     /// <summary>Why the node's KMS plugins can't be used.</summary>
     public string? KmsProblem { get; set; }
@@ -271,7 +278,8 @@ internal sealed class Simulation : IDisposable
     private AgentLoop Start()
     {
         var node = TestSpecs.Node;
-        _journal = new Journal(Paths.AgentJournal, _time);
+        INodePreparation preparation = HasRealFiles ? StartWithRealFiles(node) : Preparation;
+        _journal = new Journal(Paths.AgentJournal, _time, HasRealFiles ? 1 << 20 : null);
         _memory = new AgentMemory(Paths);
         LastView = new LocalView(_time);
         var store = new StagedRevisions(Paths, node);
@@ -281,7 +289,7 @@ internal sealed class Simulation : IDisposable
             Paths = Paths,
             Manifests = new ManifestDirectory(Paths, _time),
             Cri = Node.Cri,
-            Preparation = Preparation,
+            Preparation = preparation,
             Etcd = Node.Etcd,
             Slots = Node.Slots,
             Failover = Node.Failover,
@@ -297,6 +305,7 @@ internal sealed class Simulation : IDisposable
             Memory = _memory,
             Journal = _journal,
             Failures = Failures,
+            Upkeep = HasRealFiles ? new NodeUpkeep(Paths, node, _memory, store, preparation, Failures, _time, NullLogger.Instance) : null,
         };
         var news = new NodeEvents(node, () => Api.Node, Events, new WorkMetrics(_meter, _time));
         return new AgentLoop(
@@ -319,6 +328,28 @@ internal sealed class Simulation : IDisposable
             _time,
             NullLogger.Instance
         );
+    }
+
+    private NodePreparation StartWithRealFiles(NodeIdentity node)
+    {
+        if (LastView is null)
+        {
+            node.Save(Paths);
+            foreach (
+                var file in NodePlaceholders
+                    .Fill(First, node, 6444)
+                    .Where(file => file is { IsManifest: false, Component: ComponentNames.ApiServer })
+            )
+                Write(Paths.At(file.Path), file.Text);
+            SignerSet.Create(PkiSettings.From(TestSpecs.Spec(), node.Endpoint), _time).Save(Paths);
+            SealingKey.LoadOrCreate(Paths).Dispose();
+            SealingKey.LoadOrCreate(Paths.MachineSealingKeyFile).Dispose();
+        }
+
+        new NodeRepair(Paths, _time, _ => { }).Run(node);
+        var signers = new SignersFollower(Kubernetes, Paths, node, () => null, new Archive(Paths, _time), NullLogger.Instance);
+        var expired = new ExpiredClients(new PodObserver(Node.Cri, node.Name), Node.Cri, Paths, NullLogger.Instance);
+        return new NodePreparation(Paths, node, signers, expired, _time, NullLogger.Instance);
     }
 
     private void Put(IReadOnlyList<RevisionFile> files, string podName) =>

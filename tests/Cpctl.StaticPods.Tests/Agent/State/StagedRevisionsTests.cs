@@ -41,6 +41,8 @@ public sealed class StagedRevisionsTests : IDisposable
         Fresh().Stage(Simulation.First, 6444, previous: null);
         var manifest = Path.Combine(_paths.Revision(1), "etc/kubernetes/manifests/kube-apiserver-r1.yaml");
         File.AppendAllText(manifest, "# as another version of this program filled it in\n");
+        var index = Path.Combine(_paths.Revision(1), "staged.json");
+        File.WriteAllText(index, File.ReadAllText(index).Replace("\"hashes\"", "\"unknownToThatVersion\"", StringComparison.Ordinal));
         var next = Simulation.Next(Simulation.First, spec =>
             spec with
             {

@@ -139,6 +139,7 @@ internal sealed class TestMachine : IDisposable
     private IEnumerable<string> Files(string directory) =>
         new DirectoryInfo(Paths.At(directory))
             .EnumerateFiles("*", SearchOption.AllDirectories)
+            .Where(file => !file.FullName.StartsWith(Paths.KubernetesDirectory, StringComparison.Ordinal))
             .Select(file => $"{Paths.OnNode(file.FullName)} {file.LinkTarget ?? $"{file.UnixFileMode} {File.ReadAllText(file.FullName)}"}")
             .Order(StringComparer.Ordinal);
 

@@ -75,6 +75,8 @@ spec:
       mountPropagation: HostToContainer
     - name: registries
       mountPath: /etc/containerd/certs.d
+    - name: kubelet-unit
+      mountPath: /etc/systemd/system/kubelet.service.d
     - name: run
       mountPath: /run/cpctl
     - name: pod-logs
@@ -104,6 +106,10 @@ spec:
   - name: registries
     hostPath:
       path: /etc/containerd/certs.d
+      type: DirectoryOrCreate
+  - name: kubelet-unit
+    hostPath:
+      path: /etc/systemd/system/kubelet.service.d
       type: DirectoryOrCreate
   - name: run
     hostPath:

@@ -77,6 +77,8 @@ spec:
       mountPropagation: HostToContainer
     - name: registries
       mountPath: /etc/containerd/certs.d
+    - name: kubelet-unit
+      mountPath: /etc/systemd/system/kubelet.service.d
     - name: run
       mountPath: /run/cpctl
     - name: pod-logs
@@ -102,6 +104,10 @@ spec:
   - name: registries
     hostPath:
       path: /etc/containerd/certs.d
+      type: DirectoryOrCreate
+  - name: kubelet-unit
+    hostPath:
+      path: /etc/systemd/system/kubelet.service.d
       type: DirectoryOrCreate
   - name: run
     hostPath:

@@ -1,0 +1,31 @@
+using Cpctl.Agent.State;
+using Cpctl.Api.Contract.Configuration;
+
+namespace Cpctl.Agent.Planning;
+
+/// <summary>
+/// Restarts containers that still mount a deleted directory. A working etcd or API server is left to a requested restart, which takes its
+/// turn with the other nodes.
+/// </summary>
+internal static class MountSteps
+{
+    public static ApplyStep? Next(NodeObservation node) =>
+        Affected(node).FirstOrDefault(pod => !Serves(node, pod)) is { } pod
+            ? new ApplyStep.Restart(pod.Component, node.RunOf(pod)!.ContainerId)
+            : null;
+
+    /// <summary>The components that need a requested restart.</summary>
+    public static IEnumerable<string> Waiting(NodeObservation node) =>
+        Affected(node).Where(pod => Serves(node, pod)).Select(pod => pod.Component);
+
+    private static IEnumerable<TargetPod> Affected(NodeObservation node) =>
+        node.Target.Pods.Where(pod => node.LostMounts.Contains(pod.PodName, StringComparer.Ordinal) && node.RunOf(pod) is not null);
+
+    private static bool Serves(NodeObservation node, TargetPod pod) =>
+        pod.Component switch
+        {
+            ComponentNames.Etcd => node.Etcd.Health.IsHealthy,
+            ComponentNames.ApiServer => node.HealthOf(pod).IsHealthy,
+            _ => false,
+        };
+}

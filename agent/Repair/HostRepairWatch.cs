@@ -1,0 +1,72 @@
+using Cpctl.Agent.Execution;
+using Cpctl.Api.Kubernetes.Runtime;
+using Cpctl.Api.Node;
+
+namespace Cpctl.Agent.Repair;
+
+/// <summary>
+/// Keeps the host's repair unit running, and reports what that unit can't repair. The agent can't reach systemd, so it adds
+/// <see cref="HostHook"/> to the kubelet's start and restarts the kubelet. A node of an earlier release gets the unit in this way.
+/// </summary>
+/// <param name="isResting">Whether the node runs its revision and nothing is under way.</param>
+internal sealed class HostRepairWatch(NodePaths paths, Func<bool> isResting, FailureTracker failures, TimeProvider time) : IController
+{
+    public const string Activity = "repairing the host's units";
+
+    private const string Remedy = "Run `cpctl machine repair` on the node, which prints the cause.";
+
+    private static readonly TimeSpan Interval = TimeSpan.FromSeconds(10);
+
+    /// <summary>The unit reports every 20 s, and gives one run a minute.</summary>
+    private static readonly TimeSpan Silence = TimeSpan.FromMinutes(3);
+
+    private (DateTime Written, long At)? _heard;
+    private bool _hasRestarted;
+
+    public string Name => "host-repair";
+
+    public Task RunAsync(CancellationToken cancellationToken) =>
+        new PeriodicLoop(Name, time).RunAsync(_ => Check(), Interval, cancellationToken);
+
+    internal void Check()
+    {
+        var report = File.Exists(paths.RepairReportFile) ? File.ReadAllText(paths.RepairReportFile) : null;
+        if (report is not null && File.GetLastWriteTimeUtc(paths.RepairReportFile) is var written && written != _heard?.Written)
+            (_heard, _hasRestarted) = ((written, time.GetTimestamp()), false);
+
+        var isSilent = _heard is { } heard && time.GetElapsedTime(heard.At) >= Silence;
+        if (isResting())
+        {
+            // The guard has noted a start only if systemd has loaded a drop-in that runs it. Otherwise the hook waits for the next boot.
+            var isNew = AddHook() && report is null && File.Exists(paths.KubeletStartedFile);
+            if (isNew || (isSilent && !_hasRestarted))
+            {
+                KubeletRestart.Request(paths);
+                _hasRestarted = true;
+            }
+        }
+
+        if (isSilent)
+            failures.Failed(Activity, "cpctl-repair.service does not run, so nothing would bring a lost agent back", Remedy);
+        else if (report is { Length: > 0 })
+            failures.Failed(Activity, report.ReplaceLineEndings("; "), Remedy);
+        else
+            failures.Succeeded(Activity);
+    }
+
+    /// <summary>Appends text to a file that lacks <paramref name="line"/>. The host's repair then rewrites the whole file.</summary>
+    private static bool Append(string file, string before, string line)
+    {
+        var text = File.Exists(file) ? File.ReadAllText(file) : "";
+        return !text.Contains(line, StringComparison.Ordinal) && AtomicFile.Write(file, $"{text}\n{before}{line}\n", FileModes.Public);
+    }
+
+    /// <returns>Whether the guard script lacked the hook.</returns>
+    private bool AddHook()
+    {
+        if (File.Exists(paths.KubeletDropInFile))
+            Append(paths.KubeletDropInFile, "[Service]\n", HostHook.DropInLine(paths));
+
+        return Append(paths.KubeletGuardFile, "", HostHook.GuardLine(paths.OnNode(paths.BinDirectory)));
+    }
+}

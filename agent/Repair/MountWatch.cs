@@ -1,0 +1,55 @@
+using Cpctl.Api.Contract;
+using Cpctl.Api.Kubernetes.Runtime;
+using Cpctl.Api.Node;
+
+namespace Cpctl.Agent.Repair;
+
+/// <summary>
+/// Detects that a directory which the agent's container mounts, or its lock file, was deleted or moved on the host. The agent would go on
+/// working on what nobody else sees, so its process must end; the kubelet starts it again with new mounts.
+/// </summary>
+/// <param name="readMounts">Reads the lines of /proc/self/mountinfo.</param>
+internal sealed class MountWatch(NodePaths paths, Func<IEnumerable<string>> readMounts)
+{
+    private static readonly TimeSpan Interval = TimeSpan.FromSeconds(15);
+
+    private readonly string[] _directories =
+    [
+        paths.KubernetesDirectory,
+        paths.StateDirectory,
+        paths.EtcdDataDirectory,
+        paths.KubeletDirectory,
+        paths.RunDirectory,
+    ];
+    private Dictionary<string, string>? _sources;
+    private FileStamps? _lock;
+
+    /// <summary>Returns the first path that was replaced.</summary>
+    public async Task<string> RunAsync(TimeProvider time, CancellationToken cancellationToken)
+    {
+        string? replaced = null;
+        await new PeriodicLoop("mounts", time).RunAsync(
+            _ => Task.FromResult((replaced = Replaced()) is null ? Interval : PeriodicLoop.End),
+            cancellationToken
+        );
+        return replaced!;
+    }
+
+    /// <summary>The path that was replaced since the first call; null if none was.</summary>
+    internal string? Replaced()
+    {
+        // The fourth field is the mount's source within its file system. It follows a rename, and ends in "//deleted" after a deletion.
+        var sources = new Dictionary<string, string>(StringComparer.Ordinal);
+        foreach (var fields in readMounts().Select(line => line.Split(' ', 6)))
+        {
+            if (fields is [_, _, _, var source, var target, _] && _directories.Contains(target, StringComparer.Ordinal))
+                sources.TryAdd(target, source);
+        }
+
+        _sources ??= sources;
+        _lock ??= File.Exists(paths.AgentLock) ? new FileStamps([paths.AgentLock]) : null;
+        return _lock?.Changed == true
+            ? paths.AgentLock
+            : _sources.Keys.FirstOrDefault(target => sources.GetValueOrDefault(target) != _sources[target]);
+    }
+}

@@ -1,0 +1,194 @@
+using Cpctl.Agent.Certificates;
+using Cpctl.Agent.Logging;
+using Cpctl.Agent.Planning;
+using Cpctl.Agent.State;
+using Cpctl.Api.Contract;
+using Cpctl.Api.Contract.Configuration;
+using Cpctl.Api.Kubernetes.Runtime;
+using Cpctl.Api.Node;
+using Cpctl.Etcd.Launch;
+using Microsoft.Extensions.Logging;
+
+namespace Cpctl.Agent.Repair;
+
+/// <summary>
+/// Keeps the files of a running agent's node in order, between the steps of its main loop. It compares the files' metadata every few
+/// seconds, and reads them only after a change and once a minute. It never throws: what it can't repair goes to the node's status.
+/// </summary>
+internal sealed class NodeUpkeep(
+    NodePaths paths,
+    NodeIdentity node,
+    AgentMemory memory,
+    StagedRevisions staged,
+    INodePreparation preparation,
+    FailureTracker failures,
+    TimeProvider time,
+    ILogger logger
+)
+{
+    public const string Activity = "repairing the node's files";
+
+    private const string MountActivity = "restoring a deleted directory in a container";
+
+    private static readonly TimeSpan CompareInterval = TimeSpan.FromSeconds(5);
+
+    private static readonly TimeSpan PreparationLimit = TimeSpan.FromSeconds(20);
+
+    /// <summary>A changed owner does not show in <see cref="FileStamps"/>.</summary>
+    private static readonly TimeSpan ReadInterval = TimeSpan.FromMinutes(1);
+
+    private static readonly EnumerationOptions Below = new()
+    {
+        RecurseSubdirectories = true,
+        AttributesToSkip = FileAttributes.ReparsePoint,
+    };
+
+    private readonly NodeRepair _repair = new(paths, time, text => AgentLog.Repaired(logger, text));
+    private readonly FileRepair _files = new(paths, time, text => AgentLog.Repaired(logger, text));
+    private readonly LostMounts _mounts = new(paths);
+    private long? _compared;
+    private long _read;
+    private FileStamps? _stamps;
+    private (long Revision, FileStamps Stamps)? _prepared;
+
+    public async Task RunAsync(CancellationToken cancellationToken)
+    {
+        try
+        {
+            if (memory.PreparedFor is { } prepared && _prepared?.Revision != prepared)
+                _prepared = (prepared, new FileStamps(PreparedFiles()));
+
+            if (Resting() is { } running)
+                _mounts.Note(running);
+
+            if (IsDue())
+                await RepairAsync(cancellationToken);
+        }
+        catch (Exception e) when (!cancellationToken.IsCancellationRequested)
+        {
+            failures.Failed(Activity, e.Message);
+        }
+    }
+
+    /// <summary>Adds the pods with lost mounts to an observation, and reports those that the agent does not restart by itself.</summary>
+    public NodeObservation WithLostMounts(NodeObservation observed)
+    {
+        observed = observed with { LostMounts = _mounts.Observe(observed.Pods) };
+        if (MountSteps.Waiting(observed).FirstOrDefault() is { } component)
+        {
+            var remedy = $"Run `cpctl node restart {node.Name} {component}`.";
+            failures.Failed(MountActivity, $"{component} still mounts a directory that was deleted and has been rebuilt", remedy);
+        }
+        else
+        {
+            failures.Succeeded(MountActivity);
+        }
+
+        return observed;
+    }
+
+    /// <summary>Archives a copy of a manifest that a step is about to replace, if someone else has changed it.</summary>
+    public void KeepEvidence(ApplyStep step, NodeObservation observed)
+    {
+        var name = (step as ApplyStep.WriteManifest)?.Pod.PodName ?? (step as ApplyStep.RemoveManifest)?.PodName;
+        if (
+            observed is { IsCommitted: true, IsFallenBack: false }
+            && observed.Target.Pods.Any(pod => pod.PodName == name && !observed.IsWritten(pod))
+        )
+        {
+            _files.ArchiveCopy(paths.Manifest(name!));
+        }
+    }
+
+    private static IEnumerable<string> FilesIn(string directory) =>
+        Directory.Exists(directory) ? Directory.EnumerateFiles(directory, "*", Below) : [];
+
+    /// <summary>The committed revision, unless the node is on its way to another one or out of its cluster.</summary>
+    private TargetRevision? Resting() =>
+        memory.State is { LastGood: { } good, IsLeaving: false } state && state.Effective == good
+            ? FileRepair.TryLoad(() => staged.TryLoad(good))
+            : null;
+
+    private bool IsDue()
+    {
+        if (_compared is { } compared && time.GetElapsedTime(compared) < CompareInterval)
+            return false;
+
+        _compared = time.GetTimestamp();
+        return _stamps?.Changed != false || time.GetElapsedTime(_read) >= ReadInterval;
+    }
+
+    private async Task RepairAsync(CancellationToken cancellationToken)
+    {
+        (_stamps, _read) = (null, time.GetTimestamp());
+        memory.Repair(_files);
+        var problems = _repair.Run(node);
+        staged.Forget();
+        if (Resting() is { } running && _prepared is { } prepared && prepared.Revision == running.Number)
+        {
+            RestoreFiles(running);
+            if (prepared.Stamps.Changed)
+            {
+                using var deadline = new CancellationTokenSource(PreparationLimit, time);
+                using var either = CancellationTokenSource.CreateLinkedTokenSource(deadline.Token, cancellationToken);
+                await preparation.PrepareAsync(running, either.Token);
+                _prepared = (running.Number, new FileStamps(PreparedFiles()));
+            }
+        }
+
+        _stamps = new FileStamps(PreparedFiles().Concat(OtherFiles()));
+        if (problems.Count == 0)
+            failures.Succeeded(Activity);
+        else
+            failures.Failed(Activity, string.Join("; ", problems));
+    }
+
+    /// <summary>Restores the settings, and the configuration files of the pods. The plan restores manifests and the kubelet's files.</summary>
+    private void RestoreFiles(TargetRevision running)
+    {
+        foreach (var file in running.FilesOf(ComponentNames.Settings).Concat(running.FilesOf(ComponentNames.Keys)))
+            _files.Restore(paths.At(file.Path), file.Text);
+
+        foreach (var pod in running.Pods.Where(pod => File.Exists(paths.Manifest(pod.PodName))))
+        {
+            // During a fallback, the manifest and its files may still be those of the failed revision.
+            if (File.ReadAllText(paths.Manifest(pod.PodName)) != pod.Manifest)
+                continue;
+
+            _files.KeepAccess(paths.Manifest(pod.PodName), FileModes.Secret);
+            foreach (var file in running.FilesOf(pod.Component))
+                _files.Restore(paths.At(file.Path), file.Text, FileModes.Secret, pod.User);
+        }
+    }
+
+    /// <summary>The files that <see cref="INodePreparation.PrepareAsync"/> writes, except spare copies.</summary>
+    private IEnumerable<string> PreparedFiles()
+    {
+        string[] spares = [paths.SparesOf(paths.StateDirectory).Root, paths.SparesOf(paths.PkiDirectory).Root];
+        string[] directories =
+        [
+            paths.PkiDirectory,
+            paths.KubeletPkiDirectory,
+            paths.SignersDirectory,
+            paths.CredentialsDirectory,
+            paths.EncryptionConfigDirectory,
+            paths.BinDirectory,
+        ];
+        return directories
+            .SelectMany(FilesIn)
+            .Where(file => !spares.Any(root => file.StartsWith(root, StringComparison.Ordinal)))
+            .Append(paths.AdminKubeconfig);
+    }
+
+    private IEnumerable<string> OtherFiles() =>
+        [
+            paths.NodeIdentityFile,
+            paths.AgentStateFile,
+            paths.MembershipFile,
+            paths.EvictedNodesFile,
+            Path.Combine(paths.EtcdDataDirectory, DataDirectoryStamp.FileName),
+            .. Directory.Exists(paths.KubernetesDirectory) ? Directory.EnumerateFiles(paths.KubernetesDirectory) : [],
+            .. FilesIn(paths.ConfigDirectory),
+            .. memory.State.LastGood is { } good ? FilesIn(paths.Revision(good)) : [],
+        ];
+}

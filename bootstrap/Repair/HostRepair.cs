@@ -1,0 +1,82 @@
+using Cpctl.Agent.Repair;
+using Cpctl.Api.Contract;
+using Cpctl.Api.Node;
+using Cpctl.Bootstrap.Host;
+using Cpctl.Bootstrap.Kubelets;
+using Cpctl.Bootstrap.Members;
+
+namespace Cpctl.Bootstrap.Repair;
+
+/// <summary>
+/// <c>cpctl machine repair</c>: repairs what the agent can't, because it is outside its container or the agent itself is gone. It keeps
+/// out of the way of a running agent and of every command that stops the agent on purpose.
+/// </summary>
+public sealed class HostRepair
+{
+    private readonly NodeServices _services;
+    private readonly NodePaths _paths;
+    private readonly Action<string> _log;
+    private readonly KubeletSupervision _kubelet;
+
+    /// <param name="log">Receives one sentence for each repair.</param>
+    public HostRepair(NodeServices services, Action<string> log)
+        : this(services, new KubeletSupervision(services.Host, services.Paths), log) { }
+
+    internal HostRepair(NodeServices services, KubeletSupervision kubelet, Action<string> log) =>
+        (_services, _paths, _kubelet, _log) = (services, services.Paths, kubelet, log);
+
+    /// <returns>What could not be repaired, one sentence each.</returns>
+    public async Task<IReadOnlyList<string>> RunAsync(CancellationToken cancellationToken)
+    {
+        var problems = IsCommandRunning() || File.Exists(_paths.LeftMarker) ? [] : await RepairAsync(cancellationToken);
+
+        // The modification time shows the agent that the unit works. Without systemd there is no unit.
+        if (_services.Host.HasSystemd && File.Exists(_paths.NodeIdentityFile))
+        {
+            AtomicFile.Write(_paths.RepairReportFile, string.Join('\n', problems), FileModes.Secret);
+            File.SetLastWriteTimeUtc(_paths.RepairReportFile, _services.Time.GetUtcNow().UtcDateTime);
+        }
+
+        return problems;
+    }
+
+    private async Task<List<string>> RepairAsync(CancellationToken cancellationToken)
+    {
+        var repair = new NodeRepair(_paths, _services.Time, _log);
+        if (repair.Identity() is not { } node)
+            return Path.Exists(_paths.NodeIdentityFile) ? [NodeRepair.LostIdentity] : [];
+
+        var problems = new List<string>();
+        try
+        {
+            await _kubelet.RepairAsync(new FileRepair(_paths, _services.Time, _log), cancellationToken);
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException or CpctlException)
+        {
+            problems.Add(e is CpctlException refusal ? $"{refusal.What}: {refusal.Why}" : e.Message);
+        }
+
+        if (IsRecovering())
+            return problems;
+
+        using var withoutAgent = FileLock.TryAcquire(_paths.AgentLock);
+        return withoutAgent is null ? problems : [.. problems, .. repair.BringAgentBack(node)];
+    }
+
+    /// <summary>Holds the commands' lock only to test a lock file that exists, so that no command is refused because of a repair.</summary>
+    private bool IsCommandRunning()
+    {
+        if (!File.Exists(_paths.BootstrapLock))
+            return false;
+
+        using var free = NodeWorkLock.TryTake(_paths);
+        return free is null;
+    }
+
+    /// <summary>An interrupted quorum recovery or restore in place keeps the agent stopped until it is resumed or aborted.</summary>
+    private bool IsRecovering()
+    {
+        var files = new RecoveryFiles(_paths);
+        return File.Exists(files.Record) || File.Exists(files.InPlaceRecord) || Directory.Exists(files.Manifests);
+    }
+}

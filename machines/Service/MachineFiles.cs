@@ -1,0 +1,73 @@
+using System.Text.Json;
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Node;
+using Cpctl.Machines.Configuration;
+
+namespace Cpctl.Machines.Service;
+
+/// <summary>Reads the files of the machine service, and repairs those that are missing or damaged.</summary>
+public static class MachineFiles
+{
+    /// <summary>The limit for a trial under a rebuilt request, until the agent writes the cluster's own.</summary>
+    private static readonly TimeSpan VerifyTimeout = TimeSpan.FromMinutes(10);
+
+    /// <summary>
+    /// Reads the agent's request; null if nothing is requested. A lost request is rebuilt for the configuration that the machine has, so
+    /// that nothing is undone, and without a reboot.
+    /// </summary>
+    public static MachineRequest? Request(NodePaths paths, FileRepair repair)
+    {
+        repair.SetAsideIfDamaged(paths.MachineRequestFile, () => LoadRequest(paths));
+        if (
+            !File.Exists(paths.MachineRequestFile)
+            && FileRepair.TryLoad(() => LoadState(paths)) is { Target.Id: not MachineAssignment.NoneId } state
+        )
+        {
+            var request = new MachineRequest { Configuration = state.Target, VerifyTimeout = VerifyTimeout };
+            MachineJson.Save(paths.MachineRequestFile, request, MachineJson.Default.MachineRequest);
+        }
+
+        return LoadRequest(paths);
+    }
+
+    /// <summary>Reads the state, and repairs it and the ledger.</summary>
+    internal static MachineState State(NodePaths paths, FileRepair repair)
+    {
+        if (repair.Keep(at => at.MachineLedgerFile, LoadLedger) == FileCondition.Damaged)
+            repair.SetAside(paths.MachineLedgerFile);
+
+        var condition = repair.Keep(at => at.MachineStateFile, LoadState);
+        var state = FileRepair.TryLoad(() => LoadState(paths)) ?? new();
+        if (condition is FileCondition.Sound or FileCondition.Missing)
+            return state;
+
+        if (FileRepair.TryLoad(() => LoadRequest(paths))?.Reboot is { } reboot && reboot != state.Rebooted && reboot != state.Rebooting)
+            state = state with { Doubted = reboot };
+
+        Rewrite(paths, repair, state);
+        Save(paths, state);
+        return state;
+    }
+
+    /// <summary>Writes the state that the service holds in memory if its file is unusable.</summary>
+    internal static void Rewrite(NodePaths paths, FileRepair repair, MachineState state)
+    {
+        if (FileRepair.TryLoad(() => LoadState(paths)) is null)
+            repair.Restore(paths.MachineStateFile, JsonSerializer.SerializeToUtf8Bytes(state, MachineServiceJson.Default.MachineState));
+    }
+
+    internal static void Save(NodePaths paths, MachineState state)
+    {
+        MachineJson.Save(paths.MachineStateFile, state, MachineServiceJson.Default.MachineState);
+        FileRepair.UpdateSpare(paths, at => at.MachineStateFile);
+    }
+
+    internal static LedgerEntries? LoadLedger(NodePaths paths) =>
+        MachineJson.Load(paths.MachineLedgerFile, MachineServiceJson.Default.LedgerEntries);
+
+    private static MachineRequest? LoadRequest(NodePaths paths) =>
+        MachineJson.Load(paths.MachineRequestFile, MachineJson.Default.MachineRequest);
+
+    private static MachineState? LoadState(NodePaths paths) =>
+        MachineJson.Load(paths.MachineStateFile, MachineServiceJson.Default.MachineState);
+}
