@@ -1,3 +1,5 @@
+using Cpctl.Api.Contract.Resources;
+
 namespace Cpctl.Cluster.Manifests;
 
 /// <summary>The result of one reconciliation of all manifest sets.</summary>
@@ -22,7 +24,9 @@ public sealed record ManifestsReport(int Sets, int Applied, IReadOnlyList<string
 public sealed record KeptSet(string Name, string Command)
 {
     /// <summary>What is the case, as a clause.</summary>
-    public string What => $"set {Name} has left the spec; its objects are kept, but no longer updated or repaired";
+    public string What =>
+        $"set {Name} has left the spec; its objects are kept, but no longer updated or repaired"
+        + (Name == ManifestsReference.Dns ? ", so CoreDNS loses the API when the cluster's authority is rotated" : "");
 
     /// <summary>What to do, as a clause.</summary>
     public string Remedy => $"add it again, or delete its objects with `{Command}`";
