@@ -54,7 +54,7 @@ internal static class ArchiveObstacle
         {
             if (
                 controlPlane.Status?.Conditions.FirstOrDefault(condition => condition.Type == type) is not { } condition
-                || condition.Status != calm
+                || (condition.Status != calm && condition.Reason != ConditionReasons.WorkerFailing)
             )
             {
                 return $"the condition {type} of the ControlPlane is not {calm}";

@@ -192,8 +192,9 @@ internal sealed class AgentLoop(
 
         var running = executor.ExecuteAsync(step, node, cancellationToken);
 
-        // A pull takes minutes and touches nothing that runs, so the node's status is kept current meanwhile.
-        while (step is ApplyStep.PullImage && !await EndsWithinAsync(running, IdlePollInterval))
+        // These steps only wait for the container runtime, at times for minutes, so the node's status is kept current meanwhile.
+        var isLong = step is ApplyStep.PullImage or ApplyStep.Stop or ApplyStep.Restart { Drains: false };
+        while (isLong && !await EndsWithinAsync(running, IdlePollInterval))
         {
             try
             {
@@ -202,7 +203,7 @@ internal sealed class AgentLoop(
             }
             catch (Exception)
             {
-                // The status ages and becomes unknown. The observation that follows the pull records the error.
+                // The status ages and becomes unknown. The observation that follows the step records the error.
             }
         }
 

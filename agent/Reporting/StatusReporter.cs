@@ -24,10 +24,14 @@ internal sealed class StatusReporter(IAgentApi api, FailureTracker failures, Tim
     /// </summary>
     private static readonly TimeSpan AfterOutage = TimeSpan.FromSeconds(45);
 
+    /// <summary>The gap between two reports from which failed ones count as an outage. A single lost report explains nothing.</summary>
+    private static readonly TimeSpan Outage = TimeSpan.FromSeconds(25);
+
     private readonly Wakeup _changed = new(time);
     private volatile Observation? _latest;
     private volatile string? _problem = "no answer yet";
     private (string Fields, long At)? _sent;
+    private long? _succeeded;
     private long _workingSince;
 
     public TimeSpan Heartbeat { get; init; } = AgentLiveness.ControlPlaneHeartbeat;
@@ -79,8 +83,9 @@ internal sealed class StatusReporter(IAgentApi api, FailureTracker failures, Tim
             _sent = null;
             await api.PatchStatusAsync(StatusPatch.Of(status), cancellationToken);
             _sent = (fields, time.GetTimestamp());
-            if (_problem is not null)
+            if (_problem is not null && (_succeeded is not { } last || time.GetElapsedTime(last) >= Outage))
                 Interlocked.Exchange(ref _workingSince, time.GetTimestamp());
+            _succeeded = time.GetTimestamp();
             _problem = null;
             return CheckInterval;
         }

@@ -25,18 +25,21 @@ internal static class FailureRules
             )
             .GroupBy(one => (one.Process, one.Failure.Error))
             .ToList();
-        var messages = groups.Take(MostProblems).Select(same => Message([.. same]));
-        if (groups.Count > MostProblems)
-            messages = messages.Append($"{groups.Count - MostProblems} more failures are in the status of the ControlPlaneNodes");
-        return messages.Select(message => (ConditionReasons.ActivityFailing, message));
+        var problems = groups.Take(MostProblems).Select(same => (Reason(same.First()), Message([.. same])));
+        return groups.Count > MostProblems
+            ? problems.Append((Reason(groups[MostProblems].First()), "more failures are in the status of the ControlPlaneNodes"))
+            : problems;
+
+        // Control-plane nodes come first, so a condition has the workers' reason only if nothing else is wrong.
+        static string Reason(NodeFailure first) => first.IsWorker ? ConditionReasons.WorkerFailing : ConditionReasons.ActivityFailing;
     }
 
     private static IEnumerable<NodeFailure> Of(ControlPlaneNode node, string process, IEnumerable<FailureStatus>? failures) =>
-        (failures ?? []).Select(failure => new NodeFailure(node.Metadata.Name ?? "", process, failure));
+        (failures ?? []).Select(failure => new NodeFailure(node.Metadata.Name ?? "", node.Spec.Role == NodeRoles.Worker, process, failure));
 
     private static string Message(IReadOnlyList<NodeFailure> same)
     {
-        var (_, process, first) = same[0];
+        var (_, _, process, first) = same[0];
         var nodes = FewNames.Of(same.Select(one => one.Node).Distinct(StringComparer.Ordinal));
         var activities = FewNames.Of(same.Select(one => one.Failure.Activity).Distinct(StringComparer.Ordinal));
         var since = same.Min(one => one.Failure.Since) is { } time ? $" since {Rfc3339.Seconds(time)}" : "";
@@ -47,5 +50,5 @@ internal static class FailureRules
     /// <summary>Bounds a node's text again, because any worker can write its own status.</summary>
     private static string Shorten(string text) => VisibleText.OfLine(text.Length <= LongestText ? text : $"{text[..LongestText]}...");
 
-    private sealed record NodeFailure(string Node, string Process, FailureStatus Failure);
+    private sealed record NodeFailure(string Node, bool IsWorker, string Process, FailureStatus Failure);
 }

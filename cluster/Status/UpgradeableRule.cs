@@ -15,7 +15,8 @@ internal static class UpgradeableRule
         if (!spec.IsTrue)
             return No(ConditionReasons.SpecInvalid, "the current spec is invalid");
 
-        if (degraded.IsTrue)
+        // Among many workers one is nearly always failing, and a worker writes its own status. It must not hold back upgrades.
+        if (degraded.IsTrue && degraded.Reason != ConditionReasons.WorkerFailing)
             return No(degraded.Reason, $"there is a problem: {degraded.Message}");
 
         return progressing.Reason == ConditionReasons.AsExpected

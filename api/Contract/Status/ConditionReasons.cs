@@ -22,6 +22,7 @@ public static class ConditionReasons
     public const string NodeSilent = "NodeSilent";
     public const string NodeUnobserved = "NodeUnobserved";
     public const string ActivityFailing = "ActivityFailing";
+    public const string WorkerFailing = "WorkerFailing";
     public const string SignersMissing = "SignersMissing";
     public const string KmsPluginNotReady = "KmsPluginNotReady";
     public const string DuplicateMachine = "DuplicateMachine";

@@ -39,11 +39,12 @@ public sealed partial class ReconcileLoop<TKey> : IController
             var started = _queue.Time.GetTimestamp();
             try
             {
-                var result = await new Attempt($"controller {Name} for {key}", Limit, _queue.Time).RunAsync(
-                    token => _reconcile(key, token),
-                    cancellationToken
-                );
-                _queue.Forget(key);
+                var attempt = new Attempt($"controller {Name} for {key}", Limit, _queue.Time);
+                var result = await attempt.RunAsync(token => _reconcile(key, token), cancellationToken);
+                if (attempt.HasFailed)
+                    _queue.AddRateLimited(key);
+                else
+                    _queue.Forget(key);
                 if (result.RequeueAfter is { } delay)
                     _queue.AddAfter(key, delay);
             }

@@ -175,6 +175,22 @@ public sealed class FailingNodeTests
         Assert.Matches("^the agent on cp1, w0, [^;]* and 991 more [^;]*disk full[^;]*;[^;]*$", degraded.Message);
     }
 
+    [Fact]
+    public async Task OnlyAWorkerFails_IsDegradedButUpgradeable()
+    {
+        await RunAsync(5);
+        var healthy = Node();
+        _failures.ReportNow("writing", "disk full");
+        await RunAsync(5);
+        var worker = Node() with { Spec = new ControlPlaneNodeSpec { Role = NodeRoles.Worker } };
+        var fine = Verdict.True(ConditionTypes.SpecValid, ConditionReasons.AsExpected, "");
+
+        var degraded = DegradedRule.Decide(Inputs(healthy) with { Workers = [worker] });
+
+        Assert.Equal(ConditionReasons.WorkerFailing, degraded.Reason);
+        Assert.True(UpgradeableRule.Decide("v1.34.3", fine, degraded, fine).IsTrue);
+    }
+
     private async Task RunAsync(int seconds, bool observes = true)
     {
         for (var passed = 0; passed < seconds; passed += 5)
