@@ -143,7 +143,7 @@ internal sealed class NodeUpkeep(
             failures.Failed(Activity, string.Join("; ", problems));
     }
 
-    /// <summary>Restores the settings, and the configuration files of the pods. The plan restores manifests and the kubelet's files.</summary>
+    /// <summary>Restores the settings and the pods' configuration files. The plan restores manifests and the kubelet's files.</summary>
     private void RestoreFiles(TargetRevision running)
     {
         foreach (var file in running.FilesOf(ComponentNames.Settings).Concat(running.FilesOf(ComponentNames.Keys)))

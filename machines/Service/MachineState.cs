@@ -37,7 +37,7 @@ internal sealed record MachineState
     /// <summary>Id of the last reboot that the agent asked for and that has happened.</summary>
     public string? Rebooted { get; set; }
 
-    /// <summary>Id of the reboot that was requested when the state was found damaged. It may have happened, so it is never carried out.</summary>
+    /// <summary>Id of the reboot that was pending when the state was found damaged. It may have happened, so it is refused.</summary>
     public string? Doubted { get; set; }
 
     public bool IsSettled() => Phase is MachinePhases.Applied or MachinePhases.Failed;
