@@ -22,28 +22,72 @@ internal static class CatchUpRun
     /// </summary>
     private static readonly string[] LastMessages = ["restoring mvcc store", "published local member to cluster through raft"];
 
-    /// <summary>Runs etcd until it has the data, and kills it: etcd recovers from that, and the member has no vote yet.</summary>
+    /// <summary>
+    /// How long the run may go on without receiving data. It is shorter than the operator's patience with a silent learner, so that the
+    /// ordinary start still has time to answer.
+    /// </summary>
+    private static readonly TimeSpan StallLimit = TimeSpan.FromSeconds(30);
+
+    /// <summary>The limit for the whole run. A member that follows a busy leader keeps receiving data.</summary>
+    private static readonly TimeSpan Limit = TimeSpan.FromMinutes(30);
+
+    /// <summary>
+    /// Runs etcd until it has the data or reaches the limit, and kills it: etcd recovers from that, and the member has no vote yet.
+    /// </summary>
     /// <param name="command">etcd and its arguments.</param>
+    /// <param name="receivedBytes">Returns the size of the data that has arrived.</param>
     /// <param name="log">Gets etcd's log.</param>
-    /// <returns>Null when the data has arrived; etcd's exit code when it exited earlier.</returns>
+    /// <returns>Null when etcd is to start again; etcd's exit code when it exited by itself.</returns>
     /// <exception cref="System.ComponentModel.Win32Exception">etcd can't be executed.</exception>
-    public static async Task<int?> RunAsync(IReadOnlyList<string> command, TextWriter log)
+    public static async Task<int?> RunAsync(IReadOnlyList<string> command, Func<long> receivedBytes, TextWriter log, TimeProvider time)
     {
         using var etcd = Programs.Start(
             new ProcessStartInfo(command[0], Arguments(command)) { RedirectStandardError = true, UseShellExecute = false }
         );
-        var hasData = false;
-        while (!hasData && await etcd.StandardError.ReadLineAsync() is { } line)
-        {
-            await log.WriteLineAsync(line);
-            hasData = Array.Exists(LastMessages, message => line.Contains(message, StringComparison.Ordinal));
-        }
-
-        if (hasData)
+        using var ended = new CancellationTokenSource();
+        var stalled = WaitForLimitAsync(receivedBytes, time, ended.Token);
+        var hasData = CopyLogAsync(etcd.StandardError, log);
+        var isOverdue = await Task.WhenAny(hasData, stalled) == stalled;
+        await ended.CancelAsync();
+        var startsAgain = isOverdue || await hasData;
+        if (startsAgain)
             etcd.Kill();
 
-        await etcd.WaitForExitAsync();
-        return hasData ? null : etcd.ExitCode;
+        await etcd.WaitForExitAsync(CancellationToken.None);
+        await hasData;
+        if (!startsAgain)
+            return etcd.ExitCode;
+
+        await log.WriteLineAsync(
+            isOverdue
+                ? "cpctl etcd-launch: the first run did not finish in time; starting etcd again to join in the ordinary way"
+                : "cpctl etcd-launch: the member has the cluster's data; starting etcd again to serve it"
+        );
+        return null;
+    }
+
+    /// <returns>True as soon as a line shows that the data has arrived; false when the log ends before.</returns>
+    private static async Task<bool> CopyLogAsync(StreamReader etcd, TextWriter log)
+    {
+        while (await etcd.ReadLineAsync() is { } line)
+        {
+            await log.WriteLineAsync(line);
+            if (Array.Exists(LastMessages, message => line.Contains(message, StringComparison.Ordinal)))
+                return true;
+        }
+
+        return false;
+    }
+
+    private static async Task WaitForLimitAsync(Func<long> receivedBytes, TimeProvider time, CancellationToken cancellationToken)
+    {
+        var started = time.GetTimestamp();
+        long before;
+        do
+        {
+            before = receivedBytes();
+            await Task.Delay(StallLimit, time, cancellationToken);
+        } while (receivedBytes() != before && time.GetElapsedTime(started) < Limit);
     }
 
     /// <summary>Drops --enable-log-rotation, which etcd rejects when the log is not a file.</summary>

@@ -57,22 +57,23 @@ public static class EtcdLaunch
             options,
             identity,
             joins: identity.InitialClusterState == MemberIdentity.StateExisting && !data.HasLog,
-            log
+            log,
+            time
         );
     }
 
-    private static async Task<int> StartAsync(LaunchOptions options, MemberIdentity identity, bool joins, TextWriter log)
+    private static async Task<int> StartAsync(LaunchOptions options, MemberIdentity identity, bool joins, TextWriter log, TimeProvider time)
     {
         try
         {
             if (joins)
             {
-                if (await CatchUpRun.RunAsync(CommandFor(options, identity), log) is { } exitCode)
+                var data = new DataDirectory(options.DataDirectory);
+                if (await CatchUpRun.RunAsync(CommandFor(options, identity), data.ReceivedBytes, log, time) is { } exitCode)
                     return exitCode;
 
                 // Skip the initial corruption check, as etcd does for a new member: the data has just come from the peers.
                 identity = identity with { SkipsContentCheck = true };
-                log.WriteLine("cpctl etcd-launch: the member has the cluster's data; starting etcd again to serve it");
             }
 
             await log.FlushAsync();
