@@ -44,7 +44,7 @@ internal sealed class ActiveAgent : IDisposable
         var pods = new PodObserver(core.Cri, node.Name);
         var parts = Parts(pods);
         var proof = new MachineProof(node.Name, parts.Manifests, view, core.Connect, Room(name => name == MachineProof.PodName), time);
-        var machine = new MachineKeeper(paths, node, api, view, proof, core.Wakeup.Set, time);
+        var machine = new MachineKeeper(paths, node, api, view, proof, parts.Gate, core.Wakeup.Set, time);
         var reachability = ReachabilityWatch.Of(() => api.ControlPlane, Path.Combine(paths.PkiDirectory, "ca.crt"), time);
         var hook = new PreStopHook(paths, pods, core.Cri, core.Shutdown, view, time);
         _local = new LocalApiServer(
@@ -161,6 +161,7 @@ internal sealed class ActiveAgent : IDisposable
             Cri = cri,
             Preparation = preparation,
             Etcd = Role.Etcd,
+            Gate = _core.Own(new NodeGate(node.Name, _core.Api, Role.Gate, () => _core.Memory.State.EtcdEndpoints)),
             Slots = Role.Slots,
             Failover = Role.Failover,
             Leftovers = new BootstrapLeftovers(paths, node, cri, time),

@@ -6,12 +6,15 @@ using Cpctl.Agent.Slots;
 using Cpctl.Agent.VirtualIP;
 using Cpctl.Api.Kubernetes.Runtime;
 using Cpctl.Cluster.Endpoint;
+using Cpctl.Etcd.Membership;
 
 namespace Cpctl.Agent;
 
 /// <summary>The parts in which the agent of a control-plane node differs from that of a worker.</summary>
 internal sealed record AgentRole(INodeEtcd Etcd, IApiServerSlots Slots, IEtcdFailover Failover)
 {
+    public GateClient? Gate { get; init; }
+
     public OperatorWatch? Operators { get; init; }
 
     public ArchiveKeeper? Archives { get; init; }

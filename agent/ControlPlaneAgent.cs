@@ -50,6 +50,7 @@ internal static class ControlPlaneAgent
         virtualIP = Holder(core);
         var role = new AgentRole(etcd, slots, failover)
         {
+            Gate = new GateClient(new EtcdGateStore(core.Own(new EtcdMemberPool(EtcdCredentialFiles.Agent(paths)))), time),
             Operators = operators,
             Archives = archives,
             VirtualIP = virtualIP,

@@ -49,6 +49,9 @@ internal sealed class AgentApi : IAgentApi
     public Task RunAsync(CancellationToken cancellationToken) =>
         Task.WhenAll(_nodes.RunAsync(cancellationToken), _controlPlanes.RunAsync(cancellationToken));
 
+    public async Task<ControlPlaneNodeSpec?> ReadAssignedAsync(CancellationToken cancellationToken) =>
+        (await _client.TryGetAsync(ResourceTypes.ControlPlaneNodes, null, _node, cancellationToken))?.Spec;
+
     public async Task<Revision> GetRevisionAsync(long number, CancellationToken cancellationToken) =>
         RevisionSecret.ReadVerified(
             await _client.GetAsync(ResourceTypes.Secrets, RevisionSecret.Namespace, RevisionSecret.NameOf(number), cancellationToken),

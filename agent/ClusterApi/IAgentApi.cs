@@ -18,6 +18,11 @@ internal interface IAgentApi
     /// <summary>Whether a rollout waits for this worker, which then reports more often: the responses carry its assignment.</summary>
     bool HasTurn => false;
 
+    /// <summary>Reads <see cref="Assigned"/> from the API, not from a cache; null if the node has no object.</summary>
+    /// <exception cref="KubernetesApiException">The server refused.</exception>
+    /// <exception cref="KubernetesTransportException">No server answered.</exception>
+    Task<ControlPlaneNodeSpec?> ReadAssignedAsync(CancellationToken cancellationToken);
+
     /// <summary>Whether the API has answered and has no object for this node.</summary>
     bool IsForgotten => false;
 

@@ -4,8 +4,7 @@ using Cpctl.Api.Contract.Resources;
 namespace Cpctl.Agent.Machine;
 
 /// <summary>
-/// Decides when the agent may change its machine. A control-plane node needs the operator's approval and rechecks etcd's quorum gate,
-/// because the approval may be stale. Pure.
+/// Decides from the last observation when the machine may change. Only then does the agent check the spec and the grant afresh. Pure.
 /// </summary>
 internal static class MachineApproval
 {
@@ -23,6 +22,5 @@ internal static class MachineApproval
     /// Whether the change with this id may start. The node's files must be prepared, because that copies the machine service to the host.
     /// </summary>
     private static bool IsApproved(string id, ControlPlaneNodeSpec spec, NodeObservation node) =>
-        node is { IsPrepared: true, IsLeaving: false }
-        && (spec.Role == NodeRoles.Worker || (spec.AllowedRestart == id && node.Etcd.Gate.IsAllowed));
+        node is { IsPrepared: true, IsLeaving: false } && (spec.Role == NodeRoles.Worker || spec.AllowedRestart == id);
 }

@@ -1,4 +1,5 @@
 using Cpctl.Agent.ClusterApi;
+using Cpctl.Agent.Etcd;
 using Cpctl.Agent.LocalApi;
 using Cpctl.Agent.Planning;
 using Cpctl.Api.Contract.Resources;
@@ -21,11 +22,15 @@ internal sealed class MachineKeeper(
     IAgentApi api,
     LocalView view,
     MachineProof proof,
+    NodeGate gate,
     Action changed,
     TimeProvider time
 ) : IController
 {
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(2);
+
+    /// <summary>The age at which an approval is checked and written again, until the service has acted on it.</summary>
+    private static readonly TimeSpan Reapproval = MachineRequest.ApprovalLifetime / 4;
 
     private static readonly MachineStatus WithoutService = new()
     {
@@ -79,8 +84,14 @@ internal sealed class MachineKeeper(
         var report = _request is null
             ? MachineReport.Untouched
             : MachineJson.Load(paths.MachineReportFile, MachineJson.Default.MachineReport);
+        var spec = api.Assigned;
         if (report is null || view.Observation is not { } node)
+        {
+            // A service that does not report may still start later, and must then find what has been withdrawn meanwhile.
+            if (_request is not null)
+                Write(await FollowAsync(_request, spec, view.Observation, report?.Status, key, cancellationToken), status: null);
             return null;
+        }
 
         var request = (_request ?? new()) with { VerifyTimeout = node.Settings.VerifyTimeout };
         if (report.Trial is { } trial && trial != request.Confirmed)
@@ -97,9 +108,11 @@ internal sealed class MachineKeeper(
             request = request with { Objection = null, Confirmed = report.Trial };
         }
 
-        var spec = api.Assigned;
-        Write(spec is null ? request : Follow(request, spec, node, key), report.Status);
-        var isBack = !MachinePhases.IsChanging(report.Status.Phase) && proof.HealthProblem() is null;
+        Write(await FollowAsync(request, spec, node, report.Status, key, cancellationToken), report.Status);
+
+        // A node that was between two revisions needs the reboot's grant to end before it can go on and become healthy.
+        var isWell = proof.HealthProblem() is null || node is { IsCommitted: false, Etcd.IsHealthyVoter: true };
+        var isBack = !MachinePhases.IsChanging(report.Status.Phase) && isWell;
         var status = report.Status with { Rebooted = isBack ? report.Status.Rebooted : _status?.Rebooted };
         return _unreadable is { } id && id == spec?.PoolMachine?.Id
             ? status with
@@ -111,31 +124,84 @@ internal sealed class MachineKeeper(
             : status;
     }
 
-    private MachineRequest Follow(MachineRequest request, ControlPlaneNodeSpec spec, NodeObservation node, SealingKey key)
+    /// <summary>Takes the spec's configuration and reboot into the request, and renews or withdraws their approvals.</summary>
+    /// <param name="spec">Null while the API has not answered.</param>
+    /// <param name="node">Null while the node has not been observed.</param>
+    /// <param name="done">The service's last report; null if there is none.</param>
+    private async Task<MachineRequest> FollowAsync(
+        MachineRequest request,
+        ControlPlaneNodeSpec? spec,
+        NodeObservation? node,
+        MachineStatus? done,
+        SealingKey key,
+        CancellationToken cancellationToken
+    )
     {
-        // A configuration sealed to another key was for the machine before a restore. The operator will seal it again.
-        if (
-            spec.PoolMachine is { } given
-            && given.Id != request.Configuration.Id
-            && MachineApproval.MayConfigure(spec, node)
-            && (given.SealedTo is null || given.SealedTo == key.PublicKey.Urn)
-        )
+        var next = request with
         {
-            var configuration = MachineConfiguration.Open(given, key, identity);
-            _unreadable = configuration is null ? given.Id : null;
-            request = request with { Configuration = configuration ?? request.Configuration };
+            Reboot = spec is null || spec.Reboot?.Id == request.Reboot ? request.Reboot : null,
+            RebootApprovedAt = MachineRequest.NotApproved,
+            ConfigurationApprovedAt = MachineRequest.NotApproved,
+        };
+        if (spec is null || node is null)
+            return next;
+
+        // A configuration sealed to another key was for the machine before a restore. The operator will seal it again.
+        if (spec.PoolMachine is { } given && (given.SealedTo is null || given.SealedTo == key.PublicKey.Urn))
+        {
+            var isKnown = given.Id == request.Configuration.Id;
+            if (
+                given.Id != done?.Id
+                && MachineApproval.MayConfigure(spec, node)
+                && await ApprovalAsync(Disruptions.MachineTrial, given.Id, isKnown ? request.ConfigurationApprovedAt : null) is { } at
+            )
+            {
+                next = next with { ConfigurationApprovedAt = at };
+            }
+
+            // The configuration that the machine already has needs no approval. It replaces one that was taken back before it began.
+            if (!isKnown && (given.Id == done?.Id || next.ConfigurationApprovedAt != MachineRequest.NotApproved))
+            {
+                var configuration = MachineConfiguration.Open(given, key, identity);
+                _unreadable = configuration is null ? given.Id : null;
+                next = configuration is null
+                    ? next with
+                    {
+                        ConfigurationApprovedAt = MachineRequest.NotApproved,
+                    }
+                    : next with
+                    {
+                        Configuration = configuration,
+                    };
+            }
         }
 
-        return request with
+        return
+            spec.Reboot?.Id is { } reboot
+            && reboot != done?.Rebooted
+            && MachineApproval.MayReboot(spec, node)
+            && await ApprovalAsync(Disruptions.Reboot, reboot, reboot == request.Reboot ? request.RebootApprovedAt : null) is { } approved
+            ? next with
+            {
+                Reboot = reboot,
+                RebootApprovedAt = approved,
+            }
+            : next;
+
+        async Task<DateTimeOffset?> ApprovalAsync(string operation, string id, DateTimeOffset? last)
         {
-            Reboot = spec.Reboot?.Id == request.Reboot || MachineApproval.MayReboot(spec, node) ? spec.Reboot?.Id : null,
-        };
+            // The time is taken before the check, so that the approval never outlasts the grant.
+            var now = time.GetUtcNow();
+            return last <= now && now - last < Reapproval ? last
+                : await gate.ObjectionAsync(new(operation, id, StopsEtcd: true), node.Settings.AllowOutage, cancellationToken) is null ? now
+                : null;
+        }
     }
 
     /// <summary>
     /// Writes the request file for the machine service. When nothing is requested or left to undo, deletes it, which ends the service.
     /// </summary>
-    private void Write(MachineRequest request, MachineStatus status)
+    private void Write(MachineRequest request, MachineStatus? status)
     {
         var isIdle =
             request is { Configuration.Id: MachineAssignment.NoneId, Reboot: null }

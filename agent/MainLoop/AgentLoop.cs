@@ -47,6 +47,7 @@ internal sealed class AgentLoop(
     /// <summary>The time limit of work that waits for the operator or for a container, or moves a database.</summary>
     private static readonly TimeSpan LongLimit = TimeSpan.FromMinutes(2);
 
+    private readonly StepGrants _grants = new(parts, logger);
     private readonly WaitClock _clock = new(time);
     private readonly CertificateSchedule _certificates = new(time);
     private int _failures;
@@ -97,7 +98,7 @@ internal sealed class AgentLoop(
     /// <returns>Whether another cluster takes over.</returns>
     private async Task<bool> FollowSpecAsync(CancellationToken cancellationToken)
     {
-        StoreDesiredState();
+        await StoreDesiredStateAsync(cancellationToken);
         if (DetectSuccessor())
             return true;
 
@@ -147,7 +148,7 @@ internal sealed class AgentLoop(
         }
 
         node = await parts.Checks.RunAsync(node, cancellationToken);
-        statusReporter.Observed(node, _step = ApplyPlan.Next(node));
+        statusReporter.Observed(node, _step = await _grants.CheckAsync(ApplyPlan.Next(node), node, cancellationToken));
         return node;
     }
 
@@ -165,7 +166,7 @@ internal sealed class AgentLoop(
             outcome,
             outcome switch
             {
-                StepOutcome.Idle => IdlePollInterval,
+                StepOutcome.Idle => _grants.IsHeldBack ? DegradedPollInterval : IdlePollInterval,
                 StepOutcome.Waiting => node.IsCommitted || node.MissingImages.Count > 0 || node.Room is not null
                     ? DegradedPollInterval
                     : BusyPollInterval,
@@ -217,23 +218,20 @@ internal sealed class AgentLoop(
     }
 
     /// <summary>Stores the desired state from the API on disk, so that it is available while the API is not.</summary>
-    private void StoreDesiredState()
+    private async Task StoreDesiredStateAsync(CancellationToken cancellationToken)
     {
         var spec = api.Node?.Spec;
         var cluster = api.ControlPlane?.Status?.Etcd;
         parts.Memory.Update(state => state.Resumed(spec));
+        if (spec is not null)
+            await _grants.FollowAsync(spec, cancellationToken);
         parts.Memory.Update(state =>
             state with
             {
-                Desired = spec is { TargetRevision: > 0 } ? spec.TargetRevision : state.Desired,
                 Highest = new[] { state.Highest, spec?.TargetRevision, state.Desired, state.LastGood, state.Failed }.Max(),
-                Retry = spec is null ? state.Retry : spec.Retry,
                 Pool = spec is null ? state.Pool : spec.Pool,
                 IsLeaving = state.IsLeaving || spec?.Leave == true,
-                Restart = RestartProgress.Follow(
-                    state.Restart,
-                    spec?.Restart is { } restart && restart.Id == spec.AllowedRestart ? restart : null
-                ),
+                Restart = spec is null ? state.Restart : RestartProgress.Follow(state.Restart, spec.Restart, spec.AllowedRestart),
                 Epoch = Math.Max(state.Epoch, cluster?.Epoch ?? 0),
             }
         );

@@ -27,6 +27,8 @@ internal sealed record NodeParts
 
     public required INodeEtcd Etcd { get; init; }
 
+    public required NodeGate Gate { get; init; }
+
     public required IApiServerSlots Slots { get; init; }
 
     public required IEtcdFailover Failover { get; init; }

@@ -7,8 +7,11 @@ namespace Cpctl.Agent.Planning;
 /// <param name="MinReady">How long all components must have been healthy before a revision counts as good.</param>
 internal sealed record ApplySettings(TimeSpan VerifyTimeout, TimeSpan MinReady)
 {
+    /// <summary>spec.rollout.allowOutage.</summary>
+    public bool AllowOutage { get; init; }
+
     public static ApplySettings Default { get; } = Of(new RolloutSpec());
 
     public static ApplySettings Of(RolloutSpec rollout) =>
-        new(GoDuration.Parse(rollout.VerifyTimeout), TimeSpan.FromSeconds(rollout.MinReadySeconds));
+        new(GoDuration.Parse(rollout.VerifyTimeout), TimeSpan.FromSeconds(rollout.MinReadySeconds)) { AllowOutage = rollout.AllowOutage };
 }

@@ -197,7 +197,7 @@ internal static class EtcdSteps
     /// <summary>
     /// The pod that holds the ports and the data. Of two running containers that is the older; the newer waits in the launcher.
     /// </summary>
-    private static string? OwnerOf(NodeObservation node) =>
+    public static string? OwnerOf(NodeObservation node) =>
         node.LiveRunsOf(ComponentNames.Etcd).Where(run => run.IsRunning).MinBy(run => run.RunningSince)?.PodName;
 
     private static ApplyStep? Settling(NodeObservation node, TargetPod pod)

@@ -43,7 +43,7 @@ internal static class StatusBuilder
             Certificates = certificates,
             Keys = keys,
             KmsPlugins = node?.KmsPlugins ?? [],
-            Restarted = step is ApplyStep.Idle ? state.Restart?.DoneId : null,
+            Restarted = state.Restarted,
             RegisteredNode = state.RegisteredNode,
             RenewedCertificates = state.RenewedCertificates,
             Kubelet = node?.StartedKubelet is { } started

@@ -59,6 +59,9 @@ internal sealed record AgentState
     /// <summary>The progress of the last requested restart; null before the first.</summary>
     public RestartProgress? Restart { get; init; }
 
+    /// <summary>Id of the last requested restart after which the node was healthy again; null before the first.</summary>
+    public string? Restarted { get; init; }
+
     /// <summary>Id of the request to renew certificates that was carried out last; null before the first.</summary>
     public string? RenewedCertificates { get; init; }
 

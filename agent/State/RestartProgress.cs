@@ -16,18 +16,19 @@ internal sealed record RestartProgress(string Id, IReadOnlyList<string> Remainin
     [JsonIgnore]
     public string? DoneId => Remaining.Count == 0 ? Id : null;
 
-    /// <summary>Starts tracking a new request, or keeps the progress of a known one.</summary>
-    public static RestartProgress? Follow(RestartProgress? known, RestartRequest? request) =>
-        request is null || request.Id == known?.Id
-            ? known
-            : new RestartProgress(
-                request.Id,
-                [
-                    .. StaticPod.RestartOrder.Where(component =>
-                        request.Components.Count == 0 || request.Components.Contains(component, StringComparer.Ordinal)
-                    ),
-                ]
-            );
+    /// <summary>Starts an approved request, keeps the progress of a known one, and drops the rest of a withdrawn one.</summary>
+    /// <param name="approved">spec.allowedRestart.</param>
+    public static RestartProgress? Follow(RestartProgress? known, RestartRequest? request, string? approved) =>
+        request?.Id == known?.Id ? known
+        : request is null || request.Id != approved ? (known?.Next is null ? known : null)
+        : new RestartProgress(
+            request.Id,
+            [
+                .. StaticPod.RestartOrder.Where(component =>
+                    request.Components.Count == 0 || request.Components.Contains(component, StringComparer.Ordinal)
+                ),
+            ]
+        );
 
     public RestartProgress Without(string component) => this with { Remaining = [.. Remaining.Where(other => other != component)] };
 }

@@ -104,6 +104,10 @@ internal sealed class WorkerApi : IAgentApi
 
     public Task RunAsync(CancellationToken cancellationToken) => _controlPlanes.RunAsync(cancellationToken);
 
+    /// <summary>Sends an empty status patch, whose response contains the spec.</summary>
+    public async Task<ControlPlaneNodeSpec?> ReadAssignedAsync(CancellationToken cancellationToken) =>
+        (await _client.MergePatchStatusAsync(ResourceTypes.ControlPlaneNodes, null, _node.Name, [], cancellationToken)).Spec;
+
     public Task<Revision> GetRevisionAsync(long number, CancellationToken cancellationToken) =>
         _latest is { } latest && latest.Number == number
             ? Task.FromResult(latest)

@@ -190,14 +190,7 @@ internal sealed class LeaderControllers(
                 )
             ),
             Owned(
-                new RolloutController(
-                    client,
-                    caches,
-                    new ClusterObserver(pool).ObserveAsync,
-                    progress,
-                    time,
-                    loggers.CreateLogger<RolloutController>()
-                )
+                new RolloutController(client, caches, new EtcdGateStore(pool), progress, time, loggers.CreateLogger<RolloutController>())
             ),
             Owned(
                 new ControlPlaneStatusController(

@@ -1,4 +1,5 @@
 using System.Globalization;
+using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Contract.Status;
 using Cpctl.Api.Contract.Text;
 using Cpctl.Cli.Terminal;
@@ -34,6 +35,7 @@ internal static class StatusTable
             output.WriteLine($"virtual address: on {holder.Name}");
         if (report.Rotation is { } rotation)
             output.WriteLine($"rotation: {RotationPreconditions.Text(rotation)}");
+        WriteGate(output, report.Gate);
         WriteConditions(output, report);
         WriteNodes(output, report);
         WriteMembers(output, report);
@@ -43,6 +45,19 @@ internal static class StatusTable
         cluster.Version is null || cluster.Version == cluster.WantedVersion
             ? cluster.WantedVersion ?? "-"
             : $"{cluster.Version} (wanted {cluster.WantedVersion})";
+
+    private static void WriteGate(TerminalWriter output, GateStatus? gate)
+    {
+        if (gate is null)
+            return;
+        var since = gate.Holder?.Since is { } time ? $", since {ReadableTime.Minutes(time)}" : "";
+        if (gate.Holder is { } holder)
+            output.WriteLine($"gate: {holder.Node} holds the grant for {holder.Reason}{since}");
+        else
+            output.WriteLine("gate: nobody holds the grant");
+        foreach (var waiting in gate.Waiting)
+            output.WriteLine($"  - {waiting.Node} waits with {waiting.Reason}: {waiting.WaitsFor}");
+    }
 
     private static void WriteConditions(TerminalWriter output, StatusReport report)
     {

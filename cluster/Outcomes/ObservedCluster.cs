@@ -27,8 +27,9 @@ internal sealed class ObservedCluster
         _byName = kubeNodes.ToDictionary(node => node.Metadata.Name!, StringComparer.Ordinal);
         _controlPlane = own.Select(node => node.Metadata.Name!).ToHashSet(StringComparer.Ordinal);
         _changing = states
-            .Where(node => node.Reachable && (node.IsNew || node.IsBusy || node.RestartIsAllowed || node.IsShuttingDown))
+            .Where(node => node.Reachable && (node.IsNew || node.IsBusy || node.RequestIsAllowed || node.IsShuttingDown))
             .Select(node => node.Name)
+            .Concat(controlPlane.Status?.Gate?.Holder is { } holder ? [holder.Node] : [])
             .Concat(own.Where(node => node.Spec.Leave == true).Select(node => node.Metadata.Name!))
             .ToHashSet(StringComparer.Ordinal);
         Reporting = [.. own.Where(node => states.Any(state => state.Name == node.Metadata.Name && state.IsObserved))];

@@ -141,6 +141,7 @@ public sealed partial class ControlPlaneStatusController : ControlPlaneControlle
                 status with
                 {
                     Etcd = null,
+                    Gate = null,
                     Keys = null,
                     Rotation = null,
                     Rotated = null,

@@ -65,6 +65,7 @@ public static class StatusAssessment
             Conditions = conditions,
             Nodes = summaries,
             Etcd = controlPlane.Status?.Etcd,
+            Gate = controlPlane.Status?.Gate,
             SoonestCertificateExpiry = controlPlane.Status?.SoonestCertificateExpiry ?? Soonest(summaries),
             Rotation = controlPlane.Status?.Rotation is { CompletedAt: null } rotation ? rotation : null,
         };

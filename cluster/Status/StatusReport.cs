@@ -30,6 +30,9 @@ public sealed record StatusReport
 
     public EtcdClusterStatus? Etcd { get; init; }
 
+    /// <summary>Who holds the grant to disrupt a control-plane node, and who waits; null while nothing does either.</summary>
+    public GateStatus? Gate { get; init; }
+
     public DateTimeOffset? SoonestCertificateExpiry { get; init; }
 
     /// <summary>The rotation of an authority that is under way.</summary>

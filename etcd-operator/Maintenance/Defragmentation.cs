@@ -1,3 +1,4 @@
+using Cpctl.Api.Contract.Status;
 using Cpctl.Etcd.Membership;
 using Cpctl.Etcd.Observation;
 
@@ -16,25 +17,15 @@ public static class Defragmentation
     public static int Percent(ObservedMember member) =>
         member.Status is { DbSize: > 0 } status ? (int)(ReclaimableBytes(member) * 100 / status.DbSize) : 0;
 
-    /// <summary>Why no member may be defragmented now; null when one may.</summary>
-    public static string? Obstacle(ClusterView view)
-    {
-        if (!view.IsLinearizable)
-            return $"no quorum answers: {view.Problem ?? "no member was reached"}";
-
-        if (view.Voters.FirstOrDefault(m => !m.IsHealthy) is { } unhealthy)
-            return $"{unhealthy.Info.Display} is unhealthy: {unhealthy.Problem}";
-
-        if (view.Leader is not { } leader)
-            return "the cluster has no leader at the moment";
-
-        if (view.Learners.FirstOrDefault() is { } learner)
-            return $"{learner.Info.Display} is a learner that has not been promoted yet";
-
-        return view.Voters.FirstOrDefault(m => m.LagBehind(leader) is null or > QuorumGate.MaxLag) is { } behind
-            ? $"{behind.Info.Display} is {behind.LagBehind(leader)} entries behind the leader"
-            : null;
-    }
+    /// <summary>The grant that the step needs; null if it needs none. A leader hands over only with the grant.</summary>
+    /// <param name="claimant">Distinguishes the operator from a command, so that neither takes the other's grant for its own.</param>
+    public static Claim? ClaimOf(MaintenanceStep step, ClusterView view, string claimant) =>
+        step switch
+        {
+            MaintenanceStep.Defragment defragment => new(defragment.Name, Disruptions.Defragmentation, claimant),
+            MaintenanceStep.MoveLeader move => new(view.Find(move.From)!.Info.Display, Disruptions.Defragmentation, claimant),
+            _ => null,
+        };
 
     /// <summary>The next step for the members that need defragmentation; null when <paramref name="due"/> is empty.</summary>
     public static MaintenanceStep? Next(ClusterView view, IReadOnlyCollection<ObservedMember> due, Func<ObservedMember, string> reason)

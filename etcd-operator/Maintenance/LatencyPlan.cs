@@ -65,6 +65,7 @@ internal static class LatencyPlan
     /// <summary>Whether no node is being disrupted. Disruptions choose the leader themselves, and distort the measurements.</summary>
     public static bool IsCalm(ControlPlane controlPlane, IReadOnlyList<ControlPlaneNode> nodes) =>
         controlPlane.Status?.Etcd?.Pending is null
+        && controlPlane.Status?.Gate?.Holder is null
         && nodes
             .Where(node => node.Spec.Role == NodeRoles.ControlPlane)
             .All(node =>

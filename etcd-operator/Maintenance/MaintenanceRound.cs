@@ -18,6 +18,7 @@ internal sealed class MaintenanceRound(
 {
     private readonly ClusterObserver _observer = new(pool);
     private readonly MaintenanceExecutor _executor = new(pool);
+    private readonly GateClient _gate = new(new EtcdGateStore(pool), time);
     private readonly ContentHasher _hasher = new(pool);
     private readonly LatencyWatch _latency = new(
         (member, token) => pool.At(member.Info.ClientUrl!).MetricsAsync(LatencyMeter.Prefixes, token),
@@ -56,6 +57,11 @@ internal sealed class MaintenanceRound(
                 DefragmentedTo = _defragmentedTo,
             };
             var step = MaintenancePlan.Next(view, MaintenanceRules.Of(controlPlane.Spec.Etcd), memory);
+            var claim = Defragmentation.ClaimOf(step, view, claimant: ownEndpoint);
+            var facts = GateFacts.Of(controlPlane, nodes, time.GetUtcNow());
+            if (claim is not null && await _gate.AskAsync(claim, view.ClientUrls, facts, cancellationToken) is { IsAllowed: false } refusal)
+                step = new MaintenanceStep.Wait($"the defragmentation of {claim.Node} waits: {refusal.Reason}");
+
             if (!step.IsAction)
             {
                 reporter.Idle(step);
@@ -66,7 +72,8 @@ internal sealed class MaintenanceRound(
                 step = move;
             }
 
-            await DoAsync(view, step, controlPlane, cancellationToken);
+            Task ExecuteAsync() => DoAsync(view, step, controlPlane, cancellationToken);
+            await (claim is null ? ExecuteAsync() : _gate.HoldAsync(claim, view.ClientUrls, ExecuteAsync, cancellationToken));
             return true;
         }
         catch (EtcdException e)

@@ -1,6 +1,7 @@
 using System.Globalization;
 using Cpctl.Etcd.Client;
 using Cpctl.Etcd.Consistency;
+using Cpctl.Etcd.Membership;
 using Cpctl.Etcd.Observation;
 
 namespace Cpctl.Etcd.Maintenance;
@@ -114,12 +115,10 @@ internal static class RepairPlan
     {
         var name = wrong.Info.Display;
         var reason = hasMajority ? "it holds other keys than the majority" : "you specified it as the wrong member";
-        var rest = view.Voters.Where(m => m.Id != wrong.Id).ToList();
-        var (healthy, needed) = (rest.Count(m => m.IsHealthy), ClusterView.QuorumOf(rest.Count));
-        if (rest.Count == 0 || healthy < needed)
+        if (QuorumGate.MayRemove(view, wrong.Id) is { IsAllowed: false } refusal)
         {
             return new RepairStep.Refuse(
-                $"{name} can't be removed: {healthy} of the other {rest.Count} voters are healthy, {needed} are needed",
+                refusal.Reason,
                 $"Repair the unhealthy members first; `cpctl etcd status` lists them. {DownBesideAWrongOne}"
             );
         }

@@ -40,4 +40,7 @@ public enum GateRule
 
     /// <summary>The members have yet to prepare their data for the older release.</summary>
     DowngradePending,
+
+    /// <summary>Another operation holds the grant, or is ahead in line for it.</summary>
+    GrantHeld,
 }

@@ -1,3 +1,4 @@
+using Cpctl.Api.Contract.Status;
 using Cpctl.Etcd.Observation;
 
 namespace Cpctl.Etcd.Membership;
@@ -85,18 +86,8 @@ internal static class LeavingStep
 
     private static MembershipStep Remove(ClusterView view, MembershipRequests requests, ObservedMember member, string reason)
     {
-        var rest = view.Voters.Where(m => m.Id != member.Id).ToList();
-        var healthy = rest.Count(m => m.IsHealthy);
-        var needed = ClusterView.QuorumOf(rest.Count);
-        if (rest.Count == 0 || healthy < needed)
-        {
-            return new MembershipStep.Wait(
-                rest.Count == 0
-                    ? $"{member.Info.Display} is the last voter and can't be removed ({reason})"
-                    : $"{member.Info.Display} can't be removed: "
-                        + $"{healthy} of the other {rest.Count} voters are healthy, {needed} are needed ({reason})"
-            );
-        }
+        if (QuorumGate.MayRemove(view, member.Id) is { IsAllowed: false } refusal)
+            return new MembershipStep.Wait($"{refusal.Reason} ({reason})");
 
         if (view.Leader?.Id != member.Id)
             return new MembershipStep.RemoveVoter(member.Id, member.Info.Display, reason);
@@ -108,6 +99,12 @@ internal static class LeavingStep
             ? new MembershipStep.Wait($"no other member can take over leadership from {member.Info.Display}")
             : new MembershipStep.MoveLeader(member.Id, successor.Id, reason);
     }
+
+    /// <summary>The grant that the step needs; null if it needs none. The temporary member goes before anything else can run.</summary>
+    internal static Claim? ClaimOf(MembershipStep step, ClusterView view) =>
+        step is MembershipStep.RemoveVoter remove && view.Find(remove.MemberId) is { } member && !IsBootstrap(member)
+            ? Claim.Of(member, Disruptions.Removal)
+            : null;
 
     private static bool IsBootstrap(ObservedMember member) =>
         string.Equals(member.Info.Name, MembershipRequests.BootstrapName, StringComparison.Ordinal);

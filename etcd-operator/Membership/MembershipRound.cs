@@ -26,6 +26,7 @@ internal sealed class MembershipRound
     private readonly MemberHistory _history;
     private readonly MembershipReporter _reporter;
     private readonly MembershipLimits _limits;
+    private readonly GateClient _gate;
 
     internal MembershipRound(
         IKubernetesClient client,
@@ -46,6 +47,7 @@ internal sealed class MembershipRound
         _history = new MemberHistory(time);
         _reporter = new MembershipReporter(client, events, time, logger);
         _limits = limits;
+        _gate = new GateClient(new EtcdGateStore(pool), time);
     }
 
     internal async Task<RoundOutcome> RunAsync(
@@ -93,11 +95,22 @@ internal sealed class MembershipRound
         view = view with { SetByHand = ManualEtcdChangesRule.Of(view, requests, await _downgrade.ObserveAsync(view, cancellationToken)) };
         var clock = _history.Observe(view, requests);
         var step = MembershipPlan.Next(view, requests, clock, _limits);
-        if (step is MembershipStep.AddLearner && await DifferingAsync(view, cancellationToken) is { Count: > 0 } differing)
+        if (step is MembershipStep.AddLearner)
         {
-            view = view with { Differing = differing };
+            // The comparison can take minutes, and may fail because a member went down, so the members are observed again after it.
+            var differing = await DifferingAsync(view, cancellationToken) is { Count: > 0 } found ? found : view.Differing;
+            view = (await _observer.ObserveAsync(view.ClientUrls, cancellationToken)) with
+            {
+                Differing = differing,
+                SetByHand = view.SetByHand,
+            };
             step = MembershipPlan.Next(view, requests, clock, _limits);
         }
+
+        var claim = LeavingStep.ClaimOf(step, view);
+        var facts = GateFacts.Of(controlPlane, nodes, _time.GetUtcNow());
+        if (claim is not null && await _gate.AskAsync(claim, view.ClientUrls, facts, cancellationToken) is { IsAllowed: false } refusal)
+            step = new MembershipStep.Wait($"the removal of {claim.Node} waits: {refusal.Reason}");
 
         await _reporter.StatusAsync(view, step, controlPlane, nodes, cancellationToken);
         switch (step)
@@ -109,7 +122,7 @@ internal sealed class MembershipRound
                 _reporter.Waiting(wait.Reason);
                 return RoundOutcome.Pending;
             default:
-                return await DoAsync(view, step, controlPlane, cancellationToken);
+                return await DoAsync(view, step, claim, controlPlane, cancellationToken);
         }
     }
 
@@ -145,6 +158,7 @@ internal sealed class MembershipRound
     private async Task<RoundOutcome> DoAsync(
         ClusterView view,
         MembershipStep step,
+        Claim? claim,
         ControlPlane controlPlane,
         CancellationToken cancellationToken
     )
@@ -152,7 +166,17 @@ internal sealed class MembershipRound
         try
         {
             _reporter.Starting(step);
-            await _executor.ExecuteAsync(view, step, cancellationToken);
+            Task ExecuteAsync() => _executor.ExecuteAsync(view, step, cancellationToken);
+            await (
+                claim is null
+                    ? ExecuteAsync()
+                    : _gate.HoldAsync(
+                        claim,
+                        [.. view.ClientUrls.Except(claim.MemberIn(view)!.Info.ClientUrls)],
+                        ExecuteAsync,
+                        cancellationToken
+                    )
+            );
         }
         catch (EtcdException e)
         {

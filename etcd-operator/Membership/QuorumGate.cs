@@ -3,7 +3,7 @@ using Cpctl.Etcd.Observation;
 
 namespace Cpctl.Etcd.Membership;
 
-/// <summary>Whether one etcd member may be stopped or restarted without the cluster losing writes.</summary>
+/// <summary>The quorum rules of <see cref="DisruptionGate"/>: whether etcd can do without one member.</summary>
 public static class QuorumGate
 {
     /// <summary>The maximum lag of a voter that counts as available. A slower one would have to catch up while another is down.</summary>
@@ -45,9 +45,30 @@ public static class QuorumGate
             : AmongSeveral(view, member, voters, allowOutage);
     }
 
-    private static GateDecision AmongSeveral(ClusterView view, ObservedMember member, int voters, bool allowOutage)
+    /// <summary>Whether the other voters keep a quorum among themselves after the member is removed.</summary>
+    public static GateDecision MayRemove(ClusterView view, ulong memberId)
     {
-        var others = view.Voters.Where(m => m.Id != member.Id).ToList();
+        var name = view.Find(memberId)?.Info.Display ?? MemberId.ToText(memberId);
+        var rest = view.Voters.Where(m => m.Id != memberId).ToList();
+        var (healthy, needed) = (rest.Count(m => m.IsHealthy), ClusterView.QuorumOf(rest.Count));
+        return rest.Count == 0 ? GateDecision.Refuse($"{name} is the last voter and can't be removed", GateRule.NoVoterToSpare)
+            : healthy < needed
+                ? GateDecision.Refuse(
+                    $"{name} can't be removed: {healthy} of the other {rest.Count} voters are healthy, {needed} are needed",
+                    GateRule.UnhealthyVoter
+                )
+            : GateDecision.Allow($"{healthy} of the other {rest.Count} voters are healthy");
+    }
+
+    /// <summary>Whether a member may pause for a defragmentation. The pause is short, so it needs no voter to spare.</summary>
+    public static GateDecision MayDefragment(ClusterView view) =>
+        view.IsLinearizable
+            ? Unsteady(view, [.. view.Voters]) ?? GateDecision.Allow("every voter is healthy and up to date")
+            : GateDecision.Refuse($"no quorum answers: {view.Problem ?? "no member was reached"}", GateRule.NoQuorum);
+
+    /// <summary>Refuses unless the given voters are healthy and up to date, and no member is joining.</summary>
+    private static GateDecision? Unsteady(ClusterView view, List<ObservedMember> others)
+    {
         if (others.Find(m => !m.IsHealthy) is { } unhealthy)
         {
             return GateDecision.Refuse(
@@ -67,8 +88,16 @@ public static class QuorumGate
             );
         }
 
-        if (view.Learners.FirstOrDefault() is { } learner)
-            return GateDecision.Refuse($"{learner.Info.Display} is a learner that has not been promoted yet", GateRule.LearnerPending);
+        return view.Learners.FirstOrDefault() is { } learner
+            ? GateDecision.Refuse($"{learner.Info.Display} is a learner that has not been promoted yet", GateRule.LearnerPending)
+            : null;
+    }
+
+    private static GateDecision AmongSeveral(ClusterView view, ObservedMember member, int voters, bool allowOutage)
+    {
+        var others = view.Voters.Where(m => m.Id != member.Id).ToList();
+        if (Unsteady(view, others) is { } refusal)
+            return refusal;
 
         if (view.Alarms.Count > 0)
             return GateDecision.Refuse($"alarm {view.Alarms[0].Kind} is raised", GateRule.AlarmRaised);

@@ -43,6 +43,10 @@ public sealed record ClusterView
 
     public IEnumerable<ObservedMember> Learners => Members.Where(m => m.IsLearner);
 
+    /// <summary>The client URLs of the members that have started, the healthy ones first.</summary>
+    public IReadOnlyCollection<string> ClientUrls =>
+        [.. Members.OrderByDescending(m => m.IsHealthy).Select(m => m.Info.ClientUrl).OfType<string>()];
+
     public int HealthyVoters => Voters.Count(m => m.IsHealthy);
 
     /// <summary>Votes needed to commit.</summary>

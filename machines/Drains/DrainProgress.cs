@@ -6,7 +6,8 @@ namespace Cpctl.Machines.Drains;
 public static class DrainProgress
 {
     /// <summary>Why a control-plane node waits for the operator's approval.</summary>
-    public const string Gate = "control-plane nodes go one at a time, after any rollout, and only while etcd keeps its quorum without them";
+    public const string Gate =
+        "control-plane nodes go one at a time, and only while etcd keeps its quorum without them (see `cpctl status`)";
 
     /// <summary>Describes the node's progress as a clause; null when it has neither a drain nor a pending reboot.</summary>
     public static string? Of(ControlPlaneNode node)

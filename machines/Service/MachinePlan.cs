@@ -6,13 +6,15 @@ namespace Cpctl.Machines.Service;
 
 /// <summary>
 /// Decides the machine service's next step. Invariants: a configuration stays only if the agent confirms it in time; a failed one is not
-/// retried; the machine reboots once per request, and unrequested only to revert a configuration that it has booted with. Pure.
+/// retried; the machine reboots once per request, and unrequested only to revert a configuration that it has booted with; nothing
+/// begins on an approval that is withdrawn or expired. Pure.
 /// </summary>
 internal static class MachinePlan
 {
     /// <param name="boot">The id of the current boot.</param>
     /// <param name="uptime">The time since the boot.</param>
-    public static MachineStep Next(MachineState state, MachineRequest request, string boot, TimeSpan uptime)
+    /// <param name="now">The machine's time, against which the agent's approvals expire.</param>
+    public static MachineStep Next(MachineState state, MachineRequest request, string boot, TimeSpan uptime, DateTimeOffset now)
     {
         if (state.Boot != boot)
         {
@@ -28,13 +30,27 @@ internal static class MachinePlan
 
         if (state.Phase == MachinePhases.FallingBack)
             return new MachineStep.FallBack();
-        if (!MachinePhases.IsChanging(state.Phase) && request.Reboot is { } reboot && reboot != state.Rebooted && reboot != state.Doubted)
+        if (
+            !MachinePhases.IsChanging(state.Phase)
+            && request.Reboot is { } reboot
+            && reboot != state.Rebooted
+            && reboot != state.Doubted
+            && MachineRequest.IsApproved(request.RebootApprovedAt, now)
+        )
+        {
             return new MachineStep.Reboot(reboot);
+        }
 
         // A new configuration interrupts a trial, unless the machine has rebooted for it: the node stays drained, and may reboot again,
         // only until that trial ends.
-        if (request.Configuration.Id != state.Target.Id && !state.BootedWithTarget)
+        if (
+            request.Configuration.Id != state.Target.Id
+            && !state.BootedWithTarget
+            && MachineRequest.IsApproved(request.ConfigurationApprovedAt, now)
+        )
+        {
             return new MachineStep.Begin(request.Configuration);
+        }
 
         var isConfirmed = request.Confirmed == state.Since.Ticks;
         var isOverdue = !isConfirmed && uptime - state.Since >= request.VerifyTimeout;

@@ -92,7 +92,7 @@ public sealed class MachineService
     /// <returns>Whether the next step can follow at once.</returns>
     internal async Task<bool> StepAsync(MachineRequest request, CancellationToken cancellationToken)
     {
-        var step = MachinePlan.Next(_state, request, _boot, Uptime);
+        var step = MachinePlan.Next(_state, request, _boot, Uptime, _time.GetUtcNow());
         _rebootProblem = request.Reboot is { } asked && asked == _state.Doubted ? DoubtedReboot : null;
         var next = step switch
         {

@@ -5,6 +5,7 @@ using Cpctl.Bootstrap.Host;
 using Cpctl.Bootstrap.Members;
 using Cpctl.Etcd.Client;
 using Cpctl.Etcd.Maintenance;
+using Cpctl.Etcd.Membership;
 using Cpctl.Etcd.Observation;
 
 namespace Cpctl.Recovery.Repair;
@@ -21,10 +22,11 @@ public sealed class MemberMaintenance(NodeServices services, Func<string, Task> 
     {
         using var etcd = NodeEtcdAccess.Open(services);
         var left = Named(await etcd.ObserveQuorumAsync(cancellationToken), names).Select(member => member.Id).ToHashSet();
+        var claimant = $"command {Guid.NewGuid():N}";
         while (left.Count > 0)
         {
             var view = await etcd.ObserveQuorumAsync(cancellationToken);
-            if (Defragmentation.Obstacle(view) is { } obstacle)
+            if (QuorumGate.MayDefragment(view) is { IsAllowed: false, Reason: var obstacle })
                 throw Refused("no member can be defragmented now", obstacle);
             if (dryRun)
             {
@@ -35,7 +37,11 @@ public sealed class MemberMaintenance(NodeServices services, Func<string, Task> 
             var step = Defragmentation.Next(view, [.. view.Voters.Where(member => left.Contains(member.Id))], Holes);
             if (step is null)
                 break;
-            await DoAsync(etcd, view, step, cancellationToken);
+            await new GrantedWork(new EtcdGateStore(etcd.Pool), view.ClientUrls, services.Time, tell).RunAsync(
+                Defragmentation.ClaimOf(step, view, claimant)!,
+                () => DoAsync(etcd, view, step, cancellationToken),
+                cancellationToken
+            );
             if (step is MaintenanceStep.Defragment done)
                 left.Remove(done.MemberId);
         }

@@ -1,10 +1,12 @@
 using Cpctl.Api.Contract;
+using Cpctl.Api.Contract.Status;
 using Cpctl.Api.Node;
 using Cpctl.Bootstrap.Host;
 using Cpctl.Bootstrap.Members;
 using Cpctl.Etcd.Client;
 using Cpctl.Etcd.Launch;
 using Cpctl.Etcd.Maintenance;
+using Cpctl.Etcd.Membership;
 using Cpctl.Etcd.Observation;
 
 namespace Cpctl.Recovery.Repair;
@@ -84,7 +86,7 @@ public sealed class MemberRepair(NodeServices services, Func<string, Task> tell)
                 }
 
                 journal.Append(Phase, step.Text, JournalState.Started);
-                await repair.DoAsync(view, step, cancellationToken);
+                await DoAsync(etcd, view, step, cancellationToken);
                 journal.Append(Phase, step.Text, JournalState.Done);
                 await tell($"done: {step.Text}");
                 if (step is RepairStep.Remove remove)
@@ -104,11 +106,22 @@ public sealed class MemberRepair(NodeServices services, Func<string, Task> tell)
             await Task.Delay(Poll, services.Time, cancellationToken);
 
             // Query all members of the first view, because this node's own member may be the removed one.
-            view = await observer.ObserveAsync(
-                [.. first.Members.Select(member => member.Info.ClientUrl).OfType<string>()],
-                cancellationToken
-            );
+            view = await observer.ObserveAsync(first.ClientUrls, cancellationToken);
         }
+    }
+
+    /// <summary>Executes the step; a removal runs under the gate's grant, which is read from the members that stay.</summary>
+    private Task DoAsync(NodeEtcdAccess etcd, ClusterView view, RepairStep step, CancellationToken cancellationToken)
+    {
+        Task ExecuteAsync() => new ContentRepair(etcd.Pool).DoAsync(view, step, cancellationToken);
+        return step is RepairStep.Remove remove && view.Find(remove.MemberId) is { } wrong
+            ? new GrantedWork(
+                new EtcdGateStore(etcd.Pool),
+                [.. view.ClientUrls.Except(wrong.Info.ClientUrls)],
+                services.Time,
+                tell
+            ).RunAsync(Claim.Of(wrong, Disruptions.Repair), ExecuteAsync, cancellationToken)
+            : ExecuteAsync();
     }
 
     /// <summary>
@@ -126,10 +139,7 @@ public sealed class MemberRepair(NodeServices services, Func<string, Task> tell)
         string? problem = null;
         while (services.Time.GetElapsedTime(since) < Rejoining)
         {
-            var view = await observer.ObserveAsync(
-                [.. first.Members.Select(member => member.Info.ClientUrl).OfType<string>()],
-                cancellationToken
-            );
+            var view = await observer.ObserveAsync(first.ClientUrls, cancellationToken);
             var missing = removed.Find(member =>
                 !member.PeerUrls.Any(url => view.FindByPeerUrl(url) is { IsVoter: true, IsHealthy: true })
             );

@@ -25,20 +25,4 @@ public static class MachineProgress
     /// <summary>Why the configuration failed; null when it did not.</summary>
     public static string? Failure(ControlPlaneNode node) =>
         Phase(node) is MachinePhases.Failed or MachinePhases.FallingBack ? node.Status?.Machine?.Message ?? "no reason is given" : null;
-
-    /// <summary>The ids of the pending reboot and configuration, either of which may take the machine down once approved.</summary>
-    public static IEnumerable<string> Disruptions(ControlPlaneNode node)
-    {
-        if (
-            node.Spec.Reboot is { } reboot
-            && reboot.Id != node.Status?.Machine?.Rebooted
-            && (node.Spec.Drain?.State == NodeDrain.Done || node.Spec.AllowedRestart == reboot.Id)
-        )
-        {
-            yield return reboot.Id;
-        }
-
-        if (MachinePhases.IsChanging(Phase(node)))
-            yield return Given(node);
-    }
 }

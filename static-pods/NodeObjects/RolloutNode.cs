@@ -2,7 +2,7 @@ using System.Globalization;
 using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Contract.Status;
-using Cpctl.Etcd.Client;
+using Cpctl.Etcd.Membership;
 
 namespace Cpctl.StaticPods.NodeObjects;
 
@@ -51,19 +51,21 @@ public sealed record RolloutNode
     /// <summary>Whether the node's machine is going down, although its etcd may still answer.</summary>
     public bool IsShuttingDown { get; init; }
 
+    /// <summary>Whether the node is returning to its last good revision.</summary>
+    public bool IsFallingBack { get; init; }
+
+    public bool IsLeaving { get; init; }
+
     public bool LeadsEtcd { get; init; }
 
-    /// <summary>The id of its etcd member; null while it has none.</summary>
-    public ulong? EtcdMember { get; init; }
+    /// <summary>The restart, reboot or machine configuration that is not carried out yet; null when there is none.</summary>
+    public Claim? Request { get; init; }
 
-    /// <summary>Id of a restart, reboot or machine configuration that is not carried out yet; null when there is none.</summary>
-    public string? Restart { get; init; }
+    /// <summary>Whether the operator has approved <see cref="Request"/>, so the agent may be carrying it out.</summary>
+    public bool RequestIsAllowed { get; init; }
 
-    /// <summary>Whether the operator has granted the node's pending restart, so the agent may be performing it.</summary>
-    public bool RestartIsAllowed { get; init; }
-
-    /// <summary>Whether the node's pending restart includes etcd.</summary>
-    public bool RestartStopsEtcd { get; init; }
+    /// <summary>The last restart, reboot and machine configuration that the agent has reported as finished.</summary>
+    public IReadOnlyList<(string Operation, string? Id)> Finished { get; init; } = [];
 
     /// <summary>Whether the node has never committed a revision: it is joining, and nothing depends on it yet.</summary>
     public bool IsNew => LastGood is null;
@@ -80,6 +82,10 @@ public sealed record RolloutNode
 
     /// <summary>Whether the node is already unhealthy. Such a node goes first, because it has the least to lose.</summary>
     public bool IsBroken => !Ready || Failed == Target;
+
+    /// <summary>The claim of the rollout step that brings this node to the revision.</summary>
+    public Claim RolloutTo(long revision, bool stopsEtcd) =>
+        new(Name, Disruptions.Rollout, revision.ToString(CultureInfo.InvariantCulture), stopsEtcd);
 }
 
 /// <summary>Reads nodes as rollouts and status see them.</summary>
@@ -104,7 +110,7 @@ public static class NodeReader
         var member = controlPlane.Status?.Etcd?.Members.FirstOrDefault(m => m.Name == name);
         var kubeletRuns = status.Components.FirstOrDefault(component => component.Name == ComponentNames.Kubelet)?.Ready ?? true;
         var isStale = AgentLiveness.DiagnosticsOf(node) is { } diagnostics && AgentLiveness.IsStale(diagnostics);
-        var restart = Disruptions(node).OrderByDescending(one => one.Id == node.Spec.AllowedRestart).FirstOrDefault();
+        var request = Requests(node).OrderByDescending(one => one.Id == node.Spec.AllowedRestart).FirstOrDefault();
         return new RolloutNode
         {
             Name = name,
@@ -121,32 +127,46 @@ public static class NodeReader
             Reachable = !AgentLiveness.IsSilent(node, now),
             SawTarget = SawTarget(node),
             IsShuttingDown = AgentPhases.IsShuttingDown(status.Phase),
-            Restart = restart.Id,
-            RestartIsAllowed = restart.Id is not null && restart.Id == node.Spec.AllowedRestart,
-            RestartStopsEtcd = restart.StopsEtcd,
+            IsFallingBack = status.Phase == AgentPhases.FallingBack,
+            IsLeaving = node.Spec.Leave == true,
+            Request = request,
+            RequestIsAllowed = request is not null && request.Id == node.Spec.AllowedRestart,
+            Finished =
+            [
+                (Disruptions.Restart, status.Restarted),
+                (Disruptions.Reboot, status.Machine?.Rebooted),
+                (Disruptions.MachineTrial, status.Machine is { } machine && !MachinePhases.IsChanging(machine.Phase) ? machine.Id : null),
+            ],
             LeadsEtcd = member is { IsLeader: true },
-            EtcdMember = MemberId.TryParse(status.Etcd?.MemberId ?? member?.Id, out var id) ? id : null,
         };
     }
 
     /// <summary>
     /// Lists the node's pending restarts and machine changes. A machine configuration may stop etcd, just as a reboot does.
     /// </summary>
-    private static IEnumerable<(string? Id, bool StopsEtcd)> Disruptions(ControlPlaneNode node)
+    private static IEnumerable<Claim> Requests(ControlPlaneNode node)
     {
-        if (node.Spec.Leave == true)
+        var (name, spec) = (node.Metadata.Name!, node.Spec);
+        if (spec.Leave == true)
             yield break;
 
-        if (node.Spec.Restart is { } restart && restart.Id != node.Status?.Restarted)
+        if (spec.Restart is { } restart && restart.Id != node.Status?.Restarted)
         {
-            yield return (
-                restart.Id,
-                restart.Components.Count == 0 || restart.Components.Contains(ComponentNames.Etcd, StringComparer.Ordinal)
-            );
+            var stopsEtcd = restart.Components.Count == 0 || restart.Components.Contains(ComponentNames.Etcd, StringComparer.Ordinal);
+            yield return new(name, Disruptions.Restart, restart.Id, stopsEtcd);
         }
 
-        foreach (var id in MachineProgress.Disruptions(node))
-            yield return (id, true);
+        if (
+            spec.Reboot is { } reboot
+            && reboot.Id != node.Status?.Machine?.Rebooted
+            && (spec.Drain?.State == NodeDrain.Done || spec.AllowedRestart == reboot.Id)
+        )
+        {
+            yield return new(name, Disruptions.Reboot, reboot.Id);
+        }
+
+        if (MachinePhases.IsChanging(MachineProgress.Phase(node)))
+            yield return new(name, Disruptions.MachineTrial, MachineProgress.Given(node));
     }
 
     private static bool SawTarget(ControlPlaneNode node)

@@ -1,3 +1,4 @@
+using System.Text.Json;
 using System.Text.Json.Nodes;
 using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
@@ -5,6 +6,7 @@ using Cpctl.Api.Contract.Text;
 using Cpctl.Api.Kubernetes;
 using Cpctl.Api.Kubernetes.Runtime;
 using Cpctl.Etcd.Client;
+using Cpctl.Etcd.Membership;
 using Cpctl.Etcd.Observation;
 using Cpctl.StaticPods.Caches;
 using Cpctl.StaticPods.NodeObjects;
@@ -15,27 +17,33 @@ using Microsoft.Extensions.Logging;
 namespace Cpctl.StaticPods.Rollouts;
 
 /// <summary>
-/// Moves nodes to the latest revision, one at a time, as <see cref="RolloutPlan"/> decides. Runs in the operator that leads.
+/// Hands rollout steps, restarts, reboots and machine trials to the control-plane nodes, as <see cref="GatePlan"/> decides, and publishes
+/// the state of the gate. Runs in the operator that leads.
 /// </summary>
 public sealed partial class RolloutController : ControlPlaneController
 {
     /// <summary>The poll interval: etcd's health and expiring heartbeats produce no watch events.</summary>
     private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(3);
 
+    /// <summary>The pause before a decision that could not be stored is made again.</summary>
+    private static readonly TimeSpan RetryInterval = TimeSpan.FromSeconds(1);
+
+    /// <summary>What an agent's work may take beside spec.rollout.verifyTimeout: pulls, packages, a boot and a fall-back.</summary>
+    private static readonly TimeSpan HoldMargin = TimeSpan.FromMinutes(5);
+
     private readonly IKubernetesClient _client;
     private readonly Informer<ControlPlaneNode> _nodes;
     private readonly RevisionStore _revisions;
-    private readonly ObserveEtcd _observeEtcd;
+    private readonly GateClient _gate;
     private readonly RolloutProgress _progress;
     private readonly TimeProvider _time;
     private readonly ILogger _logger;
-    private string? _restart;
 
     /// <summary>Creates the controller. The caller runs the caches.</summary>
     public RolloutController(
         IKubernetesClient client,
         ClusterCaches caches,
-        ObserveEtcd observeEtcd,
+        IGateStore gate,
         RolloutProgress progress,
         TimeProvider time,
         ILogger<RolloutController> logger
@@ -45,7 +53,7 @@ public sealed partial class RolloutController : ControlPlaneController
         _client = client;
         _nodes = caches.Nodes;
         _revisions = caches.Revisions;
-        _observeEtcd = observeEtcd;
+        _gate = new GateClient(gate, time);
         _progress = progress;
         _time = time;
         _logger = logger;
@@ -56,99 +64,104 @@ public sealed partial class RolloutController : ControlPlaneController
 
     protected override async Task<ReconcileResult> ReconcileAsync(ControlPlane controlPlane, CancellationToken cancellationToken)
     {
-        var step = await DecideAsync(controlPlane, _nodes.List(), cancellationToken);
-        if (step is RolloutStep.SetTarget)
+        var nodes = _nodes.List();
+        var state = State(controlPlane, nodes);
+        var endpoints = Endpoints(controlPlane, nodes);
+
+        // Nothing can be disrupted before the first node has committed its first revision.
+        var reading = state.Nodes.All(node => node.IsNew) ? GateReading.Empty : await _gate.ReadAsync(endpoints, cancellationToken);
+        var gate = state.Gate with { Record = reading.Record };
+        var usesGate = GatePlan.IsNeeded(state with { Gate = gate });
+        if (usesGate)
+            gate = await _gate.ObserveAsync(reading, endpoints, GateFacts.Of(controlPlane, nodes, _time.GetUtcNow()), cancellationToken);
+
+        var turn = GatePlan.Next(state with { Gate = gate });
+        if (turn.ChangesNodes)
         {
             // The cache may not reflect this controller's last write, so decide again from live objects before acting.
-            var current = await _client.ListAllAsync(ResourceTypes.ControlPlaneNodes, null, null, cancellationToken);
-            step = await DecideAsync(controlPlane, current, cancellationToken);
-            if (step is RolloutStep.SetTarget target)
-                await SetTargetAsync(current.Single(node => node.Metadata.Name == target.Node), target, cancellationToken);
+            nodes = await ListNodesAsync(cancellationToken);
+            turn = GatePlan.Next(State(controlPlane, nodes) with { Gate = gate });
         }
+
+        if (turn.Withdrawn is { } silent)
+            await AllowAsync(Named(silent), null, cancellationToken);
+
+        var problem = usesGate ? await _gate.WriteAsync(reading, gate, turn.Record, cancellationToken) : null;
+        var step =
+            turn.Step is RolloutStep.SetTarget { Claim: { } claim } && (!usesGate || problem is not null)
+                ? new RolloutStep.Wait($"{claim.Node} waits for {claim.Reason}: {problem ?? "it is next"}")
+                : turn.Step;
+        if (step is RolloutStep.SetTarget target)
+            await SetTargetAsync(Named(target.Node), target, cancellationToken);
 
         Report(step);
-        var restarts = step is not RolloutStep.SetTarget && await HandOutRestartAsync(controlPlane, cancellationToken);
-        return step is RolloutStep.Settled or RolloutStep.Paused && !restarts ? ReconcileResult.Done : ReconcileResult.After(PollInterval);
-    }
+        if (problem is not null)
+            Attempt.Fail(problem);
+        if (problem is not null || (!usesGate && !turn.Record.IsEmpty))
+            return ReconcileResult.After(RetryInterval);
 
-    /// <summary>
-    /// Grants the next restart. It shares the rollout's loop, so that a restart and a rollout step are never decided concurrently.
-    /// </summary>
-    /// <returns>Whether any requested restart is unfinished.</returns>
-    private async Task<bool> HandOutRestartAsync(ControlPlane controlPlane, CancellationToken cancellationToken)
-    {
-        if (await DecideRestartAsync(controlPlane, _nodes.List(), cancellationToken) is not { } decision)
-            return false;
-
-        if (decision.Node is not null)
+        if (turn.Approved is { } request)
         {
-            var current = await _client.ListAllAsync(ResourceTypes.ControlPlaneNodes, null, null, cancellationToken);
-            decision = await DecideRestartAsync(controlPlane, current, cancellationToken) ?? decision with { Node = null };
-            if (current.FirstOrDefault(node => node.Metadata.Name == decision.Node) is { } node)
-            {
-                var id = NodeReader.Read([node], controlPlane, _time.GetUtcNow())[0].Restart;
-                await NodePatch.SendAsync(_client, node, NodePatch.Of("allowedRestart", id, ApiJson.Default.String), cancellationToken);
-            }
+            await AllowAsync(Named(request.Node), request.Id, cancellationToken);
+            LogApproved(_logger, request.Node, request.Reason);
         }
 
-        if (_restart != decision.Reason)
-        {
-            _restart = decision.Reason;
-            LogRestart(_logger, decision.Reason);
-        }
+        await PublishAsync(controlPlane, turn.Record.ToStatus(), cancellationToken);
+        return turn is { Step: RolloutStep.Settled or RolloutStep.Paused, Record.IsEmpty: true }
+            ? ReconcileResult.Done
+            : ReconcileResult.After(PollInterval);
 
-        return true;
+        ControlPlaneNode Named(string name) => nodes.Single(node => node.Metadata.Name == name);
     }
 
-    private async Task<RestartDecision?> DecideRestartAsync(
-        ControlPlane controlPlane,
-        IReadOnlyList<ControlPlaneNode> current,
-        CancellationToken cancellationToken
-    )
+    /// <summary>Lists the live objects, with the cache's heartbeats, which are converted to this process's clock.</summary>
+    private async Task<IReadOnlyList<ControlPlaneNode>> ListNodesAsync(CancellationToken cancellationToken) =>
+        [
+            .. (await _client.ListAllAsync(ResourceTypes.ControlPlaneNodes, null, null, cancellationToken)).Select(node =>
+                node.Status is { } status && _nodes.Get(null, node.Metadata.Name!)?.Status is { } cached
+                    ? node with
+                    {
+                        Status = status with { LastHeartbeat = cached.LastHeartbeat, Diagnostics = cached.Diagnostics },
+                    }
+                    : node
+            ),
+        ];
+
+    private RolloutState State(ControlPlane controlPlane, IReadOnlyList<ControlPlaneNode> current)
     {
-        var state = State(controlPlane, current);
-        return RestartPlan.Next(
-            state.Nodes.Any(node => node is { Restart: not null, RestartIsAllowed: false, RestartStopsEtcd: true })
-                ? await WithEtcdAsync(state, controlPlane, current, cancellationToken)
-                : state
-        );
-    }
-
-    private async Task<RolloutStep> DecideAsync(
-        ControlPlane controlPlane,
-        IReadOnlyList<ControlPlaneNode> current,
-        CancellationToken cancellationToken
-    )
-    {
-        var state = State(controlPlane, current);
-        state = state with { UpdateDelay = UpdateGate.ForRollout(controlPlane, state.Done, _time.GetUtcNow()) };
-        return RolloutPlan.Next(
-            state.Outdated.Any(state.RestartsEtcd) ? await WithEtcdAsync(state, controlPlane, current, cancellationToken) : state
-        );
-    }
-
-    private RolloutState State(ControlPlane controlPlane, IReadOnlyList<ControlPlaneNode> current) =>
-        new()
+        var latest = _revisions.Latest()?.Number ?? 0;
+        var verifyTimeout = GoDuration.TryParse(controlPlane.Spec.Rollout.VerifyTimeout, out var given) ? given : HoldMargin;
+        var state = new RolloutState
         {
             Nodes = NodeReader.Read(current, controlPlane, _time.GetUtcNow()),
-            Latest = _revisions.Latest()?.Number ?? 0,
+            Latest = latest,
             HighestReferenced = RevisionNumbers.HighestReferenced(controlPlane, current),
             EtcdHashes = EtcdHashes(),
             Paused = PauseAnnotation.IsRolloutPaused(controlPlane),
-            AllowOutage = controlPlane.Spec.Rollout.AllowOutage,
+            LongestHold = verifyTimeout + HoldMargin,
         };
-
-    private async Task<RolloutState> WithEtcdAsync(
-        RolloutState state,
-        ControlPlane controlPlane,
-        IReadOnlyList<ControlPlaneNode> current,
-        CancellationToken cancellationToken
-    ) =>
-        state with
+        return state with
         {
-            Etcd = (await _observeEtcd(Endpoints(controlPlane, current), cancellationToken)).WithPublishedStatus(controlPlane.Status?.Etcd),
-            LatestEtcd = _revisions.EtcdOf(state.Latest),
+            UpdateDelay = UpdateGate.ForRollout(controlPlane, state.Done, _time.GetUtcNow()),
+            LatestEtcd = state.Outdated.Any(state.RestartsEtcd) ? _revisions.EtcdOf(latest) : null,
         };
+    }
+
+    /// <summary>Sets spec.allowedRestart, without which no agent carries out a restart, a reboot or a machine configuration.</summary>
+    private Task<ControlPlaneNode> AllowAsync(ControlPlaneNode node, string? id, CancellationToken cancellationToken) =>
+        NodePatch.SendAsync(_client, node, NodePatch.Of("allowedRestart", id, ApiJson.Default.String), cancellationToken);
+
+    private async Task PublishAsync(ControlPlane controlPlane, GateStatus? gate, CancellationToken cancellationToken)
+    {
+        var json = JsonSerializer.SerializeToNode(gate, ApiJson.Default.GateStatus!);
+        if (JsonNode.DeepEquals(json, JsonSerializer.SerializeToNode(controlPlane.Status?.Gate, ApiJson.Default.GateStatus!)))
+            return;
+
+        // A merge patch keeps a field that it does not name.
+        json?.AsObject().TryAdd("holder", null);
+        var patch = new JsonObject { ["status"] = new JsonObject { ["gate"] = json } };
+        await _client.MergePatchStatusAsync(ResourceTypes.ControlPlanes, null, ControlPlane.OnlyName, patch, cancellationToken);
+    }
 
     private Dictionary<long, string> EtcdHashes()
     {
@@ -165,6 +178,7 @@ public sealed partial class RolloutController : ControlPlaneController
     private static IReadOnlyCollection<string> Endpoints(ControlPlane controlPlane, IEnumerable<ControlPlaneNode> current) =>
         [
             .. (controlPlane.Status?.Etcd?.Members ?? [])
+                .OrderByDescending(member => member.Healthy)
                 .SelectMany(member => member.ClientURLs)
                 .Concat(
                     current
@@ -201,8 +215,8 @@ public sealed partial class RolloutController : ControlPlaneController
     [LoggerMessage(4100, LogLevel.Information, "Rollout: {Reason}")]
     private static partial void LogTarget(ILogger logger, string reason);
 
-    [LoggerMessage(4102, LogLevel.Information, "Restart: {Reason}")]
-    private static partial void LogRestart(ILogger logger, string reason);
+    [LoggerMessage(4102, LogLevel.Information, "{Node} gets the grant for {Reason}")]
+    private static partial void LogApproved(ILogger logger, string node, string reason);
 
     [LoggerMessage(4101, LogLevel.Information, "Rollout: {Reason}")]
     private static partial void LogStep(ILogger logger, string reason);

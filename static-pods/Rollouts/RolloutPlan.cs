@@ -5,8 +5,8 @@ namespace Cpctl.StaticPods.Rollouts;
 
 /// <summary>
 /// Decides the next step of a rollout. Invariants: at most one serving node is between two revisions; a revision that failed on one node is
-/// assigned to no other; deleting a revision never moves a node to an older one; an unreachable node delays only itself; etcd restarts only
-/// if <see cref="QuorumGate"/> currently allows it.
+/// assigned to no other; deleting a revision never moves a node to an older one; an unreachable node delays only itself; a node begins only
+/// if <see cref="DisruptionGate"/> currently allows it.
 /// </summary>
 internal static class RolloutPlan
 {
@@ -107,11 +107,21 @@ internal static class RolloutPlan
         RolloutStep.Wait? refusal = null;
         foreach (var node in underWay.Length > 0 ? underWay : InOrder(able))
         {
-            var gate = Gate(state, node);
-            if (gate.IsAllowed)
-                return new RolloutStep.SetTarget(node.Name, state.Latest, $"{node.Name} changes to revision {state.Latest}: {gate.Reason}");
+            var claim = node.RolloutTo(state.Latest, state.RestartsEtcd(node));
+            if (claim.StopsEtcd && state.LatestEtcd is { } release && !state.Gate.View.IsReadableBy(release))
+            {
+                return new RolloutStep.Wait(
+                    $"{node.Name} waits for revision {state.Latest}: the members have not prepared their data for etcd {release} yet",
+                    GateRule.DowngradePending
+                );
+            }
 
-            refusal ??= new($"{node.Name} waits for revision {state.Latest}: {gate.Reason}", gate.Rule);
+            var gate = DisruptionGate.Decide(state.Gate, claim);
+            var reason = $"{node.Name} changes to revision {state.Latest}: {gate.Reason}";
+            if (gate.IsAllowed)
+                return new RolloutStep.SetTarget(node.Name, state.Latest, reason) { Claim = claim };
+
+            refusal ??= new($"{node.Name} waits for revision {state.Latest}: {gate.Reason}", gate.Rule) { Claim = claim };
         }
 
         return refusal!;
@@ -119,42 +129,6 @@ internal static class RolloutPlan
 
     private static IEnumerable<RolloutNode> InOrder(IEnumerable<RolloutNode> nodes) =>
         nodes.OrderByDescending(node => node.IsBroken).ThenBy(node => node.LeadsEtcd).ThenBy(node => node.Name, StringComparer.Ordinal);
-
-    private static GateDecision Gate(RolloutState state, RolloutNode node)
-    {
-        if (!state.RestartsEtcd(node))
-            return GateDecision.Allow("etcd does not restart");
-
-        if (
-            state.Nodes.FirstOrDefault(other => other.Name != node.Name && other is { RestartIsAllowed: true, RestartStopsEtcd: true }) is
-            { } restarting
-        )
-        {
-            return GateDecision.Refuse($"etcd on {restarting.Name} restarts on request");
-        }
-
-        return state is { Etcd: { } etcd, LatestEtcd: { } release } && !etcd.IsReadableBy(release)
-            ? GateDecision.Refuse($"the members have not prepared their data for etcd {release} yet", GateRule.DowngradePending)
-            : MayRestart(state, node);
-    }
-
-    /// <summary>Decides from the members' state whether the node's etcd may restart.</summary>
-    internal static GateDecision MayRestart(RolloutState state, RolloutNode node)
-    {
-        if (
-            state.Nodes.FirstOrDefault(other => other.Name != node.Name && other is { IsShuttingDown: true, Reachable: true }) is
-            { } leaving
-        )
-        {
-            return GateDecision.Refuse($"{leaving.Name} is shutting down");
-        }
-
-        if (state.Etcd is not { } etcd)
-            return GateDecision.Refuse("etcd has not been checked yet");
-
-        var member = node.EtcdMember ?? etcd.Members.FirstOrDefault(member => member.Info.Name == node.Name)?.Id;
-        return member is { } id ? QuorumGate.MayRestart(etcd, id, state.AllowOutage) : GateDecision.Allow("it has no etcd member");
-    }
 
     private static string Unable(IEnumerable<RolloutNode> nodes) =>
         string.Join(
@@ -172,6 +146,9 @@ internal static class RolloutPlan
 /// <summary>What a rollout does next; the reason is shown to users.</summary>
 public abstract record RolloutStep(string Reason)
 {
+    /// <summary>The grant that the step takes or waits for; null if it needs none.</summary>
+    public Claim? Claim { get; init; }
+
     /// <summary>Every node runs the latest revision.</summary>
     public sealed record Settled() : RolloutStep("every node runs the latest revision");
 
@@ -180,7 +157,7 @@ public abstract record RolloutStep(string Reason)
 
     /// <summary>Do nothing for now.</summary>
     /// <param name="Reason">A human-readable clause.</param>
-    /// <param name="Refusal">The rule that refused, if the quorum gate is the cause.</param>
+    /// <param name="Refusal">The rule that refused, if the gate is the cause.</param>
     public sealed record Wait(string Reason, GateRule Refusal = GateRule.None) : RolloutStep(Reason);
 
     /// <summary>Do nothing until the user resumes the rollout, or until an automatic update may continue.</summary>

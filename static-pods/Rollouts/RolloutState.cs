@@ -1,4 +1,5 @@
 using Cpctl.Api.Contract.Resources;
+using Cpctl.Etcd.Membership;
 using Cpctl.Etcd.Observation;
 using Cpctl.StaticPods.NodeObjects;
 
@@ -21,7 +22,7 @@ internal sealed record RolloutState
     /// <summary>For each revision that still exists the hash of its etcd component: where it differs, etcd restarts.</summary>
     public required IReadOnlyDictionary<long, string> EtcdHashes { get; init; }
 
-    /// <summary>The newest revision's etcd version; set together with <see cref="Etcd"/>.</summary>
+    /// <summary>The newest revision's etcd version; null if the rollout restarts no etcd.</summary>
     public ReleaseVersion? LatestEtcd { get; init; }
 
     public bool Paused { get; init; }
@@ -32,10 +33,11 @@ internal sealed record RolloutState
     /// <summary>How many nodes have committed the latest revision.</summary>
     public int Done => Nodes.Count(node => node.IsCommitted && node.Target == Latest);
 
-    public bool AllowOutage { get; init; }
+    /// <summary>The gate's record, and the etcd members as they were observed after it was read.</summary>
+    public GateState Gate { get; init; } = new(new GateRecord(), ClusterView.Unknown("etcd has not been checked yet"), default);
 
-    /// <summary>The etcd members as just observed; null if they were not queried because no node's etcd is affected.</summary>
-    public ClusterView? Etcd { get; init; }
+    /// <summary>How long an agent's work may keep the grant while other work waits.</summary>
+    public TimeSpan LongestHold { get; init; } = TimeSpan.MaxValue;
 
     /// <summary>Whether the latest revision restarts the node's etcd. Unknown revisions count as different.</summary>
     public bool RestartsEtcd(RolloutNode node) =>

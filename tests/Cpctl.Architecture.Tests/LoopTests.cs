@@ -35,6 +35,7 @@ public sealed partial class LoopTests
         "agent/Scraping/ConnectionPlaces.cs",
         "agent/Scraping/ScrapeServer.cs",
         "cluster/Nodes/Requests/EvictionWatch.cs",
+        "etcd-operator/Membership/GateClient.cs",
     ];
 
     [Fact]

@@ -1844,6 +1844,41 @@ spec:
                     items:
                       type: string
                       description: One socket.
+              gate:
+                type: object
+                description: Who holds the grant to disrupt a control-plane node, and who waits. Absent while nothing does either.
+                properties:
+                  holder:
+                    type: object
+                    description: The operation that holds the grant.
+                    properties: &gateEntry
+                      node:
+                        type: string
+                        description: The node that the operation disrupts.
+                      operation:
+                        type: string
+                        description: Rollout, Restart, Reboot, MachineTrial, Defragmentation, Removal, Repair or Restore.
+                      reason:
+                        type: string
+                        description: What the node is disrupted for.
+                      since:
+                        type: string
+                        format: date-time
+                        description: When the operation got the grant, or began to wait.
+                      expiresAt:
+                        type: string
+                        format: date-time
+                        description: When the grant expires unless it is renewed.
+                      waitsFor:
+                        type: string
+                        description: Why the operation waits.
+                  waiting:
+                    type: array
+                    description: The operations that wait for the grant.
+                    items:
+                      type: object
+                      description: One operation that waits.
+                      properties: *gateEntry
               rotation:
                 type: object
                 description: The current or last rotation of a key.

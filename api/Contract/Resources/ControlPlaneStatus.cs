@@ -47,6 +47,9 @@ public sealed record ControlPlaneStatus
 
     public EtcdClusterStatus? Etcd { get; set; }
 
+    /// <summary>Who holds the grant to disrupt a control-plane node, and who waits; null while nothing does either.</summary>
+    public GateStatus? Gate { get; set; }
+
     public DateTimeOffset? SoonestCertificateExpiry { get; set; }
 
     /// <summary>The keys that are published to the nodes; null until one is rotated.</summary>

@@ -49,7 +49,7 @@ public sealed class NodeRestart(IKubernetesClient api, TimeProvider time, TextWr
     private static string? Missing(ControlPlaneNode? node, string name, string id)
     {
         if (node?.Spec.Restart?.Id == id && node.Spec.AllowedRestart != id)
-            return "the operator restarts one node at a time, and etcd only while the other members have a quorum";
+            return "the operator restarts one node at a time, and etcd only while the other members have a quorum (see `cpctl status`)";
         return node?.Status?.Restarted == id
             ? null
             : node?.Status?.Components.Select(part => part.Message).FirstOrDefault(text => text is not null)

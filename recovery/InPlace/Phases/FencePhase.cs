@@ -1,11 +1,13 @@
 using System.Globalization;
 using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Configuration;
+using Cpctl.Api.Contract.Status;
 using Cpctl.Api.Node;
 using Cpctl.Bootstrap.Sequence;
 using Cpctl.Etcd.Client;
 using Cpctl.Etcd.Membership;
 using Cpctl.Recovery.Quorum;
+using Cpctl.Recovery.Repair;
 
 namespace Cpctl.Recovery.InPlace.Phases;
 
@@ -31,13 +33,11 @@ internal sealed class FencePhase(RecoveryWork recovery, EtcdMemberPool pool) : I
         var stop = new ComponentStop(recovery);
         if (!File.Exists(recovery.Files.Present))
         {
-            // Stop these first, because they would add members and manifests back.
-            await stop.RunAsync([ComponentNames.Agent, ComponentNames.Operator], progress, cancellationToken);
-            await CloseAsync(progress, cancellationToken);
-            await stop.RunAsync([ComponentNames.ApiServer], progress, cancellationToken);
-
-            // Fence again: another node's operator may have added a member in the meantime.
-            await CloseAsync(progress, cancellationToken);
+            await new GrantedWork(new EtcdGateStore(pool), [_own], recovery.Time, Report).RunAsync(
+                new Claim(recovery.Node.Name, Disruptions.Restore, MemberId.ToText(recovery.Member.ClusterId)),
+                () => ShrinkAsync(stop, progress, cancellationToken),
+                cancellationToken
+            );
             var present = await ReadAsync(cancellationToken);
             NodeDirectory.Ensure(recovery.Paths.RecoveryDirectory, FileModes.SecretDirectory);
             present.Save(recovery.Files.Present);
@@ -50,6 +50,23 @@ internal sealed class FencePhase(RecoveryWork recovery, EtcdMemberPool pool) : I
         }
 
         await stop.RunAsync(StoppedManifests.Order, progress, cancellationToken);
+
+        Task Report(string text)
+        {
+            progress.Report(text);
+            return Task.CompletedTask;
+        }
+    }
+
+    private async Task ShrinkAsync(ComponentStop stop, IPhaseProgress progress, CancellationToken cancellationToken)
+    {
+        // Stop these first, because they would add members and manifests back.
+        await stop.RunAsync([ComponentNames.Agent, ComponentNames.Operator], progress, cancellationToken);
+        await CloseAsync(progress, cancellationToken);
+        await stop.RunAsync([ComponentNames.ApiServer], progress, cancellationToken);
+
+        // Fence again: another node's operator may have added a member in the meantime.
+        await CloseAsync(progress, cancellationToken);
     }
 
     private async Task<PresentState> ReadAsync(CancellationToken cancellationToken)

@@ -54,6 +54,33 @@ public sealed class StatusTableTests
     }
 
     [Fact]
+    public void Write_GrantIsHeld_NamesTheHolderAndWhoWaits()
+    {
+        using var output = new StringWriter();
+        var cluster = ReportedControlPlane();
+        cluster.Status!.Gate = new()
+        {
+            Holder = new() { Node = "cp2", Reason = "a reboot" },
+            Waiting =
+            [
+                new()
+                {
+                    Node = "cp1",
+                    Reason = "revision 5",
+                    WaitsFor = "cp2 is first",
+                },
+            ],
+        };
+        using var terminal = new TerminalWriter(output);
+        StatusTable.Write(terminal, StatusAssessment.OfCluster(cluster, [ReportedCluster.Node("cp1")], Now));
+        Assert.Contains(
+            "gate: cp2 holds the grant for a reboot\n  - cp1 waits with revision 5: cp2 is first\n",
+            output.ToString(),
+            StringComparison.Ordinal
+        );
+    }
+
+    [Fact]
     public void Write_EditWithoutRevision_SaysThatTheRestIsAboutTheOneBefore()
     {
         using var output = new StringWriter();

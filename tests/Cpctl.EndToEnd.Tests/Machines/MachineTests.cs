@@ -56,6 +56,10 @@ public sealed class MachineTests(SharedCluster cluster)
         await node.BashAsync("test ! -e /run/before-the-reboot && systemctl is-active shipper");
         await node.BashAsync("grep -q 'stop kube-apiserver for the shutdown' /var/lib/cpctl/journal/agent.jsonl");
 
+        await Eventually.HoldsAsync("the reboot's grant is released", TimeSpan.FromMinutes(1), async () =>
+            (await first.GetAsync("controlplanes", "cluster"))["status"]?["gate"]?.ToJsonString()
+        );
+
         await pool.RemoveAsync(node);
 
         await Eventually.HoldsAsync("the machine service has nothing left to do", TimeSpan.FromMinutes(3), async () =>

@@ -1,4 +1,5 @@
 using Cpctl.Etcd.Client;
+using Cpctl.Etcd.Membership;
 using Cpctl.Etcd.Observation;
 using Cpctl.StaticPods.NodeObjects;
 using Cpctl.StaticPods.Rollouts;
@@ -27,7 +28,6 @@ internal static class Rollout
             Ready = ready,
             Reachable = reachable,
             SawTarget = true,
-            EtcdMember = (ulong)number,
         };
 
     public static RolloutNode New(int number, long target, long? failed = null, bool reachable = true) =>
@@ -51,6 +51,9 @@ internal static class Rollout
             EtcdHashes = Hashes,
         };
 
+    /// <summary>A gate that nobody holds, with members that are up or down.</summary>
+    public static GateState FreeGate(params bool[] healthy) => new(new GateRecord(), Members(healthy), default);
+
     public static ClusterView Members(params bool[] healthy) =>
         new()
         {
@@ -59,11 +62,16 @@ internal static class Rollout
             Members = [.. healthy.Select((up, i) => Member((ulong)i + 1, up))],
         };
 
-    private static ObservedMember Member(ulong id, bool healthy)
+    public static ObservedMember Member(ulong id, bool healthy, ulong leader = 1)
     {
         var info = new MemberInfo(id, $"cp{id}", [$"https://10.0.0.{id}:2380"], [$"https://10.0.0.{id}:2379"], false);
         return healthy
-            ? new(info, new MemberStatus(7, id, "3.5.30", 1, 1, 1, 3, 5000, 5000, false, 10, []), ServesQuorumReads: true, Problem: null)
+            ? new(
+                info,
+                new MemberStatus(7, id, "3.5.30", 1, 1, leader, 3, 5000, 5000, false, 10, []),
+                ServesQuorumReads: true,
+                Problem: null
+            )
             : new(info, null, ServesQuorumReads: false, "connection refused");
     }
 }

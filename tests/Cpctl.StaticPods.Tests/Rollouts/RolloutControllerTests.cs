@@ -110,10 +110,43 @@ public class RolloutControllerTests
         await _cluster.ReconcileRolloutAsync();
         Assert.Equal(["5", null, null], names.Select(name => _cluster.Node(name).Spec.AllowedRestart));
 
+        var gate = _cluster.ControlPlane.Status!.Gate!;
+        Assert.Equal(("cp1", "Restart"), (gate.Holder!.Node, gate.Holder.Operation));
+        Assert.Equal(("cp2", "cp1 holds the grant for a requested restart"), (Assert.Single(gate.Waiting).Node, gate.Waiting[0].WaitsFor));
+
         var first = _cluster.Node("cp1");
         _cluster.Kubernetes.Put(ResourceTypes.ControlPlaneNodes, first with { Status = first.Status! with { Restarted = "5" } });
         await _cluster.ReconcileRolloutAsync();
         Assert.Equal(["5", "5", null], names.Select(name => _cluster.Node(name).Spec.AllowedRestart));
+    }
+
+    [Fact]
+    public async Task Reconcile_GrantCannotBeWritten_TellsNoNode()
+    {
+        await TwoRevisionsAsync();
+        _cluster.PutNode("cp1", target: 1, runs: 1);
+        (_cluster.Etcd, _cluster.Gate.RefusesWrites) = (Rollout.Members(true), true);
+
+        await _cluster.ReconcileRolloutAsync();
+
+        Assert.Equal(1, _cluster.Node("cp1").Spec.TargetRevision);
+        Assert.Contains("the grant can't be written", _cluster.Progress.Step!.Reason, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Reconcile_CommandHoldsAndReleasesTheGrant_StatusFollows()
+    {
+        await _cluster.ReconcileRevisionsAsync();
+        _cluster.PutNode("cp1", target: 1, runs: 1);
+        _cluster.Etcd = Rollout.Members(true);
+
+        _cluster.Gate.Grant(new("cp1", "Defragmentation", "command"));
+        await _cluster.ReconcileRolloutAsync();
+        Assert.Equal("a defragmentation", _cluster.ControlPlane.Status!.Gate!.Holder!.Reason);
+
+        _cluster.Gate.Record = new();
+        await _cluster.ReconcileRolloutAsync();
+        Assert.Null(_cluster.ControlPlane.Status!.Gate);
     }
 
     private async Task TwoRevisionsAsync()

@@ -118,7 +118,7 @@ internal sealed class RolloutModel
         {
             Paused = _paused,
             EtcdHashes = _etcdHashes,
-            Etcd = Rollout.Members([.. _nodes.Select(node => !(node.IsBusy && node.Reachable))]),
+            Gate = Rollout.FreeGate([.. _nodes.Select(node => !(node.IsBusy && node.Reachable))]),
         };
         Last = RolloutPlan.Next(state);
         if (Last is not RolloutStep.SetTarget target)
@@ -139,7 +139,7 @@ internal sealed class RolloutModel
                 ? $"{target}: the revision failed elsewhere"
             : state.Paused ? $"{target}: the rollout is paused"
             : !node.CanBegin ? $"{target}: the node is silent, or has no kubelet"
-            : state.RestartsEtcd(node) && !QuorumGate.MayRestart(state.Etcd!, node.EtcdMember!.Value).IsAllowed
+            : state.RestartsEtcd(node) && !QuorumGate.MayRestart(state.Gate.View, target.Claim!.MemberIn(state.Gate.View)!.Id).IsAllowed
                 ? $"{target}: the gate is closed"
             : target.Revision != state.Latest ? $"{target}: not the latest revision"
             : null;

@@ -117,7 +117,7 @@ public class RolloutPlanTests
     [InlineData(true, true, true, "cp1")]
     [InlineData(true, false, true, "cp2")]
     public void Next_EtcdRestarts_AsTheGateAllows(bool first, bool second, bool third, string expected) =>
-        AssertSets(expected, 200, State(200, Node(1, 100), Node(2, 100), Node(3, 100)) with { Etcd = Members(first, second, third) });
+        AssertSets(expected, 200, State(200, Node(1, 100), Node(2, 100), Node(3, 100)) with { Gate = FreeGate(first, second, third) });
 
     [Fact]
     public void Next_EtcdRestartsAndNobodyLooked_Waits() =>
@@ -126,10 +126,10 @@ public class RolloutPlanTests
     [Fact]
     public void Next_TwoVoters_OnlyWithAllowOutage()
     {
-        var state = State(200, Node(1, 100), Node(2, 100)) with { Etcd = Members(true, true) };
+        var state = State(200, Node(1, 100), Node(2, 100)) with { Gate = FreeGate(true, true) };
 
         AssertWaits("allowOutage", state);
-        AssertSets("cp1", 200, state with { AllowOutage = true });
+        AssertSets("cp1", 200, state with { Gate = state.Gate with { Facts = GateFacts.None with { AllowOutage = true } } });
     }
 
     [Theory]
@@ -141,17 +141,23 @@ public class RolloutPlanTests
         var storage = new StorageState(ReleaseVersion.Parse(writtenFor), DowngradeTo: null);
         var etcd = Members(true) with { Members = [member with { Status = member.Status! with { Storage = storage } }] };
 
-        var step = RolloutPlan.Next(State(200, Node(1, 100)) with { Etcd = etcd, LatestEtcd = ReleaseVersion.Parse("3.6.13") });
+        var step = RolloutPlan.Next(
+            State(200, Node(1, 100)) with
+            {
+                Gate = FreeGate() with { View = etcd },
+                LatestEtcd = ReleaseVersion.Parse("3.6.13"),
+            }
+        );
 
         Assert.Equal(refusal, (step as RolloutStep.Wait)?.Refusal);
     }
 
     [Fact]
-    public void Next_OneVoter_AtOnce() => AssertSets("cp1", 200, State(200, Node(1, 100)) with { Etcd = Members(true) });
+    public void Next_OneVoter_AtOnce() => AssertSets("cp1", 200, State(200, Node(1, 100)) with { Gate = FreeGate(true) });
 
     [Fact]
     public void Next_EtcdUnchanged_NeedsNoGate() =>
-        AssertSets("cp1", 101, State(101, Node(1, 100), Node(2, 100)) with { Etcd = Members(true, false) });
+        AssertSets("cp1", 101, State(101, Node(1, 100), Node(2, 100)) with { Gate = FreeGate(true, false) });
 
     [Fact]
     public void Next_NewNode_GetsTheLatestGoodRevision() => AssertSets("cp3", 2, State(3, Node(1, 3, runs: 2), Node(2, 2), New(3, 0)));

@@ -60,7 +60,13 @@ internal sealed class FakeCluster
 
     public ManifestsReport? Manifests { get; set; }
 
-    public ClusterView Etcd { get; set; } = ClusterView.Unknown("nobody answered");
+    public FakeGateStore Gate { get; } = new();
+
+    public ClusterView Etcd
+    {
+        get => Gate.View;
+        set => Gate.View = value;
+    }
 
     public ControlPlane ControlPlane => Kubernetes.Get(ResourceTypes.ControlPlanes, null, "cluster");
 
@@ -164,14 +170,7 @@ internal sealed class FakeCluster
     public Task ReconcileRolloutAsync() =>
         WithAsync(async caches =>
         {
-            using var controller = new RolloutController(
-                Kubernetes,
-                caches,
-                (_, _) => Task.FromResult(Etcd),
-                Progress,
-                Time,
-                NullLogger<RolloutController>.Instance
-            );
+            using var controller = new RolloutController(Kubernetes, caches, Gate, Progress, Time, NullLogger<RolloutController>.Instance);
             await controller.ReconcileAsync(TestContext.Current.CancellationToken);
         });
 

@@ -1,7 +1,6 @@
 using Cpctl.Agent.Machine;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Contract.Status;
-using Cpctl.Etcd.Membership;
 using Cpctl.StaticPods.NodeObjects;
 using Cpctl.StaticPods.Tests.Agent.Planning;
 
@@ -41,33 +40,27 @@ public sealed class MachineApprovalTests
 
         var read = NodeReader.Read([node], new ControlPlane(), DateTimeOffset.UnixEpoch)[0];
 
-        Assert.Equal(expected, read.RestartIsAllowed ? $"{read.Restart} approved" : read.Restart);
-        Assert.Equal(expected is not null, read.RestartStopsEtcd);
+        Assert.Equal(expected, read.RequestIsAllowed ? $"{read.Request?.Id} approved" : read.Request?.Id);
+        Assert.Equal(expected is not null, read.Request is { StopsEtcd: true });
     }
 
     [Theory]
-    [InlineData(NodeRoles.ControlPlane, NodeDrain.Done, "c", true, 2, true, false)]
-    [InlineData(NodeRoles.ControlPlane, NodeDrain.Done, "r", true, 2, false, true)]
-    [InlineData(NodeRoles.ControlPlane, NodeDrain.Done, "c", false, 2, false, false)]
-    [InlineData(NodeRoles.ControlPlane, NodeDrain.Done, "r", false, 2, false, false)]
-    [InlineData(NodeRoles.Worker, NodeDrain.Done, null, false, 2, true, true)]
-    [InlineData(NodeRoles.Worker, NodeDrain.Blocked, null, false, 1, false, false)]
-    public void Agent_ActsOnlyWhenDrainedApprovedAndEtcdAgrees(
+    [InlineData(NodeRoles.ControlPlane, NodeDrain.Done, "c", 2, true, false)]
+    [InlineData(NodeRoles.ControlPlane, NodeDrain.Done, "r", 2, false, true)]
+    [InlineData(NodeRoles.ControlPlane, NodeDrain.Done, null, 2, false, false)]
+    [InlineData(NodeRoles.Worker, NodeDrain.Done, null, 2, true, true)]
+    [InlineData(NodeRoles.Worker, NodeDrain.Blocked, null, 1, false, false)]
+    public void Agent_ActsOnlyWhenDrainedAndApproved(
         string role,
         string drain,
         string? allowed,
-        bool isOpen,
         long lastGood,
         bool configures,
         bool reboots
     )
     {
         var spec = Spec(role, drain, allowed);
-        var node = Observations.Settled with
-        {
-            LastGood = lastGood,
-            Etcd = Observations.Settled.Etcd with { Gate = new GateDecision(isOpen, "") },
-        };
+        var node = Observations.Settled with { LastGood = lastGood };
 
         Assert.Equal((configures, reboots), (MachineApproval.MayConfigure(spec, node), MachineApproval.MayReboot(spec, node)));
     }

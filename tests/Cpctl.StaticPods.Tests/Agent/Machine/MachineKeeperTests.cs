@@ -1,9 +1,11 @@
+using Cpctl.Agent.Etcd;
 using Cpctl.Agent.Execution;
 using Cpctl.Agent.LocalApi;
 using Cpctl.Agent.Machine;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Kubernetes;
 using Cpctl.Cluster.Status;
+using Cpctl.Etcd.Membership;
 using Cpctl.Machines.Configuration;
 using Cpctl.Pki.Sealing;
 using Cpctl.StaticPods.Room;
@@ -12,11 +14,13 @@ using Cpctl.StaticPods.Tests.Agent.Simulated;
 using Cpctl.StaticPods.Tests.Machines.Configuration;
 using Cpctl.StaticPods.Tests.Machines.Service;
 using Cpctl.StaticPods.Tests.Rendering;
+using Cpctl.StaticPods.Tests.Rollouts;
+using Cpctl.StaticPods.Tests.Testing;
 using static Cpctl.Api.Contract.Status.MachinePhases;
 
 namespace Cpctl.StaticPods.Tests.Agent.Machine;
 
-/// <summary>A worker's agent and the machine service, through their files.</summary>
+/// <summary>An agent and the machine service, through their files.</summary>
 [Trait("Category", "Unit")]
 public sealed class MachineKeeperTests : IDisposable
 {
@@ -28,9 +32,12 @@ public sealed class MachineKeeperTests : IDisposable
     private readonly SimulatedApi _api = new();
     private readonly FakeKubernetes _server = new();
     private readonly LocalView _view;
+    private readonly FakeGateStore _etcd = new() { View = Rollout.Members(true, true, true) };
+    private readonly NodeGate _gate;
     private MachineKeeper _keeper;
     private bool _startsPods = true;
     private bool _isReady = true;
+    private bool _serviceRuns = true;
 
     public MachineKeeperTests()
     {
@@ -38,6 +45,7 @@ public sealed class MachineKeeperTests : IDisposable
         _api.Target(2);
         Spec.Role = NodeRoles.Worker;
         _view = new LocalView(_machine.Time);
+        _gate = new NodeGate("cp1", _api, new GateClient(_etcd, _machine.Time), () => []);
         _keeper = StartAgent();
     }
 
@@ -48,6 +56,7 @@ public sealed class MachineKeeperTests : IDisposable
     public void Dispose()
     {
         _key.Dispose();
+        _gate.Dispose();
         _machine.Dispose();
     }
 
@@ -116,6 +125,63 @@ public sealed class MachineKeeperTests : IDisposable
         Assert.Equal((1, "r"), (_machine.Reboots, _keeper.Status!.Rebooted));
     }
 
+    [Theory]
+    [InlineData("nothing", 1)]
+    [InlineData("cancelled", 0)]
+    [InlineData("approval withdrawn", 0)]
+    [InlineData("API lost", 0)]
+    [InlineData("another voter down", 0)]
+    [InlineData("another holder", 0)]
+    public async Task Reboot_ApprovedWhileTheServiceIsDown_HappensOnlyIfStillGranted(string meanwhile, int reboots)
+    {
+        await ApproveRebootWithoutServiceAsync();
+
+        Spec.Reboot = meanwhile == "cancelled" ? null : Spec.Reboot;
+        Spec.AllowedRestart = meanwhile == "approval withdrawn" ? null : "r";
+        _api.IsDown = meanwhile == "API lost";
+        _etcd.View = Rollout.Members(true, true, meanwhile != "another voter down");
+        if (meanwhile == "another holder")
+            _etcd.Grant(new Claim("cp2", "Reboot", "other"));
+        await RunAsync(turns: 1);
+        _serviceRuns = true;
+        await RunAsync(turns: 3);
+
+        Assert.Equal(reboots, _machine.Reboots);
+    }
+
+    [Fact]
+    public async Task Reboot_WhoseAgentDiedAfterApprovingIt_Expires()
+    {
+        await ApproveRebootWithoutServiceAsync();
+
+        _machine.Time.Advance(MachineRequest.ApprovalLifetime);
+        await _machine.AskAsync(MachineJson.Load(_machine.Paths.MachineRequestFile, MachineJson.Default.MachineRequest)!);
+
+        Assert.Equal(0, _machine.Reboots);
+    }
+
+    [Fact]
+    public async Task Configuration_TakenBackWhileTheServiceIsDown_IsNeverApplied()
+    {
+        _serviceRuns = false;
+        Give(MachineSpecs.ConfigurationOf(Plain));
+        await RunAsync(turns: 2);
+
+        Spec.PoolMachine = null;
+        _serviceRuns = true;
+
+        Assert.Equal((Applied, "own"), (await RunAsync(turns: 5), _machine.Read("/etc/motd")));
+    }
+
+    private async Task ApproveRebootWithoutServiceAsync()
+    {
+        _serviceRuns = false;
+        (Spec.Role, Spec.AllowedRestart) = (NodeRoles.ControlPlane, "r");
+        (Spec.Reboot, Spec.Drain) = (new() { Id = "r" }, new() { State = NodeDrain.Done });
+        await RunAsync(turns: 5);
+        Assert.Equal("Reboot", _etcd.Record.Holder?.Claim.Operation);
+    }
+
     private void Give(MachineConfiguration configuration) =>
         Spec.PoolMachine = configuration.Assign(_api.Node!, [], TestSpecs.Node.ClusterId);
 
@@ -129,7 +195,7 @@ public sealed class MachineKeeperTests : IDisposable
             _ => Task.FromResult<NodeRoom?>(null),
             _machine.Time
         );
-        var keeper = new MachineKeeper(_machine.Paths, TestSpecs.Node, _api, _view, proof, () => { }, _machine.Time);
+        var keeper = new MachineKeeper(_machine.Paths, TestSpecs.Node, _api, _view, proof, _gate, () => { }, _machine.Time);
         keeper.Resume();
         return keeper;
     }
@@ -144,7 +210,7 @@ public sealed class MachineKeeperTests : IDisposable
             Observe();
             await _keeper.TurnAsync(_key, TestContext.Current.CancellationToken);
             _machine.Time.Advance(TimeSpan.FromSeconds(5));
-            if (MachineJson.Load(_machine.Paths.MachineRequestFile, MachineJson.Default.MachineRequest) is not { } request)
+            if (!_serviceRuns || MachineJson.Load(_machine.Paths.MachineRequestFile, MachineJson.Default.MachineRequest) is not { } request)
                 continue;
 
             var reboots = _machine.Reboots;

@@ -43,7 +43,7 @@ public sealed class RestartStepsTests
     [Fact]
     public void Follow_ARequest_GoesThroughItOnceAndTheAgentComesLast()
     {
-        var progress = RestartProgress.Follow(null, new RestartRequest { Id = "1" })!;
+        var progress = RestartProgress.Follow(null, new RestartRequest { Id = "1" }, "1")!;
         Assert.Equal((ComponentNames.Etcd, ComponentNames.Agent), (progress.Next, progress.Remaining[^1]));
         foreach (var component in progress.Remaining)
         {
@@ -52,10 +52,10 @@ public sealed class RestartStepsTests
         }
 
         Assert.Equal("1", progress.DoneId);
-        Assert.Same(progress, RestartProgress.Follow(progress, new RestartRequest { Id = "1" }));
+        Assert.Same(progress, RestartProgress.Follow(progress, new RestartRequest { Id = "1" }, "1"));
         Assert.Equal(
             [ComponentNames.Etcd],
-            RestartProgress.Follow(progress, new RestartRequest { Id = "2", Components = [ComponentNames.Etcd] })!.Remaining
+            RestartProgress.Follow(progress, new RestartRequest { Id = "2", Components = [ComponentNames.Etcd] }, "2")!.Remaining
         );
     }
 }

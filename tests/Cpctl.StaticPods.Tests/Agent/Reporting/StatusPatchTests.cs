@@ -133,6 +133,8 @@ public sealed class StatusPatchTests
 
         public Task RunAsync(CancellationToken cancellationToken) => Task.CompletedTask;
 
+        public Task<ControlPlaneNodeSpec?> ReadAssignedAsync(CancellationToken cancellationToken) => throw refusal;
+
         public Task<Revision> GetRevisionAsync(long number, CancellationToken cancellationToken) => Task.FromException<Revision>(refusal);
 
         public Task PatchStatusAsync(JsonObject patch, CancellationToken cancellationToken) => Task.FromException(refusal);

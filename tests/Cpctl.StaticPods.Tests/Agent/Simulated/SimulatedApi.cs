@@ -30,6 +30,9 @@ internal sealed class SimulatedApi : IAgentApi
 
     public Task RunAsync(CancellationToken cancellationToken) => Task.CompletedTask;
 
+    public Task<ControlPlaneNodeSpec?> ReadAssignedAsync(CancellationToken cancellationToken) =>
+        IsDown ? throw new KubernetesTransportException("connection refused", null) : Task.FromResult(Node?.Spec);
+
     public Task<Revision> GetRevisionAsync(long number, CancellationToken cancellationToken) =>
         IsDown ? throw new KubernetesTransportException("connection refused", null) : Task.FromResult(Revisions[number]);
 

@@ -20,11 +20,13 @@ using Cpctl.Api.Node;
 using Cpctl.Api.Node.Cri;
 using Cpctl.Api.Node.Registries;
 using Cpctl.Cluster.Status;
+using Cpctl.Etcd.Membership;
 using Cpctl.Pki.Sealing;
 using Cpctl.Pki.Signers;
 using Cpctl.StaticPods.Rendering;
 using Cpctl.StaticPods.Room;
 using Cpctl.StaticPods.Tests.Rendering;
+using Cpctl.StaticPods.Tests.Testing;
 using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Cpctl.StaticPods.Tests.Agent.Simulated;
@@ -53,6 +55,8 @@ internal sealed class Simulation : IDisposable
     public SimulatedNode Node { get; }
 
     public SimulatedApi Api { get; } = new();
+
+    public FakeGateStore Gate { get; } = new() { View = Rollouts.Rollout.Members(true, true, true) };
 
     public SimulatedPreparation Preparation { get; } = new();
 
@@ -291,6 +295,7 @@ internal sealed class Simulation : IDisposable
             Cri = Node.Cri,
             Preparation = preparation,
             Etcd = Node.Etcd,
+            Gate = new NodeGate(node.Name, Api, new GateClient(Gate, Gate.Time), () => []),
             Slots = Node.Slots,
             Failover = Node.Failover,
             Leftovers = new BootstrapLeftovers(Paths, node, Node.Cri, _time),

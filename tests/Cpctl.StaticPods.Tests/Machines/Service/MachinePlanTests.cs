@@ -8,6 +8,7 @@ namespace Cpctl.StaticPods.Tests.Machines.Service;
 [Trait("Category", "Unit")]
 public sealed class MachinePlanTests
 {
+    private static readonly DateTimeOffset Now = new(2026, 1, 1, 12, 0, 0, TimeSpan.Zero);
     private static readonly TimeSpan Since = TimeSpan.FromSeconds(100);
 
     private static readonly Gen<(MachineState State, MachineRequest Request, TimeSpan Uptime)> Any = Gen.Select(
@@ -46,7 +47,7 @@ public sealed class MachinePlanTests
             {
                 var (state, request, uptime) = one;
                 var (isConfirmed, isLate) = (request.Confirmed == Since.Ticks, uptime - Since >= request.VerifyTimeout);
-                var isKept = MachinePlan.Next(state, request, "boot", uptime) switch
+                var isKept = MachinePlan.Next(state, request, "boot", uptime, Now) switch
                 {
                     MachineStep.Commit => state.Phase == Verifying && isConfirmed,
                     MachineStep.GiveUp => isLate && !isConfirmed,
@@ -63,12 +64,39 @@ public sealed class MachinePlanTests
             iter: 2000
         );
 
+    [Theory]
+    [InlineData(null, true)]
+    [InlineData(0, true)]
+    [InlineData(19, true)]
+    [InlineData(20, false)]
+    [InlineData(-1, false)]
+    public void Next_ApprovalOfSomeAge_ActsOnlyWhileItIsValid(int? seconds, bool acts)
+    {
+        DateTimeOffset? at = seconds is { } age ? Now.AddSeconds(-age) : null;
+        var state = new MachineState { Boot = "boot" };
+
+        var reboot = MachinePlan.Next(state, new() { Reboot = "r", RebootApprovedAt = at }, "boot", Since, Now);
+        var begin = MachinePlan.Next(
+            state,
+            new()
+            {
+                Configuration = new() { Id = "a" },
+                ConfigurationApprovedAt = at,
+            },
+            "boot",
+            Since,
+            Now
+        );
+
+        Assert.Equal((acts, acts), (reboot is MachineStep.Reboot, begin is MachineStep.Begin));
+    }
+
     /// <summary>The time since the boot starts again: a confirmation or a deadline from before means nothing.</summary>
     [Fact]
     public void Next_AfterABoot_NotesItFirst() =>
         Any.Sample(one =>
         {
-            var step = MachinePlan.Next(one.State with { Rebooting = "new" }, one.Request, "next", TimeSpan.FromSeconds(7));
+            var step = MachinePlan.Next(one.State with { Rebooting = "new" }, one.Request, "next", TimeSpan.FromSeconds(7), Now);
 
             var state = Assert.IsType<MachineStep.NoteBoot>(step).State;
             Assert.Equal(("next", "new", null), (state.Boot, state.Rebooted, state.Rebooting));

@@ -1,0 +1,76 @@
+using Cpctl.Agent.ClusterApi;
+using Cpctl.Agent.Planning;
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Contract.Status;
+using Cpctl.Api.Kubernetes;
+using Cpctl.Etcd.Client;
+using Cpctl.Etcd.Membership;
+
+namespace Cpctl.Agent.Etcd;
+
+/// <summary>Checks, right before the node is disrupted, that the work is still wanted and that the node holds the grant for it.</summary>
+/// <param name="gate">Null on a worker, which has no etcd member and needs no grant.</param>
+/// <param name="endpoints">The known client URLs of the etcd members.</param>
+internal sealed class NodeGate(string node, IAgentApi api, GateClient? gate, Func<IReadOnlyList<string>> endpoints) : IDisposable
+{
+    /// <summary>The main loop and the machine's keeper share the client.</summary>
+    private readonly SemaphoreSlim _oneAtATime = new(1);
+
+    /// <summary>
+    /// Reads the node's spec and the grant afresh. If the node holds no grant, because it has expired or the operator is of an earlier
+    /// release, the gate decides anew.
+    /// </summary>
+    /// <param name="allowOutage">spec.rollout.allowOutage.</param>
+    /// <returns>Why the node must not act, as a clause; null if it may.</returns>
+    public async Task<string?> ObjectionAsync(NeededGrant grant, bool allowOutage, CancellationToken cancellationToken)
+    {
+        // A revision can't be withdrawn, and a single node has no API during parts of its own rollout step.
+        if (grant.Operation != Disruptions.Rollout && await WithdrawalAsync(grant, cancellationToken) is { } withdrawal)
+            return withdrawal;
+
+        if (gate is null)
+            return null;
+
+        await _oneAtATime.WaitAsync(cancellationToken);
+        try
+        {
+            var decision = await gate.AskAsync(
+                new Claim(node, grant.Operation, grant.Id, grant.StopsEtcd),
+                [EtcdUrls.Local, .. endpoints()],
+                new GateFacts(allowOutage, api.ControlPlane?.Status?.Etcd, []),
+                cancellationToken
+            );
+            return decision.IsAllowed ? null : decision.Reason;
+        }
+        finally
+        {
+            _oneAtATime.Release();
+        }
+    }
+
+    public void Dispose() => _oneAtATime.Dispose();
+
+    private static bool IsWanted(NeededGrant grant, ControlPlaneNodeSpec spec) =>
+        (spec.Role == NodeRoles.Worker || spec.AllowedRestart == grant.Id)
+        && grant.Id
+            == grant.Operation switch
+            {
+                Disruptions.Restart => spec.Restart?.Id,
+                Disruptions.Reboot => spec.Drain?.State == NodeDrain.Done ? spec.Reboot?.Id : null,
+                _ => spec.PoolMachine?.Id,
+            };
+
+    private async Task<string?> WithdrawalAsync(NeededGrant grant, CancellationToken cancellationToken)
+    {
+        try
+        {
+            return await api.ReadAssignedAsync(cancellationToken) is { } spec && IsWanted(grant, spec)
+                ? null
+                : "its approval was withdrawn";
+        }
+        catch (Exception e) when (e is KubernetesApiException or KubernetesTransportException)
+        {
+            return $"its approval can't be checked: {e.Message}";
+        }
+    }
+}

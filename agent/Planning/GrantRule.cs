@@ -1,0 +1,63 @@
+using System.Globalization;
+using Cpctl.Agent.State;
+using Cpctl.Api.Contract.Configuration;
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Contract.Status;
+
+namespace Cpctl.Agent.Planning;
+
+/// <summary>
+/// Decides when the agent must confirm its grant. A first revision, a fall-back, a shutdown and the node's own repairs need none. Pure.
+/// </summary>
+internal static class GrantRule
+{
+    /// <summary>The grant without which the agent does not begin the spec's revision, or retry it; null if it needs none.</summary>
+    public static NeededGrant? ToBegin(AgentState state, ControlPlaneNodeSpec spec) =>
+        state is { LastGood: not null, IsLeaving: false }
+        && spec is { TargetRevision: > 0, Leave: not true }
+        && (state with { Desired = spec.TargetRevision, Retry = spec.Retry }).Effective is { } next
+        && next != state.Effective
+        && next != state.LastGood
+            ? Rollout(next, stopsEtcd: false)
+            : null;
+
+    /// <summary>The grant without which the agent does not execute the step; null if it needs none.</summary>
+    public static NeededGrant? ToExecute(ApplyStep step, NodeObservation node, RestartProgress? restart)
+    {
+        if (node is not { IsShuttingDown: false, IsLeaving: false, LastGood: not null })
+            return null;
+
+        var leadsToStop =
+            node.Etcd.IsHealthyVoter
+            && step switch
+            {
+                ApplyStep.MoveLeadership or ApplyStep.OpenFailover => true,
+                ApplyStep.RemoveManifest(var pod) => pod == EtcdSteps.OwnerOf(node),
+                _ => false,
+            };
+        if (!node.IsCommitted)
+            return leadsToStop ? Rollout(node.Target.Number, stopsEtcd: true) : null;
+
+        return
+            restart?.Next is { } component
+            && (step is ApplyStep.Restart || (leadsToStop && component == ComponentNames.Etcd && !node.IsFallenBack))
+            ? new(Disruptions.Restart, restart.Id, component == ComponentNames.Etcd)
+            : null;
+    }
+
+    /// <summary>The step that replaces one whose grant was refused. The API server returns to its own etcd meanwhile.</summary>
+    public static ApplyStep Refused(NodeObservation node, NeededGrant grant, string objection)
+    {
+        var component = grant.StopsEtcd ? ComponentNames.Etcd : node.RestartNext;
+        return FailoverSteps.Close(node) ?? Waits.ForOthers($"{component} can't be restarted now: {objection}", component);
+    }
+
+    private static NeededGrant Rollout(long revision, bool stopsEtcd) =>
+        new(Disruptions.Rollout, revision.ToString(CultureInfo.InvariantCulture), stopsEtcd);
+}
+
+/// <summary>A grant for this node.</summary>
+/// <param name="Operation">One of <see cref="Disruptions"/>.</param>
+/// <param name="Id">The revision, request or machine configuration.</param>
+/// <param name="StopsEtcd">Whether the next step may stop the node's etcd member.</param>
+internal sealed record NeededGrant(string Operation, string Id, bool StopsEtcd);

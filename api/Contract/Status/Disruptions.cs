@@ -1,0 +1,14 @@
+namespace Cpctl.Api.Contract.Status;
+
+/// <summary>The operations that need the gate's grant: the values of ControlPlane.status.gate.holder.operation.</summary>
+public static class Disruptions
+{
+    public const string Rollout = "Rollout";
+    public const string Restart = "Restart";
+    public const string Reboot = "Reboot";
+    public const string MachineTrial = "MachineTrial";
+    public const string Defragmentation = "Defragmentation";
+    public const string Removal = "Removal";
+    public const string Repair = "Repair";
+    public const string Restore = "Restore";
+}

@@ -1,0 +1,45 @@
+using System.Text.Json.Serialization;
+using Cpctl.Api.Contract.Status;
+using Cpctl.Etcd.Client;
+using Cpctl.Etcd.Observation;
+
+namespace Cpctl.Etcd.Membership;
+
+/// <summary>A request for the grant to disrupt one control-plane node.</summary>
+/// <param name="Node">The node, which is also the name of its etcd member.</param>
+/// <param name="Operation">One of <see cref="Disruptions"/>.</param>
+/// <param name="Id">Distinguishes requests for the same operation, as a revision's number does.</param>
+/// <param name="StopsEtcd">Whether the node's etcd member may stop serving, so that the other members must keep the quorum.</param>
+public sealed record Claim(string Node, string Operation, string Id, bool StopsEtcd = true)
+{
+    /// <summary>What the node is disrupted for, as a noun phrase.</summary>
+    public string Reason =>
+        Operation switch
+        {
+            Disruptions.Rollout => $"revision {Id}",
+            Disruptions.Restart => "a requested restart",
+            Disruptions.Reboot => "a reboot",
+            Disruptions.MachineTrial => $"machine configuration {Id}",
+            Disruptions.Defragmentation => "a defragmentation",
+            Disruptions.Removal => "the removal of its etcd member",
+            Disruptions.Repair => "the repair of its etcd member",
+            Disruptions.Restore => "a restore in place",
+            _ => Operation,
+        };
+
+    /// <summary>Whether the node's agent carries the operation out. The leading operator renews and releases such a grant.</summary>
+    [JsonIgnore]
+    public bool IsForAgent => Operation is Disruptions.Rollout or Disruptions.Restart or Disruptions.Reboot or Disruptions.MachineTrial;
+
+    /// <summary>Creates the claim of an operation on an etcd member.</summary>
+    public static Claim Of(ObservedMember member, string operation) => new(member.Info.Display, operation, MemberId.ToText(member.Id));
+
+    /// <summary>Whether both claims are one piece of work. An agent's newer revision or configuration replaces the older one.</summary>
+    public bool Continues(Claim? other) =>
+        other is not null && other.Node == Node && other.Operation == Operation && (IsForAgent || other.Id == Id);
+
+    public bool IsSameRequest(Claim? other) => Continues(other) && other!.Id == Id;
+
+    /// <summary>Finds the node's etcd member; null if it has none.</summary>
+    public ObservedMember? MemberIn(ClusterView view) => view.Members.FirstOrDefault(member => member.Info.Display == Node);
+}

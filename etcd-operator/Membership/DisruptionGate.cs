@@ -1,0 +1,136 @@
+using Cpctl.Api.Contract.Status;
+using Cpctl.Etcd.Client;
+
+namespace Cpctl.Etcd.Membership;
+
+/// <summary>
+/// Decides who may disrupt a control-plane node. Invariants: one claim holds the grant at a time, and its node counts as down; a claim that
+/// stops an etcd member gets the grant only while the others keep the quorum; a holder that blocks more urgent work is not renewed. Pure.
+/// See docs/decisions/one-gate.md.
+/// </summary>
+public static class DisruptionGate
+{
+    /// <summary>The order in which claims get a free grant, lowest first.</summary>
+    private enum Urgency
+    {
+        Overdue,
+        Routine,
+        Recovery,
+        MemberIsDown,
+    }
+
+    /// <summary>Decides whether the claim may act now.</summary>
+    public static GateDecision Decide(GateState state, Claim claim)
+    {
+        if (!NeedsGrant(state, claim))
+            return GateDecision.Allow($"{claim.Node} is already down");
+
+        var holder = state.Record.Holder?.Claim;
+        var holds = claim.Continues(holder);
+        if (holder is not null && !holds && !Supersedes(claim, holder))
+            return GateDecision.Refuse($"{holder.Node} holds the grant for {holder.Reason}", GateRule.GrantHeld);
+
+        return (!holds || state.Record.IsOverdue(claim)) && Ahead(state, claim, UrgencyOf(state, claim)) is { } first
+            ? GateDecision.Refuse($"{first.Node} goes first, for {first.Reason}", GateRule.GrantHeld)
+            : ByQuorum(state, claim);
+    }
+
+    /// <summary>Decides, and returns the record in which the claim holds the grant or waits for it.</summary>
+    public static (GateDecision Decision, GateRecord Record) Ask(GateState state, Claim claim)
+    {
+        var decision = Decide(state, claim);
+        return (
+            decision,
+            !NeedsGrant(state, claim) ? state.Record.Without(claim)
+            : decision.IsAllowed ? Granted(state, claim)
+            : Refused(state, claim, decision)
+        );
+    }
+
+    /// <summary>Returns the record in which the claim holds the grant. Decides nothing.</summary>
+    public static GateRecord Granted(GateState state, Claim claim) =>
+        state.Record.Without(claim) with
+        {
+            Holder =
+                state.Record.Holder is { } held && claim.IsSameRequest(held.Claim) ? held.Renewed(state.Now) : Ticket.Of(claim, state.Now),
+        };
+
+    /// <summary>
+    /// Whether the holder's grant must be left to expire, because more urgent work waits. Agents ask again before they stop etcd, but a
+    /// reboot and a machine trial can't be paused, so those give way only to work on a member that is down.
+    /// </summary>
+    public static bool MustGiveWay(GateState state, Claim holder)
+    {
+        var urgency = UrgencyOf(state, holder);
+        var canPause = holder.Operation is Disruptions.Rollout or Disruptions.Restart;
+        return Ahead(state, holder, urgency == Urgency.Routine && !canPause ? Urgency.Recovery : urgency) is not null;
+    }
+
+    /// <summary>Removing a member that is down can only lower the quorum, so nothing delays the replacement of a lost member.</summary>
+    private static bool NeedsGrant(GateState state, Claim claim) =>
+        claim.Operation != Disruptions.Removal || !state.View.IsLinearizable || claim.MemberIn(state.View) is { IsHealthy: true };
+
+    /// <summary>The holder's node counts as down already, so its member may be removed.</summary>
+    private static bool Supersedes(Claim claim, Claim holder) =>
+        claim.Operation is Disruptions.Removal or Disruptions.Repair && holder.IsForAgent && holder.Node == claim.Node;
+
+    private static Claim? Ahead(GateState state, Claim claim, Urgency urgency) =>
+        state
+            .Record.Waiting.FirstOrDefault(ticket =>
+                ticket.IsQueued && !claim.Continues(ticket.Claim) && UrgencyOf(state, ticket.Claim) > urgency
+            )
+            ?.Claim;
+
+    private static Urgency UrgencyOf(GateState state, Claim claim) =>
+        state.Record.IsOverdue(claim) ? Urgency.Overdue
+        : claim.IsForAgent && claim.MemberIn(state.View) is { IsHealthy: false } ? Urgency.MemberIsDown
+        : claim.Operation is Disruptions.Removal or Disruptions.Repair or Disruptions.Restore ? Urgency.Recovery
+        : Urgency.Routine;
+
+    private static GateDecision ByQuorum(GateState state, Claim claim)
+    {
+        var view = state.View.WithPublishedStatus(state.Facts.Published);
+        if (!claim.StopsEtcd)
+            return GateDecision.Allow("etcd does not restart");
+
+        if (claim.Operation == Disruptions.Restore)
+            return GateDecision.Allow("a restore replaces every member");
+
+        if (claim.Operation == Disruptions.Defragmentation && view.Alarms.Any(alarm => alarm.Kind == EtcdAlarmKind.NoSpace))
+            return GateDecision.Allow("writes have stopped already, because the database is full");
+
+        var others = view.Voters.Where(voter => voter.IsHealthy && voter.Info.Name != claim.Node);
+        if (others.FirstOrDefault(voter => state.Facts.ShuttingDown.Contains(voter.Info.Name, StringComparer.Ordinal)) is { } leaving)
+            return GateDecision.Refuse($"{leaving.Info.Name} is shutting down");
+
+        // No member has the id 0, so the quorum rules treat a node without a member as one whose restart has no effect.
+        var member = claim.MemberIn(view)?.Id ?? 0;
+        return claim.Operation switch
+        {
+            Disruptions.Defragmentation => QuorumGate.MayDefragment(view),
+            Disruptions.Removal or Disruptions.Repair => QuorumGate.MayRemove(view, member),
+            _ => QuorumGate.MayRestart(view, member, state.Facts.AllowOutage),
+        };
+    }
+
+    /// <summary>Lists the claim as waiting. Its ticket changes only when it is due for renewal, to keep writes rare.</summary>
+    private static GateRecord Refused(GateState state, Claim claim, GateDecision decision)
+    {
+        var record = state.Record;
+        var isQueued = decision.Rule == GateRule.GrantHeld;
+        var known = record.Waiting.FirstOrDefault(ticket => claim.Continues(ticket.Claim));
+        if (known is { IsDueForRenewal: false } && known.IsQueued == isQueued)
+            return record;
+
+        var next = (known?.Renewed(state.Now) ?? Ticket.Of(claim, state.Now)) with
+        {
+            Claim = claim,
+            WaitsFor = decision.Reason,
+            IsQueued = isQueued,
+        };
+        return record with
+        {
+            Waiting = known is null ? [.. record.Waiting, next] : [.. record.Waiting.Select(ticket => ticket == known ? next : ticket)],
+        };
+    }
+}

@@ -1,0 +1,197 @@
+using System.Text.Json;
+using Cpctl.Etcd.Client;
+
+namespace Cpctl.Etcd.Membership;
+
+/// <summary>
+/// Changes the gate's record by compare-and-swap. It reads the record first and observes the members then, so a successful swap proves that
+/// no grant began or ended since the observation. Not thread-safe.
+/// </summary>
+public sealed class GateClient(IGateStore store, TimeProvider time)
+{
+    /// <summary>How often a claim is decided when other claimants keep changing the record.</summary>
+    private const int Attempts = 3;
+
+    /// <summary>When this process first saw each ticket of the record, as timestamps.</summary>
+    private Dictionary<Ticket, long> _firstSeen = [];
+
+    /// <summary>Asks for the grant, or confirms it, right before the caller acts. A refused claim is listed as waiting.</summary>
+    public async Task<GateDecision> AskAsync(
+        Claim claim,
+        IReadOnlyCollection<string> endpoints,
+        GateFacts facts,
+        CancellationToken cancellationToken
+    )
+    {
+        for (var attempt = 1; ; attempt++)
+        {
+            var reading = await ReadAsync(endpoints, cancellationToken);
+            var state = await ObserveAsync(reading, endpoints, facts, cancellationToken);
+            var (decision, record) = DisruptionGate.Ask(state, claim);
+            if (decision.IsAllowed && record.Holder is { } holder && claim.Continues(holder.Claim))
+                record = record with { Holder = holder with { IsConfirmed = true } };
+
+            if (await WriteAsync(reading, state, record, cancellationToken) is not { } problem || !decision.IsAllowed)
+                return decision;
+
+            if (attempt == Attempts)
+                return GateDecision.Refuse(problem);
+        }
+    }
+
+    /// <summary>
+    /// Renews the claim's grant while the work runs, and releases it then. After a failure the grant is left to expire, because the work
+    /// may still take effect.
+    /// </summary>
+    public async Task HoldAsync(Claim claim, IReadOnlyCollection<string> endpoints, Func<Task> work, CancellationToken cancellationToken)
+    {
+        using var done = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+        var renewing = RenewAsync(claim, endpoints, done.Token);
+        try
+        {
+            await work();
+        }
+        finally
+        {
+            await done.CancelAsync();
+            await renewing.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        }
+
+        await ReleaseAsync(claim, endpoints, cancellationToken);
+    }
+
+    /// <summary>Gives up the claim's grant or its place among the waiting. If etcd does not take the write, the ticket expires.</summary>
+    public Task ReleaseAsync(Claim claim, IReadOnlyCollection<string> endpoints, CancellationToken cancellationToken) =>
+        ChangeAsync(endpoints, record => record.Without(claim), cancellationToken);
+
+    public async Task<GateReading> ReadAsync(IReadOnlyCollection<string> endpoints, CancellationToken cancellationToken)
+    {
+        try
+        {
+            var value = await store.ReadAsync(endpoints, cancellationToken);
+            return new(WithAges(Parse(value)), value?.ModRevision ?? 0, Problem: null);
+        }
+        catch (IOException e)
+        {
+            return GateReading.Empty with { Problem = e.Message };
+        }
+    }
+
+    /// <summary>Observes the members, and combines them with the record that was read before.</summary>
+    public async Task<GateState> ObserveAsync(
+        GateReading reading,
+        IReadOnlyCollection<string> endpoints,
+        GateFacts facts,
+        CancellationToken cancellationToken
+    )
+    {
+        var view = await store.ObserveAsync(endpoints, cancellationToken);
+        var isVoid = view.ClusterId != 0 && reading.Record.ClusterId != MemberId.ToText(view.ClusterId);
+        return new(isVoid ? new GateRecord() : reading.Record.WithoutExpired(), view, time.GetUtcNow()) { Facts = facts };
+    }
+
+    /// <summary>
+    /// Stores a decision. Without a quorum, and under an alarm, etcd takes no write. The decision then stands unrecorded: in those states
+    /// the quorum rules admit only work that restores the cluster.
+    /// </summary>
+    /// <returns>Null if the decision stands; otherwise why it must be made again.</returns>
+    public async Task<string?> WriteAsync(GateReading reading, GateState state, GateRecord record, CancellationToken cancellationToken) =>
+        state.View.HealthyVoters == 0 || state.View.Alarms.Count > 0
+            ? null
+            : await SwapAsync(reading, record with { ClusterId = MemberId.ToText(state.View.ClusterId) }, cancellationToken);
+
+    private static byte[] Serialize(GateRecord record) => JsonSerializer.SerializeToUtf8Bytes(record, GateJson.Default.GateRecord);
+
+    /// <summary>A damaged record counts as empty and is overwritten, because it would otherwise block every operation for good.</summary>
+    private static GateRecord Parse(EtcdValue? value)
+    {
+        try
+        {
+            var record = value is null ? null : JsonSerializer.Deserialize(value.Value.Span, GateJson.Default.GateRecord);
+            return record is null || record.Waiting.Concat<object?>(record.Overdue).Contains(null) ? new() : record;
+        }
+        catch (JsonException)
+        {
+            return new();
+        }
+    }
+
+    private async Task<string?> SwapAsync(GateReading reading, GateRecord record, CancellationToken cancellationToken)
+    {
+        if (reading.Problem is { } problem)
+            return $"the grant can't be read: {problem}";
+
+        var next = Serialize(record);
+        if ((record.IsEmpty && reading.Record.IsEmpty) || next.AsSpan().SequenceEqual(Serialize(reading.Record)))
+            return null;
+
+        try
+        {
+            if (!await store.SwapAsync(next, reading.Revision, cancellationToken))
+                return "others changed the grant at the same time";
+
+            WithAges(record);
+            return null;
+        }
+        catch (IOException e)
+        {
+            return $"the grant can't be written: {e.Message}";
+        }
+    }
+
+    private async Task ChangeAsync(
+        IReadOnlyCollection<string> endpoints,
+        Func<GateRecord, GateRecord> change,
+        CancellationToken cancellationToken
+    )
+    {
+        for (var attempt = 0; attempt < Attempts; attempt++)
+        {
+            var reading = await ReadAsync(endpoints, cancellationToken);
+            if (reading.Problem is not null || await SwapAsync(reading, change(reading.Record), cancellationToken) is null)
+                return;
+        }
+    }
+
+    private async Task RenewAsync(Claim claim, IReadOnlyCollection<string> endpoints, CancellationToken cancellationToken)
+    {
+        while (true)
+        {
+            await Task.Delay(Ticket.RenewalInterval, time, cancellationToken);
+            await ChangeAsync(
+                endpoints,
+                record =>
+                    record.Holder is { } held && claim.Continues(held.Claim)
+                        ? record with
+                        {
+                            Holder = held.Renewed(time.GetUtcNow()),
+                        }
+                        : record,
+                cancellationToken
+            );
+        }
+    }
+
+    /// <summary>Sets each ticket's age, and forgets the tickets that have left the record.</summary>
+    private GateRecord WithAges(GateRecord record)
+    {
+        var known = _firstSeen;
+        _firstSeen = [];
+        return record with { Holder = record.Holder is { } holder ? Aged(holder) : null, Waiting = [.. record.Waiting.Select(Aged)] };
+
+        Ticket Aged(Ticket ticket)
+        {
+            var stored = ticket with { Age = TimeSpan.Zero };
+            var seen = _firstSeen[stored] = known.TryGetValue(stored, out var before) ? before : time.GetTimestamp();
+            return ticket with { Age = time.GetElapsedTime(seen) };
+        }
+    }
+}
+
+/// <summary>The gate's record as it is stored, with expired tickets.</summary>
+/// <param name="Revision">etcd's revision of the record's last change; 0 if there is no record.</param>
+/// <param name="Problem">Why the record could not be read; null if it was.</param>
+public sealed record GateReading(GateRecord Record, long Revision, string? Problem)
+{
+    public static GateReading Empty { get; } = new(new GateRecord(), 0, Problem: null);
+}

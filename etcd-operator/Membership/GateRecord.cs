@@ -1,0 +1,145 @@
+using System.Text.Json.Serialization;
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Contract.Status;
+using Cpctl.Api.Contract.Text;
+using Cpctl.Etcd.Observation;
+
+namespace Cpctl.Etcd.Membership;
+
+/// <summary>The stored state of the gate: at most one grant, and the claims that wait.</summary>
+public sealed record GateRecord
+{
+    /// <summary>The etcd cluster in which the record was written. A restore creates another cluster, in which the record is void.</summary>
+    public string? ClusterId { get; set; }
+
+    public Ticket? Holder { get; set; }
+
+    /// <summary>The claims that were refused, oldest first.</summary>
+    public IReadOnlyList<Ticket> Waiting { get; set; } = [];
+
+    /// <summary>Unfinished operations that have held the grant for too long. They get it only while nothing else waits.</summary>
+    public IReadOnlyList<Claim> Overdue { get; set; } = [];
+
+    [JsonIgnore]
+    public bool IsEmpty => this is { Holder: null, Waiting.Count: 0, Overdue.Count: 0 };
+
+    /// <summary>Returns the record without the tickets that nobody has renewed in time.</summary>
+    public GateRecord WithoutExpired() =>
+        this with
+        {
+            Holder = Holder is { IsExpired: false } ? Holder : null,
+            Waiting = [.. Waiting.Where(ticket => !ticket.IsExpired)],
+        };
+
+    /// <summary>Returns the record without the claim, whether it holds the grant or waits.</summary>
+    public GateRecord Without(Claim claim) =>
+        this with
+        {
+            Holder = claim.Continues(Holder?.Claim) ? null : Holder,
+            Waiting = [.. Waiting.Where(ticket => !claim.Continues(ticket.Claim))],
+        };
+
+    public bool IsOverdue(Claim claim) => Overdue.Any(claim.IsSameRequest);
+
+    /// <summary>Converts the record for the ControlPlane's status; null while nothing holds the grant or waits for it.</summary>
+    public GateStatus? ToStatus() =>
+        Holder is null && Waiting.Count == 0
+            ? null
+            : new() { Holder = Holder?.ToStatus(), Waiting = [.. Waiting.Select(ticket => ticket.ToStatus())] };
+}
+
+/// <summary>
+/// A claim that holds the grant or waits for it. A ticket expires when a reader has seen it unchanged for <see cref="Lifetime"/>, so no
+/// decision compares the clocks of two machines.
+/// </summary>
+/// <param name="Since">When the ticket was issued, by its writer's clock; only for display.</param>
+/// <param name="ExpiresAt">When the ticket expires unless it is renewed, by its writer's clock; only for display.</param>
+public sealed record Ticket(Claim Claim, DateTimeOffset Since, DateTimeOffset ExpiresAt)
+{
+    /// <summary>How long a ticket lasts without a renewal. That covers a change of the leading operator.</summary>
+    public static readonly TimeSpan Lifetime = TimeSpan.FromSeconds(45);
+
+    public static readonly TimeSpan RenewalInterval = TimeSpan.FromSeconds(10);
+
+    /// <summary>Counts the renewals, so that each one changes the ticket.</summary>
+    public int Renewals { get; init; }
+
+    /// <summary>The time from the first ticket of the claim to its last renewal.</summary>
+    public TimeSpan Held { get; init; }
+
+    /// <summary>Whether the last renewal came from the process that acts, which may therefore be acting just now.</summary>
+    public bool IsConfirmed { get; init; }
+
+    /// <summary>Why the claim waits; null for the holder.</summary>
+    public string? WaitsFor { get; init; }
+
+    /// <summary>Whether the claim waits only for its turn, and not for the etcd members.</summary>
+    public bool IsQueued { get; init; }
+
+    /// <summary>How long this process has seen the ticket unchanged.</summary>
+    [JsonIgnore]
+    public TimeSpan Age { get; set; }
+
+    [JsonIgnore]
+    public bool IsExpired => Age >= Lifetime;
+
+    [JsonIgnore]
+    public bool IsDueForRenewal => Age >= RenewalInterval;
+
+    public static Ticket Of(Claim claim, DateTimeOffset now) => new(claim, now, now + Lifetime);
+
+    public Ticket Renewed(DateTimeOffset now) =>
+        this with
+        {
+            ExpiresAt = now + Lifetime,
+            Renewals = Renewals + 1,
+            Held = Held + Age,
+            IsConfirmed = false,
+            Age = TimeSpan.Zero,
+        };
+
+    internal GateEntry ToStatus() =>
+        new()
+        {
+            Node = Claim.Node,
+            Operation = Claim.Operation,
+            Reason = Claim.Reason,
+            Since = Rfc3339.WholeSecond(Since),
+            ExpiresAt = WaitsFor is null ? Rfc3339.WholeSecond(ExpiresAt) : null,
+            WaitsFor = WaitsFor,
+        };
+}
+
+/// <summary>Everything that the gate's decision depends on.</summary>
+/// <param name="Record">The record, without expired tickets.</param>
+/// <param name="View">The members, observed after the record was read.</param>
+/// <param name="Now">The time to write into tickets.</param>
+public sealed record GateState(GateRecord Record, ClusterView View, DateTimeOffset Now)
+{
+    public GateFacts Facts { get; init; } = GateFacts.None;
+}
+
+/// <summary>What a claimant knows beside the record and the members.</summary>
+/// <param name="AllowOutage">spec.rollout.allowOutage.</param>
+/// <param name="Published">The operator's findings about the members; null if they are unknown.</param>
+/// <param name="ShuttingDown">Nodes whose machines are going down, although their members may still answer.</param>
+public sealed record GateFacts(bool AllowOutage, EtcdClusterStatus? Published, IReadOnlyCollection<string> ShuttingDown)
+{
+    /// <summary>How long a reported shutdown counts. A machine that is off reports nothing, and its member is down.</summary>
+    private static readonly TimeSpan ShutdownLasts = TimeSpan.FromSeconds(100);
+
+    public static GateFacts None { get; } = new(AllowOutage: false, Published: null, []);
+
+    /// <summary>Reads the facts from the API's objects, whose heartbeats must use the same clock as <paramref name="now"/>.</summary>
+    public static GateFacts Of(ControlPlane controlPlane, IEnumerable<ControlPlaneNode> nodes, DateTimeOffset now) =>
+        new(
+            controlPlane.Spec.Rollout.AllowOutage,
+            controlPlane.Status?.Etcd,
+            [
+                .. MemberRequestReader
+                    .ControlPlaneNodesOf(nodes)
+                    .Where(node => AgentPhases.IsShuttingDown(node.Status?.Phase) && now - node.Status?.LastHeartbeat < ShutdownLasts)
+                    .Select(node => node.Metadata.Name!),
+            ]
+        );
+}

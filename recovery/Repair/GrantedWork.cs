@@ -1,0 +1,45 @@
+using Cpctl.Api.Contract;
+using Cpctl.Api.Contract.Text;
+using Cpctl.Etcd.Membership;
+
+namespace Cpctl.Recovery.Repair;
+
+/// <summary>Runs a command's work under the gate's grant, and waits for its turn first.</summary>
+/// <param name="endpoints">Client URLs of the etcd members.</param>
+/// <param name="tell">Prints what the command waits for.</param>
+internal sealed class GrantedWork(IGateStore store, IReadOnlyCollection<string> endpoints, TimeProvider time, Func<string, Task> tell)
+{
+    private static readonly TimeSpan Poll = TimeSpan.FromSeconds(1);
+
+    /// <summary>How long a command waits for its turn: longer than a holder keeps the grant with the default verifyTimeout.</summary>
+    private static readonly TimeSpan Limit = TimeSpan.FromMinutes(12);
+
+    private readonly GateClient _gate = new(store, time);
+
+    /// <exception cref="CpctlException">Refused (3): etcd can't spare the member, or another operation keeps the grant.</exception>
+    public async Task RunAsync(Claim claim, Func<Task> work, CancellationToken cancellationToken)
+    {
+        var since = time.GetTimestamp();
+        string? told = null;
+        while (await _gate.AskAsync(claim, endpoints, GateFacts.None, cancellationToken) is { IsAllowed: false } refusal)
+        {
+            if (refusal.Rule is not (GateRule.GrantHeld or GateRule.Other) || time.GetElapsedTime(since) >= Limit)
+            {
+                await _gate.ReleaseAsync(claim, endpoints, cancellationToken);
+                throw new CpctlException(
+                    ExitCode.Refused,
+                    $"{claim.Node} can't be taken down for {claim.Reason} now",
+                    refusal.Reason,
+                    "`cpctl status` shows the members and who holds the grant. Run the same command again when that has changed."
+                );
+            }
+
+            if (told != refusal.Reason)
+                await tell(TerminalLine.Of($"waiting: {refusal.Reason}"));
+            told = refusal.Reason;
+            await Task.Delay(Poll, time, cancellationToken);
+        }
+
+        await _gate.HoldAsync(claim, endpoints, work, cancellationToken);
+    }
+}

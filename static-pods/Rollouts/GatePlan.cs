@@ -1,0 +1,137 @@
+using System.Globalization;
+using Cpctl.Api.Contract.Status;
+using Cpctl.Etcd.Membership;
+using Cpctl.StaticPods.NodeObjects;
+
+namespace Cpctl.StaticPods.Rollouts;
+
+/// <summary>
+/// Manages the grant for the work of agents: renews or releases the holder's, then asks <see cref="DisruptionGate"/> for the next rollout
+/// step, restart, reboot or machine trial. The operator does this for every agent, so agents of earlier releases are covered too. Pure.
+/// </summary>
+internal static class GatePlan
+{
+    public static GateTurn Next(RolloutState state)
+    {
+        var gate = state.Gate with { Record = Tended(state, state.Gate) };
+        gate = gate with { Record = Adopted(state, gate) };
+
+        var step = RolloutPlan.Next(state with { Gate = gate });
+        if (step.Claim is { } next)
+            gate = gate with { Record = DisruptionGate.Ask(gate, next).Record };
+
+        Claim? approved = null;
+        var asking = state.Nodes.Where(node => node is { Request: not null, RequestIsAllowed: false, Reachable: true }).ToArray();
+        foreach (var node in asking.OrderBy(node => node.Request!.Id, StringComparer.Ordinal))
+        {
+            var (decision, record) = DisruptionGate.Ask(gate, node.Request!);
+            if (decision.IsAllowed && !CanCarryOut(node))
+                continue;
+
+            approved = decision.IsAllowed ? node.Request : approved;
+            gate = gate with { Record = record };
+        }
+
+        var wanted = state
+            .Nodes.SelectMany(UnderWay)
+            .Concat(asking.Where(CanWait).Select(node => node.Request))
+            .Append(step.Claim)
+            .ToList();
+        var pruned = gate.Record with
+        {
+            Waiting = [.. gate.Record.Waiting.Where(ticket => !ticket.Claim.IsForAgent || wanted.Exists(ticket.Claim.Continues))],
+            Overdue = [.. gate.Record.Overdue.Where(claim => wanted.Exists(claim.IsSameRequest))],
+        };
+        return new(pruned, step, approved, Withdrawn(state));
+
+        bool CanWait(RolloutNode node) => CanCarryOut(node) || gate.Record.Holder is not null;
+    }
+
+    /// <summary>Whether the next turn could change the record, so that the members must be observed first.</summary>
+    public static bool IsNeeded(RolloutState state) =>
+        !state.Gate.Record.IsEmpty || state.Outdated.Any() || state.Nodes.Any(node => node.Request is not null || UnderWay(node).Any());
+
+    /// <summary>An agent restarts components and configures its machine only after it has committed its revision.</summary>
+    private static bool CanCarryOut(RolloutNode node) => !node.IsBusy || node.Request!.Operation == Disruptions.Reboot;
+
+    /// <summary>The work that the operator has handed to the node's agent, and that the agent has not finished.</summary>
+    private static IEnumerable<Claim> UnderWay(RolloutNode node)
+    {
+        if (node is { RequestIsAllowed: true, Request: { } request })
+            yield return request;
+
+        if (node is { IsNew: false, IsLeaving: false } && (node.IsBusy || node.IsFallingBack))
+            yield return node.RolloutTo(node.Target, stopsEtcd: false);
+    }
+
+    /// <summary>Whether the node can't go on with the work. The state of its etcd member then tells whether it is down.</summary>
+    private static bool IsStalled(RolloutNode node, Claim claim) =>
+        !node.Reachable || (node.IsHeldUp && claim.Operation != Disruptions.Reboot);
+
+    private static bool IsFinished(RolloutNode node, Claim claim) =>
+        claim.Operation == Disruptions.Rollout
+            ? long.TryParse(claim.Id, CultureInfo.InvariantCulture, out var revision) && node.Target >= revision
+            : node.Finished.Contains((claim.Operation, claim.Id));
+
+    /// <summary>
+    /// Renews the grant of work that is under way, and releases that of finished work. A grant for work that was withdrawn is left to
+    /// expire, because the node may have begun just before.
+    /// </summary>
+    private static GateRecord Tended(RolloutState state, GateState gate)
+    {
+        var record = gate.Record;
+        if (record.Holder is not { Claim: { IsForAgent: true } claim } held)
+            return record;
+
+        if (state.Nodes.FirstOrDefault(other => other.Name == claim.Node) is not { } node)
+            return record.Without(claim);
+
+        if (!UnderWay(node).Any(claim.Continues))
+            return IsFinished(node, claim) ? record.Without(claim) : record;
+
+        if (IsStalled(node, claim))
+            return held.IsConfirmed ? record : record.Without(claim);
+
+        if (held.Held >= state.LongestHold && !record.IsOverdue(claim))
+            record = record with { Overdue = [.. record.Overdue, claim] };
+
+        var renews = held.IsDueForRenewal && !DisruptionGate.MustGiveWay(gate with { Record = record }, claim);
+        return renews ? record with { Holder = held.Renewed(gate.Now) } : record;
+    }
+
+    /// <summary>
+    /// Gives a free grant to work that is under way without it: work that an earlier release of the operator handed out, or that of a node
+    /// that has returned.
+    /// </summary>
+    private static GateRecord Adopted(RolloutState state, GateState gate)
+    {
+        var work = state
+            .Nodes.SelectMany(node => UnderWay(node).Where(claim => IsGoingOn(node, claim)))
+            .FirstOrDefault(claim => !gate.Record.IsOverdue(claim) && !DisruptionGate.MustGiveWay(gate, claim));
+        return gate.Record.Holder is null && work is not null ? DisruptionGate.Granted(gate, work) : gate.Record;
+
+        static bool IsGoingOn(RolloutNode node, Claim claim) =>
+            !IsStalled(node, claim) && (claim.Operation == Disruptions.Rollout ? node.IsBusy : CanCarryOut(node));
+    }
+
+    /// <summary>
+    /// The node whose approval is taken back together with its grant. It fell silent before its member went down, and an agent of an
+    /// earlier release would act on the approval whenever it returns.
+    /// </summary>
+    private static string? Withdrawn(RolloutState state) =>
+        state.Gate.Record.Holder?.Claim is { } claim
+        && claim.MemberIn(state.Gate.View) is { IsHealthy: true }
+        && state.Nodes.Any(node => node is { Reachable: false, RequestIsAllowed: true } && claim.Continues(node.Request))
+            ? claim.Node
+            : null;
+}
+
+/// <summary>What the operator does next for the control-plane nodes.</summary>
+/// <param name="Record">The gate's next record, which must be stored before a node is told anything.</param>
+/// <param name="Step">The rollout's next step.</param>
+/// <param name="Approved">The request to write into its node's spec.allowedRestart; null for none.</param>
+/// <param name="Withdrawn">The node whose spec.allowedRestart is removed; null for none.</param>
+internal sealed record GateTurn(GateRecord Record, RolloutStep Step, Claim? Approved, string? Withdrawn)
+{
+    public bool ChangesNodes => Step is RolloutStep.SetTarget || Approved is not null || Withdrawn is not null;
+}
