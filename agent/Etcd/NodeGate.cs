@@ -3,6 +3,7 @@ using Cpctl.Agent.Planning;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Contract.Status;
 using Cpctl.Api.Kubernetes;
+using Cpctl.Api.Kubernetes.Runtime;
 using Cpctl.Etcd.Client;
 using Cpctl.Etcd.Membership;
 
@@ -70,6 +71,7 @@ internal sealed class NodeGate(string node, IAgentApi api, GateClient? gate, Fun
         }
         catch (Exception e) when (e is KubernetesApiException or KubernetesTransportException)
         {
+            Attempt.Fail(e);
             return $"its approval can't be checked: {e.Message}";
         }
     }

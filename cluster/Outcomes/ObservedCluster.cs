@@ -6,6 +6,9 @@ namespace Cpctl.Cluster.Outcomes;
 /// <summary>The cached objects that all checks of outcomes use, and which nodes are expected to work.</summary>
 internal sealed class ObservedCluster
 {
+    /// <summary>How long the holder of the gate's grant is exempt from the checks.</summary>
+    private static readonly TimeSpan LongestDisruption = TimeSpan.FromMinutes(10);
+
     private readonly Dictionary<string, KubeNode> _byName;
     private readonly HashSet<string> _controlPlane;
     private readonly HashSet<string> _changing;
@@ -29,7 +32,7 @@ internal sealed class ObservedCluster
         _changing = states
             .Where(node => node.Reachable && (node.IsNew || node.IsBusy || node.RequestIsAllowed || node.IsShuttingDown))
             .Select(node => node.Name)
-            .Concat(controlPlane.Status?.Gate?.Holder is { } holder ? [holder.Node] : [])
+            .Concat(controlPlane.Status?.Gate?.Holder is { } holder && now - holder.Since < LongestDisruption ? [holder.Node] : [])
             .Concat(own.Where(node => node.Spec.Leave == true).Select(node => node.Metadata.Name!))
             .ToHashSet(StringComparer.Ordinal);
         Reporting = [.. own.Where(node => states.Any(state => state.Name == node.Metadata.Name && state.IsObserved))];

@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Cpctl.Api.Kubernetes.Runtime;
 using Cpctl.Etcd.Client;
 
 namespace Cpctl.Etcd.Membership;
@@ -35,7 +36,10 @@ public sealed class GateClient(IGateStore store, TimeProvider time)
                 return decision;
 
             if (attempt == Attempts)
+            {
+                Attempt.Fail(problem);
                 return GateDecision.Refuse(problem);
+            }
         }
     }
 

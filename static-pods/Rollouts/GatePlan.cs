@@ -66,7 +66,9 @@ internal static class GatePlan
 
     /// <summary>Whether the node can't go on with the work. The state of its etcd member then tells whether it is down.</summary>
     private static bool IsStalled(RolloutNode node, Claim claim) =>
-        !node.Reachable || (node.IsHeldUp && claim.Operation != Disruptions.Reboot);
+        !node.Reachable
+        || (node.IsHeldUp && claim.Operation != Disruptions.Reboot)
+        || (!node.IsObserved && claim.Operation is Disruptions.Rollout or Disruptions.Restart);
 
     private static bool IsFinished(RolloutNode node, Claim claim) =>
         claim.Operation == Disruptions.Rollout

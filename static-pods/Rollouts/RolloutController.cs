@@ -69,9 +69,11 @@ public sealed partial class RolloutController : ControlPlaneController
         var endpoints = Endpoints(controlPlane, nodes);
 
         // Nothing can be disrupted before the first node has committed its first revision.
-        var reading = state.Nodes.All(node => node.IsNew) ? GateReading.Empty : await _gate.ReadAsync(endpoints, cancellationToken);
+        var reading = state.Nodes.All(node => node is { IsNew: true, Request: null })
+            ? GateReading.Empty
+            : await _gate.ReadAsync(endpoints, cancellationToken);
         var gate = state.Gate with { Record = reading.Record };
-        var usesGate = GatePlan.IsNeeded(state with { Gate = gate });
+        var usesGate = reading.Problem is not null || GatePlan.IsNeeded(state with { Gate = gate });
         if (usesGate)
             gate = await _gate.ObserveAsync(reading, endpoints, GateFacts.Of(controlPlane, nodes, _time.GetUtcNow()), cancellationToken);
 

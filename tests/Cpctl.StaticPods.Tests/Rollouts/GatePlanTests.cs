@@ -98,6 +98,14 @@ public sealed class GatePlanTests
     }
 
     [Fact]
+    public void Next_HolderCannotObserveItsNode_ReleasesItsGrant()
+    {
+        var blind = Node(1, 2, runs: 1) with { IsObserved = false };
+
+        Assert.Equal("cp2", Next(2, Held(Rolling), blind, Asks(2, Reboot, "r"), Node(3, 1)).Approved?.Node);
+    }
+
+    [Fact]
     public void Next_HolderHasLeft_ReleasesItsGrant() =>
         Assert.Equal("cp2", Next(1, Held(Rebooting), Asks(2, Reboot, "s"), Node(3, 1)).Approved?.Node);
 
