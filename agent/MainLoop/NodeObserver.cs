@@ -45,6 +45,7 @@ internal sealed class NodeObserver(NodeParts parts, PodObserver pods, IPodHealth
             Manifests = files,
             Strays = parts.Manifests.Strays(),
             Pods = runs,
+            LostMounts = parts.Upkeep?.LostMountsOf(runs) ?? [],
             Redirect = redirect,
             Failover = await parts.Failover.StateAsync(cancellationToken),
             KmsEncryptionConfigs = KmsEncryptionConfigs(),
@@ -73,7 +74,7 @@ internal sealed class NodeObserver(NodeParts parts, PodObserver pods, IPodHealth
             MissingImages = await MissingImagesAsync(node, cancellationToken),
             ImageMissingForRestart = await _images.MissingForRestartAsync(node, cancellationToken),
         };
-        return parts.Upkeep?.WithLostMounts(node) ?? node;
+        return parts.Upkeep?.JudgeLostMounts(node) ?? node;
     }
 
     private IReadOnlyList<string> KmsEncryptionConfigs() =>

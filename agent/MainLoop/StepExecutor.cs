@@ -21,6 +21,9 @@ internal sealed class StepExecutor(NodeParts parts, StagedRevisions revisions, E
     /// </summary>
     private static readonly TimeSpan RestartGrace = TimeSpan.FromMinutes(1);
 
+    /// <summary>The grace period for a container that has lost a mount. It has no clients to drain.</summary>
+    private static readonly TimeSpan RemountGrace = TimeSpan.FromSeconds(10);
+
     public async Task<StepOutcome> ExecuteAsync(ApplyStep step, NodeObservation node, CancellationToken cancellationToken)
     {
         if (!step.IsAction)
@@ -121,6 +124,9 @@ internal sealed class StepExecutor(NodeParts parts, StagedRevisions revisions, E
                 break;
             case ApplyStep.Restart restart:
                 await RestartAsync(restart, cancellationToken);
+                break;
+            case ApplyStep.Remount remount:
+                await parts.Cri.StopContainerAsync(remount.ContainerId, RemountGrace, cancellationToken);
                 break;
             case ApplyStep.Stop stop:
                 await parts.Cri.StopContainerAsync(stop.ContainerId, stop.Grace, cancellationToken);

@@ -186,6 +186,12 @@ internal abstract record ApplyStep
         public override string Text => $"stop {Component} for the shutdown";
     }
 
+    /// <summary>Stops a container that mounts a deleted directory. The kubelet starts it again with the rebuilt one.</summary>
+    public sealed record Remount(string Component, string ContainerId) : ApplyStep
+    {
+        public override string Text => $"restart {Component}, which mounts a deleted directory";
+    }
+
     /// <summary>The machine may shut down, because nothing depends on it any more.</summary>
     public sealed record ShutDown : ApplyStep
     {

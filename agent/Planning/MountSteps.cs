@@ -11,12 +11,18 @@ internal static class MountSteps
 {
     public static ApplyStep? Next(NodeObservation node) =>
         Affected(node).FirstOrDefault(pod => !Serves(node, pod)) is { } pod
-            ? new ApplyStep.Restart(pod.Component, node.RunOf(pod)!.ContainerId)
+            ? new ApplyStep.Remount(pod.Component, node.RunOf(pod)!.ContainerId!)
             : null;
 
     /// <summary>The components that need a requested restart.</summary>
     public static IEnumerable<string> Waiting(NodeObservation node) =>
         Affected(node).Where(pod => Serves(node, pod)).Select(pod => pod.Component);
+
+    /// <summary>The affected pods of etcd and the API server that do not work at this moment.</summary>
+    public static IEnumerable<string> Failing(NodeObservation node) =>
+        Affected(node)
+            .Where(pod => pod.Component is ComponentNames.Etcd or ComponentNames.ApiServer && !Serves(node, pod))
+            .Select(pod => pod.PodName);
 
     private static IEnumerable<TargetPod> Affected(NodeObservation node) =>
         node.Target.Pods.Where(pod => node.LostMounts.Contains(pod.PodName, StringComparer.Ordinal) && node.RunOf(pod) is not null);

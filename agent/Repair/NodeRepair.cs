@@ -95,14 +95,15 @@ public sealed class NodeRepair(NodePaths paths, TimeProvider time, Action<string
 
     private void Settings(NodeIdentity node)
     {
-        _files.SetAsideIfDamaged(paths.At(RevisionKeys.FilePath), () => SettingsFile.KmsEndpoints(paths));
+        var hadDamagedKeys = _files.SetAsideIfDamaged(paths.At(RevisionKeys.FilePath), () => SettingsFile.KmsEndpoints(paths));
         _files.SetAsideIfDamaged(paths.At(NodeSettings.FilePath), () => SettingsFile.TryRead(paths));
-        if (Staged(node, AgentState.Load(paths).LastGood) is not { } good)
+        var state = AgentState.Load(paths);
+        if (state.LastGood is null || (Staged(node, state.Effective) ?? Staged(node, state.LastGood)) is not { } target)
             return;
 
-        // The settings may be those of a later revision, so only missing ones are written.
-        if (good.FilesOf(ComponentNames.Settings).Concat(good.FilesOf(ComponentNames.Keys)).Any(file => !File.Exists(paths.At(file.Path))))
-            SettingsFile.Write(good, paths);
+        // The agent writes the settings of the revision that it works on before it does anything else with that revision.
+        if (target.FilesOf(ComponentNames.Settings).Any(file => !File.Exists(paths.At(file.Path))) || hadDamagedKeys)
+            SettingsFile.Write(target, paths);
     }
 
     private void Credentials(NodeIdentity node)

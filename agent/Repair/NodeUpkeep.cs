@@ -32,6 +32,8 @@ internal sealed class NodeUpkeep(
 
     private static readonly TimeSpan CompareInterval = TimeSpan.FromSeconds(5);
 
+    private static readonly TimeSpan LastingFailure = TimeSpan.FromSeconds(30);
+
     private static readonly TimeSpan PreparationLimit = TimeSpan.FromSeconds(20);
 
     /// <summary>A changed owner does not show in <see cref="FileStamps"/>.</summary>
@@ -46,6 +48,7 @@ internal sealed class NodeUpkeep(
     private readonly NodeRepair _repair = new(paths, time, text => AgentLog.Repaired(logger, text));
     private readonly FileRepair _files = new(paths, time, text => AgentLog.Repaired(logger, text));
     private readonly LostMounts _mounts = new(paths);
+    private Dictionary<string, long> _failingSince = new(StringComparer.Ordinal);
     private long? _compared;
     private long _read;
     private FileStamps? _stamps;
@@ -70,10 +73,15 @@ internal sealed class NodeUpkeep(
         }
     }
 
-    /// <summary>Adds the pods with lost mounts to an observation, and reports those that the agent does not restart by itself.</summary>
-    public NodeObservation WithLostMounts(NodeObservation observed)
+    /// <inheritdoc cref="LostMounts.Observe"/>
+    public IReadOnlyList<string> LostMountsOf(IReadOnlyList<PodRun> runs) => _mounts.Observe(runs);
+
+    /// <summary>
+    /// Reports the lost mounts that need a requested restart. Hides that of an etcd or API server which has only just begun to fail,
+    /// because an election makes them fail on every node at once.
+    /// </summary>
+    public NodeObservation JudgeLostMounts(NodeObservation observed)
     {
-        observed = observed with { LostMounts = _mounts.Observe(observed.Pods) };
         if (MountSteps.Waiting(observed).FirstOrDefault() is { } component)
         {
             var remedy = $"Run `cpctl node restart {node.Name} {component}`.";
@@ -84,7 +92,12 @@ internal sealed class NodeUpkeep(
             failures.Succeeded(MountActivity);
         }
 
-        return observed;
+        var now = time.GetTimestamp();
+        _failingSince = MountSteps
+            .Failing(observed)
+            .ToDictionary(pod => pod, pod => _failingSince.GetValueOrDefault(pod, now), StringComparer.Ordinal);
+        var recent = _failingSince.Where(pod => time.GetElapsedTime(pod.Value, now) < LastingFailure).Select(pod => pod.Key);
+        return observed with { LostMounts = [.. observed.LostMounts.Except(recent, StringComparer.Ordinal)] };
     }
 
     /// <summary>Archives a copy of a manifest that a step is about to replace, if someone else has changed it.</summary>

@@ -205,6 +205,21 @@ public sealed class NodeRepairTests : IDisposable
     }
 
     [Fact]
+    public async Task MountedDirectory_OfAnApiServerThatFails_RestartsItOnlyOnceTheFailureLasts()
+    {
+        await _node.AfterFirstRevisionAsync();
+        Directory.Delete(Paths.Credentials("kube-apiserver"), recursive: true);
+        _node.Node.Broken.Add("kube-apiserver-r1");
+
+        for (var second = 0; second < 25; second++)
+            await _node.TurnAsync();
+        Assert.Empty(_node.Node.Cri.Stopped);
+
+        await _node.UntilAsync(() => _node.Node.Cri.Stopped.Count > 0, limit: 30);
+        Assert.Equal(["kube-apiserver-r1"], _node.Node.Cri.Stopped);
+    }
+
+    [Fact]
     public async Task EditedManifestChangedModeAndRemovedJournal_AreRepairedAndTheEditIsArchived()
     {
         await _node.AfterFirstRevisionAsync();
