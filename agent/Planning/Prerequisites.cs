@@ -14,11 +14,15 @@ internal static class Prerequisites
     /// <summary>The virtual address's name in waits and failures.</summary>
     public const string VirtualAddress = "virtual-ip";
 
+    /// <summary>How long a missing interface or network may take to appear, as after a boot.</summary>
+    private static readonly TimeSpan LateInterface = TimeSpan.FromSeconds(20);
+
     /// <summary>The step that replaces <paramref name="step"/> because a check has not passed; null if it may go on.</summary>
     public static ApplyStep? Obstacle(ApplyStep step, NodeObservation node) =>
         NeedsRoom(step, node) && node.Room is { } room ? WithoutRoom(room, node)
         : !NeedsAddress(step, node) || node.AddressFault is not { } fault ? null
-        : fault.IsFinal ? new ApplyStep.FallBack(node.Target.Number, null, $"spec.virtualIP does not fit this node: {fault.Reason}")
+        : fault.IsFinal && Waits.For(node, Waits.Component(VirtualAddress)) >= LateInterface
+            ? new ApplyStep.FallBack(node.Target.Number, null, $"spec.virtualIP does not fit this node: {fault.Reason}")
         : Waits.ForComponent(VirtualAddress, fault.Reason);
 
     /// <summary>Whether the step makes the kubelet admit a pod, or stops a pod whose successor the kubelet has to admit.</summary>
@@ -101,5 +105,5 @@ internal sealed record RoomFacts(Amounts Available, string? Problem = null);
 
 /// <summary>Why the revision's virtual address does not work on this node.</summary>
 /// <param name="Reason">A human-readable clause.</param>
-/// <param name="IsFinal">The settings do not fit the machine, so waiting would not help.</param>
+/// <param name="IsFinal">The settings do not fit the machine, so only a short wait can help.</param>
 internal sealed record AddressFault(string Reason, bool IsFinal = false);

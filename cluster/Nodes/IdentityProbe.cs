@@ -2,6 +2,7 @@ using System.Net;
 using System.Net.Security;
 using System.Net.Sockets;
 using System.Security.Authentication;
+using System.Security.Cryptography;
 using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Kubernetes.Access;
 using Cpctl.Api.Node;
@@ -40,8 +41,6 @@ public sealed class IdentityProbe(IReadOnlyList<(int Port, string AuthorityFile)
 
     private async Task<bool> AnswersAsync(string node, IPEndPoint server, string authorityFile, CancellationToken cancellationToken)
     {
-        var options = TrustAnchors.FromPem(await File.ReadAllTextAsync(authorityFile, cancellationToken)).ClientOptions();
-        options.TargetHost = node;
         using var limit = new CancellationTokenSource(Limit, time);
         using var either = CancellationTokenSource.CreateLinkedTokenSource(limit.Token, cancellationToken);
         using var socket = new Socket(server.AddressFamily, SocketType.Stream, ProtocolType.Tcp);
@@ -53,13 +52,15 @@ public sealed class IdentityProbe(IReadOnlyList<(int Port, string AuthorityFile)
             if (socket.LocalEndPoint is IPEndPoint local && local.Address.Equals(server.Address))
                 return false;
 
+            var options = TrustAnchors.FromPem(await File.ReadAllTextAsync(authorityFile, cancellationToken)).ClientOptions();
+            options.TargetHost = node;
             await using var stream = new NetworkStream(socket);
             await using var tls = new SslStream(stream);
             await tls.AuthenticateAsClientAsync(options, either.Token);
             return true;
         }
         catch (Exception e)
-            when (e is SocketException or IOException or AuthenticationException or OperationCanceledException
+            when (e is SocketException or IOException or AuthenticationException or CryptographicException or OperationCanceledException
                 && !cancellationToken.IsCancellationRequested
             )
         {
