@@ -11,13 +11,28 @@ internal static class AddonMembers
 
     private static readonly string[] Hopeless = ["ImagePullBackOff", "ErrImageNeverPull", "InvalidImageName", "CreateContainerConfigError"];
 
+    /// <summary>The nodes that are on and have no pod of a DaemonSet, each with the time since when.</summary>
+    /// <param name="before">The previous result.</param>
+    public static Dictionary<string, DateTimeOffset> WithoutPod(
+        IReadOnlyList<Pod> pods,
+        IReadOnlyList<KubeNode> nodes,
+        IReadOnlyDictionary<string, DateTimeOffset> before,
+        DateTimeOffset now
+    ) =>
+        nodes
+            .Where(IsAlive)
+            .Select(node => node.Metadata.Name!)
+            .Except(pods.Where(IsPlaced).Select(pod => pod.Spec!.NodeName!), StringComparer.Ordinal)
+            .ToDictionary(node => node, node => before.GetValueOrDefault(node, now), StringComparer.Ordinal);
+
     /// <param name="wanted">The id of the desired pod template.</param>
+    /// <param name="withoutPod">The result of <see cref="WithoutPod"/>; empty for a Deployment.</param>
     /// <param name="limit">How long a pod may take to become ready.</param>
     public static IReadOnlyList<WaveMember> Of(
-        Addon addon,
         string wanted,
         IReadOnlyList<Pod> pods,
         IReadOnlyList<KubeNode> nodes,
+        IReadOnlyDictionary<string, DateTimeOffset> withoutPod,
         TimeSpan limit,
         DateTimeOffset now
     )
@@ -25,11 +40,10 @@ internal static class AddonMembers
         // A node need not be Ready: its network plugin may be waiting for kube-proxy.
         var alive = nodes.Where(IsAlive).Select(node => node.Metadata.Name!).ToHashSet(StringComparer.Ordinal);
 
-        // A node that is off holds up nothing, unless it went off after starting the new pod, which may then be the cause.
         WaveMember[] members =
         [
             .. from pod in pods
-            where pod is { Spec.NodeName: not null, Metadata.DeletionTimestamp: null, Status.Phase: not ("Failed" or "Succeeded") }
+            where IsPlaced(pod)
             let node = pod.Spec!.NodeName!
             let id = pod.Metadata.Annotations?.GetValueOrDefault(AddonState.IdAnnotation)
             let isOn = alive.Contains(node)
@@ -39,14 +53,19 @@ internal static class AddonMembers
             select new WaveMember(node, IsControlPlane: false, id, isReady || id != wanted ? id : null, isReady, isOn, failure),
         ];
 
-        // The next pod of a node that has none comes from the new template.
-        var waiting = addon.IsDaemonSet ? alive.Except(members.Select(member => member.Name), StringComparer.Ordinal) : [];
-        return
-        [
-            .. members,
-            .. waiting.Select(node => new WaveMember(node, IsControlPlane: false, wanted, null, IsReady: false, Answers: true, null)),
-        ];
+        // The next pod of a node that has none comes from the new template. Admission may refuse that pod, so the wait has a limit too.
+        var waiting =
+            from node in withoutPod
+            let failure = now - node.Value >= limit ? "its pod is not created or not scheduled; the DaemonSet's events say why" : null
+            select new WaveMember(node.Key, IsControlPlane: false, wanted, null, IsReady: false, Answers: true, failure);
+
+        // A node that is off holds up nothing, unless it went off after starting a pod that no other node has proved.
+        var isProved = Array.Exists(members, member => member.Has(wanted));
+        return [.. members.Where(member => member.Answers || !isProved), .. waiting];
     }
+
+    private static bool IsPlaced(Pod pod) =>
+        pod is { Spec.NodeName: not null, Metadata.DeletionTimestamp: null, Status.Phase: not ("Failed" or "Succeeded") };
 
     private static bool IsAlive(KubeNode node) =>
         node.Metadata.Labels?.GetValueOrDefault("kubernetes.io/os") is null or "linux"

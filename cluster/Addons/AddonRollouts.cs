@@ -7,7 +7,7 @@ using Cpctl.StaticPods.Rollouts;
 
 namespace Cpctl.Cluster.Addons;
 
-/// <summary>Observes kube-proxy and DNS, and decides which objects are applied for them. It writes nothing and keeps no state.</summary>
+/// <summary>Observes kube-proxy and DNS, and decides which objects are applied for them. It writes nothing.</summary>
 /// <param name="nodes">Lists all Nodes.</param>
 /// <param name="kubeProxy">Renders kube-proxy; null while it must stay as it is.</param>
 /// <param name="dns">Renders DNS in the same way.</param>
@@ -19,6 +19,9 @@ public sealed class AddonRollouts(
     TimeProvider time
 )
 {
+    /// <summary>Since when each node has lacked kube-proxy's pod in the present trial. A new leader starts these waits again.</summary>
+    private volatile Dictionary<string, DateTimeOffset> _withoutPod = [];
+
     /// <summary>Returns the manifest sets for the manifests controller.</summary>
     public async Task<IReadOnlyList<LoadedManifestSet>> ReadSetsAsync(ControlPlane controlPlane, CancellationToken cancellationToken) =>
         [.. (await DecideAsync(controlPlane, cancellationToken)).SelectMany(decision => decision.Sets)];
@@ -49,7 +52,11 @@ public sealed class AddonRollouts(
         var isOnTrial = present?.Previous is not null && present.Id == wanted.Id;
         var pods = isOnTrial ? await client.ListAllAsync(ResourceTypes.Pods, Addon.Namespace, addon.Selector, cancellationToken) : [];
         var limit = GoDuration.Parse(cluster.Spec.Rollout.VerifyTimeout);
-        var members = isOnTrial ? AddonMembers.Of(addon, wanted.Id!, pods, nodes(), limit, time.GetUtcNow()) : [];
+        var (all, now) = (nodes(), time.GetUtcNow());
+        var withoutPod = isOnTrial && addon.IsDaemonSet ? AddonMembers.WithoutPod(pods, all, _withoutPod, now) : [];
+        if (addon.IsDaemonSet)
+            _withoutPod = withoutPod;
+        var members = isOnTrial ? AddonMembers.Of(wanted.Id!, pods, all, withoutPod, limit, now) : [];
         var (state, step) = AddonPlan.Next(addon, cluster, wanted, live, members);
 
         var total = isOnTrial ? members.Count : (live is null ? null : WorkloadPods.Of(live))?.Desired ?? 0;
@@ -72,7 +79,7 @@ public sealed class AddonRollouts(
                     : [],
         };
 
-        RolloutLine Line(WaveStep of, int done, int all) => WaveBoard.Line(addon.Name, cluster, of, done, all, []);
+        RolloutLine Line(WaveStep of, int done, int count) => WaveBoard.Line(addon.Name, cluster, of, done, count, []);
 
         JsonObject Adapt(JsonObject obj) =>
             (string?)obj["kind"] == addon.Kind ? state.On(addon, obj)

@@ -38,7 +38,13 @@ public sealed record WorkerWave(string? Settings, IReadOnlyList<WaveMember> Memb
             ? WorkerSettings.Write(cluster.Spec, image)
             : null;
         var wanted = WorkerSettings.IdOf(settings);
-        var ready = kubeNodes.Where(node => node.IsReady()).Select(node => node.Metadata.Name).ToHashSet(StringComparer.Ordinal);
+
+        // Until a network plugin is installed no Node can be Ready, and lacking one is the best that a kubelet can report.
+        var isBare = KubeNode.HaveNoNetworkPlugin(kubeNodes);
+        var ready = kubeNodes
+            .Where(node => node.IsReady() || (isBare && node.LacksNetworkPlugin()))
+            .Select(node => node.Metadata.Name)
+            .ToHashSet(StringComparer.Ordinal);
         var workers = nodes
             .Where(node => node.Spec is { Role: NodeRoles.Worker, Leave: not true })
             .Select(node => (node.Spec.Pool, Member: Member(node, wanted, ready.Contains(node.Metadata.Name), now)))
@@ -95,7 +101,8 @@ public sealed record WorkerWave(string? Settings, IReadOnlyList<WaveMember> Memb
             IsOccupied =
                 answers
                 && (
-                    MachinePhases.IsChanging(MachineProgress.Phase(node))
+                    node.Spec.Reboot is not null
+                    || MachinePhases.IsChanging(MachineProgress.Phase(node))
                     || (PoolKubelet.IsPending(node) && PoolView.FailureOf(node) is null)
                 ),
         };
@@ -109,10 +116,12 @@ public sealed record WorkerWave(string? Settings, IReadOnlyList<WaveMember> Memb
             : null
         );
 
-    /// <summary>Whether the spec is proven, and every control-plane node that reports has committed its revision.</summary>
+    /// <summary>Whether the spec is proven, and every control-plane node that can do so has committed its revision.</summary>
     private static bool HasControlPlaneFinished(ControlPlane cluster, IReadOnlyList<ControlPlaneNode> nodes, DateTimeOffset now) =>
         cluster.Status is { } status
         && status.ProvenGeneration == cluster.Metadata.Generation
         && status.Version == cluster.Spec.Version
-        && NodeReader.Read(nodes, cluster, now).All(node => node.IsNew || !node.Reachable || node.LastGood == status.LatestRevision);
+        && NodeReader
+            .Read(nodes, cluster, now)
+            .All(node => node.IsNew || !node.Reachable || node.IsHeldUp || node.IsLeaving || node.LastGood == status.LatestRevision);
 }

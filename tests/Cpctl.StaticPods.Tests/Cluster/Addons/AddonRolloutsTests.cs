@@ -18,6 +18,7 @@ public sealed class AddonRolloutsTests
     private readonly FakeKubernetes _kubernetes = new();
     private readonly FakeTimeProvider _time = new(Waves.Now);
     private readonly KubeNode[] _nodes = [Waves.Node("n1"), Waves.Node("n2"), Waves.Node("n3")];
+    private AddonRollouts? _rollouts;
     private Addon _addon = Addon.KubeProxy;
     private JsonObject _workload = [];
     private JsonObject _configMap = [];
@@ -102,6 +103,33 @@ public sealed class AddonRolloutsTests
     }
 
     [Fact]
+    public async Task Decide_NodeGoesOffAfterAnotherHasProvedThePod_GoesOn()
+    {
+        await InstallAsync();
+        await StepAsync(Cluster(Next));
+        PutPod("n1");
+        PutPod("n2");
+        _nodes[1] = Waves.Node("n2", ready: ConditionStatus.Unknown);
+        _time.Advance(TimeSpan.FromMinutes(10));
+
+        Assert.Equal("rollingOut n3", await StepAsync(Cluster(Next)));
+    }
+
+    [Fact]
+    public async Task Decide_NewPodIsNeverCreated_FallsBack()
+    {
+        await InstallAsync();
+        await StepAsync(Cluster(Next));
+        await _kubernetes.DeleteAsync(ResourceTypes.Pods, Addon.Namespace, "n1", TestContext.Current.CancellationToken);
+        Assert.Equal("rollingOut", await StepAsync(Cluster(Next)));
+
+        _time.Advance(TimeSpan.FromMinutes(5));
+
+        Assert.Equal("failed", await StepAsync(Cluster(Next)));
+        Assert.Equal(Good, Image);
+    }
+
+    [Fact]
     public async Task Decide_Dns_PausesItsDeploymentAndFallsBack()
     {
         _addon = Addon.Dns;
@@ -132,14 +160,14 @@ public sealed class AddonRolloutsTests
 
     private async Task<AddonDecision> DecideAsync(ControlPlane cluster)
     {
-        var rollouts = new AddonRollouts(
+        _rollouts ??= new AddonRollouts(
             _kubernetes,
             () => _nodes,
             (one, _) => Task.FromResult(KubeProxyManifests.Render(one.Spec, new("api:6443", "CA", [Waves.Version], [Waves.Version]))),
             spec => DnsManifests.Render(spec, new("CA", [Waves.Version], _nodes)),
             _time
         );
-        return (await rollouts.DecideAsync(cluster, TestContext.Current.CancellationToken))[_addon.IsDaemonSet ? 0 : 1];
+        return (await _rollouts.DecideAsync(cluster, TestContext.Current.CancellationToken))[_addon.IsDaemonSet ? 0 : 1];
     }
 
     /// <returns>The phase, and the nodes whose pods are to be replaced.</returns>

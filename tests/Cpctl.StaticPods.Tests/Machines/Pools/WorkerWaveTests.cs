@@ -25,6 +25,7 @@ public sealed class WorkerWaveTests
     [InlineData("g1 old silent; w1 new", "Wait")]
     [InlineData("g1 earlier; w1 new", "Wait")]
     [InlineData("g1 earlier silent; w1 old", "Give w1")]
+    [InlineData("w1 new; w2 old rebooting; w3 old", "Wait")]
     [InlineData("g1 new; w1 new", "Settled")]
     public void Of_ProvenSpec_ReachesOneWorkerAndThenBatches(string workers, string expected) =>
         Assert.Equal(expected, Text(Wave(Waves.Cluster(), Workers(workers)).Step));
@@ -78,6 +79,7 @@ public sealed class WorkerWaveTests
     {
         var (node, state, id) = (Waves.Worker(words[0], words[0][0] == 'g' ? "gpu" : null), words[1], WorkerSettings.IdOf(Settings));
         node.Spec.WorkerSettings = state is "given" or "failed" or "corrected" ? Settings : null;
+        node.Spec.Reboot = words.Contains("rebooting") ? new RebootRequest { Id = "r" } : null;
         node.Status = node.Status! with
         {
             WorkerSettingsId = state switch
