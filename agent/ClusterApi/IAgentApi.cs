@@ -3,6 +3,7 @@ using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Kubernetes;
 using Cpctl.StaticPods.NodeObjects;
 using Cpctl.StaticPods.Rendering;
+using Cpctl.StaticPods.Rollouts;
 
 namespace Cpctl.Agent.ClusterApi;
 
@@ -29,9 +30,11 @@ internal interface IAgentApi
     /// <summary>The last observed ControlPlane; null until one has been read.</summary>
     ControlPlane? ControlPlane { get; }
 
-    /// <summary>The registry settings for the node's container runtime; null until they have been read.</summary>
+    /// <summary>The registry settings for the node's container runtime; null until read, and while the spec is not accepted.</summary>
     NodeRegistries? Registries =>
-        ControlPlane is { } cluster && Node is { } node ? new(cluster.Spec.Registries, node.Spec.PoolRegistries) : null;
+        ControlPlane is { } cluster && !WaveHold.HoldsAgents(cluster) && Node is { } node
+            ? new(cluster.Spec.Registries, node.Spec.PoolRegistries)
+            : null;
 
     /// <summary>Keeps the node and the ControlPlane up to date until cancelled.</summary>
     Task RunAsync(CancellationToken cancellationToken);

@@ -9,6 +9,7 @@ using Cpctl.Api.Kubernetes.Runtime;
 using Cpctl.Api.Node;
 using Cpctl.StaticPods.NodeObjects;
 using Cpctl.StaticPods.Rendering;
+using Cpctl.StaticPods.Rollouts;
 using Microsoft.Extensions.Logging;
 
 namespace Cpctl.Agent.Worker;
@@ -98,7 +99,8 @@ internal sealed class WorkerApi : IAgentApi
     /// registry when a mirror fails. Null before the first status response, so that the pool's registries are not removed and then
     /// restored.
     /// </summary>
-    public NodeRegistries? Registries => _hasAnswer && ControlPlane is { } cluster ? new(cluster.Spec.Registries, _poolRegistries) : null;
+    public NodeRegistries? Registries =>
+        _hasAnswer && ControlPlane is { } cluster && !WaveHold.HoldsAgents(cluster) ? new(cluster.Spec.Registries, _poolRegistries) : null;
 
     public bool HasTurn => ControlPlane?.Status?.Rollouts?.Any(line => line.Changing.Contains(_node.Name, StringComparer.Ordinal)) == true;
 

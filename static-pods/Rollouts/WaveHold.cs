@@ -28,6 +28,14 @@ public static class WaveHold
     /// <summary>Whether the spec has changed since the operator last checked it. The next status corrects that within a second.</summary>
     public static bool IsBeingJudged(ControlPlane controlPlane) => SpecValid(controlPlane) is not null && Judgement(controlPlane) is null;
 
+    /// <summary>
+    /// Whether agents must not act on the spec themselves, because it is refused or about to be checked. They do act on it while no
+    /// operator works, because a mirror may be what the operator's image needs.
+    /// </summary>
+    public static bool HoldsAgents(ControlPlane controlPlane) =>
+        Judgement(controlPlane) == ConditionStatus.False
+        || (IsBeingJudged(controlPlane) && controlPlane.Status!.Conditions.All(one => one.Reason != ConditionReasons.OperatorSilent));
+
     /// <summary>The parts of the ControlPlane that waves depend on, so that other updates of its status trigger no reconcile.</summary>
     public static object? Inputs(ControlPlane? controlPlane) =>
         controlPlane is null
