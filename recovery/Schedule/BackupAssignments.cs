@@ -23,6 +23,9 @@ internal sealed partial class BackupAssignments(
     /// </summary>
     private static readonly TimeSpan TakeUpWithin = TimeSpan.FromMinutes(5);
 
+    /// <summary>The backup that waits for a node, and the timestamp since which it does.</summary>
+    private (string? Name, long Since) _unplaced;
+
     public async Task AssignAsync(
         ControlPlane controlPlane,
         EtcdBackup backup,
@@ -32,6 +35,9 @@ internal sealed partial class BackupAssignments(
     )
     {
         var node = backup.Spec.Node ?? BackupPlacement.Choose(nodes.List(), controlPlane.Status?.Etcd, history, now);
+        if (node is null && controlPlane.Spec.Backup is not null && MayWaitForNode(backup))
+            return;
+
         var problem =
             controlPlane.Spec.Backup is null
                 ? "spec.backup of the ControlPlane is not set: it defines the destination and the recipients of backups"
@@ -82,6 +88,14 @@ internal sealed partial class BackupAssignments(
         if (corrected.Drill?.CompletedAt is { } drilled)
             status["drill"] = new JsonObject { ["completedAt"] = Rfc3339.Seconds(drilled) };
         return PatchAsync(seen, status, cancellationToken);
+    }
+
+    /// <summary>During a bootstrap, a restore or an outage no node qualifies for a while. That is no failed backup.</summary>
+    private bool MayWaitForNode(EtcdBackup backup)
+    {
+        if (_unplaced.Name != backup.Metadata.Name)
+            _unplaced = (backup.Metadata.Name, time.GetTimestamp());
+        return time.GetElapsedTime(_unplaced.Since) < TakeUpWithin;
     }
 
     /// <summary>Ends a backup as failed. One that is being test-restored is already complete, so only its test restore fails.</summary>

@@ -61,13 +61,24 @@ public sealed class BackupControllerTests
         Configure();
         Put("a", null, created: Now.AddDays(1));
 
-        await ReconcileAsync();
+        await ReconcileAsync(againAfter: TimeSpan.FromMinutes(5));
 
         var failed = _api.Get(ResourceTypes.EtcdBackups, null, "a").Status!;
-        Assert.Equal((BackupPhases.Failed, Now), (failed.Phase, failed.StartedAt));
+        Assert.Equal((BackupPhases.Failed, Now.AddMinutes(5)), (failed.Phase, failed.StartedAt));
         _time.Advance(TimeSpan.FromMinutes(1));
         await ReconcileAsync();
         Assert.Equal(2, (await BackupsAsync()).Count);
+    }
+
+    [Fact]
+    public async Task Reconcile_NoNodeYet_TheBackupWaits()
+    {
+        Configure();
+        Put("a", null, created: Now);
+
+        await ReconcileAsync(againAfter: TimeSpan.FromMinutes(4));
+
+        Assert.True(string.IsNullOrEmpty(_api.Get(ResourceTypes.EtcdBackups, null, "a").Status?.Phase));
     }
 
     private void Configure(bool paused = false) =>
@@ -98,7 +109,7 @@ public sealed class BackupControllerTests
         (await _api.ListAsync(ResourceTypes.EtcdBackups, null, null, TestContext.Current.CancellationToken)).Items;
 
     /// <summary>One look at the objects as they are.</summary>
-    private async Task ReconcileAsync()
+    private async Task ReconcileAsync(TimeSpan? againAfter = null)
     {
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(TestContext.Current.CancellationToken);
         var (controlPlanes, nodes, backups) = (
@@ -126,6 +137,11 @@ public sealed class BackupControllerTests
         )
         {
             await controller.ReconcileAsync(stop.Token);
+            if (againAfter is { } pause)
+            {
+                _time.Advance(pause);
+                await controller.ReconcileAsync(stop.Token);
+            }
         }
 
         await stop.CancelAsync();
