@@ -114,9 +114,7 @@ internal static class KubeletSteps
             return Waits.ForComponent(ComponentNames.Kubelet, $"the kubelet has not started from {node.Target.KubeletProgram!.Path} yet");
 
         if (node.Manifest(KubeletProofManifest.PodName) is not null)
-        {
             return node.HasStarted(KubeletProofManifest.PodName, node.Target.Number) ? new ApplyStep.NoteKubeletProof() : NotStarted(node);
-        }
 
         return node.KubeletIsRewritten && Waits.For(node, Waits.KubeletRestart) < RestartTakes
                 ? new ApplyStep.Wait(Waits.KubeletRestart, "the kubelet restarts with its new configuration", ComponentNames.Kubelet)
