@@ -4,6 +4,7 @@ using Cpctl.Agent.Certificates;
 using Cpctl.Agent.Endpoint;
 using Cpctl.Agent.Etcd;
 using Cpctl.Agent.Execution;
+using Cpctl.Agent.Grants;
 using Cpctl.Agent.LocalApi;
 using Cpctl.Agent.Machine;
 using Cpctl.Agent.MainLoop;

@@ -1,5 +1,5 @@
 using Cpctl.Agent.ClusterApi;
-using Cpctl.Agent.Etcd;
+using Cpctl.Agent.Grants;
 using Cpctl.Agent.LocalApi;
 using Cpctl.Agent.Planning;
 using Cpctl.Api.Contract.Resources;

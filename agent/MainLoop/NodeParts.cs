@@ -2,6 +2,7 @@ using Cpctl.Agent.Certificates;
 using Cpctl.Agent.Etcd;
 using Cpctl.Agent.Execution;
 using Cpctl.Agent.Failover;
+using Cpctl.Agent.Grants;
 using Cpctl.Agent.Observing;
 using Cpctl.Agent.Registries;
 using Cpctl.Agent.Repair;

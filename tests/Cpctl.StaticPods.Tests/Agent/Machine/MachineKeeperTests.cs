@@ -1,5 +1,5 @@
-using Cpctl.Agent.Etcd;
 using Cpctl.Agent.Execution;
+using Cpctl.Agent.Grants;
 using Cpctl.Agent.LocalApi;
 using Cpctl.Agent.Machine;
 using Cpctl.Api.Contract.Resources;

@@ -3,6 +3,7 @@ using Cpctl.Agent.Certificates;
 using Cpctl.Agent.ClusterApi;
 using Cpctl.Agent.Etcd;
 using Cpctl.Agent.Execution;
+using Cpctl.Agent.Grants;
 using Cpctl.Agent.LocalApi;
 using Cpctl.Agent.MainLoop;
 using Cpctl.Agent.Observing;

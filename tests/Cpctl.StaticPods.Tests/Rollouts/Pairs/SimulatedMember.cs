@@ -1,4 +1,4 @@
-using Cpctl.Agent.Etcd;
+using Cpctl.Agent.Grants;
 using Cpctl.Agent.Planning;
 using Cpctl.Agent.State;
 using Cpctl.Api.Contract.Resources;

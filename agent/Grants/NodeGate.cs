@@ -7,7 +7,7 @@ using Cpctl.Api.Kubernetes.Runtime;
 using Cpctl.Etcd.Client;
 using Cpctl.Etcd.Membership;
 
-namespace Cpctl.Agent.Etcd;
+namespace Cpctl.Agent.Grants;
 
 /// <summary>Checks, right before the node is disrupted, that the work is still wanted and that the node holds the grant for it.</summary>
 /// <param name="gate">Null on a worker, which has no etcd member and needs no grant.</param>
