@@ -13,7 +13,7 @@ internal static class CommandLine
     /// <summary>How long a command may take to stop after SIGTERM or Ctrl-C before the process ends anyway.</summary>
     private static readonly TimeSpan Grace = TimeSpan.FromSeconds(10);
 
-    /// <summary>What a shell reports for a program ended by Ctrl-C.</summary>
+    /// <summary>The exit code that a shell reports for a program ended by Ctrl-C.</summary>
     private const int Interrupted = 130;
 
     public static async Task<int> RunAsync(IReadOnlyList<string> arguments, CliServices services, CancellationToken cancellationToken)

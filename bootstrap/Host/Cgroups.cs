@@ -16,7 +16,7 @@ internal static class Cgroups
         );
     }
 
-    /// <summary>The service that a process belongs to; null for none.</summary>
+    /// <summary>Finds a process's systemd service in the lines of its /proc/PID/cgroup; null if it belongs to none.</summary>
     /// <param name="lines">The lines of /proc/PID/cgroup, such as "1:name=systemd:/system.slice/kubelet.service" (cgroup v1) or
     /// "0::/system.slice/kubelet.service" (v2).</param>
     public static string? ServiceOf(IEnumerable<string> lines) =>

@@ -11,7 +11,7 @@ internal sealed class ContainerdDump(string text)
 {
     private const string Images = "plugins.'io.containerd.cri.v1.images'";
 
-    /// <summary>The folders with mirrors and certificates of registries, as configured.</summary>
+    /// <summary>containerd's config_path: the folders with mirrors and certificates of registries.</summary>
     public string? RegistryFolders => Value($"{Images}.registry", "config_path");
 
     private string? SandboxImage => Value($"{Images}.pinned_images", "sandbox");

@@ -23,7 +23,7 @@ public interface IHost
     /// <summary>True when any swap device is active.</summary>
     bool HasSwap { get; }
 
-    /// <summary>The controllers mounted or offered (cgroup v1 or v2), empty when no cgroup file system is mounted.</summary>
+    /// <summary>The machine's available cgroup controllers (v1 or v2); empty when no cgroup file system is mounted.</summary>
     IReadOnlySet<string> CgroupControllers { get; }
 
     /// <summary>The address this machine would use to reach others, null when it has none but loopback.</summary>

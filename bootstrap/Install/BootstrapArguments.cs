@@ -7,8 +7,8 @@ public sealed record BootstrapArguments(string? Config, string? NodeName, string
     public string? Image { get; init; }
 
     /// <summary>
-    /// Only preflight will run. A missing image is then reported with the other findings, and the files given to an unfinished installation
-    /// need not be given again.
+    /// Whether only the preflight checks run. A missing cpctl image is then reported with the other findings, and the files given to an
+    /// unfinished installation need not be given again.
     /// </summary>
     public bool ChecksOnly { get; init; }
 
@@ -21,6 +21,6 @@ public sealed record BootstrapArguments(string? Config, string? NodeName, string
     /// <summary>Files with manifests, in the order in which they are applied.</summary>
     public IReadOnlyList<string> Manifests { get; init; } = [];
 
-    /// <summary>Files with Secrets and ConfigMaps that components get files from.</summary>
+    /// <summary>Paths of the files with Secrets and ConfigMaps that supply extra files to control-plane components.</summary>
     public IReadOnlyList<string> Objects { get; init; } = [];
 }

@@ -38,7 +38,7 @@ public sealed record BootstrapRecord(
     /// <summary>The ConfigMaps to create for spec.manifests.</summary>
     public IReadOnlyList<ConfigMap> Manifests { get; init; } = [];
 
-    /// <summary>The Secrets and ConfigMaps that components get files from.</summary>
+    /// <summary>The Secrets and ConfigMaps that supply extra files to control-plane components.</summary>
     public FileObjects Objects { get; init; } = FileObjects.None;
 
     /// <summary>
@@ -96,7 +96,7 @@ public sealed record BootstrapRecord(
         AtomicFile.Write(PathOf(paths), json.ToJsonString(), FileModes.Secret);
     }
 
-    /// <summary>Moves this record's file into the node's archive, once the cluster holds all of its content.</summary>
+    /// <summary>Moves the file with the installation's settings into the node's archive, once the cluster stores all of them.</summary>
     public static void Retire(NodePaths paths, TimeProvider time) => new Archive(paths, time).Move(PathOf(paths));
 
     /// <summary>Returns the record without the provided CAs, registry credentials, manifests and objects.</summary>
@@ -110,7 +110,7 @@ public sealed record BootstrapRecord(
             Given = ManifestFiles.RemoveFrom(Given, Manifests),
         };
 
-    /// <summary>What differs between this record and another request for the same machine.</summary>
+    /// <summary>Lists the settings in which a new bootstrap request differs from those that the installation started with.</summary>
     public IReadOnlyList<string> DriftTo(BootstrapRecord other) => ConfigDrift.Find(AsRequest(), other.AsRequest());
 
     private JsonObject AsRequest() =>

@@ -43,7 +43,7 @@ internal sealed class ClusterObjects(Installation installation, ApiStartupRetry 
     }
 
     /// <summary>
-    /// Creates the Secrets and ConfigMaps that components get files from. The operator reads them once the ControlPlane exists.
+    /// Creates the Secrets and ConfigMaps that supply extra files to components. The operator reads them once the ControlPlane exists.
     /// </summary>
     public Task EnsureFileObjectsAsync(CancellationToken cancellationToken)
     {

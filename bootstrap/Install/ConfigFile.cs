@@ -29,7 +29,7 @@ public static class ConfigFile
         CancellationToken cancellationToken
     ) => ReadAsync(file, spec => [.. RunProblems(spec), .. NewClusterProblems(spec)], cancellationToken);
 
-    /// <summary>What <see cref="ValidateAsync"/> would find in a file with this text.</summary>
+    /// <summary>Validates the text of a new cluster's configuration file, with the same rules as <see cref="ValidateAsync"/>.</summary>
     internal static IReadOnlyList<ConfigProblem> NewClusterProblems(string text) =>
         ClusterConfigReader.Read(text, StandardInput) switch
         {
@@ -37,7 +37,7 @@ public static class ConfigFile
             var result => result.Problems,
         };
 
-    /// <summary>The configuration of a cluster that another tool made, and that cpctl takes over.</summary>
+    /// <summary>Reads and validates the configuration for a cluster that another tool made and that cpctl takes over.</summary>
     /// <exception cref="CpctlException">Bad input (2): the file is missing or invalid.</exception>
     public static async Task<ControlPlane> ReadForeignClusterAsync(string file, CancellationToken cancellationToken) =>
         (await ReadAsync(file, spec => [.. RunProblems(spec), .. ForeignClusterProblems(spec)], cancellationToken)).ControlPlane;

@@ -25,7 +25,7 @@ public sealed class EtcdConnection : IDisposable
         return new EtcdConnection(endpoint, EtcdCredentials.Load(files.Authority, files.Certificate, files.Key));
     }
 
-    /// <summary>Null when the member serves reads through a quorum, else why not.</summary>
+    /// <summary>Checks that the etcd member serves linearizable reads. Returns the problem, or null if there is none.</summary>
     public static async Task<string?> FaultAsync(EtcdMember member, CancellationToken cancellationToken)
     {
         try

@@ -7,8 +7,8 @@ using Cpctl.StaticPods.ExtraFiles;
 namespace Cpctl.Bootstrap.Install;
 
 /// <summary>
-/// The Secrets and ConfigMaps that a new cluster's components get files from. Bootstrap holds them until an API server is up, and then
-/// creates them.
+/// The Secrets and ConfigMaps that supply extra files to a new cluster's control-plane components. Bootstrap holds them until an API server
+/// is up, and then creates them.
 /// </summary>
 /// <param name="Secrets">Secrets in the namespace cpctl-system.</param>
 /// <param name="ConfigMaps">ConfigMaps in the same namespace as <paramref name="Secrets"/>.</param>
@@ -35,7 +35,7 @@ public sealed record FileObjects(IReadOnlyList<Secret> Secrets, IReadOnlyList<Co
         );
     }
 
-    /// <summary>The objects by kind and name.</summary>
+    /// <summary>Serializes the Secrets and ConfigMaps as one JSON object, keyed by kind and name.</summary>
     public JsonObject ToJson() =>
         new([
             .. Secrets.Select(one =>

@@ -13,7 +13,7 @@ namespace Cpctl.Bootstrap.Install;
 /// </summary>
 public sealed class FirstNodeFiles
 {
-    /// <summary>The journal's step that says these files have been written.</summary>
+    /// <summary>The name of the journal step that records that the first node's files have been written.</summary>
     public const string Step = "files";
 
     /// <summary>The port of the first API server: the first of the two ports (slots) that a node's API servers alternate between.</summary>
@@ -39,7 +39,9 @@ public sealed class FirstNodeFiles
         _temporaryEtcd = temporaryEtcd;
     }
 
-    /// <summary>The cluster's first revision, or the first after a restore; with placeholders, as the operator would render it.</summary>
+    /// <summary>
+    /// The first revision (rendered manifests and configuration) of a new or restored cluster, with placeholders for node values.
+    /// </summary>
     public Revision Revision { get; }
 
     /// <param name="restored">Set for a restored cluster, whose revision numbers continue from the backup's.</param>
@@ -92,7 +94,9 @@ public sealed class FirstNodeFiles
     public void WriteOperator(NodePaths paths) =>
         RevisionFileWriter.Write([.. _files.Where(file => file.IsManifest && file.Component == ComponentNames.Operator)], paths);
 
-    /// <summary>Writes everything of revision 1, also what the agent would apply later: for <c>cpctl render</c>.</summary>
+    /// <summary>
+    /// Writes all files of revision 1 for <c>cpctl render</c>, including those that the agent would otherwise write later.
+    /// </summary>
     public void WriteAll(NodePaths paths)
     {
         Write(paths);

@@ -43,14 +43,14 @@ public sealed class Installation(BootstrapRecord record, Journal journal, NodePa
     /// <summary>Credentials for registries that the user gave; null when there are none.</summary>
     public CredentialsFile? RegistryCredentials { get; init; }
 
-    /// <summary>The components' files from Secrets and ConfigMaps, which no API serves yet.</summary>
+    /// <summary>The extra files of components from Secrets and ConfigMaps, kept in memory because no API serves those yet.</summary>
     public IReadOnlyList<RevisionFile> SourcedFiles { get; init; } = [];
 
     public ControlPlaneSpec Spec => Record.ControlPlane.Spec;
 
     public NodeNaming Node => new(Record.NodeName, Record.NodeIp) { SecondIp = Record.SecondIp };
 
-    /// <summary>host:port every client uses; the record has it filled in.</summary>
+    /// <summary>The host:port at which every client reaches the cluster's API.</summary>
     public string Endpoint => Spec.ControlPlaneEndpoint ?? Node.Endpoint(ComponentPorts.ApiServer);
 
     public PkiSettings PkiSettings => PkiSettings.From(Spec, Endpoint);

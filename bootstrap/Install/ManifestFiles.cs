@@ -64,7 +64,10 @@ internal static class ManifestFiles
             : throw Bad([$"spec.manifests of the configuration has the set {string.Join(", ", taken)} already"]);
     }
 
-    /// <summary>Asks the user to keep the files' sets in the configuration file, which cpctl never writes; null without files.</summary>
+    /// <summary>
+    /// A message that asks the user to add the generated spec.manifests entries to the configuration file, which cpctl never writes; null
+    /// if no manifest files were given.
+    /// </summary>
     public static string? Reminder(ControlPlaneSpec spec, IReadOnlyList<ConfigMap> maps) =>
         maps.Count == 0
             ? null
@@ -72,7 +75,7 @@ internal static class ManifestFiles
                 + "  manifests:"
                 + string.Concat(spec.Manifests.Select(set => $"\n  - {{name: \"{set.Name}\", configMap: \"{set.ConfigMap}\"}}"));
 
-    /// <summary>The configuration without the sets of these files.</summary>
+    /// <summary>Returns the configuration without the spec.manifests entries that were added for these ConfigMaps.</summary>
     public static ControlPlane RemoveFrom(ControlPlane controlPlane, IReadOnlyList<ConfigMap> maps)
     {
         var sets = maps.Select(map => SetOf(map).Name).ToHashSet(StringComparer.Ordinal);

@@ -1,6 +1,8 @@
 namespace Cpctl.Bootstrap.Install;
 
-/// <summary>The phases of <c>cpctl bootstrap</c>, in order. Public: the journal, documentation and scripts use these names.</summary>
+/// <summary>
+/// The names of the phases of <c>cpctl bootstrap</c>, in order. They must not change: the journal, docs and scripts use them.
+/// </summary>
 public static class PhaseNames
 {
     public const string Preflight = "preflight";

@@ -12,7 +12,8 @@ namespace Cpctl.Bootstrap.Install;
 public static class PreflightGate
 {
     /// <summary>
-    /// The name of the temporary API server pod of earlier builds. This build would neither redirect port 6443 to it nor stop it.
+    /// The name that earlier builds gave their temporary API server pod. This build can't resume such an installation, because it would
+    /// neither redirect port 6443 to that pod nor stop it.
     /// </summary>
     private const string EarlierApiServer = "bootstrap-kube-apiserver";
 

@@ -3,7 +3,7 @@ using Cpctl.StaticPods.Rendering;
 
 namespace Cpctl.Bootstrap.Install;
 
-/// <summary>The backup and the state from which a restored cluster continues.</summary>
+/// <summary>Describes the origin of a restored cluster: its backup, its last revision number and its epoch (a count of restores).</summary>
 /// <param name="Backup">A description that identifies the backup uniquely.</param>
 /// <param name="LastRevision">The highest revision number in the backup, or in the cluster that is taken over.</param>
 /// <param name="Epoch">The restored cluster's epoch: one more than the old one's.</param>

@@ -6,7 +6,7 @@ using Cpctl.Etcd.Versions;
 
 namespace Cpctl.Bootstrap.Install;
 
-/// <summary>The file that <c>cpctl config init</c> writes: it turns on what is off by default for existing clusters. Pure.</summary>
+/// <summary>Generates the configuration file of <c>cpctl config init</c>, which enables features that are off by default. Pure.</summary>
 /// <param name="Version">The version of Kubernetes; null until it is known.</param>
 /// <param name="Recipients">The public keys to which backups are encrypted.</param>
 public sealed record StartingConfig(string? Version, IReadOnlyList<string> Recipients)
@@ -48,10 +48,10 @@ public sealed record StartingConfig(string? Version, IReadOnlyList<string> Recip
     /// <summary>An address that the control-plane nodes share; null for none.</summary>
     public string? VirtualAddress { get; init; }
 
-    /// <summary>Merged over all other settings; null for none.</summary>
+    /// <summary>The user's merge patch, which is applied over all generated settings; null for none.</summary>
     public SpecPatch? Patch { get; init; }
 
-    /// <summary>The file, which passes <c>cpctl config validate</c>.</summary>
+    /// <summary>Renders the configuration file as YAML that passes <c>cpctl config validate</c>.</summary>
     /// <exception cref="CpctlException">Bad input (2), with every problem.</exception>
     public string Render()
     {
@@ -98,7 +98,8 @@ public sealed record StartingConfig(string? Version, IReadOnlyList<string> Recip
     }
 
     /// <summary>
-    /// Offers a later etcd than the default, which never changes. It stays a comment, because a named etcd no longer follows Kubernetes.
+    /// Returns a YAML comment that suggests an etcd version with security fixes; null if there is none. The setting is commented out,
+    /// because an explicit etcd version no longer follows Kubernetes upgrades.
     /// </summary>
     private static string? SaferEtcd(string kubernetes)
     {

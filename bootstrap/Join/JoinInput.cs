@@ -19,7 +19,7 @@ public sealed record JoinInput(string Host, int Port, BootstrapToken Token, Auth
     /// <summary>Credentials for registries that the user gave; null when there are none.</summary>
     public CredentialsFile? RegistryCredentials { get; init; }
 
-    /// <summary>host:port, an IPv6 host in brackets.</summary>
+    /// <summary>The host:port of the API of the cluster to join; an IPv6 host is in brackets.</summary>
     public string Endpoint => Host.Contains(':', StringComparison.Ordinal) ? $"[{Host}]:{Port}" : $"{Host}:{Port}";
 
     /// <summary>Preflight checks whose errors are downgraded to warnings.</summary>

@@ -1,6 +1,6 @@
 namespace Cpctl.Bootstrap.Join;
 
-/// <summary>The phases of <c>cpctl join</c>, in order. Public: the journal, documentation and scripts use these names.</summary>
+/// <summary>The names of the phases of <c>cpctl join</c>, in order. They must not change: the journal, docs and scripts use them.</summary>
 public static class JoinPhaseNames
 {
     public const string Preflight = "preflight";

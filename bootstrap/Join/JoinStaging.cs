@@ -18,7 +18,7 @@ public sealed class JoinStaging(NodePaths node)
     /// <summary>The paths of the staged files: the same layout as on a node, but under the staging directory.</summary>
     public NodePaths Paths => new(Root);
 
-    /// <summary>True when a join got far enough to leave keys, and has not finished.</summary>
+    /// <summary>Whether an unfinished join has left keys in the staging folder.</summary>
     public bool Exists => File.Exists(RecordFile);
 
     public void Begin(JoinInput input)

@@ -10,7 +10,9 @@ using Cpctl.Pki.Signers;
 
 namespace Cpctl.Bootstrap.Join;
 
-/// <summary>What the phases of one join share. Every run begins with the first phase, so later ones find what earlier ones made.</summary>
+/// <summary>
+/// The state shared by the phases of one join. Every run begins with the first phase, so later ones can use earlier results.
+/// </summary>
 public sealed class Joining(JoinInput input, NodePaths paths, IHost host, ICri cri, TimeProvider time) : IDisposable
 {
     private X509Certificate2? _authority;

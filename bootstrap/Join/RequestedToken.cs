@@ -8,7 +8,7 @@ using Cpctl.Pki.Signers;
 
 namespace Cpctl.Bootstrap.Join;
 
-/// <summary><c>cpctl token create</c>: a new token, with the whole command that joins a machine by it.</summary>
+/// <summary><c>cpctl token create</c>: creates a join token, and the complete <c>cpctl join</c> command that uses it.</summary>
 public sealed class RequestedToken(IKubernetesClient api, TimeProvider time)
 {
     /// <param name="role">The role of the nodes that the token admits.</param>

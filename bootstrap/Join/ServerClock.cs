@@ -8,7 +8,9 @@ internal static class ServerClock
 {
     private static readonly TimeSpan Limit = TimeSpan.FromSeconds(4);
 
-    /// <summary>Null when the server does not answer or sends no date; the clock check is then skipped.</summary>
+    /// <summary>
+    /// Fetches the API server's current time; null when it does not answer or sends no date, which skips the clock check.
+    /// </summary>
     public static async Task<DateTimeOffset?> ReadAsync(Uri server, X509Certificate2 authority, CancellationToken cancellationToken)
     {
         using var handler = new SocketsHttpHandler { UseProxy = false, SslOptions = new TrustAnchors([authority]).ClientOptions() };

@@ -71,8 +71,8 @@ internal sealed partial class KubeletSupervision(IHost host, NodePaths paths)
     }
 
     /// <summary>
-    /// Restores the guard and the units, and enables and starts those that are not. It never waits for a unit, because it also runs inside
-    /// the kubelet's start. A kubelet that an administrator has stopped stays stopped until the next boot.
+    /// Restores the kubelet's rollback script and cpctl's systemd units, and enables and starts the units. It never waits for a unit,
+    /// because it also runs inside the kubelet's start. A kubelet that an administrator has stopped stays stopped until the next boot.
     /// </summary>
     /// <exception cref="CpctlException">systemd refused.</exception>
     public async Task RepairAsync(FileRepair repair, CancellationToken cancellationToken)
@@ -134,7 +134,7 @@ internal sealed partial class KubeletSupervision(IHost host, NodePaths paths)
     public RunningProcess? Find() =>
         host.FindProcesses("kubelet").FirstOrDefault(process => process.Flag("config") == paths.OnNode(paths.KubeletConfigFile));
 
-    /// <summary>True when the kubelet runs with the arguments that its unit gives it now.</summary>
+    /// <summary>Whether the running kubelet has the arguments that its systemd unit currently specifies.</summary>
     private bool RunsAsWritten() =>
         Find() is { } running
         && File.ReadAllText(paths.KubeletEnvironmentFile)
@@ -149,7 +149,9 @@ internal sealed partial class KubeletSupervision(IHost host, NodePaths paths)
     private bool IsEnabled(string unit) =>
         new FileInfo(KubeletUnits.FileOf(paths, $"multi-user.target.wants/{unit}")).LinkTarget is not null;
 
-    /// <summary>The kubelet that the installation chose, which the PATH of a unit may not contain.</summary>
+    /// <summary>
+    /// The kubelet path recorded in cpctl's drop-in or rollback script. A systemd unit's PATH may not contain that program.
+    /// </summary>
     private string InstalledProgram() =>
         new[] { paths.KubeletDropInFile, paths.KubeletGuardFile }
             .Where(File.Exists)

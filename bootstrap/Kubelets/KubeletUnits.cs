@@ -79,7 +79,7 @@ internal static class KubeletUnits
         }
     }
 
-    /// <summary>Where cpctl writes a unit.</summary>
+    /// <summary>The path of the file in which cpctl writes the named systemd unit.</summary>
     public static string FileOf(NodePaths paths, string unit) => paths.At(Folder + unit);
 
     /// <summary>

@@ -7,7 +7,9 @@ namespace Cpctl.Bootstrap.Kubelets;
 /// <summary>Observes the kubelet's service during one wait.</summary>
 internal sealed class KubeletWatch(NodeServices services)
 {
-    /// <summary>A healthy kubelet may exit once or twice, for example while containerd restarts.</summary>
+    /// <summary>
+    /// How many kubelet restarts count as normal. A healthy kubelet may exit once or twice, for example while containerd restarts.
+    /// </summary>
     private const int ToleratedRestarts = 2;
 
     private const int CrashLoopRestarts = 10;

@@ -14,7 +14,9 @@ internal static class MachineUnits
     public const string Shutdown = "cpctl-shutdown.service";
     public const string Repair = "cpctl-repair.service";
 
-    /// <summary>A drop-in for every container's scope: systemd also matches drop-in directories by unit name prefix.</summary>
+    /// <summary>
+    /// The path of the systemd drop-in for every container's scope. systemd matches drop-in directories by unit name prefix.
+    /// </summary>
     private const string Containers = "cri-containerd-.scope.d/20-cpctl.conf";
 
     /// <summary>
@@ -45,8 +47,8 @@ internal static class MachineUnits
     }
 
     /// <summary>
-    /// The text of the unit that brings a lost agent back. It is a loop, because a timer would write three lines to the journal each time.
-    /// The kubelet starts no agent without the state directory, and the directory's loss takes the host's copy of cpctl along.
+    /// The text of the systemd unit that restores a lost agent. It runs a loop, because a timer would write three lines to the journal each
+    /// time. The kubelet starts no agent without the state directory, and the host's copy of cpctl is lost with that directory.
     /// </summary>
     private static string Repairing(NodePaths paths, string bin) =>
         $"""

@@ -6,8 +6,8 @@ using Cpctl.Bootstrap.Host;
 namespace Cpctl.Bootstrap.Kubelets;
 
 /// <summary>
-/// Waits for something that needs this node's kubelet. A kubelet in a crash loop ends the wait early, and a wait that fails quotes the logs
-/// that can show why.
+/// Waits for a condition that depends on this node's kubelet. A kubelet in a crash loop ends the wait early, and a failed wait quotes the
+/// relevant logs.
 /// </summary>
 /// <param name="pods">Name prefixes of the pods whose logs are quoted.</param>
 public sealed class NodeWait(NodeServices services, ICri cri, Polling polling, IReadOnlyList<string> pods)
@@ -48,7 +48,7 @@ public sealed class NodeWait(NodeServices services, ICri cri, Polling polling, I
         }
     }
 
-    /// <summary>The logs of the pods, or the journal of a runtime that does not answer.</summary>
+    /// <summary>Fetches the pods' logs for an error message, or the container runtime's journal if the runtime does not answer.</summary>
     private async Task<IReadOnlyList<string>> RuntimeLogsAsync(DateTimeOffset since, CancellationToken cancellationToken)
     {
         try

@@ -40,7 +40,7 @@ public sealed class StaticPodState(ICri cri, NodePaths paths, string nodeName)
         cri.ListContainersAsync(null, new Dictionary<string, string> { [CriLabels.PodName] = $"{podName}-{nodeName}" }, cancellationToken);
 
     /// <summary>
-    /// Looks each image up by its exact name in the manifest, as the kubelet does; an image with the same tag is not enough.
+    /// Finds an image of the pod that the node lacks. Looks it up by its exact name in the manifest, as the kubelet does.
     /// </summary>
     private async Task<string?> MissingImageAsync(string podName, CancellationToken cancellationToken)
     {

@@ -48,7 +48,7 @@ internal sealed class UnitJournal(IHost host, string unit)
     private static bool IsError(string line) =>
         line is ['F', >= '0' and <= '1', ..] || Errors.Any(error => line.Contains(error, StringComparison.Ordinal));
 
-    /// <summary>The line without klog's header, which differs in every repetition.</summary>
+    /// <summary>Strips klog's header from a log line, so that repetitions of one message compare equal.</summary>
     private static string Message(string line) => line.Split("] ", 2)[^1];
 
     private static string[] Section(string heading, string[] lines) =>

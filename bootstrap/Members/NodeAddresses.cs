@@ -23,7 +23,7 @@ public static class NodeAddresses
             .. RecoveryRecord.TryLoad(paths)?.Others.SelectMany(other => other.ClientUrls) ?? [],
         ]);
 
-    /// <summary>Keeps only absolute https URLs, without duplicates.</summary>
+    /// <summary>Filters candidate etcd addresses to absolute https URLs, without duplicates.</summary>
     public static IReadOnlyList<string> Usable(IEnumerable<string> urls) =>
         [
             .. urls.Where(url => Uri.TryCreate(url, UriKind.Absolute, out var address) && address.Scheme == Uri.UriSchemeHttps)

@@ -50,7 +50,9 @@ public sealed record RecoveryRecord(
             ["peerURLs"] = new JsonArray([.. other.PeerUrls.Select(url => (JsonNode?)url)]),
         };
 
-    /// <summary>Also reads the format of earlier releases, which stored only a client URL per voter.</summary>
+    /// <summary>
+    /// Parses another etcd voter from the stored settings, also in the format of earlier releases, which had only a client URL.
+    /// </summary>
     private static OtherVoter Other(JsonNode? json) =>
         json is JsonObject other
             ? new OtherVoter(other["name"]!.GetValue<string>(), Texts(other["clientURLs"]), Texts(other["peerURLs"]))
@@ -59,7 +61,7 @@ public sealed record RecoveryRecord(
     private static IReadOnlyList<string> Texts(JsonNode? list) => [.. list?.AsArray().Select(text => text!.GetValue<string>()) ?? []];
 }
 
-/// <summary>A voter besides this node's.</summary>
+/// <summary>The name and URLs of an etcd voter other than this node's member.</summary>
 /// <param name="Name">The name of the voter's node.</param>
 /// <param name="ClientUrls">Its client URLs, https://host:port.</param>
 /// <param name="PeerUrls">Where other members reach it, https://host:port.</param>

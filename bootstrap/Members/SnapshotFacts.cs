@@ -19,13 +19,15 @@ namespace Cpctl.Bootstrap.Members;
 /// <param name="LatestRevision">The highest revision number that has a Secret; 0 when there is none.</param>
 public sealed record SnapshotFacts(ControlPlane ControlPlane, IReadOnlyList<ControlPlaneNode> Nodes, long LatestRevision)
 {
-    /// <summary>etcd's key of <see cref="RegistryCredentials"/>.</summary>
+    /// <summary>The etcd key of the Secret with registry credentials (<see cref="RegistryCredentials"/>).</summary>
     public const string RegistryCredentialsKey = $"{RegistryKeys.Secrets}{RevisionSecret.Namespace}/{RegistryCredentialsSecret.Name}";
 
     /// <summary>The Secret with which nodes pull images, encrypted as etcd holds it; null when there is none.</summary>
     public ReadOnlyMemory<byte>? RegistryCredentials { get; init; }
 
-    /// <summary>The spec as its user wrote it: without the versions and images of an update, and with the requested endpoint.</summary>
+    /// <summary>
+    /// The ControlPlane's spec as its user wrote it: without an automatic update's versions and images, and with the requested endpoint.
+    /// </summary>
     public ControlPlaneSpec WrittenSpec { get; init; } = ControlPlane.Spec;
 
     /// <summary>
@@ -47,7 +49,7 @@ public sealed record SnapshotFacts(ControlPlane ControlPlane, IReadOnlyList<Cont
         return seen.ToFacts();
     }
 
-    /// <summary>Reads the same facts from the keys and values of a running etcd.</summary>
+    /// <summary>Reads the facts about the control plane from the keys and values of a running etcd, instead of a snapshot.</summary>
     /// <param name="values">Values by etcd key; unrelated keys are ignored.</param>
     /// <exception cref="InvalidDataException">cpctl did not create this cluster.</exception>
     public static SnapshotFacts Of(IEnumerable<KeyValuePair<string, byte[]>> values)

@@ -70,7 +70,7 @@ public static class KubeletImage
                 _ => null,
             };
 
-    /// <summary>Returns the image name, and checks that its tag matches the kubelet's version.</summary>
+    /// <summary>Returns the kubelet image's name, and checks that its tag matches the kubelet's version.</summary>
     /// <param name="program">The kubelet's path, for error messages.</param>
     /// <param name="image">The requested name; null for the default.</param>
     /// <param name="version">The kubelet's version, such as v1.20.2; null when it is built for another architecture.</param>

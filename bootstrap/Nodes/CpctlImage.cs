@@ -53,7 +53,9 @@ public static class CpctlImage
         ?? cluster.Status?.CpctlImage
         ?? (isWorker ? await FindAsync(cri, version, released, cancellationToken) : null);
 
-    /// <summary>Names end in /cpctl:VERSION, with whatever the build appended to the version (a content hash) after a dash.</summary>
+    /// <summary>
+    /// Whether an image name ends in /cpctl:VERSION, optionally followed by a dash and a build suffix such as a content hash.
+    /// </summary>
     internal static bool IsOfVersion(string tag, string version)
     {
         var colon = tag.LastIndexOf(':');

@@ -19,13 +19,13 @@ public static class LocalApi
     public static KubernetesClient Connect(NodePaths paths, TimeProvider time) =>
         new(NodeAdministrator.Access(paths, time).WithEndpoints([Url]), time, NullLogger.Instance);
 
-    /// <summary>Null when the server is ready, else why not.</summary>
+    /// <summary>Checks that this node's API server is ready. Returns the problem, or null if there is none.</summary>
     public static Task<string?> FaultAsync(IKubernetesClient api, CancellationToken cancellationToken) =>
         FaultAsync(api, "/readyz", cancellationToken);
 
     /// <summary>
-    /// Null when the server is ready, or lacks only Kubernetes' default roles: a new cluster's takes seconds to create them one by one, and
-    /// its first administrator needs none.
+    /// Checks that this node's API server is ready for an administrator; returns the problem, or null. Missing default roles are accepted,
+    /// because a new cluster takes seconds to create them and its first administrator needs none.
     /// </summary>
     internal static Task<string?> FaultForAdministratorAsync(IKubernetesClient api, CancellationToken cancellationToken) =>
         FaultAsync(api, "/readyz?exclude=poststarthook/rbac/bootstrap-roles", cancellationToken);

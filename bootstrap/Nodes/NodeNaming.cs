@@ -12,7 +12,9 @@ public sealed record NodeNaming(string Name, string Ip)
     /// <summary>The node's address in the second IP family; null when none was given (see <see cref="In"/>).</summary>
     public string? SecondIp { get; init; }
 
-    /// <summary>The address is empty when none was given and the machine has none; preflight says so.</summary>
+    /// <summary>
+    /// Chooses the node's name and address from the arguments or the machine. If there is no address it is empty, which preflight reports.
+    /// </summary>
     /// <param name="ip">One address, or both with a comma between them.</param>
     public static NodeNaming From(string? name, string? ip, IHost host)
     {

@@ -6,7 +6,7 @@ namespace Cpctl.Bootstrap.Nodes;
 /// <summary>Describes how far a new node's agent has come with its first revision.</summary>
 internal static class RevisionProgress
 {
-    /// <summary>Null once the node runs a revision; otherwise a description of the progress.</summary>
+    /// <summary>Describes what a new node still lacks before it runs its first revision; null once it runs one.</summary>
     /// <exception cref="CpctlException">The agent reports that the revision failed.</exception>
     public static string? Missing(ControlPlaneNode? node)
     {

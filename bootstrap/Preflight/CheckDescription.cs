@@ -6,7 +6,9 @@ namespace Cpctl.Bootstrap.Preflight;
 /// <param name="Verifies">What holds on a machine that passes; shown in docs/preflight.md.</param>
 public sealed record CheckDescription(string Name, FindingLevel Level, string Verifies)
 {
-    /// <summary>Whether --ignore accepts this check. False where going on could only fail, or would destroy something.</summary>
+    /// <summary>
+    /// Whether --ignore accepts this preflight check. False where continuing could only fail, or would destroy something.
+    /// </summary>
     public bool CanBeIgnored { get; init; } = true;
 
     /// <summary>What <c>cpctl preflight --fix</c> does about a finding; null when the user must fix it.</summary>

@@ -6,9 +6,7 @@ namespace Cpctl.Bootstrap.Preflight;
 /// <summary>Adapts remedies when containerd's unit names a configuration file other than the default.</summary>
 internal static class ContainerdFile
 {
-    /// <summary>
-    /// Adapts a remedy that edits containerd's default configuration file, which has no effect until containerd reads that file.
-    /// </summary>
+    /// <summary>Extends a preflight remedy that edits containerd's default configuration file, if containerd reads another file.</summary>
     public static Finding Adapt(Finding finding, IHost host) =>
         finding.Remedy.Contains(ContainerdCommandLine.DefaultConfig, StringComparison.Ordinal) && Other(host) is { } file
             ? finding with

@@ -1,6 +1,6 @@
 namespace Cpctl.Bootstrap.Preflight;
 
-/// <summary>One thing wrong with this machine: what, and how to remedy it.</summary>
+/// <summary>One problem that a preflight check found on this machine, with its remedy.</summary>
 public sealed record Finding(FindingLevel Level, string What, string Remedy)
 {
     /// <summary>The name of the check that found it.</summary>
@@ -19,12 +19,12 @@ public sealed record Finding(FindingLevel Level, string What, string Remedy)
 /// <summary>The severity of a finding.</summary>
 public enum FindingLevel
 {
-    /// <summary>Shown; the work goes on.</summary>
+    /// <summary>The finding is shown, and the command continues.</summary>
     Warning,
 
-    /// <summary>The work can't succeed until this is corrected: exit code 1.</summary>
+    /// <summary>The command can't succeed until the finding is corrected: exit code 1.</summary>
     Problem,
 
-    /// <summary>The work would destroy or mix up something that exists: exit code 3.</summary>
+    /// <summary>The command would destroy or mix up existing data: exit code 3.</summary>
     Harm,
 }

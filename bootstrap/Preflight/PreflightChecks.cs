@@ -4,7 +4,7 @@ using Cpctl.Bootstrap.Preflight.Checks;
 
 namespace Cpctl.Bootstrap.Preflight;
 
-/// <summary>Runs every check, side by side, and reports all problems at once.</summary>
+/// <summary>Runs all preflight checks concurrently, and reports all problems at once.</summary>
 public sealed class PreflightChecks
 {
     private readonly IReadOnlyList<(CheckDescription Description, IPreflightCheck Check)> _checks;
@@ -13,7 +13,7 @@ public sealed class PreflightChecks
 
     internal IEnumerable<CheckDescription> Descriptions => _checks.Select(check => check.Description);
 
-    /// <summary>Fits a finding's remedy to this machine.</summary>
+    /// <summary>Adjusts a finding's remedy to this machine, for example to the configuration file that its containerd reads.</summary>
     private Func<Finding, Finding> Adapt { get; init; } = finding => finding;
 
     public static PreflightChecks Standard(IHost host, ICri cri, TimeProvider time) =>
@@ -62,14 +62,14 @@ public sealed class PreflightChecks
     public static PreflightChecks OfNetwork(IHost host) =>
         new([(PreflightCatalog.NodeAddress, new NodeAddressCheck(host)), (PreflightCatalog.Sysctls, new SysctlsCheck())]);
 
-    /// <summary>What depends on the cluster's kubelet settings, for a join: only an admitted node knows them.</summary>
+    /// <summary>The checks that depend on the cluster's kubelet settings, which a joining node learns only after it is admitted.</summary>
     public static PreflightChecks OfKubelet(IHost host, ICri cri) =>
         new([(PreflightCatalog.CgroupDriver, new CgroupDriverCheck(cri))]) { Adapt = finding => ContainerdFile.Adapt(finding, host) };
 
     /// <summary>The checks that depend on the cluster's keys, which a joining node gets only after it is admitted.</summary>
     public static PreflightChecks OfKeys(TimeProvider time) => new([(PreflightCatalog.KmsPlugin, new KmsPluginCheck(time))]);
 
-    /// <summary>Leaves out a check that runs later.</summary>
+    /// <summary>Returns these preflight checks without the given one, which the caller runs later.</summary>
     public PreflightChecks Without(CheckDescription later) =>
         new([.. _checks.Where(check => check.Description != later)]) { Adapt = Adapt };
 

@@ -17,13 +17,13 @@ public sealed record PreflightSubject
     /// <summary>The node's address in the second IP family; null with a single stack, or in a join where it is not known yet.</summary>
     public string? SecondIp { get; init; }
 
-    /// <summary>A worker runs no control plane: it needs fewer ports and images.</summary>
+    /// <summary>Whether the machine will be a worker, which runs no control plane and needs fewer ports and images.</summary>
     public bool IsWorker { get; init; }
 
     /// <summary>True when an interrupted run continues: its own files and pods are expected then.</summary>
     public bool IsResumed { get; init; }
 
-    /// <summary>The cluster comes from a backup, which decides its minor version and address ranges.</summary>
+    /// <summary>Whether the cluster is restored from a backup, which decides its minor version and address ranges.</summary>
     public bool IsRestore { get; init; }
 
     /// <summary>The Kubernetes version to install, like v1.20.2; null when only the cluster knows (join).</summary>

@@ -8,8 +8,8 @@ using Cpctl.Bootstrap.Members;
 namespace Cpctl.Bootstrap.Repair;
 
 /// <summary>
-/// <c>cpctl machine repair</c>: repairs what the agent can't, because it is outside its container or the agent itself is gone. It keeps
-/// out of the way of a running agent and of every command that stops the agent on purpose.
+/// <c>cpctl machine repair</c>: repairs the parts of a node that are outside the agent's container, and restores a lost agent. It does not
+/// interfere with a running agent, or with a command that stops the agent on purpose.
 /// </summary>
 public sealed class HostRepair
 {
@@ -63,7 +63,10 @@ public sealed class HostRepair
         return withoutAgent is null ? problems : [.. problems, .. repair.BringAgentBack(node)];
     }
 
-    /// <summary>Holds the commands' lock only to test a lock file that exists, so that no command is refused because of a repair.</summary>
+    /// <summary>
+    /// Whether a cpctl command holds the node's lock. Only an existing lock file is tested, so that no command is refused because of a
+    /// repair.
+    /// </summary>
     private bool IsCommandRunning()
     {
         if (!File.Exists(_paths.BootstrapLock))
@@ -73,7 +76,9 @@ public sealed class HostRepair
         return free is null;
     }
 
-    /// <summary>An interrupted quorum recovery or restore in place keeps the agent stopped until it is resumed or aborted.</summary>
+    /// <summary>
+    /// Whether a quorum recovery or in-place restore is unfinished. It keeps the agent stopped until it is resumed or aborted.
+    /// </summary>
     private bool IsRecovering()
     {
         var files = new RecoveryFiles(_paths);

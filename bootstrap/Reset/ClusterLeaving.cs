@@ -53,7 +53,9 @@ internal sealed class ClusterLeaving(
         );
     }
 
-    /// <summary>Null once this node's member has left etcd, as reported by another node's member; otherwise what is pending.</summary>
+    /// <summary>
+    /// Describes what this node's departure from etcd still waits for; null once another node's member reports that it has left.
+    /// </summary>
     private async Task<string?> MissingAsync(AgentSocketClient agent, CancellationToken cancellationToken)
     {
         try

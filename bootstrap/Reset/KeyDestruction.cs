@@ -56,7 +56,9 @@ internal static class KeyDestruction
             .. new[] { paths.AdminKubeconfig }.Where(File.Exists),
         ];
 
-    /// <summary>Keys, kubeconfigs, and the kubelet's certificates, which are in one file with their keys.</summary>
+    /// <summary>
+    /// Whether the file may contain a private key: a key, a kubeconfig, or a kubelet certificate, which is stored with its key.
+    /// </summary>
     private static bool HoldsKey(string file) => Path.GetExtension(file) is ".key" or ".conf" or ".pem";
 
     /// <summary>Lists the files recursively. Skips symbolic links, through which a file would be found several times.</summary>

@@ -65,7 +65,9 @@ internal sealed class NodeCleaning(
         return advice;
     }
 
-    /// <summary>Flattens the full path into one name, because several folders are called pki.</summary>
+    /// <summary>
+    /// The name of a path in the node's archive: the whole path flattened into one name, because several folders are called pki.
+    /// </summary>
     private string NameOf(string trace) => paths.OnNode(trace).Trim('/').Replace('/', '-');
 
     /// <summary>Archives the manifests and the kubelet's files, so that neither the pods nor the kubelet start again.</summary>

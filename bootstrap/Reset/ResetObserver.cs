@@ -29,7 +29,9 @@ internal sealed class ResetObserver(NodePaths paths, TimeProvider time)
         }
     }
 
-    /// <summary>Uses etcd's member list when there is a quorum. A node without etcd data may be reset without one.</summary>
+    /// <summary>
+    /// Derives the facts for a reset from etcd's member list, if a quorum confirms it. A node without etcd data needs no quorum.
+    /// </summary>
     internal ResetSituation FromView(NodeIdentity identity, bool traces, ClusterView view)
     {
         var own = view.FindByPeerUrl(EtcdUrls.Peer(identity.Ip));

@@ -34,9 +34,9 @@ internal enum ResetKind
     /// <summary>Clean up the last control-plane node, which ends the cluster.</summary>
     CleanUpLast,
 
-    /// <summary>Leave etcd and the API first.</summary>
+    /// <summary>Remove the node from etcd and the API first, then clean it up.</summary>
     LeaveFirst,
 
-    /// <summary>The cluster would lose its quorum, or that can't be ruled out.</summary>
+    /// <summary>Refuse the reset, because the cluster would lose its quorum or that can't be ruled out.</summary>
     Refuse,
 }

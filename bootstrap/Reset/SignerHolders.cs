@@ -8,7 +8,7 @@ namespace Cpctl.Bootstrap.Reset;
 /// </summary>
 internal static class SignerHolders
 {
-    /// <summary>The maximum age of a node's last heartbeat: four heartbeat intervals.</summary>
+    /// <summary>The maximum heartbeat age at which another node still counts as holding the cluster's keys.</summary>
     private static readonly TimeSpan MaxHeartbeatAge = TimeSpan.FromMinutes(2);
 
     /// <summary>

@@ -1,12 +1,12 @@
 namespace Cpctl.Bootstrap.Sequence;
 
 /// <summary>
-/// One idempotent phase of a sequence. It inspects the machine and the cluster and does only what is missing, because an earlier run may
-/// have been killed halfway or have finished.
+/// One idempotent phase of a command such as bootstrap, join or restore. It inspects the machine and the cluster and does only what is
+/// missing, because an earlier run may have been killed halfway or have finished.
 /// </summary>
 public interface IPhase
 {
-    /// <summary>The phase's name. It is public: documentation, the journal and scripts use it.</summary>
+    /// <summary>The phase's name. It must not change, because documentation, the journal and scripts use it.</summary>
     string Name { get; }
 
     Task RunAsync(IPhaseProgress progress, CancellationToken cancellationToken);

@@ -1,15 +1,15 @@
 namespace Cpctl.Bootstrap.Sequence;
 
-/// <summary>Receives a sequence's progress. Calls come from one sequence at a time, but from any thread.</summary>
+/// <summary>Receives the progress of a command's phases. Calls come from one command at a time, but from any thread.</summary>
 public interface IPhaseProgress
 {
-    /// <summary>A phase begins; the one before it has ended.</summary>
+    /// <summary>Reports that a phase begins; the previous phase has ended.</summary>
     void Begin(string phase);
 
-    /// <summary>What the phase is doing or waiting for right now.</summary>
+    /// <summary>Reports what the phase is doing or waiting for right now.</summary>
     void Report(string message);
 
-    /// <summary>Something the user should know even when all ends well.</summary>
+    /// <summary>Reports a warning that the user should see even if the command succeeds.</summary>
     void Warn(string message);
 
     /// <summary>The phase is done.</summary>

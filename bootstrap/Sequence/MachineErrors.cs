@@ -5,7 +5,7 @@ using Cpctl.Api.Node.Cri;
 
 namespace Cpctl.Bootstrap.Sequence;
 
-/// <summary>Failures of the machine's nft and container runtime, which any step on a node can meet.</summary>
+/// <summary>Turns failures of nft and the container runtime, which can occur in any step on a node, into errors with a remedy.</summary>
 public static class MachineErrors
 {
     /// <returns>The error for a person; null for any other exception.</returns>

@@ -19,7 +19,9 @@ internal static class PastRuns
         }
     }
 
-    /// <summary>The entry that says the sequence's last phase is done; null when it never was, or the node has been reset since.</summary>
+    /// <summary>
+    /// Returns the journal entry that marks a command's last phase as done; null if there is none or the node was reset since.
+    /// </summary>
     public static JournalEntry? Finished(string journal, string lastPhase) =>
         Read(journal).LastOrDefault(entry => entry.Phase == lastPhase && entry is { Step: null, State: JournalState.Done });
 }

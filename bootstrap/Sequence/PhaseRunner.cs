@@ -3,8 +3,8 @@ using Cpctl.Api.Node;
 namespace Cpctl.Bootstrap.Sequence;
 
 /// <summary>
-/// Runs phases in order and records each in the journal. A continued run begins at the first phase again: phases find their work done and
-/// pass quickly, and what changed since (a reboot, a lost file) is put right on the way.
+/// Runs a command's phases in order and records each in the journal. A resumed run begins at the first phase again: finished phases pass
+/// quickly, and repair what has changed since, such as a file that was lost.
 /// </summary>
 public sealed class PhaseRunner(Journal journal, IPhaseProgress progress)
 {

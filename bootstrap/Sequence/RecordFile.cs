@@ -6,8 +6,8 @@ using Cpctl.Api.Contract.Resources;
 namespace Cpctl.Bootstrap.Sequence;
 
 /// <summary>
-/// Reads the JSON file that holds the settings of an unfinished sequence. The file is written atomically, but a disk fault or a manual edit
-/// can still damage it.
+/// Reads the JSON file with the settings of an unfinished command, such as bootstrap. The file is written atomically, but a disk fault or a
+/// manual edit can still damage it.
 /// </summary>
 public static class RecordFile
 {

@@ -15,7 +15,8 @@ internal static class ObjectRedactor
     private const string Machine = "poolMachine";
 
     /// <summary>
-    /// The maps whose values are redacted: those of <see cref="ComponentSpec"/> and a node's <see cref="MachineAssignment"/>.
+    /// The names of the JSON fields whose values are redacted: those of <see cref="ComponentSpec"/> for extra files and variables, and a
+    /// node's <see cref="MachineAssignment"/>.
     /// </summary>
     private static readonly string[] Extras = ["extraEnv", "extraFiles", Machine];
 

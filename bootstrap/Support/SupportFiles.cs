@@ -7,7 +7,7 @@ using Cpctl.Api.Node;
 namespace Cpctl.Bootstrap.Support;
 
 /// <summary>
-/// The allowlist of node files for a support archive. It never includes signers, private keys, kubeconfigs or encryption keys.
+/// The allowlist of node files for a support archive. It never includes CA keys, private keys, kubeconfigs or encryption keys.
 /// </summary>
 internal static class SupportFiles
 {
@@ -101,8 +101,8 @@ internal static class SupportFiles
         Directory.Exists(directory) ? Directory.EnumerateFiles(directory, "*", SearchOption.AllDirectories) : [];
 
     /// <summary>
-    /// The files of each revision as rendered for this node. The revision's single-file form beside them is left out, because it holds the
-    /// same files in one text, where they could not be redacted by name.
+    /// Lists the rendered files of each revision stored on this node. The copy of a revision in one file is left out, because its parts
+    /// could not be redacted by file name.
     /// </summary>
     private static IEnumerable<string> Staged(NodePaths paths) =>
         Directory.Exists(paths.RevisionsDirectory)

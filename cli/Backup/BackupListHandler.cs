@@ -7,7 +7,7 @@ using Cpctl.Recovery.Destinations;
 
 namespace Cpctl.Cli.Backup;
 
-/// <summary><c>cpctl backup list</c>: lists the cluster's EtcdBackup objects, or the bundles in a directory or bucket.</summary>
+/// <summary><c>cpctl backup list</c>: lists the cluster's EtcdBackup objects, or the backup files in a directory or bucket.</summary>
 internal sealed class BackupListHandler(CliServices services)
 {
     /// <summary>Lists the EtcdBackup objects in order of creation, newest last.</summary>
@@ -19,7 +19,9 @@ internal sealed class BackupListHandler(CliServices services)
         return (int)ExitCode.Done;
     }
 
-    /// <summary>Lists bundles from the records stored beside them, newest first. Needs neither a key nor a cluster.</summary>
+    /// <summary>
+    /// Lists the backup files in a directory or bucket from the metadata stored beside them, newest first. Needs no key and no cluster.
+    /// </summary>
     public async Task<int> PlaceAsync(string place, OutputFormat format, CancellationToken cancellationToken)
     {
         using var store = await new BundlePlaces(services.Backups).OpenAsync(place, cancellationToken);

@@ -6,7 +6,7 @@ using Cpctl.StaticPods.Rollouts;
 
 namespace Cpctl.Cli.Backup;
 
-/// <summary><c>cpctl backup pause</c> and <c>resume</c>.</summary>
+/// <summary><c>cpctl backup pause</c> and <c>resume</c>: stop and continue scheduled backups and test restores.</summary>
 internal sealed class BackupPauseHandler(IKubernetesClient api, CliConsole console)
 {
     /// <exception cref="CpctlException">Bad input (2): no backups are configured, so there is no schedule to pause.</exception>

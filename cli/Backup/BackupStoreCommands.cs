@@ -6,7 +6,7 @@ using Cpctl.Cli.Services;
 
 namespace Cpctl.Cli.Backup;
 
-/// <summary>The subcommands of <c>cpctl backup</c> that list, prune and copy stored bundles.</summary>
+/// <summary>The subcommands of <c>cpctl backup</c> that list, prune and copy stored backup files.</summary>
 internal static class BackupStoreCommands
 {
     public static DetailedCommand CreateList(CliServices services)

@@ -4,7 +4,7 @@ using Cpctl.Recovery.Destinations;
 
 namespace Cpctl.Cli.Backup;
 
-/// <summary><c>cpctl backup copy</c>.</summary>
+/// <summary><c>cpctl backup copy</c>: copies a backup file and verifies the copy.</summary>
 internal sealed class CopyHandler(CliServices services)
 {
     /// <param name="file">A bundle with its record beside it.</param>

@@ -4,7 +4,7 @@ using Cpctl.Recovery.Creation;
 
 namespace Cpctl.Cli.Backup;
 
-/// <summary><c>cpctl backup create</c>.</summary>
+/// <summary><c>cpctl backup create</c>: creates an encrypted backup of the cluster.</summary>
 internal sealed class CreateHandler(CliServices services)
 {
     /// <param name="output">The bundle's path; null generates a name in the current directory.</param>

@@ -4,7 +4,7 @@ using Cpctl.Recovery.Drills;
 
 namespace Cpctl.Cli.Backup;
 
-/// <summary><c>cpctl backup verify --drill</c>.</summary>
+/// <summary><c>cpctl backup verify --drill</c>: verifies a backup by a test restore.</summary>
 internal sealed class DrillHandler(CliServices services)
 {
     /// <returns>0 when restoring the bundle reproduces the cluster.</returns>

@@ -6,7 +6,7 @@ using Cpctl.Recovery.Age;
 
 namespace Cpctl.Cli.Backup;
 
-/// <summary><c>cpctl backup keygen</c>.</summary>
+/// <summary><c>cpctl backup keygen</c>: creates a recovery key, to which backups are encrypted.</summary>
 internal sealed class KeygenHandler(CliServices services)
 {
     public const string MayBeTheOnlyKey = "the file exists and may be the only key to existing backups";

@@ -5,7 +5,7 @@ using Cpctl.Recovery.Destinations;
 
 namespace Cpctl.Cli.Backup;
 
-/// <summary><c>cpctl backup prune</c>.</summary>
+/// <summary><c>cpctl backup prune</c>: removes the backup files that no retention rule keeps.</summary>
 internal sealed class PruneHandler(CliServices services)
 {
     /// <param name="place">Null for the destination in spec.backup; a directory there is taken to be on this node.</param>

@@ -8,7 +8,7 @@ using Cpctl.Cli.Services;
 
 namespace Cpctl.Cli.Bootstrap;
 
-/// <summary><c>cpctl bootstrap</c>.</summary>
+/// <summary><c>cpctl bootstrap</c>: installs the first node of a new cluster.</summary>
 internal sealed class BootstrapHandler(CliServices services)
 {
     public async Task<int> RunAsync(BootstrapArguments arguments, CancellationToken cancellationToken)

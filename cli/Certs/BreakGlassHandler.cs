@@ -4,7 +4,7 @@ using Cpctl.Cli.Services;
 
 namespace Cpctl.Cli.Certs;
 
-/// <summary><c>cpctl certs break-glass</c>.</summary>
+/// <summary><c>cpctl certs break-glass</c>: issues a short-lived kubeconfig of group system:masters, for use when RBAC is broken.</summary>
 internal sealed class BreakGlassHandler(CliServices services)
 {
     /// <param name="file">Where to write the kubeconfig; null or - for standard output.</param>

@@ -101,5 +101,5 @@ internal sealed class CertificateInspectHandler(CliServices services)
     }
 }
 
-/// <summary>What <c>cpctl certs inspect</c> shows.</summary>
+/// <summary>The result of <c>cpctl certs inspect</c>: one entry for each inspected file.</summary>
 internal sealed record InspectionList(IReadOnlyList<FileInspection> Items);

@@ -4,12 +4,12 @@ using Cpctl.Pki.Leaves;
 
 namespace Cpctl.Cli.Certs;
 
-/// <summary>What <c>cpctl certs list</c> shows.</summary>
+/// <summary>The result of <c>cpctl certs list</c>: the certificates of the nodes.</summary>
 internal sealed record CertificateList
 {
     public required StatusSource Source { get; init; }
 
-    /// <summary>Ordered by node. Within a node the agent's order is kept: leaf certificates before CAs.</summary>
+    /// <summary>The certificates, ordered by node. Within a node the agent's order is kept: leaf certificates before CAs.</summary>
     public required IReadOnlyList<CertificateRow> Items { get; init; }
 
     /// <summary>Nodes that have reported no certificates, because they have just joined or run an older agent.</summary>

@@ -12,7 +12,7 @@ internal sealed record CertificateRow
 
     public required CertificateState State { get; init; }
 
-    /// <summary>Negative when the certificate has expired.</summary>
+    /// <summary>The seconds until the certificate expires; negative once it has expired.</summary>
     public required long SecondsLeft { get; init; }
 
     public required DateTimeOffset NotAfter { get; init; }

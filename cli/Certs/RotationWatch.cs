@@ -7,12 +7,12 @@ using Cpctl.Pki.Rotation;
 
 namespace Cpctl.Cli.Certs;
 
-/// <summary>Polls a rotation and shows its steps until it is complete. The rotation continues if the command stops watching.</summary>
+/// <summary>Polls a key rotation and shows its steps until it is complete. The rotation continues if the command stops watching.</summary>
 internal sealed class RotationWatch(IKubernetesClient api, TimeProvider time)
 {
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(500);
 
-    /// <summary>The steps that take time, as a list of phases.</summary>
+    /// <summary>The steps of a key rotation before Complete, which the progress display shows as phases.</summary>
     public static IReadOnlyList<string> Phases { get; } = [.. RotationSteps.All.Where(step => step != RotationSteps.Complete)];
 
     /// <returns>The status of the completed rotation.</returns>
@@ -66,7 +66,9 @@ internal sealed class RotationWatch(IKubernetesClient api, TimeProvider time)
         return shown;
     }
 
-    /// <summary>Returns null on temporary errors, so that watching continues while an API server is being replaced.</summary>
+    /// <summary>
+    /// Reads the key rotation's status. Returns null on temporary errors, so that watching continues while an API server is replaced.
+    /// </summary>
     private async Task<KeyRotationStatus?> TryReadAsync(string id, IPhaseProgress progress, CancellationToken cancellationToken)
     {
         try

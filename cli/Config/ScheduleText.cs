@@ -4,7 +4,7 @@ using Cpctl.Api.Contract.Text;
 
 namespace Cpctl.Cli.Config;
 
-/// <summary>The next times of each schedule of a valid spec, so that a person sees what the cron fields mean.</summary>
+/// <summary>Formats the next run times of each cron schedule in a valid spec, so that a user sees what the cron fields mean.</summary>
 internal static class ScheduleText
 {
     private const int Times = 3;

@@ -9,7 +9,7 @@ using Cpctl.Cli.Services;
 
 namespace Cpctl.Cli.Join;
 
-/// <summary><c>cpctl join</c>.</summary>
+/// <summary><c>cpctl join</c>: adds this machine to a cluster, as a control-plane node or a worker.</summary>
 internal sealed class JoinHandler(CliServices services)
 {
     public async Task<int> RunAsync(JoinArguments arguments, CancellationToken cancellationToken)

@@ -8,7 +8,7 @@ using Cpctl.Pki.Users;
 
 namespace Cpctl.Cli.Kubeconfig;
 
-/// <summary><c>cpctl kubeconfig user</c>.</summary>
+/// <summary><c>cpctl kubeconfig user</c>: issues a kubeconfig for a person.</summary>
 /// <param name="own">The caller's own server address and credentials.</param>
 internal sealed class UserHandler(IKubernetesClient api, ClusterAccess own, CliConsole console, TimeProvider time)
 {

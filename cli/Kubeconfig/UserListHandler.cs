@@ -7,7 +7,7 @@ using Cpctl.Pki.Users;
 
 namespace Cpctl.Cli.Kubeconfig;
 
-/// <summary><c>cpctl kubeconfig list</c>.</summary>
+/// <summary><c>cpctl kubeconfig list</c>: lists the users whose kubeconfig is still valid.</summary>
 internal sealed class UserListHandler(IKubernetesClient api, CliConsole console, TimeProvider time)
 {
     public async Task<int> RunAsync(OutputFormat format, CancellationToken cancellationToken)

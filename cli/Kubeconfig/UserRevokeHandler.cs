@@ -6,7 +6,7 @@ using Cpctl.Pki.Users;
 
 namespace Cpctl.Cli.Kubeconfig;
 
-/// <summary><c>cpctl kubeconfig revoke</c>.</summary>
+/// <summary><c>cpctl kubeconfig revoke</c>: removes the roles that a user received with a kubeconfig.</summary>
 internal sealed class UserRevokeHandler(IKubernetesClient api, CliConsole console, TimeProvider time)
 {
     public async Task<int> RunAsync(string user, bool dryRun, CancellationToken cancellationToken)

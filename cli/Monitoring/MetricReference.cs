@@ -9,7 +9,7 @@ using Cpctl.Updates.Automatic;
 
 namespace Cpctl.Cli.Monitoring;
 
-/// <summary>All metrics of this feature and its dependencies, grouped by the process that serves them.</summary>
+/// <summary>Lists the metrics that the agent and the operator serve, grouped by process.</summary>
 internal static class MetricReference
 {
     public static IReadOnlyList<MetricDefinition> Agent { get; } =

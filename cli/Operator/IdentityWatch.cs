@@ -31,7 +31,7 @@ internal static class IdentityWatch
             await Task.Delay(Interval, time, cancellationToken);
     }
 
-    /// <summary>Null while node.json is missing or unreadable.</summary>
+    /// <summary>Reads the node's identity from node.json; null while that file is missing or unreadable.</summary>
     private static NodeIdentity? Current(NodePaths paths)
     {
         try

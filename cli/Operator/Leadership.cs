@@ -13,7 +13,7 @@ using Microsoft.Extensions.Logging;
 
 namespace Cpctl.Cli.Operator;
 
-/// <summary>Keeps the caches current, competes for the lease, and runs the controllers while it is held.</summary>
+/// <summary>Keeps the operator's caches current, competes for the leader-election Lease, and runs the controllers while it leads.</summary>
 internal sealed class Leadership(
     IKubernetesClient client,
     LeaderElector elector,

@@ -8,7 +8,7 @@ using Cpctl.Cli.Terminal;
 
 namespace Cpctl.Cli.Preflight;
 
-/// <summary><c>cpctl preflight</c>.</summary>
+/// <summary><c>cpctl preflight</c>: checks whether this machine can become a node, and with --fix corrects what it can.</summary>
 internal sealed class PreflightHandler(CliServices services)
 {
     public async Task<int> RunAsync(

@@ -5,7 +5,7 @@ using Cpctl.Recovery.Quorum;
 
 namespace Cpctl.Cli.Recover;
 
-/// <summary><c>cpctl recover quorum</c>.</summary>
+/// <summary><c>cpctl recover quorum</c>: recovers from a lost etcd quorum by making this node the only member.</summary>
 internal sealed class RecoverHandler(CliServices services)
 {
     public async Task<int> RunAsync(RecoverArguments arguments, CancellationToken cancellationToken)

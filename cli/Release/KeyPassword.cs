@@ -4,7 +4,9 @@ using Cpctl.Cli.Services;
 
 namespace Cpctl.Cli.Release;
 
-/// <summary>The password of a secret key. It is never an argument, which every user of the machine could read.</summary>
+/// <summary>
+/// Reads the password of the key that signs releases. It is never an argument, which every user of the machine could read.
+/// </summary>
 internal static class KeyPassword
 {
     public const string Variable = "CPCTL_KEY_PASSWORD";

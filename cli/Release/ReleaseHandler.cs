@@ -9,7 +9,7 @@ using Cpctl.Updates.Releases.Publishing;
 
 namespace Cpctl.Cli.Release;
 
-/// <summary><c>cpctl release</c>.</summary>
+/// <summary><c>cpctl release</c>: publishes a signed index of releases that clusters install automatically.</summary>
 internal sealed class ReleaseHandler(CliServices services, string? caFile = null, string? credentials = null)
 {
     private TerminalWriter Out => services.Console.Out;

@@ -5,7 +5,7 @@ using Cpctl.Cli.Services;
 
 namespace Cpctl.Cli.Reset;
 
-/// <summary><c>cpctl reset</c>.</summary>
+/// <summary><c>cpctl reset</c>: removes this node from its cluster and archives its files.</summary>
 internal sealed class ResetHandler(CliServices services)
 {
     public async Task<int> RunAsync(bool yes, bool dryRun, CancellationToken cancellationToken)

@@ -5,7 +5,7 @@ using Cpctl.Recovery.InPlace;
 
 namespace Cpctl.Cli.Restore;
 
-/// <summary><c>cpctl restore --in-place</c>.</summary>
+/// <summary><c>cpctl restore --in-place</c>: returns a running cluster to one of its own backups.</summary>
 internal sealed class InPlaceHandler(CliServices services)
 {
     public async Task<int> RunAsync(InPlaceArguments arguments, CancellationToken cancellationToken)

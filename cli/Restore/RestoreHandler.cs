@@ -5,7 +5,7 @@ using Cpctl.Recovery.Restore;
 
 namespace Cpctl.Cli.Restore;
 
-/// <summary><c>cpctl restore</c>.</summary>
+/// <summary><c>cpctl restore</c>: restores a cluster from a backup on a new machine.</summary>
 internal sealed class RestoreHandler(CliServices services)
 {
     public async Task<int> RunAsync(RestoreArguments arguments, CancellationToken cancellationToken)

@@ -5,7 +5,9 @@ using Cpctl.StaticPods.Rollouts;
 
 namespace Cpctl.Cli.Rollout;
 
-/// <summary>Tracks status renewals during a watch, so that the last report of an operator that has stopped is not trusted.</summary>
+/// <summary>
+/// Tracks whether the operator still renews the ControlPlane's status during a watch, so that a stale status is not trusted.
+/// </summary>
 internal sealed class RenewalsSeen(RenewalCheck check, TimeProvider time)
 {
     private Renewal? _first;

@@ -85,7 +85,9 @@ internal sealed class RolloutStatusHandler(IKubernetesClient api, CliConsole con
         return (controlPlane, RolloutAssessment.Of(controlPlane, await objects.NodesAsync(cancellationToken), time.GetUtcNow()));
     }
 
-    /// <summary>Returns null on temporary errors, so that watching continues while an API server is being replaced.</summary>
+    /// <summary>
+    /// Fetches the rollout's status. Returns null on temporary errors, so that watching continues while an API server is replaced.
+    /// </summary>
     private async Task<RolloutReport?> TryReportAsync(RenewalsSeen renewals, CancellationToken cancellationToken)
     {
         try

@@ -36,7 +36,7 @@ internal static class ClusterConnection
         );
 
     /// <summary>
-    /// A node connects to its own cluster directly. Other clusters are reached through the environment's proxy, as with kubectl.
+    /// Chooses the HTTP proxy: none for this node's own cluster, and the environment's for other clusters, as with kubectl.
     /// </summary>
     internal static ProxyRules ProxiesFor(CliServices services, string? kubeconfig, ClusterAccess access)
     {

@@ -3,13 +3,15 @@ using Cpctl.Api.Contract.Text;
 
 namespace Cpctl.Cli.Services;
 
-/// <summary>The latest renewal of the ControlPlane status or of the lease, which shows that an operator is alive.</summary>
+/// <summary>
+/// The latest time at which an operator renewed the ControlPlane's status or its leader Lease, which shows that it is alive.
+/// </summary>
 /// <param name="Subject">What the operator renews, for messages.</param>
 /// <param name="At">The renewal time by the operator's clock; null when there has been no renewal.</param>
 /// <param name="By">The operator's node.</param>
 internal sealed record Renewal(string Subject, DateTimeOffset? At, string? By)
 {
-    /// <summary>A renewal younger than this by the local clock is accepted without waiting for another.</summary>
+    /// <summary>The age, by the local clock, up to which an operator's status update proves it alive without waiting for another.</summary>
     private static readonly TimeSpan Fresh = TimeSpan.FromSeconds(17);
 
     public string Text =>

@@ -16,7 +16,9 @@ internal sealed class RenewalCheck(IKubernetesClient api, CliConsole console, Ti
 {
     private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(1);
 
-    /// <summary>How long to wait for a renewal. Added to the age at which a renewal becomes stale, this makes about 30 s.</summary>
+    /// <summary>
+    /// How long to wait for the operator's next status update. With the age at which an update becomes stale, this makes about 30 s.
+    /// </summary>
     private static readonly TimeSpan Limit = TimeSpan.FromSeconds(12);
 
     /// <summary>

@@ -3,7 +3,7 @@ using Cpctl.Api.Node;
 
 namespace Cpctl.Cli.Terminal;
 
-/// <summary>A file that a command creates for the user, and that must not replace another.</summary>
+/// <summary>Helpers for a file that a command creates for the user, and that must not replace an existing file.</summary>
 internal static class NewFile
 {
     /// <exception cref="CpctlException">Refused (3): the path exists.</exception>

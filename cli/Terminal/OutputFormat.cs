@@ -3,12 +3,12 @@ namespace Cpctl.Cli.Terminal;
 /// <summary>How a result is written to stdout.</summary>
 internal enum OutputFormat
 {
-    /// <summary>For people.</summary>
+    /// <summary>A table, for people.</summary>
     Table,
 
-    /// <summary>For programs.</summary>
+    /// <summary>JSON, for programs.</summary>
     Json,
 
-    /// <summary>The same as JSON, for people who will edit or diff it.</summary>
+    /// <summary>YAML with the same content as JSON, for people who will edit or diff it.</summary>
     Yaml,
 }

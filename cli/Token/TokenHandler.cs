@@ -11,7 +11,7 @@ using Cpctl.Pki.Joining;
 
 namespace Cpctl.Cli.Token;
 
-/// <summary><c>cpctl token</c>.</summary>
+/// <summary><c>cpctl token</c>: creates, lists and deletes join tokens.</summary>
 internal sealed class TokenHandler(CliServices services, string? kubeconfig)
 {
     public async Task<int> CreateAsync(

@@ -16,7 +16,9 @@ using Cpctl.StaticPods.RevisionStorage;
 
 namespace Cpctl.Bootstrap.Join.Phases;
 
-/// <summary>Writes the kubelet's configuration and the agent's manifest out of the node's revision, and has the kubelet started.</summary>
+/// <summary>
+/// Writes the kubelet's configuration and the agent's manifest from the joining node's revision, then starts the kubelet.
+/// </summary>
 internal sealed class KubeletPhase(Joining joining, Journal journal) : IPhase
 {
     private const string FilesStep = "files";

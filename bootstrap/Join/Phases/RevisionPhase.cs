@@ -46,8 +46,8 @@ internal sealed class RevisionPhase(Joining joining) : IPhase
     }
 
     /// <summary>
-    /// The membership change that the operator is waiting for. Only the other nodes can see that this one is unreachable, for example
-    /// behind its firewall.
+    /// Fetches what the operator's pending etcd membership change is waiting for. Only the other nodes can see that this node is
+    /// unreachable, for example behind its firewall.
     /// </summary>
     private async Task<string> MembershipAsync(CancellationToken cancellationToken) =>
         await joining.Api.TryGetAsync(ResourceTypes.ControlPlanes, null, ControlPlane.OnlyName, cancellationToken)

@@ -54,7 +54,7 @@ internal sealed class FirewallCheck(IHost host) : IPreflightCheck
             : [];
     }
 
-    /// <summary>The needed ports in none of these ranges.</summary>
+    /// <summary>Returns the ports that the node needs and that none of the firewall's open port ranges covers.</summary>
     internal static int[] Missing(IEnumerable<int> needed, IReadOnlyList<(int First, int Last)> open) =>
         [.. needed.Where(port => !open.Any(range => range.First <= port && port <= range.Last)).Order()];
 

@@ -10,7 +10,9 @@ internal sealed class NetworkLeftoversCheck : IPreflightCheck
 {
     public const string Folder = "etc/cni/net.d";
 
-    /// <summary>The files that network plugins generate when they run in a cluster; users do not write these by hand.</summary>
+    /// <summary>
+    /// The names of the CNI configuration files that network plugins generate in a running cluster; users do not write these.
+    /// </summary>
     private static readonly string[] Written =
     [
         "10-flannel.conflist",

@@ -1,6 +1,6 @@
 namespace Cpctl.Bootstrap.Preflight.Fixes;
 
-/// <summary>The lines of /etc/fstab that turn swap on at boot.</summary>
+/// <summary>Finds and disables the lines of /etc/fstab that turn swap on at boot.</summary>
 /// <remarks>A unit of systemd can do so too. A person has to find that one: the check reports swap again after the boot.</remarks>
 internal static class SwapFile
 {
@@ -11,7 +11,7 @@ internal static class SwapFile
 
     public static bool TurnsSwapOn(string text) => text.Split('\n').Any(IsSwap);
 
-    /// <summary>The same file with these lines as comments.</summary>
+    /// <summary>Returns the text of /etc/fstab with its swap lines commented out.</summary>
     public static string WithoutSwap(string text) => string.Join('\n', text.Split('\n').Select(line => IsSwap(line) ? Mark + line : line));
 
     private static bool IsSwap(string line) =>
