@@ -14,7 +14,9 @@ internal static class ContainerdConfig
 {
     public const string Path = ContainerdCommandLine.DefaultConfig;
 
-    /// <summary>The plugin that has all of CRI's settings in version 2 of the format. Version 3 has moved most of them.</summary>
+    /// <summary>
+    /// The containerd plugin that holds all CRI settings in version 2 of the configuration format. Version 3 has moved most of them.
+    /// </summary>
     private const string Cri = "io.containerd.grpc.v1.cri";
     private const string CriImages = "io.containerd.cri.v1.images";
     private const string CriRuntime = "io.containerd.cri.v1.runtime";
@@ -25,7 +27,7 @@ internal static class ContainerdConfig
     /// </summary>
     private const string TwoFolders = "/etc/containerd/certs.d:/etc/docker/certs.d";
 
-    /// <summary>The settings that <see cref="Cri"/> still has in version 3.</summary>
+    /// <summary>The settings that stay in containerd's plugin <see cref="Cri"/> in version 3 of the configuration format.</summary>
     private static readonly string[] ServerSettings =
     [
         "disable_tcp_service",
@@ -192,7 +194,7 @@ internal static class ContainerdConfig
         }
     }
 
-    /// <summary>Returns the nested table at the keys, creating missing tables.</summary>
+    /// <summary>Returns the TOML table that a path of keys leads to, and creates missing tables on the way.</summary>
     private static TomlTable At(TomlTable table, params string[] keys)
     {
         foreach (var key in keys)

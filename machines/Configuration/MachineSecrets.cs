@@ -14,7 +14,7 @@ internal sealed class MachineSecrets(IKubernetesClient client, Informer<Secret> 
     public static IEnumerable<string> NamedBy(NodePool pool) =>
         (pool.Spec.Machine?.Files ?? []).Select(file => file.Secret?.Name).OfType<string>();
 
-    /// <summary>Null when the Secret or the key does not exist.</summary>
+    /// <summary>Returns the value of the referenced Secret key; null when the Secret or the key does not exist.</summary>
     public static byte[]? Content(SecretKeyReference source, IReadOnlyDictionary<string, Secret> secrets) =>
         secrets.GetValueOrDefault(source.Name)?.Data?.GetValueOrDefault(source.Key);
 

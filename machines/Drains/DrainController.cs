@@ -35,7 +35,7 @@ public sealed partial class DrainController : ControlPlaneController
         Follow(caches.KubeNodes, change => change.Previous?.Spec?.Unschedulable != change.Object.Spec?.Unschedulable);
     }
 
-    /// <summary>A reconcile may evict the pods of many nodes.</summary>
+    /// <summary>The time limit of one reconcile, which may evict the pods of many nodes.</summary>
     protected override TimeSpan Limit => TimeSpan.FromMinutes(5);
 
     protected override async Task<ReconcileResult> ReconcileAsync(ControlPlane controlPlane, CancellationToken cancellationToken)

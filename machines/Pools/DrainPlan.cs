@@ -64,8 +64,8 @@ internal static class DrainPlan
         policy.KubeletUpgrades is DrainSpec.Always or DrainSpec.Minor ? "the machine's own kubelet" : null;
 
     /// <summary>
-    /// A node that is shutting down counts as unavailable, whoever requested that and even if the request is withdrawn. Its etcd member
-    /// looks healthy until the last moment.
+    /// Whether the node is shutting down. It then counts as unavailable, whoever requested that and even if the request is withdrawn: its
+    /// etcd member looks healthy until the last moment.
     /// </summary>
     private static bool IsGoingDown(ControlPlaneNode node, DateTimeOffset now) =>
         AgentPhases.IsShuttingDown(node.Status?.Phase) && !AgentLiveness.IsSilent(node, now);

@@ -8,7 +8,7 @@ namespace Cpctl.Machines.Pools;
 /// <summary>Lists a node's kubelet settings beyond cpctl's defaults, each with the object that set it. Pure.</summary>
 internal static class KubeletOrigins
 {
-    /// <summary>The origin of cluster-wide settings.</summary>
+    /// <summary>The origin that is shown for kubelet settings from the ControlPlane's spec.</summary>
     internal const string Cluster = "ControlPlane";
 
     /// <param name="cluster">ControlPlane.spec.kubelet.</param>
@@ -46,7 +46,7 @@ internal static class KubeletOrigins
         };
 }
 
-/// <summary>One setting of a kubelet or a machine.</summary>
+/// <summary>One setting of a kubelet or a machine, with its value and the object that set it.</summary>
 /// <param name="Name">For a kubelet setting, the path of the field in KubeletConfiguration, or the flag with its dashes.</param>
 /// <param name="Value">The value as a user would write it.</param>
 /// <param name="From">The object that sets it.</param>

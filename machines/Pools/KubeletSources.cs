@@ -9,7 +9,9 @@ namespace Cpctl.Machines.Pools;
 /// </summary>
 public static class KubeletSources
 {
-    /// <summary>The source that applies to a pool; null when none is set.</summary>
+    /// <summary>
+    /// Where a pool's kubelet binaries come from, by the pool's spec or else the cluster's; null when neither sets a source.
+    /// </summary>
     /// <param name="pool">NodePool.spec.kubelet; null for nodes without a pool.</param>
     /// <param name="cluster">The ControlPlane's spec.</param>
     public static KubeletSourceSpec? Of(KubeletSpec? pool, ControlPlaneSpec cluster) => pool?.Source ?? cluster.Kubelet?.Source;

@@ -12,7 +12,10 @@ namespace Cpctl.Machines.Pools;
 /// <summary>Validates the rules for NodePool.spec.machine that the schema can't express. Pure.</summary>
 internal static partial class MachineRules
 {
-    /// <summary>The size limit. Each ControlPlaneNode of the pool holds a copy, and every operator keeps them all in memory.</summary>
+    /// <summary>
+    /// The size limit of a pool's spec.machine. Each ControlPlaneNode of the pool holds a copy, and every operator keeps them all in
+    /// memory.
+    /// </summary>
     private const int MostBytes = 256 * 1024;
 
     private const string Field = "spec.machine";

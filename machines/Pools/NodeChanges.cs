@@ -60,8 +60,8 @@ internal static class NodeChanges
     }
 
     /// <summary>
-    /// Assigns the cluster's settings, or removes an assignment that the worker has committed. A backup then holds no settings that a
-    /// restore would give to every worker at once.
+    /// Gives a worker the cluster's worker settings when it is its turn, or removes them from its spec once it has committed them. A backup
+    /// then holds no settings that a restore would give to every worker at once.
     /// </summary>
     private static NodeChange.GiveWorkerSettings? OfWorker(ControlPlaneNode node, WorkerWave workers) =>
         IsTurnOf(node, workers.Step) ? new(node, workers.Settings)

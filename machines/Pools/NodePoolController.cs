@@ -67,7 +67,7 @@ public sealed partial class NodePoolController : ControlPlaneController
         );
     }
 
-    /// <summary>A reconcile may patch a thousand nodes.</summary>
+    /// <summary>The time limit of one reconcile, which may patch a thousand nodes.</summary>
     protected override TimeSpan Limit => TimeSpan.FromMinutes(5);
 
     protected override async Task<ReconcileResult> ReconcileAsync(ControlPlane controlPlane, CancellationToken cancellationToken)

@@ -23,7 +23,7 @@ public static class PoolReasons
     /// <summary>Pods are still on a node after the drain's timeout.</summary>
     public const string DrainBlocked = "DrainBlocked";
 
-    /// <summary>A machine differs from its configuration.</summary>
+    /// <summary>The reason when a machine's actual state differs from its pool's machine configuration.</summary>
     public const string Drifted = "Drifted";
 
     /// <summary>The API server refuses the labels or taints.</summary>

@@ -36,7 +36,7 @@ public sealed record PoolView(
     /// </summary>
     public bool AreMachinesChanging => MachineStep is WaveStep.Give || Nodes.Any(MachineProgress.IsUnderWay);
 
-    /// <summary>Whether <see cref="Unpooled"/> has any settings to assign or remove.</summary>
+    /// <summary>Whether the nodes without a pool (<see cref="Unpooled"/>) have any settings to assign or remove.</summary>
     public static bool IsUnpooledManaged(ControlPlane cluster, IEnumerable<ControlPlaneNode> nodes) =>
         cluster.Spec.Kubelet?.Source is { Type: not KubeletSourceSpec.NoneType }
         || nodes.Any(node =>
@@ -116,7 +116,7 @@ public sealed record PoolView(
     internal static bool RunsImage(ControlPlaneNode node) =>
         node.Status?.Kubelet is { } started ? started.Image is not null : PoolKubelet.Read(node.Spec.PoolKubelet)?.Program is not null;
 
-    /// <summary>The pool's line in <c>cpctl rollout status</c>.</summary>
+    /// <summary>Summarizes the pool's progress as one line of <c>cpctl rollout status</c>.</summary>
     /// <param name="status">The result of <see cref="Status"/>.</param>
     internal RolloutLine Line(ControlPlane cluster, NodePoolStatus status)
     {

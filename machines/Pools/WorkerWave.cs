@@ -15,7 +15,7 @@ namespace Cpctl.Machines.Pools;
 /// <param name="Step">The next step.</param>
 public sealed record WorkerWave(string? Settings, IReadOnlyList<WaveMember> Members, WaveStep Step)
 {
-    /// <summary>The workers that do not run the settings, or can't show that they do.</summary>
+    /// <summary>The names of the workers that do not run the cluster's current worker settings, or can't show that they do.</summary>
     public IReadOnlyList<string> Behind
     {
         get
@@ -116,7 +116,10 @@ public sealed record WorkerWave(string? Settings, IReadOnlyList<WaveMember> Memb
             : null
         );
 
-    /// <summary>Whether the spec is proven, and every control-plane node that can do so has committed its revision.</summary>
+    /// <summary>
+    /// Whether the control plane has finished with the spec: a node has verified it, and every control-plane node that can do so has
+    /// committed its revision.
+    /// </summary>
     private static bool HasControlPlaneFinished(ControlPlane cluster, IReadOnlyList<ControlPlaneNode> nodes, DateTimeOffset now) =>
         cluster.Status is { } status
         && status.ProvenGeneration == cluster.Metadata.Generation

@@ -15,7 +15,7 @@ namespace Cpctl.Machines.Previews;
 /// <param name="Nodes">The Nodes of the pool.</param>
 public sealed record PoolPreview(string? Name, NodePoolSpec Present, NodePoolSpec Wanted, IReadOnlyList<KubeNode> Nodes)
 {
-    /// <summary>Why the operator would not apply the wanted pool.</summary>
+    /// <summary>Validates the NodePool as it would be after the change, and lists why the operator would not apply it.</summary>
     /// <param name="cluster">The effective spec with the file.</param>
     /// <param name="secrets">The Secrets that the pool's files come from, by name.</param>
     public IReadOnlyList<ConfigProblem> Problems(ControlPlaneSpec cluster, IReadOnlyDictionary<string, Secret> secrets) =>

@@ -52,7 +52,7 @@ internal sealed class FileSettings(NodePaths paths, MachineLedger ledger, HostPr
 
     private string? Own(string path) => OwnContent(path) is { } content ? Encoding.UTF8.GetString(content) : null;
 
-    /// <summary>The content of the machine's original file. A saved link is resolved relative to its original directory.</summary>
+    /// <summary>The content that a file had before cpctl managed it. A saved link is resolved relative to its original directory.</summary>
     private byte[]? OwnContent(string path) =>
         !ledger.Entries.Files.ContainsKey(path) ? Read(paths.At(path))
         : new FileInfo(Original(path)).LinkTarget is { } target ? Read(Path.Combine(Path.GetDirectoryName(paths.At(path))!, target))

@@ -8,7 +8,10 @@ namespace Cpctl.Machines.Service;
 /// <summary>Reads the files of the machine service, and repairs those that are missing or damaged.</summary>
 public static class MachineFiles
 {
-    /// <summary>The limit for a trial under a rebuilt request, until the agent writes the cluster's own.</summary>
+    /// <summary>
+    /// The time that the agent has to confirm a machine configuration when its lost request file was rebuilt. It applies until the agent
+    /// writes the request again.
+    /// </summary>
     private static readonly TimeSpan VerifyTimeout = TimeSpan.FromMinutes(10);
 
     /// <summary>
@@ -30,7 +33,7 @@ public static class MachineFiles
         return LoadRequest(paths);
     }
 
-    /// <summary>Reads the state, and repairs it and the ledger.</summary>
+    /// <summary>Reads the machine service's state file, and repairs it and the ledger of the machine's original settings.</summary>
     internal static MachineState State(NodePaths paths, FileRepair repair)
     {
         if (repair.Keep(at => at.MachineLedgerFile, LoadLedger) == FileCondition.Damaged)
@@ -49,7 +52,7 @@ public static class MachineFiles
         return state;
     }
 
-    /// <summary>Writes the state that the service holds in memory if its file is unusable.</summary>
+    /// <summary>Rewrites the machine service's state file from memory if the file is unusable.</summary>
     internal static void Rewrite(NodePaths paths, FileRepair repair, MachineState state)
     {
         if (FileRepair.TryLoad(() => LoadState(paths)) is null)

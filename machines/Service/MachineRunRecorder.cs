@@ -8,7 +8,10 @@ public static class MachineRunRecorder
 {
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(5);
 
-    /// <summary>A run counts as steady once it finishes a step after this time, which includes its first check for drift.</summary>
+    /// <summary>
+    /// The running time after which the machine service no longer counts as crashing, once it finishes a step. It covers the first check
+    /// for drift.
+    /// </summary>
     private static readonly TimeSpan Steady = TimeSpan.FromSeconds(25);
 
     /// <summary>Runs the service and passes its exceptions on, so that systemd restarts it.</summary>
@@ -33,7 +36,7 @@ public static class MachineRunRecorder
         await serving;
     }
 
-    /// <summary>Reads the record; a missing or damaged file counts as an empty record.</summary>
+    /// <summary>Reads the machine service's record of its recent runs; a missing or damaged file counts as an empty record.</summary>
     public static MachineRun Read(NodePaths paths)
     {
         try

@@ -3,7 +3,7 @@ using System.Text.Json.Serialization;
 
 namespace Cpctl.Machines.Service;
 
-/// <summary>The files that only the machine service reads and writes.</summary>
+/// <summary>The JSON serializers of the files that only the machine service reads and writes.</summary>
 [JsonSourceGenerationOptions(
     JsonSerializerDefaults.Web,
     DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull,

@@ -9,10 +9,10 @@ internal sealed record MachineState
     /// <summary>The last configuration with which the node was healthy.</summary>
     public MachineConfiguration Good { get; set; } = new();
 
-    /// <summary>The configuration to which <see cref="Phase"/> refers.</summary>
+    /// <summary>The machine configuration that was requested last; <see cref="Phase"/> says how far it has been applied.</summary>
     public MachineConfiguration Target { get; set; } = new();
 
-    /// <summary>One of <see cref="MachinePhases"/>.</summary>
+    /// <summary>How far the requested machine configuration has been applied; one of <see cref="MachinePhases"/>.</summary>
     public string Phase { get; set; } = MachinePhases.Applied;
 
     public string? Failure { get; set; }
@@ -37,7 +37,10 @@ internal sealed record MachineState
     /// <summary>Id of the last reboot that the agent asked for and that has happened.</summary>
     public string? Rebooted { get; set; }
 
-    /// <summary>Id of the reboot that was pending when the state was found damaged. It may have happened, so it is refused.</summary>
+    /// <summary>
+    /// The id of the reboot request that was pending when the state file was found damaged. That reboot may have happened, so it is
+    /// refused.
+    /// </summary>
     public string? Doubted { get; set; }
 
     public bool IsSettled() => Phase is MachinePhases.Applied or MachinePhases.Failed;

@@ -39,10 +39,10 @@ internal sealed record PackageCommands
     /// <summary>The path of the program whose presence selects these commands.</summary>
     public required string Program { get; init; }
 
-    /// <summary>Prints "installed VERSION".</summary>
+    /// <summary>The command that prints "installed VERSION" for the installed kubelet package.</summary>
     public required string[] Installed { get; init; }
 
-    /// <summary>Prints <see cref="HeldMark"/> if the package is held.</summary>
+    /// <summary>The command that prints <see cref="HeldMark"/> if the kubelet package is held against upgrades.</summary>
     public required string[] Held { get; init; }
 
     public required string HeldMark { get; init; }
@@ -52,7 +52,7 @@ internal sealed record PackageCommands
     /// <summary>Prints the versions that can be installed, among other words.</summary>
     public required string[] Offered { get; init; }
 
-    /// <summary>Clears anything that would block <see cref="Install"/>.</summary>
+    /// <summary>The command that clears anything that would block <see cref="Install"/>.</summary>
     public required string[] Prepare { get; init; }
 
     public required Func<string, string[]> Install { get; init; }

@@ -21,7 +21,10 @@ internal sealed class UnitSettings(MachineLedger ledger, Systemd systemd)
                 .Select(unit => new MachineChange($"{unit} has not taken up its new files", () => RestartAsync(unit, cancellationToken))),
         ]);
 
-    /// <summary>Like <see cref="RestartsAsync"/>, but systemd only rereads the kubelet's files and does not start it.</summary>
+    /// <summary>
+    /// Like <see cref="RestartsAsync"/>, lists the unit restarts that changed files need; but systemd only rereads the kubelet's files and
+    /// does not start it.
+    /// </summary>
     public async Task<IReadOnlyList<MachineChange>> RestartsWithoutKubeletAsync(
         MachineConfiguration wanted,
         CancellationToken cancellationToken

@@ -46,7 +46,7 @@ public static class NodeCredentials
         return new CredentialsOutcome(leaves, Trusted(signers, paths), written);
     }
 
-    /// <summary>Writes a worker's trust bundle and kubeconfigs. Its leaves come from the operator.</summary>
+    /// <summary>Writes a worker's CA bundle and kubeconfigs. Its certificates come from the operator.</summary>
     /// <param name="authorities">The cluster's authorities, PEM.</param>
     public static CredentialsOutcome EnsureWorkerFiles(string authorities, PkiSettings settings, NodeIdentity node, NodePaths paths)
     {
@@ -138,7 +138,9 @@ public static class NodeCredentials
     }
 }
 
-/// <summary>What <see cref="NodeCredentials"/> found and did.</summary>
+/// <summary>
+/// The result of a <see cref="NodeCredentials"/> run: the node's certificates, its trusted CAs and the files that were written.
+/// </summary>
 /// <param name="Leaves">Every leaf; <see cref="LeafOutcome.Changed"/> tells which were issued anew and why.</param>
 /// <param name="Authorities">The CAs that the node trusts.</param>
 /// <param name="Written">The other files that changed: trust bundles, kubeconfigs, keys.</param>

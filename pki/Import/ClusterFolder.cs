@@ -83,7 +83,7 @@ public static class ClusterFolder
     }
 }
 
-/// <summary>What <see cref="ClusterFolder"/> found.</summary>
+/// <summary>The CAs and service-account keys that <see cref="ClusterFolder"/> read from a PKI directory, and their problems.</summary>
 /// <param name="ServiceAccounts">Its keys of service-account tokens; null when they can't be used.</param>
 /// <param name="Problems">One sentence per problem, with the file's name. The import must not proceed unless this is empty.</param>
 public sealed record ClusterImport(AuthorityImport Authorities, ServiceAccountKeys? ServiceAccounts, IReadOnlyList<string> Problems)

@@ -81,7 +81,7 @@ public static class EncryptionFile
     private static JsonArray List(JsonNode? node) => node?.AsArray() ?? [];
 }
 
-/// <summary>What <see cref="EncryptionFile"/> found.</summary>
+/// <summary>The keys that <see cref="EncryptionFile"/> read from an EncryptionConfiguration, and their problems.</summary>
 /// <param name="Keys">In the file's order.</param>
 /// <param name="Problems">One sentence per problem. The import must not proceed unless this is empty.</param>
 public sealed record EncryptionImport(IReadOnlyList<EncryptionKey> Keys, IReadOnlyList<string> Problems)

@@ -18,7 +18,7 @@ public sealed record InspectedCertificate
     /// <summary>The key's algorithm and size, such as ECDSA-P256 or RSA-2048.</summary>
     public required string Key { get; init; }
 
-    /// <summary>Client, Server, both, or None.</summary>
+    /// <summary>The certificate's extended key usages: Client, Server, both, or None.</summary>
     public required LeafUse Uses { get; init; }
 
     /// <summary>Whether the private key that was found matches the certificate; null when no key was found.</summary>

@@ -16,10 +16,10 @@ public static class ClusterNames
     /// </summary>
     public const string SignersSecret = "signers";
 
-    /// <summary>Signs the identity of nodes: <c>cpctl:agent:&lt;node&gt;</c>.</summary>
+    /// <summary>The signerName of CertificateSigningRequests for a node's identity, <c>cpctl:agent:&lt;node&gt;</c>.</summary>
     public const string NodeSigner = "cpctl.dev/node";
 
-    /// <summary>Signs client and serving certificates of workers' kubelets.</summary>
+    /// <summary>The signerName of CertificateSigningRequests for the client and serving certificates of workers' kubelets.</summary>
     public const string KubeletSigner = "cpctl.dev/kubelet";
 
     public const string ControlPlaneBootstrappers = "system:bootstrappers:cpctl:control-plane";

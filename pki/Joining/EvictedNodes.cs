@@ -69,7 +69,7 @@ public sealed record EvictedNode
     /// <summary>The uid of its ControlPlaneNode.</summary>
     public required string Uid { get; init; }
 
-    /// <summary>One of NodeRoles.</summary>
+    /// <summary>The role that the evicted node had; one of <see cref="NodeRoles"/>.</summary>
     public required string Role { get; init; }
 
     public required DateTimeOffset EvictedAt { get; init; }

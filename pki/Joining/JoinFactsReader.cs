@@ -84,7 +84,9 @@ internal sealed class JoinFactsReader(IKubernetesClient client, TimeProvider tim
     }
 }
 
-/// <summary>What <see cref="JoinRequestPolicy"/> decides from.</summary>
+/// <summary>
+/// The certificate request and the cluster state from which <see cref="JoinRequestPolicy"/> decides whether to admit a node.
+/// </summary>
 internal sealed record JoinFacts
 {
     /// <summary>The request as stored. The API server sets its username and groups, so they can be trusted.</summary>

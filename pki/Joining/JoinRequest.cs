@@ -29,7 +29,7 @@ internal static class JoinRequest
         return Sign(key, DistinguishedName.Of($"cpctl:agent:{node}", group), names.Build());
     }
 
-    /// <summary>A request for exactly what a leaf's spec says. PEM.</summary>
+    /// <summary>Builds a PEM certificate request with the subject and alternative names that the leaf certificate's spec lists.</summary>
     public static string ForLeaf(LeafSpec leaf, PrivateKey key) =>
         Sign(
             key,

@@ -11,7 +11,7 @@ internal static class JoinRequestReader
 {
     internal const string AgentPrefix = "cpctl:agent:";
 
-    /// <summary>Returns the terms, or null and the reason why the request is malformed.</summary>
+    /// <summary>Parses a node's PEM certificate request. Returns its content, or null and the reason why it is malformed.</summary>
     internal static (JoinTerms? Terms, string Problem) Read(byte[] pem)
     {
         var (content, problem) = RequestContent.Read(pem);

@@ -11,7 +11,9 @@ namespace Cpctl.Pki.Joining;
 /// </summary>
 internal static class KubeletRequestPolicy
 {
-    /// <summary>The leaf to sign and its key, or why not.</summary>
+    /// <summary>
+    /// Decides on a worker's request for a kubelet certificate: returns the certificate to sign and its key, or the denial.
+    /// </summary>
     internal static (LeafSpec? Leaf, PublicKey? Key, JoinDecision Decision) Decide(JoinFacts facts)
     {
         var spec = facts.Request.Spec;

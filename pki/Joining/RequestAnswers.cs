@@ -49,7 +49,7 @@ internal sealed class RequestAnswers(IKubernetesClient client, TimeProvider time
             ? ConditionAsync(request, Failed, decision, "status", cancellationToken)
             : ConditionAsync(request, Denied, decision, "approval", cancellationToken);
 
-    /// <summary>Signs the leaf and stores the chain: leaf, then authority.</summary>
+    /// <summary>Signs the requested certificate, and stores it with its CA in the CertificateSigningRequest.</summary>
     internal async Task SignAsync(
         CertificateSigningRequest request,
         LeafSpec leaf,

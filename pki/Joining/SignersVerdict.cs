@@ -3,7 +3,9 @@ using Cpctl.Pki.Signers;
 
 namespace Cpctl.Pki.Joining;
 
-/// <summary>The result of verifying the published signers Secret against a node's own signers. Pure.</summary>
+/// <summary>
+/// The result of verifying the Secret with the cluster's CAs and keys (the signers) against the copy on a node's disk. Pure.
+/// </summary>
 internal abstract record SignersVerdict
 {
     private SignersVerdict() { }

@@ -6,7 +6,9 @@ using Cpctl.Pki.Signers;
 
 namespace Cpctl.Pki.Leaves;
 
-/// <summary>A leaf that lives inside a kubeconfig, so that the one file can be carried elsewhere: admin.conf.</summary>
+/// <summary>
+/// Stores a client certificate and its key inside a kubeconfig, admin.conf, so that the one file can be copied elsewhere.
+/// </summary>
 internal sealed partial class EmbeddedPair(string path, string user, PkiSettings settings, string authorities) : ILeafStore
 {
     public string Path => path;

@@ -16,12 +16,12 @@ internal sealed class Kubeconfig
     internal string? Proxy { get; init; }
     internal string? TlsServerName { get; init; }
 
-    /// <summary>Credentials as file paths, used when no PEM is set.</summary>
+    /// <summary>The path of the CA file. This path and those of certificate and key are used when no PEM is set.</summary>
     internal string? AuthorityFile { get; init; }
     internal string? CertificateFile { get; init; }
     internal string? KeyFile { get; init; }
 
-    /// <summary>Credentials as embedded PEM.</summary>
+    /// <summary>The CA as PEM, which is embedded in the kubeconfig like the PEM of certificate and key.</summary>
     internal string? AuthorityPem { get; init; }
     internal string? CertificatePem { get; init; }
     internal string? KeyPem { get; init; }

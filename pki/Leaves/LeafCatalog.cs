@@ -177,7 +177,7 @@ public static class LeafCatalog
         };
 }
 
-/// <summary>What one leaf certificate must be and where it belongs.</summary>
+/// <summary>The required subject, names and usages of one leaf certificate, and where it is stored.</summary>
 public sealed record LeafSpec
 {
     /// <summary>
@@ -231,7 +231,7 @@ public sealed record LeafSpec
     internal string FileName => Path.GetFileName(Name);
 }
 
-/// <summary>Extended key usages.</summary>
+/// <summary>The extended key usages of a certificate: client or server authentication.</summary>
 [Flags]
 public enum LeafUse
 {

@@ -98,14 +98,14 @@ public enum LeafDefect
     /// <summary>The key is not the certificate's.</summary>
     Mismatched,
 
-    /// <summary>Not signed by the authority that signs now.</summary>
+    /// <summary>The certificate was not signed by the currently active CA.</summary>
     WrongIssuer,
     WrongSubject,
     WrongNames,
     WrongUse,
     WrongKeyAlgorithm,
 
-    /// <summary>The chain lacks an authority that it should include.</summary>
+    /// <summary>The certificate file lacks a CA that its chain should include.</summary>
     IncompleteChain,
     NotYetValid,
     Expired,

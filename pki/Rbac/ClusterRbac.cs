@@ -21,7 +21,7 @@ public static class ClusterRbac
                 .SelectMany(name => Parse(Text(name))),
         ];
 
-    /// <summary>One agent's right to write its own status.</summary>
+    /// <summary>Builds the RBAC objects that let one node's agent write that node's status.</summary>
     /// <param name="node">The stored node; its uid goes into the owner references.</param>
     public static IReadOnlyList<JsonObject> ForAgent(ControlPlaneNode node) =>
         Parse(

@@ -15,7 +15,8 @@ public static class EvictionRotations
     [RotationName.Cluster, RotationName.Etcd, RotationName.FrontProxy, RotationName.ServiceAccount, RotationName.Encryption];
 
     /// <summary>
-    /// A control-plane node holds every key. A worker holds only certificates of the cluster CA, which only its rotation revokes.
+    /// The key rotations that the eviction of a node with this role requires. A control-plane node holds every key. A worker holds only
+    /// certificates of the cluster CA, which only its rotation revokes.
     /// </summary>
     public static IReadOnlyList<string> Of(string role) => role == NodeRoles.Worker ? [RotationName.Cluster] : Order;
 

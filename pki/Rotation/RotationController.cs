@@ -71,7 +71,7 @@ public sealed class RotationController : ControlPlaneController
         Follow(nodes);
     }
 
-    /// <summary>A reconcile may encrypt every stored object again.</summary>
+    /// <summary>The time limit of one reconcile, which may encrypt every stored object again.</summary>
     protected override TimeSpan Limit => TimeSpan.FromHours(1);
 
     protected override async Task<ReconcileResult> ReconcileAsync(ControlPlane controlPlane, CancellationToken cancellationToken)

@@ -2,7 +2,7 @@ using Cpctl.Api.Contract.Resources;
 
 namespace Cpctl.Pki.Rotation;
 
-/// <summary>What a rotation would touch, for <c>--dry-run</c>.</summary>
+/// <summary>Describes what a rotation of a CA or key would change, for <c>--dry-run</c>.</summary>
 public static class RotationForecast
 {
     /// <param name="name">One of <see cref="RotationName"/>.</param>

@@ -3,7 +3,7 @@ using Cpctl.Pki.Signers;
 
 namespace Cpctl.Pki.Rotation;
 
-/// <summary>What can be rotated, by the names that people use.</summary>
+/// <summary>The names of the CAs and keys that can be rotated, as <c>cpctl certs rotate</c> takes them.</summary>
 public static class RotationName
 {
     public const string Cluster = "cluster";

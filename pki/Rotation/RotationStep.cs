@@ -21,7 +21,7 @@ internal abstract record RotationStep
     internal sealed record Drop : RotationStep;
 }
 
-/// <summary>How far a rotation has got.</summary>
+/// <summary>The phase of the rotation of a CA or key.</summary>
 internal enum RotationPhase
 {
     /// <summary>No rotation is under way.</summary>

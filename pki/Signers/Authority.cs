@@ -37,7 +37,7 @@ public sealed class Authority
 
     public AuthorityPin Pin => AuthorityPin.Of(Certificate);
 
-    /// <summary>kubeadm's names: kubernetes, etcd-ca, front-proxy-ca.</summary>
+    /// <summary>The common name of each kind of CA, as in kubeadm: kubernetes, etcd-ca, front-proxy-ca.</summary>
     public static string CommonName(AuthorityKind kind) =>
         kind switch
         {

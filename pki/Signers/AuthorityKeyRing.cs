@@ -11,7 +11,7 @@ public sealed class AuthorityKeyRing
     /// <summary>The earlier CAs, which no longer sign but are still trusted, newest first.</summary>
     public IReadOnlyList<Authority> Retired { get; init; } = [];
 
-    /// <summary>Everything a verifier must trust, the signing one first.</summary>
+    /// <summary>All generations of this CA that a verifier must trust, the signing one first.</summary>
     public IEnumerable<Authority> Trusted => [Active, .. Next is null ? Array.Empty<Authority>() : [Next], .. Retired];
 
     /// <summary>The certificates of <see cref="Trusted"/>, concatenated PEM.</summary>

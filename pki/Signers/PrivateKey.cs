@@ -13,7 +13,7 @@ public sealed class PrivateKey
 
     public KeyAlgorithm Algorithm { get; }
 
-    /// <summary>DER of the SubjectPublicKeyInfo: what pins and fingerprints are made of.</summary>
+    /// <summary>The public key as a DER SubjectPublicKeyInfo, from which CA pins and fingerprints are computed.</summary>
     public byte[] PublicKeyInfo => _key.ExportSubjectPublicKeyInfo();
 
     /// <summary>SHA-256 of <see cref="PublicKeyInfo"/>, 64 hexadecimal digits.</summary>
@@ -73,7 +73,7 @@ public sealed class PrivateKey
             _ => "RS256",
         };
 
-    /// <summary>A signature as JSON Web Tokens have it: ES256, ES384 or RS256 (RFC 7518), by the key.</summary>
+    /// <summary>Signs the content of a JSON Web Token with ES256, ES384 or RS256 (RFC 7518), depending on the key.</summary>
     internal byte[] SignToken(ReadOnlySpan<byte> content) =>
         _key switch
         {

@@ -6,7 +6,7 @@ using Cpctl.StaticPods.Rollouts;
 
 namespace Cpctl.Updates.Automatic;
 
-/// <summary>The progress of the effective spec's versions on the control-plane nodes.</summary>
+/// <summary>How far the control-plane nodes are with installing the versions of an automatic update.</summary>
 internal sealed record TargetOutcome
 {
     /// <summary>The number of nodes that have committed the update's versions.</summary>
@@ -21,7 +21,7 @@ internal sealed record TargetOutcome
     /// <summary>Whether every serving node's target revision has the update's versions.</summary>
     public bool HasReachedAll { get; init; }
 
-    /// <summary>A node is changing right now.</summary>
+    /// <summary>Whether a control-plane node is applying a revision right now.</summary>
     public bool IsBusy { get; init; }
 
     /// <summary>The node on which the update's versions failed, and why; null if they failed on none.</summary>

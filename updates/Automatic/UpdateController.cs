@@ -67,7 +67,7 @@ public sealed partial class UpdateController : ControlPlaneController
         bool IsUnderWay() => caches.ControlPlanes.Get(null, ControlPlane.OnlyName)?.Status?.Updates?.Target is { FinishedAt: null };
     }
 
-    /// <summary>A reconcile may verify the cluster.</summary>
+    /// <summary>The time limit of one reconcile, which may verify the cluster.</summary>
     protected override TimeSpan Limit => TimeSpan.FromMinutes(15);
 
     protected override async Task<ReconcileResult> ReconcileAsync(ControlPlane controlPlane, CancellationToken cancellationToken)

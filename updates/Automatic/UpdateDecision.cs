@@ -28,7 +28,7 @@ internal static class UpdateDecision
             : next;
     }
 
-    /// <summary>Whether another release could be chosen for installation now.</summary>
+    /// <summary>Whether a new release may be chosen now: no update is running, and no verification is due.</summary>
     public static bool MayChoose(UpdateSituation situation) =>
         situation.Status.Target is null or { CompletedAt: not null } && UpdateProgress.DueVerification(situation) is null;
 

@@ -19,7 +19,10 @@ internal static class UpdateProgress
     /// </summary>
     private static readonly TimeSpan RetryAfter = TimeSpan.FromDays(1);
 
-    /// <summary>The number of changed nodes for which a verification is due; null if none is due.</summary>
+    /// <summary>
+    /// Whether the cluster is due to be verified during an update: returns the number of changed nodes that the verification covers, or
+    /// null if none is due.
+    /// </summary>
     public static int? DueVerification(UpdateSituation situation)
     {
         var (nodes, kubelets) = (situation.Outcome, situation.Kubelets);
@@ -82,7 +85,10 @@ internal static class UpdateProgress
                 : null
         );
 
-    /// <summary>Evaluates a verification. The cluster has spec.rollout.verifyTimeout, and at least two attempts, to pass.</summary>
+    /// <summary>
+    /// Decides from the result of a cluster verification whether the update goes on. The cluster has spec.rollout.verifyTimeout, and at
+    /// least two attempts, to pass.
+    /// </summary>
     private static UpdatesStatus Judge(UpdatesStatus status, int changed, VerificationResult result, UpdateSituation situation)
     {
         var target = status.Target!;
@@ -133,7 +139,8 @@ internal static class UpdateProgress
     }
 
     /// <summary>
-    /// Rolls back as far as the stored data allows: a minor version may write its own format as soon as the last node runs it.
+    /// Chooses the versions to return to after a failed update, as far back as the stored data allows: a minor version may write its own
+    /// format as soon as the last node runs it.
     /// </summary>
     /// <param name="mayBeMissing">The update failed, and perhaps only for lack of an image or package.</param>
     private static (UpdateTarget? Target, string Consequence) Retreat(

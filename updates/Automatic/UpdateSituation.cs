@@ -8,7 +8,7 @@ internal sealed record UpdateSituation
     /// <summary>The ControlPlane with its effective spec, which includes spec.updates.</summary>
     public required ControlPlane ControlPlane { get; init; }
 
-    /// <summary>The current status for this index source, or a new one.</summary>
+    /// <summary>The ControlPlane's current status.updates, or a new one if the source of the release index has changed.</summary>
     public required UpdatesStatus Status { get; init; }
 
     /// <summary>The release index that may be acted on; null when there is none.</summary>

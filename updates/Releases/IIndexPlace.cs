@@ -2,7 +2,7 @@ using Cpctl.Api.Contract;
 
 namespace Cpctl.Updates.Releases;
 
-/// <summary>Where an index and its signature are kept.</summary>
+/// <summary>A location from which a release index and its signature can be read.</summary>
 internal interface IIndexPlace
 {
     /// <summary>Reads the index without verifying it; <see cref="SignedIndex.Open"/> does that.</summary>

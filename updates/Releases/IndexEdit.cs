@@ -2,7 +2,7 @@ using Cpctl.Api.Contract.Resources;
 
 namespace Cpctl.Updates.Releases;
 
-/// <summary>A change of an index by its publisher. Each one makes a new index, which has to be signed again. Pure.</summary>
+/// <summary>A publisher's change to a release index. Each change makes a new index, which has to be signed again. Pure.</summary>
 public sealed record IndexEdit
 {
     /// <summary>The release to add, or to replace the one with the same name; null for none.</summary>
@@ -11,7 +11,7 @@ public sealed record IndexEdit
     /// <summary>Name of a release that nobody should install any more; null for none.</summary>
     public string? Withdraw { get; init; }
 
-    /// <summary>Why it is withdrawn.</summary>
+    /// <summary>Why the release is withdrawn.</summary>
     public string? Reason { get; init; }
 
     /// <summary>For how long clusters may act on the new index.</summary>

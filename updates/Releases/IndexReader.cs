@@ -34,7 +34,7 @@ internal static partial class IndexReader
         return Problem(index) is { } problem ? throw new InvalidDataException(problem) : index;
     }
 
-    /// <summary>What is wrong with an index; null for nothing.</summary>
+    /// <summary>Validates a release index; returns its first problem, or null.</summary>
     internal static string? Problem(ReleaseIndex index) =>
         index.Sequence < 1 ? "sequence is not a positive number"
         : index.Expires is null ? "expires is missing"
@@ -72,7 +72,10 @@ internal static partial class IndexReader
 
     private static IEnumerable<string> Pinned(Release release) => ReleaseImage.Pins(release).Select(image => image.Split('@')[0]);
 
-    /// <summary>Whether a pin is well-formed. A null list accepts any component, because a later cpctl may pin further add-ons.</summary>
+    /// <summary>
+    /// Whether a pinned image has the form COMPONENT@DIGEST. A null list accepts any component, because a later cpctl may pin further
+    /// add-ons.
+    /// </summary>
     private static bool IsImage(string image, IReadOnlyList<string>? components) =>
         image.Split('@') is [var component, var digest]
         && components?.Contains(component, StringComparer.Ordinal) != false

@@ -15,7 +15,7 @@ namespace Cpctl.Updates.Releases;
 /// <summary>Fetches the index and its signature for the operator.</summary>
 public sealed class IndexSource(IKubernetesClient client, TimeProvider time)
 {
-    /// <summary>The time limit for all requests together.</summary>
+    /// <summary>The time limit for fetching the release index and its signature, over all requests.</summary>
     public TimeSpan Limit { get; init; } = TimeSpan.FromSeconds(30);
 
     /// <exception cref="InvalidDataException">The index can't be fetched; the message says why.</exception>

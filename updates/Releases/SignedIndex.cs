@@ -39,7 +39,7 @@ public sealed record SignedIndex(byte[] Content, string Signature)
         return Expiry(index, now) is { } expired ? throw new InvalidDataException(expired) : index;
     }
 
-    /// <summary>Reads a file that is about to be signed.</summary>
+    /// <summary>Parses and validates a release index that is about to be signed.</summary>
     /// <exception cref="InvalidDataException">No signature would make operators accept it.</exception>
     public static ReleaseIndex Usable(byte[] content, DateTimeOffset now)
     {

@@ -89,7 +89,7 @@ internal sealed class ServiceChecks(IKubernetesClient api, PodProbes probes, Tes
         return silent.Problems.Count < pods.Count;
     }
 
-    /// <summary>Probes one target from every pod.</summary>
+    /// <summary>Runs one network probe in every test pod, and judges the results.</summary>
     private Task<CheckVerdict> TryAsync(
         Func<NodePod, ProbeTarget> target,
         TimeSpan limit,

@@ -27,7 +27,9 @@ internal sealed class TestManifests(string run)
 
     public TestObject ServiceAccount => TestObjects.New(TestObjects.ServiceAccounts, run, Name, null);
 
-    /// <summary>A pod on a certain node, without the scheduler. It tolerates every taint, and runs on a cordoned node, too.</summary>
+    /// <summary>
+    /// Builds a test pod that is bound to a given node without the scheduler. It tolerates every taint, and runs on a cordoned node, too.
+    /// </summary>
     public TestObject PodOn(string node, string name, string image)
     {
         var spec = PodSpec(image, new JsonArray(new JsonObject { ["operator"] = "Exists" }));

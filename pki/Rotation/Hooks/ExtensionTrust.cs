@@ -20,7 +20,9 @@ internal sealed class ExtensionTrust(IKubernetesClient client, AuthorityKind kin
     private const string Namespace = "kube-system";
     private const string Name = "extension-apiserver-authentication";
 
-    /// <summary>Treats the ConfigMap, if it has the bundle, as one more node that must accept the next CA.</summary>
+    /// <summary>
+    /// Reports which CAs the ConfigMap trusts, as if it were one more node that must accept the next CA before the rotation goes on.
+    /// </summary>
     public async Task<IReadOnlyList<NodeTrustState>> OthersAsync(RotationContext context, CancellationToken cancellationToken) =>
         context.KeyRing.Phase == RotationPhase.Publishing && await ReadAsync(cancellationToken) is { } fingerprints
             ? [new NodeTrustState($"ConfigMap {Namespace}/{Name}", fingerprints, ProducesWith: null, Uses: new HashSet<string>())]

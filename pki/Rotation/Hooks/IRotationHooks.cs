@@ -5,7 +5,9 @@ namespace Cpctl.Pki.Rotation.Hooks;
 /// </summary>
 internal interface IRotationHooks
 {
-    /// <summary>The trust states of parties other than control-plane nodes.</summary>
+    /// <summary>
+    /// Reports which of the rotated keys are accepted and used by parties other than control-plane nodes, such as workers.
+    /// </summary>
     Task<IReadOnlyList<NodeTrustState>> OthersAsync(RotationContext context, CancellationToken cancellationToken) =>
         Task.FromResult<IReadOnlyList<NodeTrustState>>([]);
 

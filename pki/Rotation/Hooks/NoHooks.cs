@@ -1,4 +1,4 @@
 namespace Cpctl.Pki.Rotation.Hooks;
 
-/// <summary>The hooks of a key whose rotation depends only on the control-plane nodes and the signers.</summary>
+/// <summary>Rotation hooks that do nothing, for a key whose rotation involves only the control-plane nodes.</summary>
 internal sealed class NoHooks : IRotationHooks;

@@ -17,7 +17,7 @@ internal sealed class ArchiveReader(string path) : IIndexPlace, IImageSource
     /// <summary>Digests by NAME:TAG.</summary>
     private readonly Dictionary<string, string> _tags = new(StringComparer.Ordinal);
 
-    /// <summary>Names of the releases whose images it has.</summary>
+    /// <summary>The names of the releases whose images the archive contains.</summary>
     public IReadOnlyList<string> Releases { get; private set; } = [];
 
     /// <summary>The repository prefix of the archive's image names.</summary>

@@ -21,7 +21,7 @@ public sealed record PublishRequest(string Source, string Target, IReadOnlyList<
     public bool IsDryRun { get; init; }
 }
 
-/// <summary>An index that a command has worked on.</summary>
+/// <summary>The result of a <c>cpctl release</c> command: the release index and the images that it handled.</summary>
 /// <param name="Index">The resulting index.</param>
 /// <param name="Images">The images that were pinned, verified or copied.</param>
 /// <param name="WasThere">The target had this index and signature already.</param>

@@ -3,7 +3,7 @@ using Cpctl.Api.Contract.Resources;
 
 namespace Cpctl.Updates.Releases.Publishing;
 
-/// <summary>What may be published. Pure.</summary>
+/// <summary>Checks the addresses and release indexes that <c>cpctl release</c> publishes. Pure.</summary>
 internal static class PublishRules
 {
     public static bool IsRemote(string address) => address.Contains("://", StringComparison.Ordinal);
