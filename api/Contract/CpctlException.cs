@@ -2,7 +2,7 @@ using Cpctl.Api.Contract.Text;
 
 namespace Cpctl.Api.Contract;
 
-/// <summary>An error for a person: what happened, why, and what to do about it. Passwords in URLs are hidden.</summary>
+/// <summary>An error that is shown to the user: what happened, why, and what to do about it. Passwords in URLs are hidden.</summary>
 public sealed class CpctlException : Exception
 {
     /// <param name="code">The exit code of the command if this exception ends it.</param>

@@ -3,16 +3,16 @@ namespace Cpctl.Api.Contract;
 /// <summary>Exit codes of cpctl; stable, scripts depend on them.</summary>
 public enum ExitCode
 {
-    /// <summary>Succeeded, or there was nothing to do.</summary>
+    /// <summary>The command succeeded, or had nothing to do.</summary>
     Done = 0,
 
-    /// <summary>Tried and failed.</summary>
+    /// <summary>The command tried to do its work and failed.</summary>
     Failed = 1,
 
     /// <summary>Bad input or usage; nothing was changed.</summary>
     BadInput = 2,
 
-    /// <summary>Refused because it would do harm; nothing was changed.</summary>
+    /// <summary>The command refused because it would do harm; nothing was changed.</summary>
     Refused = 3,
 
     /// <summary>The cluster or a node did not answer.</summary>

@@ -4,8 +4,8 @@ using Cpctl.Api.Contract.Resources;
 namespace Cpctl.Api.Kubernetes;
 
 /// <summary>
-/// URLs of kinds that are applied as plain JSON. A table and no discovery: cpctl applies a closed list of kinds, often to a server still
-/// starting.
+/// Maps the kinds that cpctl applies as plain JSON to their URLs. It replaces API discovery, because the list is fixed and the server is
+/// often still starting.
 /// </summary>
 internal static class KindTable
 {

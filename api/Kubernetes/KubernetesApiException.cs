@@ -41,6 +41,8 @@ public sealed class KubernetesApiException : Exception
 
     public bool IsConflict => Status == HttpStatusCode.Conflict && Reason != "AlreadyExists";
 
-    /// <summary>The resource version or continue token is too old: list again.</summary>
+    /// <summary>
+    /// Whether the server answered 410 Gone: the resource version or continue token is too old, and the caller must list again.
+    /// </summary>
     public bool IsExpired => Status == HttpStatusCode.Gone;
 }

@@ -4,7 +4,7 @@ using Cpctl.Api.Contract.Resources;
 
 namespace Cpctl.Api.Kubernetes;
 
-/// <summary>Compositions of the client's calls.</summary>
+/// <summary>Helpers that combine calls of the Kubernetes client, such as listing all pages.</summary>
 public static class KubernetesClientExtensions
 {
     private const int PageSize = 500;

@@ -1,6 +1,6 @@
 namespace Cpctl.Api.Kubernetes;
 
-/// <summary>A cause of a refused request that lies in the cluster, such as a webhook or a lost key, and not in the request.</summary>
+/// <summary>Why the API server refused a valid request: a cause in the cluster, such as a webhook or a lost encryption key.</summary>
 /// <param name="Name">The webhook, policy, quota, APIService or key in etcd; null when the server does not say.</param>
 /// <param name="What">A clause that describes the refusal and includes the name.</param>
 /// <param name="Remedy">What to do about it; a clause in the imperative.</param>
@@ -15,21 +15,21 @@ public enum RefusalKind
     /// <summary>An admission webhook with failurePolicy Fail could not be called.</summary>
     WebhookNotCalled,
 
-    /// <summary>A ValidatingAdmissionPolicy or MutatingAdmissionPolicy.</summary>
+    /// <summary>A ValidatingAdmissionPolicy or MutatingAdmissionPolicy refused the request.</summary>
     AdmissionPolicy,
 
-    /// <summary>A ResourceQuota.</summary>
+    /// <summary>A ResourceQuota refused the request.</summary>
     Quota,
 
-    /// <summary>A LimitRange.</summary>
+    /// <summary>A LimitRange refused the request.</summary>
     LimitRange,
 
-    /// <summary>API Priority and Fairness, or the API server's limits of requests in flight.</summary>
+    /// <summary>API Priority and Fairness, or the API server's limit on requests in flight, refused the request.</summary>
     FlowControl,
 
-    /// <summary>An APIService whose server is down.</summary>
+    /// <summary>The request needs an APIService whose server is down.</summary>
     AggregatedApi,
 
-    /// <summary>A value in etcd that none of the API server's keys decrypts.</summary>
+    /// <summary>The request needs a value in etcd that none of the API server's keys decrypts.</summary>
     Encryption,
 }

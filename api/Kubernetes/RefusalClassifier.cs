@@ -115,7 +115,8 @@ public static partial class RefusalClassifier
     }
 
     /// <summary>
-    /// Matches only the flow-control filters' message: evictions, a filling watch cache and aggregated servers return 429 too.
+    /// Detects a refusal by API Priority and Fairness from its message, because evictions, a filling watch cache and aggregated servers
+    /// return 429 too.
     /// </summary>
     private static RefusalCause? FlowControl(string message) =>
         message.StartsWith(Throttled, StringComparison.Ordinal)

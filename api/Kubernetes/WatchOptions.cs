@@ -7,11 +7,11 @@ public sealed record WatchOptions
 
     public string? FieldSelector { get; init; }
 
-    /// <summary>Changes after this version.</summary>
+    /// <summary>The resource version after which changes are reported.</summary>
     public string? ResourceVersion { get; init; }
 
     /// <summary>
-    /// The server ends the watch after this time. The client ends it a little later by itself, so a silent stream never hangs.
+    /// How long the watch lasts before the server ends it. The client ends it a little later by itself, so a silent stream never hangs.
     /// </summary>
     public TimeSpan Timeout { get; init; } = TimeSpan.FromMinutes(5);
 }
@@ -22,6 +22,6 @@ public enum WatchEventType
     Modified,
     Deleted,
 
-    /// <summary>Only the resource version moved on.</summary>
+    /// <summary>An event that only advances the watch's resource version; no object has changed.</summary>
     Bookmark,
 }

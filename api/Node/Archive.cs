@@ -9,13 +9,13 @@ namespace Cpctl.Api.Node;
 /// </summary>
 public sealed class Archive(string directory, TimeProvider time)
 {
-    /// <summary>Marks an incomplete copy, whose source is still intact.</summary>
+    /// <summary>The name suffix of an incomplete copy in the archive, whose source is still intact.</summary>
     internal const string PartialSuffix = ".partial";
 
-    /// <summary>Marks a directory that entries are being renamed into; it holds their only copy.</summary>
+    /// <summary>The name suffix of an archive directory that entries are being renamed into; it holds their only copy.</summary>
     internal const string MovingSuffix = ".moving";
 
-    /// <summary>Bytes that must remain free after a copy.</summary>
+    /// <summary>The bytes that must remain free on the archive's file system after a copy.</summary>
     private const long Reserve = 16_000_000;
 
     public Archive(NodePaths paths, TimeProvider time)
@@ -76,7 +76,10 @@ public sealed class Archive(string directory, TimeProvider time)
         AtomicFile.Copy(source, FreeName(directory, name), FileModes.Secret);
     }
 
-    /// <summary>Moves across file systems. Internal so that tests need no second file system.</summary>
+    /// <summary>
+    /// Moves a file or directory across file systems by copying it and removing the source. Internal so that tests need no second file
+    /// system.
+    /// </summary>
     internal static void CopyThenRemove(string source, string target)
     {
         var partial = target + PartialSuffix;

@@ -5,7 +5,9 @@ namespace Cpctl.Api.Node;
 /// <summary>The archived entries of a node, in cpctl's archive and in the one beside etcd's data.</summary>
 public sealed class ArchiveContents(NodePaths paths)
 {
-    /// <summary>Marks an entry that is being removed, so that a partly deleted entry is never mistaken for a complete one.</summary>
+    /// <summary>
+    /// The name suffix of an archived entry that is being removed, so that a partly deleted entry is never mistaken for a complete one.
+    /// </summary>
     internal const string RemovingSuffix = ".removing";
 
     /// <summary>Lists the archived entries, oldest first.</summary>

@@ -35,7 +35,7 @@ internal static class ArchiveRemoval
         }
     }
 
-    /// <summary>Best effort: anything left is removed before the next copy.</summary>
+    /// <summary>Deletes a file or tree and ignores errors. Anything left is removed before the next copy.</summary>
     public static void TryRemove(string path)
     {
         try

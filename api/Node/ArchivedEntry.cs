@@ -33,7 +33,7 @@ public sealed record ArchivedEntry(string Path, string Kind, DateTimeOffset Time
             : null;
     }
 
-    /// <summary>Strips the counter that distinguishes entries from the same second.</summary>
+    /// <summary>Returns an archived entry's kind: its name without the counter that distinguishes entries from the same second.</summary>
     private static string KindOf(string name) =>
         name.LastIndexOf('-') is > 0 and var dash && dash < name.Length - 1 && name[(dash + 1)..].All(char.IsAsciiDigit)
             ? name[..dash]

@@ -11,7 +11,7 @@ public static class AtomicFile
     /// <summary>The comparison buffer size in bytes, small enough to stay off the large object heap.</summary>
     private const int ComparedAtOnce = 64 * 1024;
 
-    /// <summary>A temporary file older than this was left by a killed writer and is deleted.</summary>
+    /// <summary>The age at which a temporary file counts as left behind by a killed writer, and is deleted.</summary>
     private static readonly TimeSpan LitterAge = TimeSpan.FromMinutes(10);
 
     private static readonly EnumerationOptions LitterSearch = new()

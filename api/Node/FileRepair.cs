@@ -35,7 +35,7 @@ public sealed class FileRepair(NodePaths paths, TimeProvider time, Action<string
         }
     }
 
-    /// <summary>Updates the spare copy of a sound file. A failure must not keep the caller from using the original.</summary>
+    /// <summary>Updates the backup copy of an intact file. A failure must not keep the caller from using the original.</summary>
     /// <returns>Why the copy could not be written; null if it was.</returns>
     public static string? UpdateSpare(NodePaths paths, Func<NodePaths, string> file)
     {
@@ -52,7 +52,10 @@ public sealed class FileRepair(NodePaths paths, TimeProvider time, Action<string
         }
     }
 
-    /// <summary>Updates the spare copy of a sound file, or restores the file from it. A damaged file without a spare stays.</summary>
+    /// <summary>
+    /// Updates the backup copy of an intact file, or restores a missing or damaged file from that copy. A damaged file without a copy
+    /// stays.
+    /// </summary>
     /// <param name="file">Selects the file, in the node's paths and in those of the spare copies.</param>
     /// <param name="load">Reads the file in the same way.</param>
     /// <param name="mayFollow">Whether the file's value (first) can be a later version of the spare's (second); null if any can.</param>

@@ -22,7 +22,7 @@ public sealed record FileSystemSpace(string Id, long Free)
     }
 
     /// <summary>
-    /// The major:minor of the closest enclosing mount. Of two mounts at one point, the later one wins (proc_pid_mountinfo(5)).
+    /// The device (major:minor) of the mount that contains a path. Of two mounts at one point, the later one wins (proc_pid_mountinfo(5)).
     /// </summary>
     internal static string DeviceOf(string path, IEnumerable<string> mounts) =>
         (
@@ -36,7 +36,7 @@ public sealed record FileSystemSpace(string Id, long Free)
         ).LastOrDefault() ?? "";
 }
 
-/// <summary>How much a file system is short of its reserve.</summary>
+/// <summary>How many bytes a file system lacks of the free space that cpctl reserves on it.</summary>
 /// <param name="FileSystem">As in <see cref="FileSystemSpace.Id"/>.</param>
 /// <param name="Bytes">The missing bytes; 0 or less if there is enough space.</param>
 public sealed record FileSystemShortage(string FileSystem, long Bytes);

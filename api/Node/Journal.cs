@@ -9,7 +9,7 @@ namespace Cpctl.Api.Node;
 /// </summary>
 public sealed class Journal : IDisposable
 {
-    /// <summary>The suffix of the previous file of a rotated journal.</summary>
+    /// <summary>The name suffix of the previous file of a rotated journal.</summary>
     public const string EarlierSuffix = ".1";
 
     /// <summary>The minimum number of entries that a rotated journal keeps in memory.</summary>
@@ -223,7 +223,7 @@ public sealed class Journal : IDisposable
 /// <param name="Detail">Details for the user. Never a secret.</param>
 public sealed record JournalEntry(DateTimeOffset Time, string Phase, string? Step, JournalState State, string? Detail);
 
-/// <summary>How far a phase or step came.</summary>
+/// <summary>The state of a phase or step in the journal, such as started or done.</summary>
 [JsonConverter(typeof(JsonStringEnumConverter<JournalState>))]
 public enum JournalState
 {

@@ -5,7 +5,7 @@ namespace Cpctl.Api.Node;
 /// <summary>One line of a journal, as it was written or as a crash left it.</summary>
 internal static class JournalLine
 {
-    /// <summary>How each entry begins.</summary>
+    /// <summary>The text with which every journal line begins.</summary>
     private const string Beginning = "{\"time\":";
 
     /// <param name="line">Without its line break.</param>

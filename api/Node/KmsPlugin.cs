@@ -67,7 +67,7 @@ public static class KmsPlugin
         CallOptions Options() => new(deadline: time.GetUtcNow().UtcDateTime + Limit(timeout), cancellationToken: cancellationToken);
     }
 
-    /// <summary>How long to wait for an answer.</summary>
+    /// <summary>How long to wait for the KMS plugin's answer: the spec's timeout, up to a fixed maximum.</summary>
     internal static TimeSpan Limit(string? timeout) =>
         GoDuration.TryParse(timeout, out var limit) && limit < LongestWait ? limit : LongestWait;
 

@@ -4,7 +4,7 @@ using Cpctl.Api.Contract.Configuration;
 
 namespace Cpctl.Api.Node;
 
-/// <summary>Who a node is and which cluster it belongs to; kept in /var/lib/cpctl/node.json.</summary>
+/// <summary>A node's name, role and addresses, and the cluster that it belongs to; kept in /var/lib/cpctl/node.json.</summary>
 /// <param name="Name">The Kubernetes node name, a DNS label.</param>
 /// <param name="Ip">The address other nodes reach it by.</param>
 /// <param name="Role">Control plane or worker.</param>
@@ -58,7 +58,7 @@ public sealed record NodeIdentity(string Name, string Ip, NodeRole Role, Guid Cl
         );
 }
 
-/// <summary>What a node is for.</summary>
+/// <summary>The role of a node: control plane or worker.</summary>
 [JsonConverter(typeof(JsonStringEnumConverter<NodeRole>))]
 public enum NodeRole
 {

@@ -43,7 +43,9 @@ public sealed class NodePaths
     // cpctl.
     public string StateDirectory => At("var/lib/cpctl");
 
-    /// <summary>Exists while another machine works as this node, and holds that machine's address.</summary>
+    /// <summary>
+    /// A file that exists while another machine, such as the original of a disk clone, works as this node. It holds that machine's address.
+    /// </summary>
     public string FirstMachineFile => At("var/lib/cpctl/first-machine");
     public string SignersDirectory => At("var/lib/cpctl/signers");
     public string SignersFile => At("var/lib/cpctl/signers/signers.json");
@@ -86,7 +88,7 @@ public sealed class NodePaths
     public string ArchiveDirectory => At("var/lib/cpctl/archive");
 
     /// <summary>
-    /// Archived data of etcd, where <see cref="ArchiveDirectory"/> is on another file system, or another mount of the same.
+    /// The directory for archived etcd data, used if <see cref="ArchiveDirectory"/> is on another file system or mount than etcd's data.
     /// </summary>
     public string EtcdArchiveDirectory => Path.Combine(EtcdDataDirectory, "archive");
     public string BinDirectory => At("var/lib/cpctl/bin");
@@ -142,7 +144,7 @@ public sealed class NodePaths
 
     public string KubeletEnvironmentFile => At("var/lib/kubelet/cpctl.env");
 
-    /// <summary>The kubelet's last known good files, kept while new ones are being verified.</summary>
+    /// <summary>The directory with the kubelet's last known good files, kept while new ones are being verified.</summary>
     public string KubeletProvedDirectory => At("var/lib/cpctl/kubelet-proved");
 
     /// <summary>The program that the host runs to restore the kubelet's last known good files.</summary>
@@ -177,10 +179,14 @@ public sealed class NodePaths
     /// </summary>
     public string KubeletPutBackFile => At("run/cpctl/kubelet.put-back");
 
-    /// <summary>The machine's configuration, with files from Secrets, and what the machine had before.</summary>
+    /// <summary>
+    /// The directory with the machine's operating system configuration, including files from Secrets, and the originals that it replaced.
+    /// </summary>
     public string MachineDirectory => At("var/lib/cpctl/machine");
 
-    /// <summary>The agent's request to the machine service, which runs while this file exists.</summary>
+    /// <summary>
+    /// The file with the agent's request to cpctl's systemd service that configures the machine. The service runs while this file exists.
+    /// </summary>
     public string MachineRequestFile => At("var/lib/cpctl/machine/request.json");
 
     public string MachineStateFile => At("var/lib/cpctl/machine/state.json");
@@ -191,16 +197,20 @@ public sealed class NodePaths
 
     public string MachineJournal => At("var/lib/cpctl/journal/machine.jsonl");
 
-    /// <summary>The machine service's response.</summary>
+    /// <summary>The file in which cpctl's systemd service that configures the machine reports its progress to the agent.</summary>
     public string MachineReportFile => At("run/cpctl/machine.report");
 
-    /// <summary>The machine service's sign of life, with its recent starts and its last error.</summary>
+    /// <summary>
+    /// The heartbeat file of cpctl's systemd service that configures the machine, with its recent starts and its last error.
+    /// </summary>
     public string MachineRunFile => At("run/cpctl/machine.run");
 
     /// <summary>A marker file that exists when systemd has the units of the machine service.</summary>
     public string MachineUnitsMarker => At("run/cpctl/machine.units");
 
-    /// <summary>What the host's last repair could not do, a line for each problem. Every run renews the modification time.</summary>
+    /// <summary>
+    /// The file that lists, one per line, what the host's last repair of the node could not fix. Every run renews its modification time.
+    /// </summary>
     public string RepairReportFile => At("run/cpctl/repair.report");
 
     /// <summary>Where the node's container runtime listens.</summary>
@@ -213,8 +223,9 @@ public sealed class NodePaths
     public NodePaths WithRuntime(string? socket) => new(Root, socket ?? RuntimeSockets.Containerd);
 
     /// <summary>
-    /// The paths under which the spare copy of <paramref name="path"/> is kept. It is in the other of the node's two trees, and in a
-    /// directory that the reset of every release archives, so that no spare copy outlives the node's membership.
+    /// The paths under which the backup copy of <paramref name="path"/> is kept. The copy of a file in the state directory is below the PKI
+    /// directory, and any other below the credentials directory. The reset of every release archives both, so no copy outlives the node's
+    /// membership.
     /// </summary>
     public NodePaths SparesOf(string path) =>
         new(Path.Combine(path.StartsWith(StateDirectory, StringComparison.Ordinal) ? PkiDirectory : CredentialsDirectory, "spare"));

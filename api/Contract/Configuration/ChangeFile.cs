@@ -4,7 +4,9 @@ using Cpctl.Api.Contract.Resources;
 
 namespace Cpctl.Api.Contract.Configuration;
 
-/// <summary>A file for kubectl with objects that cpctl acts on. Their fields are as written, without defaults.</summary>
+/// <summary>
+/// The ControlPlane, NodePools and ConfigMaps of a file written for kubectl. Their fields are as written, without defaults.
+/// </summary>
 public sealed class ChangeFile
 {
     private readonly Dictionary<string, JsonObject> _pools = new(StringComparer.Ordinal);
@@ -18,10 +20,10 @@ public sealed class ChangeFile
     /// <summary>The ControlPlane's spec; null if the file has no ControlPlane.</summary>
     public JsonObject? Cluster { get; private set; }
 
-    /// <summary>The spec of each NodePool, by name.</summary>
+    /// <summary>The spec of each NodePool in the file, by the pool's name.</summary>
     public IReadOnlyDictionary<string, JsonObject> Pools => _pools;
 
-    /// <summary>The whole ConfigMaps, each with a name.</summary>
+    /// <summary>The file's ConfigMaps as complete objects; each has a name.</summary>
     public IReadOnlyList<JsonObject> ConfigMaps => _configMaps;
 
     /// <summary>All problems, in file order. The objects must not be used unless it is empty.</summary>

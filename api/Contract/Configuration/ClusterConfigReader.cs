@@ -216,7 +216,7 @@ public static class ClusterConfigReader
     }
 }
 
-/// <summary>A configuration that was read: the object with defaults filled in, or everything that is wrong with it.</summary>
+/// <summary>The result of reading a cluster configuration: the ControlPlane with defaults filled in, or all of its problems.</summary>
 /// <param name="Value">Null when there are problems.</param>
 /// <param name="Problems">All problems, in file order.</param>
 public sealed record ConfigResult(ControlPlane? Value, IReadOnlyList<ConfigProblem> Problems)

@@ -16,12 +16,14 @@ public static class ComponentNames
     /// <summary>Configuration and arguments of the node's kubelet: files only, no static pod.</summary>
     public const string Kubelet = "kubelet";
 
-    /// <summary>The component with the settings that the node's agent applies itself: one file, nothing to restart.</summary>
+    /// <summary>
+    /// The name of the pseudo-component for the settings that the node's agent applies itself. It is one file and restarts nothing.
+    /// </summary>
     public const string Settings = "settings";
 
     /// <summary>
-    /// The component with the fingerprints of the keys that a revision was made for: one file, nothing to restart. Absent until a key is
-    /// rotated.
+    /// The name of the pseudo-component for the fingerprints of the CA, signing and encryption keys that a revision was rendered for. It is
+    /// one file, restarts nothing, and is absent until a key is rotated.
     /// </summary>
     public const string Keys = "keys";
 

@@ -108,7 +108,9 @@ public static class ComponentPorts
     ];
 }
 
-/// <summary>One row of <see cref="ComponentPorts.All"/>.</summary>
+/// <summary>
+/// A port that cpctl or a component listens on, with its purpose and clients: one row of <see cref="ComponentPorts.All"/>.
+/// </summary>
 /// <param name="Number">The TCP port number.</param>
 /// <param name="Use">The port's purpose, as in "port 6443 (for the API server)".</param>
 /// <param name="Address">The node's addresses on which the port is open.</param>
@@ -123,15 +125,15 @@ public sealed record ComponentPort(int Number, string Use, string Address, strin
 /// <summary>Where a port must be reachable from.</summary>
 public enum PortReach
 {
-    /// <summary>From the node itself only.</summary>
+    /// <summary>The port must be reachable only from the node itself.</summary>
     Node,
 
-    /// <summary>From control-plane nodes.</summary>
+    /// <summary>The port must be reachable from control-plane nodes.</summary>
     ControlPlane,
 
-    /// <summary>From every node, because pods connect to it.</summary>
+    /// <summary>The port must be reachable from every node, because pods connect to it.</summary>
     Nodes,
 
-    /// <summary>From every node and every client of the cluster.</summary>
+    /// <summary>The port must be reachable from every node and every client of the cluster.</summary>
     Everybody,
 }

@@ -10,10 +10,12 @@ public static class DnsAddresses
 {
     public const int Port = 53;
 
-    /// <summary>By convention, the Service has the tenth address of its range.</summary>
+    /// <summary>The index of the DNS Service's address in the service subnet: the tenth, by convention.</summary>
     public const int ServiceIndex = 10;
 
-    /// <summary>One address for each range of Services: the first of spec.kubelet.clusterDNS in that range, or the tenth.</summary>
+    /// <summary>
+    /// The DNS Service's address in each service subnet: the first of spec.kubelet.clusterDNS in that subnet, or else its tenth address.
+    /// </summary>
     public static IEnumerable<IPAddress> OfService(ControlPlaneSpec spec)
     {
         var ofKubelets = (spec.Kubelet?.Configuration?["clusterDNS"] as JsonArray ?? [])

@@ -3,8 +3,8 @@ using System.Text.Json.Nodes;
 namespace Cpctl.Api.Contract.Configuration;
 
 /// <summary>
-/// Texts that were written for kubectl, with the meaning that it gives them: YAML 1.1 (<c>0644</c> is octal, <c>yes</c> is true), merge
-/// keys, tags, and JSON values one after another.
+/// Reads YAML and JSON texts as kubectl does: YAML 1.1 (<c>0644</c> is octal, <c>yes</c> is true), merge keys, tags, and JSON values one
+/// after another.
 /// </summary>
 public static class KubectlText
 {
@@ -23,7 +23,10 @@ public static class KubectlText
     /// <exception cref="YamlFormatException">The text is neither YAML nor JSON.</exception>
     public static IReadOnlyList<JsonNode> Documents(string text) => KubectlReader.ReadAll(text.EndsWith('\n') ? text : $"{text}\n");
 
-    /// <summary>The items of a list, or else the document itself. An item of a ConfigMapList is a ConfigMap by default.</summary>
+    /// <summary>
+    /// Returns the API objects of a document: the items of a list, or else the document itself. An item of a ConfigMapList is a ConfigMap
+    /// by default.
+    /// </summary>
     public static IEnumerable<JsonNode?> Objects(JsonNode? document)
     {
         if (document is not JsonObject list || !IsList(list))

@@ -18,11 +18,11 @@ public static class Yaml
         };
     }
 
-    /// <summary>Every document of a text, without empty ones.</summary>
+    /// <summary>Reads every non-empty YAML document of a text.</summary>
     /// <exception cref="YamlFormatException">The text is not YAML.</exception>
     public static IReadOnlyList<JsonNode> ReadAll(string text) =>
         [.. YamlReader.ReadAll(text).Select(document => document.Root).OfType<JsonNode>()];
 
-    /// <summary>Block-style YAML; deterministic, keys in the node's order, ends with a line break.</summary>
+    /// <summary>Writes JSON as block-style YAML, with keys in the node's order and a final line break.</summary>
     public static string Write(JsonNode? node) => YamlWriter.Write(node);
 }

@@ -41,7 +41,7 @@ public sealed record ApiServerSpec : ComponentSpec
     public OidcSpec? Oidc { get; set; }
 
     /// <summary>
-    /// An apiserver.config.k8s.io AuthenticationConfiguration without its anonymous part; null: <see cref="Oidc"/> alone.
+    /// An apiserver.config.k8s.io AuthenticationConfiguration without its anonymous part; if null, only <see cref="Oidc"/> applies.
     /// </summary>
     public JsonObject? AuthenticationConfiguration { get; set; }
 

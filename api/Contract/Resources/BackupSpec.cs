@@ -41,7 +41,7 @@ public sealed record BackupDestination
 /// <summary>A bucket of an S3-compatible store.</summary>
 public sealed record S3Settings
 {
-    /// <summary>https://host[:port], or http.</summary>
+    /// <summary>The URL of the S3 store: https://host[:port], or the same with http.</summary>
     public string Endpoint { get; set; } = "";
 
     public string Bucket { get; set; } = "";
@@ -52,7 +52,7 @@ public sealed record S3Settings
     /// <summary>The region in request signatures. Most self-hosted stores accept any value.</summary>
     public string Region { get; set; } = "us-east-1";
 
-    /// <summary>True: https://host/bucket; false: https://bucket.host.</summary>
+    /// <summary>Whether the bucket is addressed in the path (https://host/bucket) instead of the host name (https://bucket.host).</summary>
     public bool PathStyle { get; set; } = true;
 
     /// <summary>The store's CA certificates as PEM; null uses the trust store of cpctl's image.</summary>

@@ -4,12 +4,14 @@ namespace Cpctl.Api.Contract.Resources;
 public sealed record CapabilitiesStatus
 {
     /// <summary>
-    /// The agent writes every encrypted resource into the API server's configuration. Without this capability, the API server can decrypt
-    /// only Secrets.
+    /// The capability of an agent that writes every encrypted resource into the API server's configuration. Without it, the API server can
+    /// decrypt only Secrets.
     /// </summary>
     public const string EncryptedResources = "encrypted-resources";
 
-    /// <summary>The agent probes KMS plugins, and does not start an API server while a plugin that it needs is not responding.</summary>
+    /// <summary>
+    /// The capability of an agent that probes KMS plugins, and starts no API server while a plugin that it needs is not responding.
+    /// </summary>
     public const string KmsPlugins = "kms-plugins";
 
     /// <summary>The names of the capabilities, sorted. Their meaning never changes.</summary>

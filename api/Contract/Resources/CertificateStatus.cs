@@ -11,7 +11,7 @@ public sealed record CertificateStatus
     /// <summary>The file that holds the certificate: a PEM file with one or several certificates, or a kubeconfig.</summary>
     public string? Path { get; set; }
 
-    /// <summary>Distinguished name.</summary>
+    /// <summary>The distinguished name of the certificate's subject.</summary>
     public string? Subject { get; set; }
 
     /// <summary>Subject alternative names: host names and addresses, mixed.</summary>

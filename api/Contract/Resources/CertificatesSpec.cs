@@ -2,7 +2,7 @@ using System.Text.Json.Serialization;
 
 namespace Cpctl.Api.Contract.Resources;
 
-/// <summary>Keys and lifetimes of the certificates cpctl issues.</summary>
+/// <summary>The key algorithm, lifetimes and rotation intervals of the certificates that cpctl issues.</summary>
 public sealed record CertificatesSpec
 {
     public KeyAlgorithm KeyAlgorithm { get; set; } = KeyAlgorithm.EcdsaP256;
@@ -26,7 +26,7 @@ public sealed record CertificatesSpec
 /// <summary>A request to renew a node's certificates before they are due.</summary>
 public sealed record CertificateRenewal
 {
-    /// <summary>Identifies the request; the agent acts on each once.</summary>
+    /// <summary>Identifies the renewal request; the agent acts on each id once.</summary>
     public string Id { get; set; } = "";
 
     /// <summary>The certificates' names as in the status; empty means all that the agent renews.</summary>

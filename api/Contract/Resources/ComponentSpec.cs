@@ -15,7 +15,7 @@ public abstract record ComponentSpec
     /// <summary>Maps file names to contents. The component finds the files in <see cref="FilesDirectory"/>.</summary>
     public IReadOnlyDictionary<string, string> ExtraFiles { get; set; } = new Dictionary<string, string>(StringComparer.Ordinal);
 
-    /// <summary>Objects whose keys are further files in <see cref="FilesDirectory"/>.</summary>
+    /// <summary>Secrets and ConfigMaps whose keys become further files in <see cref="FilesDirectory"/>.</summary>
     public IReadOnlyList<FileSource> ExtraFilesFrom { get; set; } = [];
 
     public IReadOnlyList<ExtraVolume> ExtraVolumes { get; set; } = [];
@@ -25,7 +25,7 @@ public abstract record ComponentSpec
         name.Length is > 0 and <= 200 && name[0] != '.' && name.All(c => char.IsAsciiLetterOrDigit(c) || c is '.' or '-' or '_');
 }
 
-/// <summary>A Secret or a ConfigMap in namespace cpctl-system: one of the two is named.</summary>
+/// <summary>Refers to either a Secret or a ConfigMap in namespace cpctl-system whose keys become files of a component.</summary>
 public sealed record FileSource
 {
     public string? Secret { get; set; }

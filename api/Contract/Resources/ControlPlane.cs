@@ -68,7 +68,9 @@ public sealed record ControlPlaneSpec
     /// <summary>The cluster DNS; null means that cpctl deploys none.</summary>
     public DnsSpec? Dns { get; set; }
 
-    /// <summary>How nodes reach registries. An entry of a node's pool replaces the one with the same host.</summary>
+    /// <summary>
+    /// The mirrors and CAs through which nodes reach image registries. An entry of a node's pool replaces the one with the same host.
+    /// </summary>
     public IReadOnlyList<RegistrySpec> Registries { get; set; } = [];
 
     public CertificatesSpec Certificates { get; set; } = new();
@@ -149,7 +151,7 @@ public sealed record KubeletSpec
     /// <summary>Where the kubelet binary comes from; null for the machine's own. Like ExtraArgs, it has no default.</summary>
     public KubeletSourceSpec? Source { get; set; }
 
-    /// <summary>Every other field: those of KubeletConfiguration, merged over cpctl's own.</summary>
+    /// <summary>The KubeletConfiguration fields of spec.kubelet, which are merged over cpctl's own.</summary>
     public JsonObject? Configuration { get; set; }
 }
 
@@ -175,7 +177,7 @@ public sealed record KubeletSourceSpec
     public bool IsImage => Type == ImageType;
 }
 
-/// <summary>How changes reach the nodes.</summary>
+/// <summary>The settings of rollouts: pause, time limits, and how many nodes change at a time.</summary>
 public sealed record RolloutSpec
 {
     public bool Paused { get; set; }
@@ -197,18 +199,19 @@ public sealed record RolloutSpec
 /// <summary>Refers to a ConfigMap that holds a set of the user's manifests.</summary>
 public sealed record ManifestsReference
 {
-    /// <summary>The reserved name of the set that cpctl generates from spec.kubeProxy.</summary>
+    /// <summary>The reserved name of the manifest set that cpctl generates from spec.kubeProxy.</summary>
     public const string KubeProxy = "kube-proxy";
 
     /// <summary>
-    /// The name of the set that cpctl generates from spec.dns. Users' names have no dot, so "dns" and "coredns" stay free.
+    /// The name of the manifest set that cpctl generates from spec.dns. Users' sets have no dot in their names, so "dns" and "coredns" stay
+    /// free.
     /// </summary>
     public const string Dns = "spec.dns";
 
-    /// <summary>The set's unique name.</summary>
+    /// <summary>The manifest set's unique name.</summary>
     public string Name { get; set; } = "";
 
-    /// <summary>The name of a ConfigMap in namespace cpctl-system.</summary>
+    /// <summary>The name of the ConfigMap in namespace cpctl-system that holds the manifests.</summary>
     public string ConfigMap { get; set; } = "";
 }
 

@@ -1,6 +1,6 @@
 namespace Cpctl.Api.Contract.Resources;
 
-/// <summary>One node: the operator writes its spec, that node's agent its status.</summary>
+/// <summary>The API object of one control-plane node or worker: the operator writes its spec, and the node's agent its status.</summary>
 public sealed record ControlPlaneNode : IKubeObject
 {
     public string? ApiVersion { get; set; } = OwnApi.Requested;
@@ -41,7 +41,7 @@ public sealed record ControlPlaneNodeSpec
     /// <summary>Marks a leaving node as possibly compromised, so that every key that it held is rotated.</summary>
     public bool? Evict { get; set; }
 
-    /// <summary>The node that takes this one's place.</summary>
+    /// <summary>The name of the node that replaces this one.</summary>
     public string? ReplacedBy { get; set; }
 
     public RestartRequest? Restart { get; set; }
@@ -97,10 +97,10 @@ public sealed record ControlPlaneNodeSpec
 /// <summary>A request to restart components of a node, one after the other.</summary>
 public sealed record RestartRequest
 {
-    /// <summary>Identifies the request; the agent acts on each once.</summary>
+    /// <summary>Identifies the restart request; the agent acts on each id once.</summary>
     public string Id { get; set; } = "";
 
-    /// <summary>Names of components; all when empty.</summary>
+    /// <summary>The names of the components to restart; empty for all.</summary>
     public IReadOnlyList<string> Components { get; set; } = [];
 }
 

@@ -29,7 +29,9 @@ public sealed record ControlPlaneNodeStatus
     /// <summary>Unexpected files in the static pod directory, which the kubelet runs.</summary>
     public IReadOnlyList<string> StrayManifests { get; set; } = [];
 
-    /// <summary>The keys that the node has adopted and signs with; null if no key was ever rotated.</summary>
+    /// <summary>
+    /// The fingerprints of the CA, signing and encryption keys that the node has adopted; null if no key was ever rotated.
+    /// </summary>
     public KeysStatus? Keys { get; set; }
 
     /// <summary>
@@ -40,7 +42,9 @@ public sealed record ControlPlaneNodeStatus
     /// <summary>The KMS plugins that the node's API server needs or will need.</summary>
     public IReadOnlyList<KmsPluginStatus> KmsPlugins { get; set; } = [];
 
-    /// <summary>Whether the node reaches the cluster's endpoint and, during a move, the requested one.</summary>
+    /// <summary>
+    /// Whether the node reaches the cluster's API endpoint and, while spec.controlPlaneEndpoint is being changed, the new one.
+    /// </summary>
     public IReadOnlyList<EndpointStatus> Endpoints { get; set; } = [];
 
     /// <summary>The API servers of other control-plane nodes that this node does not reach.</summary>
@@ -78,7 +82,7 @@ public sealed record ControlPlaneNodeStatus
     /// <summary>The state of the virtual address on this node; null for workers, and without spec.virtualIP.</summary>
     public VirtualIPStatus? VirtualIP { get; set; }
 
-    /// <summary>The address the node is reached by now, as its agent found it.</summary>
+    /// <summary>The node's current IP address, as its agent detected it.</summary>
     public string? Address { get; set; }
 
     /// <summary>A second machine with this node's identity; null if there is none. That machine or the operator writes it.</summary>
@@ -101,7 +105,7 @@ public sealed record ControlPlaneNodeStatus
     public DateTimeOffset? LastHeartbeat { get; set; }
 }
 
-/// <summary>A machine that claims to be a node which another machine already is.</summary>
+/// <summary>A second machine, such as a disk clone, that uses the identity of an existing node.</summary>
 public sealed record DuplicateStatus
 {
     public string Address { get; set; } = "";
@@ -110,7 +114,7 @@ public sealed record DuplicateStatus
     public DateTimeOffset? SeenAt { get; set; }
 }
 
-/// <summary>One component of a node.</summary>
+/// <summary>The revision, readiness and restarts of one component on a node, such as kube-apiserver.</summary>
 public sealed record ComponentStatus
 {
     public string Name { get; set; } = "";
@@ -134,7 +138,7 @@ public sealed record KubeletStatus
     public string? Image { get; set; }
 }
 
-/// <summary>A node's own etcd member.</summary>
+/// <summary>The state of the etcd member on a node, as the node's agent reports it.</summary>
 public sealed record EtcdNodeStatus
 {
     /// <summary>The etcd member's id, as 16 hexadecimal digits.</summary>
@@ -192,7 +196,10 @@ public sealed record EndpointStatus
     /// <summary>Why no ready API server answers; null when one does.</summary>
     public string? Problem { get; set; }
 
-    /// <summary>SHA-256 of the server's certificate, in lower-case hexadecimal. Set only for a requested endpoint.</summary>
+    /// <summary>
+    /// SHA-256 of the API server's certificate, in lower-case hexadecimal. Set only for a new endpoint that the spec requests and the
+    /// cluster does not use yet.
+    /// </summary>
     public string? Fingerprint { get; set; }
 }
 

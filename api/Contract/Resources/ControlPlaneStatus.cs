@@ -5,7 +5,7 @@ public sealed record ControlPlaneStatus
 {
     public IReadOnlyList<Condition> Conditions { get; set; } = [];
 
-    /// <summary>Risks that are no faults. They change no condition.</summary>
+    /// <summary>Warnings about risks that are not faults, such as having no backups. They change no condition.</summary>
     public IReadOnlyList<Notice> Notices { get; set; } = [];
 
     public long? ObservedGeneration { get; set; }
@@ -42,17 +42,24 @@ public sealed record ControlPlaneStatus
 
     public IReadOnlyList<NodeRevision> Nodes { get; set; } = [];
 
-    /// <summary>The changes that are no part of a revision; null until the operator has decided on all of them.</summary>
+    /// <summary>
+    /// The progress of the changes that are not part of a control-plane revision: workers, pools, kube-proxy and DNS. Null until the
+    /// operator has checked all of them.
+    /// </summary>
     public IReadOnlyList<RolloutLine>? Rollouts { get; set; }
 
     public EtcdClusterStatus? Etcd { get; set; }
 
-    /// <summary>Who holds the grant to disrupt a control-plane node, and who waits; null while nothing does either.</summary>
+    /// <summary>
+    /// The operation that is allowed to disrupt a control-plane node now, and those that wait for their turn; null if there are none.
+    /// </summary>
     public GateStatus? Gate { get; set; }
 
     public DateTimeOffset? SoonestCertificateExpiry { get; set; }
 
-    /// <summary>The keys that are published to the nodes; null until one is rotated.</summary>
+    /// <summary>
+    /// The fingerprints of the CA, signing and encryption keys that are published to the nodes; null until one is rotated.
+    /// </summary>
     public KeysStatus? Keys { get; set; }
 
     /// <summary>The key rotation that is under way, or the last one.</summary>
@@ -80,10 +87,10 @@ public sealed record NodeRevision
     public bool Ready { get; set; }
 }
 
-/// <summary>A risk that is no fault.</summary>
+/// <summary>A warning about a risk that is not a fault, such as having no backups.</summary>
 public sealed record Notice
 {
-    /// <summary>One word for programs.</summary>
+    /// <summary>The notice's one-word, machine-readable reason.</summary>
     public string Reason { get; set; } = "";
 
     /// <summary>The risk and its remedy.</summary>

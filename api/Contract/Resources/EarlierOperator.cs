@@ -1,8 +1,8 @@
 namespace Cpctl.Api.Contract.Resources;
 
 /// <summary>
-/// Recognises the operator of the first release, which a command meets until spec.images.cpctl is upgraded. That operator does not renew
-/// the status, and it silently ignores the requests that later releases added.
+/// Detects that the cluster still runs the operator of cpctl's first release, as it does until spec.images.cpctl is upgraded. That operator
+/// does not renew the status, and it silently ignores the requests that later releases added.
 /// </summary>
 public static class EarlierOperator
 {

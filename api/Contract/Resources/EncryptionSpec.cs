@@ -19,7 +19,7 @@ public sealed record KmsSpec
 {
     public string Name { get; set; } = "";
 
-    /// <summary>unix:///PATH: see <see cref="KmsEndpoint"/>.</summary>
+    /// <summary>The KMS plugin's socket as unix:///PATH; see <see cref="KmsEndpoint"/>.</summary>
     public string Endpoint { get; set; } = "";
 
     /// <summary>How long an API server waits for the plugin to respond.</summary>
@@ -36,7 +36,9 @@ public enum EncryptionProvider
     [JsonStringEnumMemberName("aesgcm")]
     Aesgcm,
 
-    /// <summary>Used only to read data restored from a cluster that cpctl did not create. The schema does not offer it.</summary>
+    /// <summary>
+    /// The aescbc provider, used only to read data restored from a cluster that cpctl did not create. The schema does not offer it.
+    /// </summary>
     [JsonStringEnumMemberName("aescbc")]
     Aescbc,
 

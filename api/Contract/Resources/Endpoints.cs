@@ -22,7 +22,7 @@ public sealed record EndpointSubset
     public IReadOnlyList<EndpointPort>? Ports { get; set; }
 }
 
-/// <summary>One address.</summary>
+/// <summary>One IP address of an Endpoints object.</summary>
 public sealed record EndpointAddress
 {
     public string Ip { get; set; } = "";
@@ -30,7 +30,7 @@ public sealed record EndpointAddress
     public string? NodeName { get; set; }
 }
 
-/// <summary>One port.</summary>
+/// <summary>One port of an Endpoints object.</summary>
 public sealed record EndpointPort
 {
     public string? Name { get; set; }

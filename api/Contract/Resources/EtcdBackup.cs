@@ -14,7 +14,7 @@ public sealed record EtcdBackup : IKubeObject
     public EtcdBackupStatus? Status { get; set; }
 }
 
-/// <summary>The backup request. The destination and the recipients come from the ControlPlane.</summary>
+/// <summary>The spec of an EtcdBackup. The destination and the encryption recipients come from the ControlPlane.</summary>
 public sealed record EtcdBackupSpec
 {
     /// <summary>The node that should create the backup; null lets the operator choose.</summary>

@@ -48,13 +48,13 @@ public sealed record EtcdMemberLatency
     /// <summary>The etcd member's id, as 16 hexadecimal digits.</summary>
     public string Id { get; set; } = "";
 
-    /// <summary>The mean time of a sync of its write-ahead log.</summary>
+    /// <summary>The member's mean time to sync its write-ahead log.</summary>
     public int DiskMilliseconds { get; set; }
 
-    /// <summary>The round trip to the nearest voters that form a quorum with it.</summary>
+    /// <summary>The member's round-trip time to the nearest voters that form a quorum with it.</summary>
     public int NetworkMilliseconds { get; set; }
 
-    /// <summary>Whether it has been slow in consecutive measurements.</summary>
+    /// <summary>Whether the member has been slow in consecutive measurements.</summary>
     public bool IsSlow { get; set; }
 
     /// <summary>The time that disk and network add to a write while this member leads.</summary>
@@ -96,7 +96,7 @@ public sealed record EtcdComparisonStatus
 {
     public DateTimeOffset? CheckedAt { get; set; }
 
-    /// <summary>All keys up to this revision were hashed.</summary>
+    /// <summary>The etcd revision up to which all keys were hashed.</summary>
     public long? Revision { get; set; }
 
     /// <summary>

@@ -3,7 +3,7 @@ namespace Cpctl.Api.Contract.Resources;
 /// <summary>An activity of the agent, the operator or the machine service that keeps failing.</summary>
 public sealed record FailureStatus
 {
-    /// <summary>What the process tries to do.</summary>
+    /// <summary>The failing activity, as a short phrase such as "renewing certificates".</summary>
     public string Activity { get; set; } = "";
 
     /// <summary>The text of the latest error.</summary>

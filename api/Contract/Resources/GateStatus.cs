@@ -1,20 +1,23 @@
 namespace Cpctl.Api.Contract.Resources;
 
-/// <summary>Who may disrupt a control-plane node now, and who waits. The operator copies it from the gate's record in etcd.</summary>
+/// <summary>
+/// The operation that is allowed to disrupt a control-plane node now, and those that wait. The operator copies it from the disruption
+/// gate's record in etcd.
+/// </summary>
 public sealed record GateStatus
 {
-    /// <summary>The operation that holds the grant; null if none does.</summary>
+    /// <summary>The operation that is allowed to disrupt a control-plane node now; null if none is.</summary>
     public GateEntry? Holder { get; set; }
 
     public IReadOnlyList<GateEntry> Waiting { get; set; } = [];
 }
 
-/// <summary>An operation that holds the grant or waits for it.</summary>
+/// <summary>An operation that is allowed to disrupt a control-plane node, or waits for that permission.</summary>
 public sealed record GateEntry
 {
     public string Node { get; set; } = "";
 
-    /// <summary>The kind of operation, as in Reboot.</summary>
+    /// <summary>The kind of disruptive operation, such as Reboot.</summary>
     public string Operation { get; set; } = "";
 
     /// <summary>What the node is disrupted for, as in "revision 5".</summary>
@@ -22,9 +25,9 @@ public sealed record GateEntry
 
     public DateTimeOffset? Since { get; set; }
 
-    /// <summary>When the grant expires unless it is renewed; null for an operation that waits.</summary>
+    /// <summary>When the permission to disrupt the node expires unless it is renewed; null for an operation that waits.</summary>
     public DateTimeOffset? ExpiresAt { get; set; }
 
-    /// <summary>Why the operation waits; null for the holder.</summary>
+    /// <summary>Why the operation waits; null for the operation that is allowed to proceed.</summary>
     public string? WaitsFor { get; set; }
 }

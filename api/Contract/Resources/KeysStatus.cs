@@ -1,12 +1,12 @@
 namespace Cpctl.Api.Contract.Resources;
 
-/// <summary>The cluster's keys at one generation.</summary>
+/// <summary>The fingerprints of the cluster's CA, signing and encryption keys at one point in their rotations.</summary>
 public sealed record KeysStatus
 {
     /// <summary>A counter that increases with every change of any key; 0 after bootstrap.</summary>
     public long Generation { get; set; }
 
-    /// <summary>The kinds of keys that were ever rotated.</summary>
+    /// <summary>The active, next and retired keys for each kind of key that was ever rotated.</summary>
     public IReadOnlyList<KeyRingStatus> Lines { get; set; } = [];
 
     /// <summary>The endpoints of the KMS plugins that the encryption keys need; null if they need none.</summary>
@@ -22,7 +22,8 @@ public sealed record KeyRingStatus
     public string Name { get; set; } = "";
 
     /// <summary>
-    /// The key that signs or encrypts: SHA-256 of its certificate or public half, 64 hexadecimal digits; an encryption key's name.
+    /// Identifies the key that signs or encrypts now: SHA-256 of its certificate or public key as 64 hexadecimal digits, or an encryption
+    /// key's name.
     /// </summary>
     public string Active { get; set; } = "";
 
@@ -62,7 +63,7 @@ public sealed record KeyRotationStatus
     /// <summary>When the key rotation's current step began.</summary>
     public DateTimeOffset? Since { get; set; }
 
-    /// <summary>When all nodes had accepted the next key.</summary>
+    /// <summary>When all nodes had begun to trust the rotation's new key.</summary>
     public DateTimeOffset? TrustedAt { get; set; }
 
     /// <summary>When every node had stopped signing and encrypting with the old key.</summary>

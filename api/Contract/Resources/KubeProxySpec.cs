@@ -25,7 +25,7 @@ public enum KubeProxyMode
     [JsonStringEnumMemberName("ipvs")]
     Ipvs,
 
-    /// <summary>Available without a feature gate since Kubernetes 1.31.</summary>
+    /// <summary>The nftables proxy mode, available without a feature gate since Kubernetes 1.31.</summary>
     [JsonStringEnumMemberName("nftables")]
     Nftables,
 }

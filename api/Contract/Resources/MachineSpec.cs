@@ -78,13 +78,13 @@ public sealed record ContainerdSpec
     public string? Config { get; set; }
 }
 
-/// <summary>The configuration of a machine, as the operator hands it out to one node.</summary>
+/// <summary>The operating system configuration that the operator assigns to one node.</summary>
 public sealed record MachineAssignment
 {
     /// <summary>Id of the configuration that sets nothing.</summary>
     public const string NoneId = "none";
 
-    /// <summary>Identifies the configuration.</summary>
+    /// <summary>Identifies the machine configuration; it changes with the content.</summary>
     public string Id { get; set; } = "";
 
     /// <summary>
@@ -113,7 +113,7 @@ public sealed record MachineStatus
     /// <summary>How the machine differs from its configuration now.</summary>
     public IReadOnlyList<string> Drift { get; set; } = [];
 
-    /// <summary>When drift was last corrected, and what.</summary>
+    /// <summary>When the machine's drift from its configuration was last corrected, and what had differed.</summary>
     public string? Corrected { get; set; }
 
     /// <summary>Id of the last <see cref="RebootRequest"/> after which the node was healthy again.</summary>

@@ -4,7 +4,8 @@ namespace Cpctl.Api.Contract.Resources;
 public sealed record NodeDiagnostics
 {
     /// <summary>
-    /// The heartbeat with which this was sent. If the node's last heartbeat differs, an agent of an earlier release has reported since.
+    /// The time of the heartbeat that carried these diagnostics. If the node's last heartbeat differs, an agent of an earlier release has
+    /// reported since.
     /// </summary>
     public DateTimeOffset? ReportedAt { get; set; }
 

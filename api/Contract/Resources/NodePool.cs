@@ -32,7 +32,9 @@ public sealed record NodePoolSpec
     /// <summary>Settings that are merged over ControlPlane.spec.kubelet; null for none.</summary>
     public KubeletSpec? Kubelet { get; set; }
 
-    /// <summary>Each entry replaces the entry of ControlPlane.spec.registries that has the same host.</summary>
+    /// <summary>
+    /// The pool's registry settings. Each entry replaces the entry of ControlPlane.spec.registries that has the same host.
+    /// </summary>
     public IReadOnlyList<RegistrySpec> Registries { get; set; } = [];
 
     public IReadOnlyDictionary<string, string> Labels { get; set; } = new Dictionary<string, string>(StringComparer.Ordinal);
@@ -47,7 +49,7 @@ public sealed record NodePoolSpec
 
     public DrainSpec Drain { get; set; } = new();
 
-    /// <summary>How many workers change or reboot at a time, once the first one has.</summary>
+    /// <summary>How many of the pool's workers may change or reboot at a time, after the first has succeeded.</summary>
     public int MaxUnavailable { get; set; } = 1;
 }
 

@@ -19,6 +19,6 @@ public static class OwnApi
     /// </summary>
     public const string Requested = Earlier;
 
-    /// <summary>The requested version without its group.</summary>
+    /// <summary>The version of cpctl's API that its own clients request, without the group name.</summary>
     public static string RequestedVersion => Requested[(Group.Length + 1)..];
 }

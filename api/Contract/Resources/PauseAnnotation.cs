@@ -34,7 +34,8 @@ public static class PauseAnnotation
         Patch(Backup, "backup", controlPlane.Spec.Backup is { Paused: true }, paused);
 
     /// <summary>
-    /// Pausing sets the annotation. Resuming removes it, and also clears the spec's field if a restore or a user has set that.
+    /// Builds the patch that pauses or resumes. Pausing sets the annotation. Resuming removes it, and also clears the spec's field if a
+    /// restore or a user has set that.
     /// </summary>
     private static JsonObject Patch(string annotation, string section, bool isInSpec, bool paused)
     {

@@ -28,7 +28,7 @@ public sealed partial record ReleaseVersion(int Major, int Minor, int Patch) : I
     /// <returns>Null for any other output.</returns>
     public static string? InKubeletOutput(string? output) => output?.Split(' ', 2) is ["Kubernetes", var version] ? version.Trim() : null;
 
-    /// <summary>True when this one is of a later minor release, whatever the patches.</summary>
+    /// <summary>Whether this version has a later minor version than the other, ignoring patch versions.</summary>
     public bool IsNewerMinorThan(ReleaseVersion other) => (Major, Minor).CompareTo((other.Major, other.Minor)) > 0;
 
     public int CompareTo(ReleaseVersion? other) =>

@@ -1,6 +1,8 @@
 namespace Cpctl.Api.Contract.Resources;
 
-/// <summary>The progress of a change that is no part of a revision: the workers' settings, a pool, kube-proxy or DNS.</summary>
+/// <summary>
+/// The progress of one rollout outside the control-plane revisions: the workers' settings, a node pool, kube-proxy or DNS.
+/// </summary>
 public sealed record RolloutLine
 {
     public const string Workers = "workers";
@@ -13,23 +15,25 @@ public sealed record RolloutLine
     public const string Failed = "failed";
     public const string Complete = "complete";
 
-    /// <summary>Changing this annotation of the ControlPlane makes kube-proxy and DNS retry a change that failed.</summary>
+    /// <summary>The ControlPlane annotation whose change makes kube-proxy and DNS retry a failed rollout.</summary>
     public const string RetryAnnotation = "cpctl.dev/retry-addons";
 
-    /// <summary>What changes: workers, pool/NAME (pool/- for nodes without a pool), kube-proxy or dns.</summary>
+    /// <summary>What is rolled out: workers, pool/NAME (pool/- for nodes without a pool), kube-proxy or dns.</summary>
     public string Name { get; set; } = "";
 
-    /// <summary>rollingOut, paused, failed or complete.</summary>
+    /// <summary>The rollout's phase: rollingOut, paused, failed or complete.</summary>
     public string Phase { get; set; } = RollingOut;
 
     public string Message { get; set; } = "";
 
-    /// <summary>How many nodes or pods have the change.</summary>
+    /// <summary>How many nodes or pods run the new settings.</summary>
     public int Updated { get; set; }
 
     public int Total { get; set; }
 
-    /// <summary>The nodes whose turn it is. A worker that finds its name here fetches its assignment within seconds.</summary>
+    /// <summary>
+    /// The nodes that are to apply the new settings now. A worker that finds its name here fetches its settings within seconds.
+    /// </summary>
     public IReadOnlyList<string> Changing { get; set; } = [];
 
     public long? ObservedGeneration { get; set; }

@@ -19,6 +19,6 @@ public sealed record Secret : IKubeObject
         set => field = MapValues.WithoutNulls(value, []);
     }
 
-    /// <summary>Write-only convenience of the API server.</summary>
+    /// <summary>Values as plain text, which the API server merges into data on a write and never returns.</summary>
     public IReadOnlyDictionary<string, string>? StringData { get; set; }
 }

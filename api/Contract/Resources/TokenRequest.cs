@@ -26,6 +26,6 @@ public sealed record TokenRequestStatus
 {
     public string Token { get; set; } = "";
 
-    /// <summary>Omits the token, so that it can't leak into logs.</summary>
+    /// <summary>Returns only the type's name, so that the token can't leak into logs.</summary>
     public override string ToString() => nameof(TokenRequestStatus);
 }

@@ -19,7 +19,7 @@ public sealed record TokenReviewSpec
 {
     public string Token { get; set; } = "";
 
-    /// <summary>Omits the token, so that it can't leak into logs.</summary>
+    /// <summary>Returns a text without the token, so that it can't leak into logs.</summary>
     public override string ToString() => nameof(TokenReviewSpec);
 }
 

@@ -36,7 +36,7 @@ public static class AutomaticUpdates
     public const string None = "None";
     public const string Patch = "Patch";
 
-    /// <summary>Patch releases, and then the next minor version.</summary>
+    /// <summary>The operator installs patch releases, and then the next minor version.</summary>
     public const string Minor = "Minor";
 }
 

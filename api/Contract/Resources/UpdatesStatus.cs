@@ -58,7 +58,7 @@ public sealed record UpdateObstacle
     public string Message { get; set; } = "";
 }
 
-/// <summary>A release that the operator has chosen.</summary>
+/// <summary>The release of Kubernetes, etcd and cpctl that an automatic update installs, with the update's progress.</summary>
 public sealed record UpdateTarget
 {
     public string Name { get; set; } = "";
@@ -94,7 +94,7 @@ public sealed record UpdateTarget
     /// <summary>When every control-plane node ran the release; null until then.</summary>
     public DateTimeOffset? CompletedAt { get; set; }
 
-    /// <summary>When the kubelets had been updated too; null until then.</summary>
+    /// <summary>When the kubelets and all workers had been updated too, which ends the update; null until then.</summary>
     public DateTimeOffset? FinishedAt { get; set; }
 }
 

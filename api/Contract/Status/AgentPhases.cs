@@ -24,7 +24,7 @@ public static class AgentPhases
     /// <summary>The target revision failed: the node runs its last good revision.</summary>
     public const string Failed = "Failed";
 
-    /// <summary>The machine shuts down: the node hands its work to the others.</summary>
+    /// <summary>The machine is shutting down, and the node is handing its work over to the other control-plane nodes.</summary>
     public const string ShuttingDown = "ShuttingDown";
 
     /// <summary>The node has handed its work over, and the machine goes down.</summary>

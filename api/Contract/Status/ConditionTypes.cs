@@ -22,7 +22,8 @@ public static class ConditionTypes
     public const string EndpointReachable = "EndpointReachable";
 
     /// <summary>
-    /// The pods of cpctl's kube-proxy and DNS are available, and most workers are Ready. The control plane does not depend on it.
+    /// The condition that the pods of cpctl's kube-proxy and DNS are available, and most workers are Ready. The control plane does not
+    /// depend on it.
     /// </summary>
     public const string DataPlaneReady = "DataPlaneReady";
 
@@ -35,8 +36,8 @@ public static class ConditionTypes
     public const string NodePoolsApplied = "NodePoolsApplied";
 
     /// <summary>
-    /// Workers, pools, kube-proxy and DNS have their present settings. The condition also shows workers that the leading operator gives
-    /// them turns: an operator of an earlier release drops it.
+    /// The condition that workers, node pools, kube-proxy and DNS run their current settings. Its presence also makes workers wait for
+    /// their turn, because operators of earlier releases do not write it.
     /// </summary>
     public const string RolloutsComplete = "RolloutsComplete";
 
@@ -49,12 +50,12 @@ public static class ConditionTypes
     /// <summary>The spec is valid, so a revision can be created from it.</summary>
     public const string SpecValid = "SpecValid";
 
-    /// <summary>Every node runs the present spec, and clients can use the API: for programs, as kstatus defines it.</summary>
+    /// <summary>The kstatus condition, for GitOps tools, that every node runs the current spec and clients can use the API.</summary>
     public const string Ready = "Ready";
 
-    /// <summary>The last change can't proceed until a user fixes something: for programs, as kstatus defines it.</summary>
+    /// <summary>The kstatus condition, for GitOps tools, that the last change can't proceed until a user fixes something.</summary>
     public const string Stalled = "Stalled";
 
-    /// <summary>The conditions that summarize the others for programs.</summary>
+    /// <summary>The kstatus conditions, which summarize the others for GitOps tools and scripts.</summary>
     public static IReadOnlyList<string> ForPrograms { get; } = [Ready, Stalled];
 }

@@ -1,6 +1,8 @@
 namespace Cpctl.Api.Contract.Status;
 
-/// <summary>The operations that need the gate's grant: the values of ControlPlane.status.gate.holder.operation.</summary>
+/// <summary>
+/// The operations that may disrupt a control-plane node only one at a time: the values of ControlPlane.status.gate.holder.operation.
+/// </summary>
 public static class Disruptions
 {
     public const string Rollout = "Rollout";

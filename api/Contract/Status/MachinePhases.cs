@@ -12,7 +12,7 @@ public static class MachinePhases
     /// <summary>The new configuration failed, and the machine has its previous one again.</summary>
     public const string Failed = "Failed";
 
-    /// <summary>The machine has no service that could configure or reboot it.</summary>
+    /// <summary>The node lacks cpctl's systemd service that configures and reboots the machine.</summary>
     public const string Unavailable = "Unavailable";
 
     /// <summary>Whether the machine is being changed, and may therefore become unhealthy at any moment.</summary>

@@ -7,7 +7,7 @@ public static class FewNames
 {
     private const int Most = 10;
 
-    /// <summary>The first ten in the given order, and how many more there are.</summary>
+    /// <summary>Joins the first ten names in the given order, and appends how many more there are.</summary>
     public static string Of(IEnumerable<string?> names, string separator = ", ")
     {
         var all = names.ToList();

@@ -29,7 +29,9 @@ internal sealed record ExecPlugin : ICredentialSource
 
     public string? InstallHint { get; init; }
 
-    /// <summary>What the plugin is told about the cluster; null unless it has <c>provideClusterInfo</c>.</summary>
+    /// <summary>
+    /// The cluster information that is passed to the credential plugin; null unless the plugin has <c>provideClusterInfo</c>.
+    /// </summary>
     public JsonObject? Cluster { get; init; }
 
     /// <param name="exec">The user's <c>exec</c>.</param>

@@ -28,13 +28,15 @@ internal sealed record KubeconfigEntry(JsonObject Fields, string File, string Ti
 
     public IEnumerable<KubeconfigEntry> Mappings(string field) => List(field).OfType<JsonNode>().Select(item => Child(item, field));
 
-    /// <summary>An entry of a list such as <c>users</c>; empty when it has only a name, null when there is none.</summary>
+    /// <summary>
+    /// Finds an entry of a kubeconfig list such as <c>users</c> by name; empty if it has only a name, null if there is none.
+    /// </summary>
     public KubeconfigEntry? Named(string list, string? name, string inner) =>
         Mappings(list).FirstOrDefault(item => item.Text("name") == name) is { } found
             ? new KubeconfigEntry(found.Mapping(inner)?.Fields ?? [], File, $"{inner} \"{name}\"")
             : null;
 
-    /// <summary>A text that the field holds in base64.</summary>
+    /// <summary>Reads a base64-encoded field and returns the decoded text; null if the field is missing.</summary>
     public string? Decoded(string field)
     {
         if (Text(field) is not { } data)

@@ -60,7 +60,9 @@ internal sealed class ApiCalls
     public Task<HttpResponseMessage> OpenAsync(string path, CancellationToken cancellationToken) =>
         WithinLimitAsync(token => OkAsync(endpoint => Request(HttpMethod.Get, endpoint, path, null, Json, Json), token), cancellationToken);
 
-    /// <summary>Requests only metadata when that is all the caller reads, because a CRD has hundreds of KiB of schema.</summary>
+    /// <summary>
+    /// Returns the Accept header. It requests only metadata when that is all the caller reads, because a CRD has hundreds of KiB of schema.
+    /// </summary>
     private static string Accepted<TResult>() =>
         typeof(TResult) == typeof(PartialObject) ? $"{Json};as=PartialObjectMetadata;g=meta.k8s.io;v=v1,{Json}" : Json;
 

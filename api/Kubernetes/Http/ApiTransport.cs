@@ -12,7 +12,8 @@ using Cpctl.Api.Kubernetes.Proxies;
 namespace Cpctl.Api.Kubernetes.Http;
 
 /// <summary>
-/// Connections made with one set of credentials. Replaced as a whole when they change; unused connections close by themselves.
+/// The HTTP connections to API servers for one set of credentials. It is replaced as a whole when they change; unused connections close by
+/// themselves.
 /// </summary>
 internal sealed class ApiTransport : IDisposable
 {

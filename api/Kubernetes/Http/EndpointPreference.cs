@@ -1,6 +1,8 @@
 namespace Cpctl.Api.Kubernetes.Http;
 
-/// <summary>Which endpoint to try first: the one that worked last, but from time to time the first of the list again.</summary>
+/// <summary>
+/// Chooses which API server address to try first: the one that worked last, but periodically the first of the list again.
+/// </summary>
 internal sealed class EndpointPreference
 {
     private readonly Lock _gate = new();
@@ -28,7 +30,9 @@ internal sealed class EndpointPreference
 
     public void Worked(int index) => MoveTo(index);
 
-    /// <summary>Prefers the next endpoint, because this one accepts connections but does not respond.</summary>
+    /// <summary>
+    /// Makes the client try the next API server address first, because the given one accepts connections but does not respond.
+    /// </summary>
     public void Avoid(int index) => MoveTo(index + 1);
 
     private void MoveTo(int index)

@@ -32,7 +32,7 @@ public sealed record MetricDefinition(string Name, MetricKind Kind, string Help,
     public Histogram<double> CreateHistogram(Meter meter, params IReadOnlyList<double> bounds) =>
         meter.CreateHistogram(Name, unit: null, Help, tags: null, new InstrumentAdvice<double> { HistogramBucketBoundaries = bounds });
 
-    /// <summary>A value with the labels' values in their declared order.</summary>
+    /// <summary>Creates a measurement of this metric from a value and its label values, in the labels' declared order.</summary>
     public Measurement<double> Of(double value, params string[] labels) => new(value, Tags(labels));
 
     /// <exception cref="ArgumentException">The number of values differs from the number of labels.</exception>
@@ -45,10 +45,10 @@ public sealed record MetricDefinition(string Name, MetricKind Kind, string Help,
 /// <summary>The Prometheus type of a metric.</summary>
 public enum MetricKind
 {
-    /// <summary>Goes up and down; read on each scrape.</summary>
+    /// <summary>A value that goes up and down, read on each scrape.</summary>
     Gauge,
 
-    /// <summary>Only grows, from zero at the start of the process.</summary>
+    /// <summary>A value that only grows, from zero at the start of the process.</summary>
     Counter,
 
     /// <summary>Counts observations in cumulative buckets.</summary>

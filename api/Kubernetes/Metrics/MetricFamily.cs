@@ -2,7 +2,7 @@ using System.Diagnostics.Metrics;
 
 namespace Cpctl.Api.Kubernetes.Metrics;
 
-/// <summary>What one instrument measured, by labels.</summary>
+/// <summary>All series of one metric, one for each set of label values.</summary>
 internal sealed class MetricFamily
 {
     private readonly SortedDictionary<string, MetricSeries> _series = new(StringComparer.Ordinal);
@@ -32,7 +32,7 @@ internal sealed class MetricFamily
 
     public IReadOnlyList<double> Bounds { get; }
 
-    /// <summary>Ordered by labels.</summary>
+    /// <summary>The metric's series, ordered by their labels.</summary>
     public IEnumerable<KeyValuePair<string, MetricSeries>> Series => _series;
 
     public void Clear() => _series.Clear();

@@ -1,6 +1,6 @@
 namespace Cpctl.Api.Kubernetes.Metrics;
 
-/// <summary>What was measured under one set of labels.</summary>
+/// <summary>The recorded values of a metric for one set of label values.</summary>
 /// <param name="bounds">The number of histogram buckets; 0 for other kinds.</param>
 internal sealed class MetricSeries(int bounds)
 {

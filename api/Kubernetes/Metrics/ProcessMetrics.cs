@@ -30,7 +30,7 @@ public static class ProcessMetrics
         "When this process started to serve metrics."
     );
 
-    /// <summary>All definitions, for the metrics reference.</summary>
+    /// <summary>The definitions of all process metrics, for the metrics reference.</summary>
     public static IReadOnlyList<MetricDefinition> All { get; } = [Build, Memory, Cpu, Start];
 
     /// <returns>Measures until disposed.</returns>

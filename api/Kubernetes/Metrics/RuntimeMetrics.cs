@@ -93,7 +93,7 @@ public static class RuntimeMetrics
         ApiLastAnswer.Observe(Meter, () => Volatile.Read(ref LastAnswer));
     }
 
-    /// <summary>All definitions, for the metrics reference.</summary>
+    /// <summary>The definitions of all controller and client metrics, for the metrics reference.</summary>
     public static IReadOnlyList<MetricDefinition> All { get; } =
     [QueueDepth, QueueRetries, ReconcileDuration, ApiRequests, ApiLastAnswer, LeaseAcquired, EventsWritten, CallRetries];
 

@@ -23,7 +23,7 @@ public sealed class NoProxyList(IReadOnlyList<string> entries)
             || entries.Any(entry => Matches(entry, host, address, port));
     }
 
-    /// <summary>Whether one entry covers the whole range.</summary>
+    /// <summary>Whether a single NO_PROXY entry covers the whole IP range.</summary>
     public bool Excludes(IpRange part) =>
         entries.Any(entry =>
             entry == "*" || (IpRange.TryParse(entry, out var range) && range.Prefix <= part.Prefix && range.Contains(part.Written))

@@ -6,7 +6,7 @@ namespace Cpctl.Api.Kubernetes.Resilience;
 /// <summary>Counts retries by pipeline name.</summary>
 internal sealed class RetryTelemetry : TelemetryListener
 {
-    /// <summary>Polly's name of the event.</summary>
+    /// <summary>The name of the telemetry event that Polly emits for a retry.</summary>
     private const string Retry = "OnRetry";
 
     private RetryTelemetry() { }

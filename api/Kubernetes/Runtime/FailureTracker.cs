@@ -14,7 +14,10 @@ public sealed partial class FailureTracker(TimeProvider time, ILogger? logger = 
     /// <summary>How long an activity must fail without a success before it is reported.</summary>
     public static readonly TimeSpan ReportAfter = TimeSpan.FromSeconds(30);
 
-    /// <summary>Further activities are ignored until one ends: the oldest failures are the likeliest causes.</summary>
+    /// <summary>
+    /// The maximum number of failing activities that are tracked. Further ones are ignored until one ends, because the oldest failures are
+    /// the likeliest causes.
+    /// </summary>
     internal const int MaxActivities = 64;
 
     internal const int MaxTextLength = 500;

@@ -8,7 +8,7 @@ public interface IController
     Task RunAsync(CancellationToken cancellationToken);
 }
 
-/// <summary>What a reconcile wants next.</summary>
+/// <summary>The result of a reconcile: whether it is to run again, and after what delay.</summary>
 /// <param name="RequeueAfter">Run again after this time even if nothing changes; null waits for a change.</param>
 public readonly record struct ReconcileResult(TimeSpan? RequeueAfter)
 {

@@ -276,7 +276,7 @@ public sealed record InformerOptions
     /// <summary>How long one watch lasts before it is renewed; also how long a silent connection can go unnoticed.</summary>
     public TimeSpan WatchTimeout { get; init; } = TimeSpan.FromMinutes(5);
 
-    /// <summary>First wait after a failure; doubles up to <see cref="MaxBackoff"/>.</summary>
+    /// <summary>The wait after the first failure of a list or watch; it doubles up to <see cref="MaxBackoff"/>.</summary>
     public TimeSpan MinBackoff { get; init; } = TimeSpan.FromMilliseconds(200);
 
     /// <summary>

@@ -16,7 +16,7 @@ internal sealed record PendingEvent(IKubeObject About, EventSeverity Severity, s
 
     public int Count { get; init; } = 1;
 
-    /// <summary>Occurrences with the same key are one event.</summary>
+    /// <summary>The key by which repeated occurrences are merged into one event.</summary>
     public string Key => $"{About.Kind}\n{About.Metadata.Uid}\n{About.Metadata.Name}\n{Severity}\n{Reason}\n{(IsFolded ? "" : Message)}";
 }
 

@@ -7,7 +7,7 @@ namespace Cpctl.Api.Kubernetes.Runtime;
 /// <param name="name">The controller's name.</param>
 public sealed class PeriodicLoop(string name, TimeProvider time)
 {
-    /// <summary>A round returns this instead of a pause to end the loop.</summary>
+    /// <summary>The value that a round of work returns instead of a pause to end the loop.</summary>
     public static readonly TimeSpan End = TimeSpan.MinValue;
 
     private static readonly TimeSpan FirstRetry = TimeSpan.FromSeconds(1);

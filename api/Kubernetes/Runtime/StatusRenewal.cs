@@ -9,7 +9,9 @@ namespace Cpctl.Api.Kubernetes.Runtime;
 /// </summary>
 public static class StatusRenewal
 {
-    /// <summary>The renewal interval; each renewal is one small write.</summary>
+    /// <summary>
+    /// How often the leading operator rewrites the ControlPlane's status even if nothing has changed. Each renewal is one small write.
+    /// </summary>
     public static readonly TimeSpan Every = TimeSpan.FromSeconds(10);
 
     /// <summary>
@@ -17,7 +19,9 @@ public static class StatusRenewal
     /// </summary>
     public static readonly TimeSpan Limit = TimeSpan.FromSeconds(25);
 
-    /// <summary>Whether the operator on <paramref name="node"/> has to write although nothing has changed.</summary>
+    /// <summary>
+    /// Whether the operator on <paramref name="node"/> must rewrite the ControlPlane's status now, although nothing has changed.
+    /// </summary>
     public static bool IsDue(ControlPlaneStatus? status, string node, DateTimeOffset now) =>
         status?.RenewedAt is not { } at || status.RenewedBy != node || at > now || now - at >= Every;
 

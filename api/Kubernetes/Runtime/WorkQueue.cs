@@ -28,7 +28,7 @@ public sealed class WorkQueue<TKey> : IDisposable
     /// <summary>The clock used for delays.</summary>
     internal TimeProvider Time => _time;
 
-    /// <summary>Keys that wait, without those in process or delayed.</summary>
+    /// <summary>The number of keys that wait in the queue, without those being processed or delayed.</summary>
     public int Count
     {
         get

@@ -5,7 +5,7 @@ public static class ContainerdCommandLine
 {
     public const string DefaultConfig = "/etc/containerd/config.toml";
 
-    /// <summary>The file that the arguments name; null for the default.</summary>
+    /// <summary>The configuration file that containerd's arguments name; null if it reads the default one.</summary>
     public static string? OtherConfig(IReadOnlyList<string> arguments)
     {
         string? file = null;

@@ -23,7 +23,7 @@ public enum CriContainerState
     Unknown,
 }
 
-/// <summary>One container in full.</summary>
+/// <summary>The detailed status of one container, as the container runtime reports it.</summary>
 /// <param name="Attempt">The kubelet's restart count.</param>
 /// <param name="StartedAt">Null when it never started.</param>
 /// <param name="FinishedAt">Null while it runs.</param>

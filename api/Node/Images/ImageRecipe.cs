@@ -2,7 +2,7 @@ using System.Runtime.InteropServices;
 
 namespace Cpctl.Api.Node.Images;
 
-/// <summary>What an image is made of: layers of files, and what runs by default.</summary>
+/// <summary>The description from which an OCI image is built: layers of files, and the default command.</summary>
 public sealed record ImageRecipe(string Name, IReadOnlyList<IReadOnlyList<ImageFile>> Layers, IReadOnlyList<string> Entrypoint)
 {
     public IReadOnlyList<string> Environment { get; init; } = ["PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"];

@@ -19,7 +19,7 @@ public static class LinkFrames
     private const byte Solicitation = 135;
     private const byte Advertisement = 136;
 
-    /// <summary>The Override flag: receivers replace their cached MAC address.</summary>
+    /// <summary>The Override flag of an IPv6 neighbour advertisement, which makes receivers replace their cached MAC address.</summary>
     private const byte Override = 0x20;
 
     private static readonly byte[] Broadcast = [0xff, 0xff, 0xff, 0xff, 0xff, 0xff];
@@ -28,13 +28,13 @@ public static class LinkFrames
     /// <summary>The EtherType of the frames that resolve this address.</summary>
     public static ushort ProtocolOf(IPAddress address) => (ushort)(address.AddressFamily == AddressFamily.InterNetwork ? 0x0806 : 0x86dd);
 
-    /// <summary>A probe for the owner of an address, which does not claim it.</summary>
+    /// <summary>Builds an ARP or neighbour discovery frame that asks who has an IP address, without claiming it.</summary>
     public static byte[] Probe(PhysicalAddress mac, IPAddress address) =>
         address.AddressFamily == AddressFamily.InterNetwork
             ? Arp(mac, IPAddress.Any, address)
             : Neighbour(mac, IPAddress.IPv6Any, SolicitedNode(address), Solicitation, 0, address, []);
 
-    /// <summary>An announcement that this machine now has the address.</summary>
+    /// <summary>Builds an ARP or neighbour discovery frame that announces that this machine now has an IP address.</summary>
     public static byte[] Announcement(PhysicalAddress mac, IPAddress address) =>
         address.AddressFamily == AddressFamily.InterNetwork
             ? Arp(mac, address, address)

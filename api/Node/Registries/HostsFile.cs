@@ -10,7 +10,7 @@ internal static class HostsFile
     /// <summary>The name of the file with the registry's CA certificates, beside hosts.toml.</summary>
     public const string AuthoritiesName = "cpctl-ca.pem";
 
-    /// <summary>The start of the first line. cpctl leaves a file without this mark alone.</summary>
+    /// <summary>The start of the first line of a hosts.toml that cpctl wrote. cpctl leaves a file without this mark alone.</summary>
     public const string Mark = "# Written by cpctl";
 
     private const string Overrides = "override_path = true\n";

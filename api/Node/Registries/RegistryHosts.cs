@@ -98,7 +98,7 @@ public sealed class RegistryHosts(NodePaths paths, TimeProvider time)
 /// <param name="Problem">Why some settings were not applied; null if all were.</param>
 public sealed record RegistryHostsResult(bool IsChanged, string? Problem);
 
-/// <summary>Who manages the files in a folder.</summary>
+/// <summary>Who manages the files in a registry's folder of containerd settings.</summary>
 internal enum HostsOwner
 {
     Nobody,

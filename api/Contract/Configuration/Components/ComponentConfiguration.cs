@@ -3,7 +3,7 @@ using Cpctl.Api.Contract.Resources;
 
 namespace Cpctl.Api.Contract.Configuration;
 
-/// <summary>The configuration file of a component, as one release reads it.</summary>
+/// <summary>Adapts a Kubernetes component's configuration file to the fields that one Kubernetes release has.</summary>
 public static class ComponentConfiguration
 {
     /// <summary>Returns a copy without the fields that only later releases have, so that one spec stays valid across upgrades.</summary>

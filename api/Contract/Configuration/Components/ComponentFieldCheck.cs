@@ -7,7 +7,7 @@ namespace Cpctl.Api.Contract.Configuration;
 /// <summary>Compares the configuration of a component with the fields that its release has, and collects everything that differs.</summary>
 internal sealed class ComponentFieldCheck
 {
-    /// <summary>A message lists the valid field names only if there are at most this many.</summary>
+    /// <summary>The maximum number of valid field names that an error message lists; with more, it lists none.</summary>
     private const int FewNames = 12;
 
     private readonly List<ComponentFieldFinding> _findings = [];

@@ -12,7 +12,7 @@ internal static class ComponentFieldTable
 
     private static readonly Lazy<Dictionary<string, List<ComponentField>>> Types = new(Read);
 
-    /// <summary>Every type and its fields.</summary>
+    /// <summary>Every configuration type in the table, with its fields.</summary>
     public static IReadOnlyDictionary<string, List<ComponentField>> All => Types.Value;
 
     private static Dictionary<string, List<ComponentField>> Read()

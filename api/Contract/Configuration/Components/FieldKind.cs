@@ -27,7 +27,9 @@ internal sealed class FieldKind
     /// <summary>The name of an object's type; null for others.</summary>
     public string? Type { get; private init; }
 
-    /// <summary>The sibling field whose value is the prefix of the type's name; null if the name is fixed.</summary>
+    /// <summary>
+    /// For an object whose type varies, the sibling field whose value selects the type by prefixing its name; null if the type is fixed.
+    /// </summary>
     public string? NamedBy { get; private init; }
 
     /// <summary>Whether the field accepts any value.</summary>

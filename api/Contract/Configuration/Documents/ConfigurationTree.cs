@@ -2,7 +2,7 @@ using System.Text.Json.Nodes;
 
 namespace Cpctl.Api.Contract.Configuration;
 
-/// <summary>The configuration of a component as a tree, of which cpctl knows only some fields.</summary>
+/// <summary>Looks up fields in a component's configuration, a JSON tree of which cpctl knows only some fields.</summary>
 internal static class ConfigurationTree
 {
     /// <summary>Whether the tree sets a field. An explicit null counts as set, because it would remove cpctl's own value.</summary>

@@ -10,7 +10,9 @@ internal sealed class KubectlReader
 {
     private const int MaxDepth = 100;
 
-    /// <summary>Limits the nodes that aliases may add to a document, because aliases can make a small text expand without bound.</summary>
+    /// <summary>
+    /// The maximum number of nodes that YAML aliases may add to a document. Aliases can make a small text expand without bound.
+    /// </summary>
     private const int MaxExpansion = 200_000;
 
     /// <summary>How many characters of a long scalar count as one more node towards the limit on alias expansion.</summary>
@@ -25,7 +27,7 @@ internal sealed class KubectlReader
 
     private KubectlReader(string text) => (_events, _budget) = (YamlEvents.Of(text), MaxExpansion + text.Length);
 
-    /// <summary>Every document that is not empty or null.</summary>
+    /// <summary>Reads every document of a YAML or JSON text, except empty and null ones.</summary>
     /// <exception cref="YamlFormatException">The text is neither YAML nor a sequence of JSON values.</exception>
     public static IReadOnlyList<JsonNode> ReadAll(string text)
     {

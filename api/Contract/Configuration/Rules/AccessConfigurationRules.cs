@@ -9,7 +9,10 @@ namespace Cpctl.Api.Contract.Configuration;
 /// </summary>
 internal static class AccessConfigurationRules
 {
-    /// <summary>The first Kubernetes minor version that supports every field that cpctl writes to the two files.</summary>
+    /// <summary>
+    /// The first Kubernetes minor version that supports every field that cpctl writes to the authentication and authorization configuration
+    /// files.
+    /// </summary>
     private const int Since = 32;
 
     private const string Authentication = "spec.apiServer.authenticationConfiguration";

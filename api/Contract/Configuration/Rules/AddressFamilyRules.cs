@@ -7,7 +7,7 @@ namespace Cpctl.Api.Contract.Configuration;
 /// <summary>Checks that pods, services and nodes have the same IP families: one, or both in the same order.</summary>
 internal static class AddressFamilyRules
 {
-    /// <summary>First minor release of 1.x that has dual stack without a feature gate.</summary>
+    /// <summary>The first Kubernetes minor version that has dual stack without a feature gate.</summary>
     private const int DualStackSince = 21;
 
     /// <summary>

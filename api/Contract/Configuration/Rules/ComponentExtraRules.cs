@@ -5,7 +5,7 @@ namespace Cpctl.Api.Contract.Configuration;
 /// <summary>Checks that a component's extra environment variables, files and volumes do not conflict with those that cpctl sets.</summary>
 internal static class ComponentExtraRules
 {
-    /// <summary>etcd also reads each of its flags from an environment variable with this prefix.</summary>
+    /// <summary>The prefix of the environment variables from which etcd also reads its flags.</summary>
     private const string EtcdVariables = "ETCD_";
 
     /// <summary>Paths at which cpctl mounts its own volumes or writes its own files.</summary>

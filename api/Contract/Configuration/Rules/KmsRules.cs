@@ -7,7 +7,7 @@ internal static class KmsRules
 {
     private const string Field = "spec.encryption.kms";
 
-    /// <summary>First minor release of 1.x in which KMS v2 is stable.</summary>
+    /// <summary>The first Kubernetes minor version in which KMS v2 is stable.</summary>
     private const int Since = 29;
 
     public static IEnumerable<ConfigProblem> Check(ControlPlaneSpec spec) =>

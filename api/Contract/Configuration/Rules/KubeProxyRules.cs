@@ -19,7 +19,7 @@ public static class KubeProxyRules
         ($"{Connection}.kubeconfig", Reach, "Remove it."),
     ];
 
-    /// <summary>Whether kube-proxy of this release has the mode.</summary>
+    /// <summary>Whether the kube-proxy of a Kubernetes release supports a proxy mode.</summary>
     public static bool Has(ReleaseVersion version, KubeProxyMode mode) => mode != KubeProxyMode.Nftables || version.Minor >= NftablesSince;
 
     internal static IEnumerable<ConfigProblem> Check(ControlPlaneSpec spec)

@@ -22,7 +22,7 @@ internal static class RuntimeConfigRules
         ["discovery.k8s.io"] = ["v1", "v1beta1"],
     };
 
-    /// <summary>Keys that disable many APIs at once, including stable ones.</summary>
+    /// <summary>The keys of --runtime-config that disable many APIs at once, including stable ones.</summary>
     private static readonly string[] Sweeping = ["api/all", "api/ga", "api/legacy", "v1"];
 
     /// <summary>The strings that Go's strconv.ParseBool reads as false.</summary>

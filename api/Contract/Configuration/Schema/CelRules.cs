@@ -12,8 +12,8 @@ internal static class CelRules
     private const string Key = "x-kubernetes-validations";
 
     /// <summary>
-    /// The first Kubernetes minor version that gets the rules. They are stable in 1.29, whose API servers still run during an upgrade to
-    /// 1.30.
+    /// The first Kubernetes minor version for which CRDs keep their CEL validation rules. The rules are stable in 1.29, whose API servers
+    /// still run during an upgrade to 1.30.
     /// </summary>
     private const int Since = 30;
 
@@ -40,7 +40,7 @@ internal static class CelRules
             ? rule
             : $"({rule}) || self == oldSelf || !({rule.Replace("self", "oldSelf", StringComparison.Ordinal)})";
 
-    /// <summary>Every object in a tree.</summary>
+    /// <summary>Enumerates every JSON object in a tree, at any depth.</summary>
     internal static IEnumerable<JsonObject> Objects(JsonNode? node) =>
         node switch
         {

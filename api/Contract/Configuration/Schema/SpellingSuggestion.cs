@@ -3,7 +3,7 @@ namespace Cpctl.Api.Contract.Configuration;
 /// <summary>Suggests the closest valid name for a misspelt one.</summary>
 public static class SpellingSuggestion
 {
-    /// <summary>The closest candidate, if it is close; null otherwise.</summary>
+    /// <summary>Returns the valid name that is most similar to a misspelt one; null if none is similar enough.</summary>
     public static string? Closest(string written, IEnumerable<string> candidates) =>
         candidates
             .Select(candidate => (candidate, distance: Distance(written.ToUpperInvariant(), candidate.ToUpperInvariant())))
