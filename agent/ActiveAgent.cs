@@ -28,7 +28,9 @@ using Cpctl.StaticPods.Room;
 
 namespace Cpctl.Agent;
 
-/// <summary>Runs the main loop, the local API and the duties of the active agent, with the parts of the node's role.</summary>
+/// <summary>
+/// The agent that holds the node's lock: runs the main loop, the local API and the background controllers of the node's role.
+/// </summary>
 internal sealed class ActiveAgent : IDisposable
 {
     private readonly AgentCore _core;

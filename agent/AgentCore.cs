@@ -19,7 +19,7 @@ using Microsoft.Extensions.Logging;
 
 namespace Cpctl.Agent;
 
-/// <summary>The parts that the active agent has in either role. It owns everything that the agent must dispose.</summary>
+/// <summary>The agent's dependencies that control-plane nodes and workers share. It owns everything that the agent must dispose.</summary>
 internal sealed class AgentCore : IDisposable
 {
     /// <summary>

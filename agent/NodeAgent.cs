@@ -28,7 +28,10 @@ public static class NodeAgent
     /// </summary>
     private static readonly TimeSpan AfterHandOver = TimeSpan.FromSeconds(5);
 
-    /// <summary>Runs until a mount is replaced, or until cancelled (then it throws <see cref="OperationCanceledException"/>).</summary>
+    /// <summary>
+    /// Runs the agent until one of its host mounts is replaced, or until cancelled (then it throws
+    /// <see cref="OperationCanceledException"/>).
+    /// </summary>
     public static async Task RunAsync(AgentOptions options, CancellationToken cancellationToken)
     {
         FailureTracker.Current = options.Failures;

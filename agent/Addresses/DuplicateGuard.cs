@@ -9,8 +9,8 @@ using Cpctl.Cluster.Nodes;
 namespace Cpctl.Agent.Addresses;
 
 /// <summary>
-/// Detects that another machine works as this node, as after a disk was cloned, and keeps this one behind its <see cref="NodeFence"/>.
-/// The first machine is the one at spec.ip of the ControlPlaneNode, which the operator changes only when that address is silent.
+/// Detects that another machine works as this node, as after a disk was cloned, and stops this one with its <see cref="NodeFence"/>. The
+/// original machine is the one at spec.ip of the ControlPlaneNode, which the operator changes only when that address is silent.
 /// </summary>
 /// <param name="addresses">This machine's addresses.</param>
 /// <param name="answers">Whether another machine answers as this node at an address.</param>
@@ -25,10 +25,14 @@ internal sealed class DuplicateGuard(
     TimeProvider time
 )
 {
-    /// <summary>How long the first machine must be silent before the second takes its place. A reboot takes less.</summary>
+    /// <summary>
+    /// How long the original machine must be silent before its clone takes over the node's identity. A reboot takes less.
+    /// </summary>
     internal static readonly TimeSpan TakeOverAfter = TimeSpan.FromMinutes(10);
 
-    /// <summary>Longer than the time between two heartbeats of an agent.</summary>
+    /// <summary>
+    /// How long a worker waits for a heartbeat from another machine with its identity; longer than the heartbeat interval.
+    /// </summary>
     private static readonly TimeSpan HeartbeatWait = TimeSpan.FromSeconds(40);
 
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(5);
@@ -37,21 +41,26 @@ internal sealed class DuplicateGuard(
     private long _firstSeen = time.GetTimestamp();
     private DateTimeOffset? _heartbeat;
 
-    /// <summary>Returns when this machine may work as the node: at once, if it has the node's address and no fence.</summary>
+    /// <summary>
+    /// Waits until this machine may work as the node. Returns at once if it has the node's address and is not fenced as a clone.
+    /// </summary>
     public Task HoldAsync(CancellationToken cancellationToken) =>
         new PeriodicLoop("identity", time).RunAsync(
             async token => await IsHeldAsync(token) ? Interval : PeriodicLoop.End,
             cancellationToken
         );
 
-    /// <summary>Returns after it has raised the fence. The caller must stop all work, and call <see cref="HoldAsync"/>.</summary>
+    /// <summary>
+    /// Watches for another machine with this node's identity, and returns after fencing this one. The caller must stop all work, and call
+    /// <see cref="HoldAsync"/>.
+    /// </summary>
     public Task WatchAsync(CancellationToken cancellationToken) =>
         new PeriodicLoop("identity", time) { FirstPause = Interval }.RunAsync(
             async token => await FindFirstAsync(token) ? PeriodicLoop.End : Interval,
             cancellationToken
         );
 
-    /// <summary>One round of <see cref="HoldAsync"/>.</summary>
+    /// <summary>Checks once, for <see cref="HoldAsync"/>, whether this machine must still wait because it may be a clone.</summary>
     internal async Task<bool> IsHeldAsync(CancellationToken cancellationToken)
     {
         if (fence.First is null && !await FindFirstAsync(cancellationToken))
@@ -75,7 +84,9 @@ internal sealed class DuplicateGuard(
         return false;
     }
 
-    /// <summary>One round of <see cref="WatchAsync"/>: raises the fence if another machine has the node's address.</summary>
+    /// <summary>
+    /// Checks once, for <see cref="WatchAsync"/>, whether another machine has the node's address, and fences this one if so.
+    /// </summary>
     internal async Task<bool> FindFirstAsync(CancellationToken cancellationToken)
     {
         var stored = observed();
@@ -90,8 +101,8 @@ internal sealed class DuplicateGuard(
     }
 
     /// <summary>
-    /// Firewalls may keep workers from reaching each other. A worker that lacks its address therefore waits for one heartbeat, which can
-    /// only be another machine's.
+    /// Whether a worker that lacks its recorded address can't tell yet if it is a clone. Firewalls may keep workers from probing each
+    /// other, so it waits for one heartbeat, which can only be another machine's.
     /// </summary>
     private async Task<bool> IsUndecidedAsync(CancellationToken cancellationToken)
     {
@@ -120,7 +131,9 @@ internal sealed class DuplicateGuard(
 
     private bool IsOwn(string address) => IPAddress.TryParse(address, out var parsed) && addresses().Contains(parsed);
 
-    /// <summary>A worker may not read its object, but gets it as the answer to a patch. Null if the API does not answer.</summary>
+    /// <summary>
+    /// Patches and returns the worker's ControlPlaneNode, which a worker may not read directly. Null if the API does not answer.
+    /// </summary>
     private async Task<ControlPlaneNode?> PatchAsync(JsonObject patch, CancellationToken cancellationToken)
     {
         try

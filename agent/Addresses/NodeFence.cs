@@ -19,7 +19,7 @@ internal sealed class NodeFence(NodePaths paths, NodeIdentity node, ICri cri, Lo
 {
     private long _rounds;
 
-    /// <summary>The address of the machine that works as this node; null while the fence is down.</summary>
+    /// <summary>The address of the original machine, of which this one is a clone; null while this machine is not fenced.</summary>
     public string? First => File.Exists(paths.FirstMachineFile) ? File.ReadAllText(paths.FirstMachineFile).Trim() : null;
 
     public void Raise(string first)
@@ -34,7 +34,9 @@ internal sealed class NodeFence(NodePaths paths, NodeIdentity node, ICri cri, Lo
         AgentLog.NoLongerSecond(logger, node.Name);
     }
 
-    /// <summary>Stops the control plane, and the pods that the cluster has given to the first machine.</summary>
+    /// <summary>
+    /// Stops this clone's control plane, and its copies of the pods that the cluster has scheduled to the original machine.
+    /// </summary>
     public async Task EnforceAsync(CancellationToken cancellationToken)
     {
         var manifests = new ManifestDirectory(paths, time);
@@ -65,7 +67,7 @@ internal sealed class NodeFence(NodePaths paths, NodeIdentity node, ICri cri, Lo
         }
     }
 
-    /// <summary>The report for readers on this machine.</summary>
+    /// <summary>Builds the status that a fenced clone shows to local commands.</summary>
     private NodeReport Report() =>
         new()
         {

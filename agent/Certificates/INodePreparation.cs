@@ -18,7 +18,10 @@ internal interface INodePreparation
     /// <exception cref="IOException">A file could not be read or written.</exception>
     Task RenewCertificatesAsync(CertificateRenewal? asked, CancellationToken cancellationToken);
 
-    /// <summary>The keys with which certificates were last issued; null on a worker, and before the first rotation.</summary>
+    /// <summary>
+    /// The generation of the cluster's keys with which this node's certificates were last issued; null on a worker, and before the first
+    /// rotation.
+    /// </summary>
     KeysStatus? Keys => null;
 
     /// <summary>The status of the signers (the cluster's CA and signing keys) on disk; null on a worker, which has none.</summary>

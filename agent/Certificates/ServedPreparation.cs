@@ -35,8 +35,8 @@ internal sealed class ServedPreparation(
     public IReadOnlyList<CertificateStatus> Certificates { get; private set; } = [];
 
     /// <summary>
-    /// Creates the preparation for the node's role. A worker gets its certificates from the operator; a control-plane node issues them with
-    /// the CA keys on its disk.
+    /// Creates the component that maintains the node's certificates and keys. A worker gets its certificates from the operator; a
+    /// control-plane node issues them with the CA keys on its disk.
     /// </summary>
     /// <param name="committed">The revision that the node runs; null while there is none.</param>
     public static ServedPreparation Of(

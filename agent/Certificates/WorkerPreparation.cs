@@ -28,7 +28,7 @@ internal sealed class WorkerPreparation(
     private readonly WorkerTrust _trust = new(client, paths);
     private readonly LaunchPrograms _programs = new(paths);
 
-    /// <summary>The keys with which the components were started, which may differ from those on disk.</summary>
+    /// <summary>The generation of the cluster's keys with which this worker's components were started; those on disk may differ.</summary>
     public KeysStatus? Keys => committed() is { } revision ? RevisionKeys.Read(revision.Files) : null;
 
     public IReadOnlyList<CertificateStatus> Certificates { get; private set; } = [];

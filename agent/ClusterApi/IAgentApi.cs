@@ -16,7 +16,9 @@ internal interface IAgentApi
     /// <summary>The spec that the operator has written for this node, also for a worker; null until it has been read.</summary>
     ControlPlaneNodeSpec? Assigned => Node?.Spec;
 
-    /// <summary>Whether a rollout waits for this worker, which then reports more often: the responses carry its assignment.</summary>
+    /// <summary>
+    /// Whether it is this worker's turn in a rollout. It then reports its status more often, because the responses carry its new settings.
+    /// </summary>
     bool HasTurn => false;
 
     /// <summary>Reads <see cref="Assigned"/> from the API, not from a cache; null if the node has no object.</summary>

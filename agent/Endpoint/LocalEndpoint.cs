@@ -101,7 +101,7 @@ internal sealed class LocalEndpoint(
         return BetweenRounds - time.GetElapsedTime(started);
     }
 
-    /// <summary>Probes the servers that are due, and closes connections to lost servers.</summary>
+    /// <summary>Probes the API servers that are due, and closes the connections to those that have been unhealthy for too long.</summary>
     internal async Task ProbeAsync(CancellationToken cancellationToken)
     {
         _pool.Follow(servers());

@@ -48,7 +48,7 @@ internal sealed record ServerHealth
             };
     }
 
-    /// <summary>Whether the next probe is due.</summary>
+    /// <summary>Whether this API server's next health probe is due.</summary>
     public bool IsDue(bool isUsed, TimeSpan now) => isUsed || !IsInRotation || AskedAt is not { } at || now - at >= IdleProbeInterval;
 
     /// <summary>

@@ -8,7 +8,7 @@ internal sealed class ServerPool
     private readonly Lock _gate = new();
     private IReadOnlyList<(Uri Server, ServerHealth Health)> _servers = [];
 
-    /// <summary>Every server and whether it receives new connections.</summary>
+    /// <summary>Every known API server, and whether it receives new connections.</summary>
     public IReadOnlyList<(Uri Server, bool IsInRotation)> Servers
     {
         get

@@ -24,10 +24,10 @@ internal sealed class EtcdDrain(
     /// <summary>The grace period for stopping etcd. Writes that take longer fail, as they do when the kubelet stops the pod.</summary>
     private static readonly TimeSpan Grace = TimeSpan.FromSeconds(EtcdManifest.GracePeriodSeconds);
 
-    /// <summary>Creates a drain for this node's member, which serves its metrics until it exits.</summary>
+    /// <summary>Creates the graceful stop for this node's etcd member, whose metrics show its pending writes until it exits.</summary>
     public static EtcdDrain OfNode(ICri cri, TimeProvider time) => new(cri.StopContainerAsync, ReadLocalMetricsAsync, time);
 
-    /// <summary>Returns when the container has stopped.</summary>
+    /// <summary>Stops the etcd container once its pending writes are done, and returns when it has stopped.</summary>
     /// <exception cref="CriException">The container runtime does not answer.</exception>
     public async Task StopAsync(string containerId, CancellationToken cancellationToken)
     {

@@ -5,8 +5,8 @@ using Cpctl.Etcd.Observation;
 namespace Cpctl.Agent.Etcd;
 
 /// <summary>
-/// Compares the members' data hashes to find which side is inconsistent. Hashing reads a whole database, so the verdict is cached briefly,
-/// for one exited container.
+/// Compares the etcd members' data hashes to find whether this member or its peers have the wrong data. Hashing reads a whole database, so
+/// the verdict is cached briefly, for one exited container.
 /// </summary>
 internal sealed class InconsistencyJudge(EtcdMemberPool pool, TimeProvider time)
 {

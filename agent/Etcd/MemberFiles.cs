@@ -33,7 +33,9 @@ internal sealed class MemberFiles(NodePaths paths, NodeIdentity node, TimeProvid
         return identity;
     }
 
-    /// <summary>The identity with which this node joins; null while the member list has no entry for it.</summary>
+    /// <summary>
+    /// The etcd identity (cluster id, member id, peers) with which this node joins; null while the member list has no entry for it.
+    /// </summary>
     public MemberIdentity? Invitation(ClusterView view, long epoch) =>
         MemberIdentity.Joining(new MemberList(view.ClusterId, [.. view.Members.Select(member => member.Info)]), node.Name, PeerUrl, epoch);
 

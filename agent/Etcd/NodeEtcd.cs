@@ -10,10 +10,12 @@ using Cpctl.Etcd.Observation;
 
 namespace Cpctl.Agent.Etcd;
 
-/// <summary>Implements access to the member with membership.json, the data directory and gRPC.</summary>
+/// <summary>Observes and manages this node's etcd member through membership.json, the data directory and gRPC.</summary>
 internal sealed class NodeEtcd : INodeEtcd, IDisposable
 {
-    /// <summary>Short timeouts for the epoch probe, which may try an unreachable address every few seconds.</summary>
+    /// <summary>
+    /// Short timeouts for asking other etcd members whether the cluster was restored. An unreachable one may be tried every few seconds.
+    /// </summary>
     private static readonly EtcdTimeouts EpochProbeTimeouts = new() { Connect = TimeSpan.FromSeconds(1), Read = TimeSpan.FromSeconds(1) };
 
     private readonly NodePaths _paths;

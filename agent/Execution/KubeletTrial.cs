@@ -22,14 +22,16 @@ internal sealed class KubeletTrial(NodePaths paths, Func<TimeSpan> uptime)
     public static TimeSpan HostUptime() =>
         TimeSpan.FromSeconds(double.Parse(File.ReadAllText("/proc/uptime").Split(' ')[0], CultureInfo.InvariantCulture));
 
-    /// <summary>Whether a trial has left saved files or markers, including the marker that the host has restored the files.</summary>
+    /// <summary>
+    /// Whether a change of the kubelet's files has left saved copies or markers, including the marker that the host has reverted it.
+    /// </summary>
     public bool IsOpen =>
         Directory.Exists(paths.KubeletProvedDirectory) || File.Exists(paths.KubeletTrialFile) || File.Exists(paths.KubeletPutBackFile);
 
-    /// <summary>Whether the kubelet's files on disk are unproved, whichever revision wrote them.</summary>
+    /// <summary>Whether the kubelet has yet to start a test pod with its files on disk, whichever revision wrote them.</summary>
     public bool HoldsUnprovedFiles => Directory.Exists(paths.KubeletProvedDirectory);
 
-    /// <summary>The revision whose files the host reverted because they were not proved in time; null if it reverted none.</summary>
+    /// <summary>The revision whose kubelet files the host reverted because no test pod started in time; null if it reverted none.</summary>
     public long? PutBackFor =>
         File.Exists(paths.KubeletPutBackFile)
         && File.ReadAllText(paths.KubeletPutBackFile).Split(' ', StringSplitOptions.TrimEntries) is [_, var text]
@@ -38,7 +40,8 @@ internal sealed class KubeletTrial(NodePaths paths, Func<TimeSpan> uptime)
             : null;
 
     /// <summary>
-    /// Starts a trial; call it before writing the new files. An existing saved copy is kept, because the files on disk are then unproved.
+    /// Saves the kubelet's files, so that the host can revert a change; call it before writing the new ones. An existing saved copy is
+    /// kept, because the files on disk are then unproved.
     /// </summary>
     public void Begin(TargetRevision target, TimeSpan verifyTimeout)
     {
@@ -65,8 +68,8 @@ internal sealed class KubeletTrial(NodePaths paths, Func<TimeSpan> uptime)
     }
 
     /// <summary>
-    /// Ends the trial after the files were proved or reverted. The marker is deleted last: with saved copies and no marker, the next start
-    /// of the kubelet would restore the copies.
+    /// Deletes the saved kubelet files after a change was verified or reverted. The marker is deleted last: with saved copies and no
+    /// marker, the next start of the kubelet would restore the copies.
     /// </summary>
     public void End()
     {

@@ -17,8 +17,9 @@ internal static class EtcdFailoverScript
     private static string ToTemporary => $"redirect to :{ComponentPorts.TemporaryEtcdClients}";
 
     /// <summary>
-    /// The script that opens the failover; it replaces the whole table in one transaction. Only traffic to the loopback address, which the
-    /// API server uses, is redirected. Agents, operators and other members use the node's address and always reach the member itself.
+    /// The nft script that redirects the API server's etcd traffic to the relay; it replaces the whole table in one transaction. Only
+    /// traffic to the loopback address, which the API server uses, is redirected. Agents, operators and other members use the node's
+    /// address and always reach the member itself.
     /// </summary>
     /// <param name="port">Where the relay listens on the loopback address.</param>
     internal static string Open(int port) =>

@@ -12,7 +12,7 @@ internal sealed class RelayedConnection(Stream client, Stream etcd) : IDisposabl
     private readonly TaskCompletionSource _greeted = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private int _sentGoAways;
 
-    /// <summary>Returns when the connection has ended for any reason.</summary>
+    /// <summary>Copies traffic between the API server and the other node's etcd until the connection ends for any reason.</summary>
     public async Task RunAsync(CancellationToken cancellationToken)
     {
         var there = EndingAsync(client.CopyToAsync(etcd, BufferBytes, cancellationToken));

@@ -9,17 +9,20 @@ using Cpctl.Etcd.Membership;
 
 namespace Cpctl.Agent.Grants;
 
-/// <summary>Checks, right before the node is disrupted, that the work is still wanted and that the node holds the grant for it.</summary>
+/// <summary>
+/// Checks, right before this node is disrupted, that the work is still wanted and that the node holds the grant: the cluster-wide
+/// permission for one control-plane node to be down.
+/// </summary>
 /// <param name="gate">Null on a worker, which has no etcd member and needs no grant.</param>
 /// <param name="endpoints">The known client URLs of the etcd members.</param>
 internal sealed class NodeGate(string node, IAgentApi api, GateClient? gate, Func<IReadOnlyList<string>> endpoints) : IDisposable
 {
-    /// <summary>The main loop and the machine's keeper share the client.</summary>
+    /// <summary>Serializes the checks, because the main loop and the machine configuration's controller share one client.</summary>
     private readonly SemaphoreSlim _oneAtATime = new(1);
 
     /// <summary>
-    /// Reads the node's spec and the grant afresh. If the node holds no grant, because it has expired or the operator is of an earlier
-    /// release, the gate decides anew.
+    /// Returns why this node must not be disrupted now, from fresh reads of its spec and of the cluster-wide permission (grant). If the
+    /// node holds no grant, because it has expired or the operator is of an earlier release, the gate decides anew.
     /// </summary>
     /// <param name="allowOutage">spec.rollout.allowOutage.</param>
     /// <returns>Why the node must not act, as a clause; null if it may.</returns>

@@ -29,7 +29,7 @@ internal sealed record HttpRequest(string Method, string Path, IReadOnlyDictiona
         return null;
     }
 
-    /// <summary>Omits the headers, which may contain credentials.</summary>
+    /// <summary>Formats the request's method and path. Omits the headers, which may contain credentials.</summary>
     public override string ToString() => $"{Method} {Path}";
 
     private static HttpRequest? Parse(string[] lines)

@@ -19,10 +19,10 @@ internal sealed class LocalView(TimeProvider time, Func<ControlPlaneNodeStatus>?
     private volatile NodeReport? _report;
     private long _updated = time.GetTimestamp();
 
-    /// <summary>The report as it was made, however long ago.</summary>
+    /// <summary>The agent's last report of the node's status, however old it is.</summary>
     public NodeReport? Report => _report;
 
-    /// <summary>The report for users: facts that have become outdated are unknown in it.</summary>
+    /// <summary>The agent's last report as users see it: facts that have become outdated are shown as unknown.</summary>
     public NodeReport? Current =>
         _report is { } report && status?.Invoke() is { Diagnostics: { } diagnostics } now
             ? report with
@@ -37,7 +37,7 @@ internal sealed class LocalView(TimeProvider time, Func<ControlPlaneNodeStatus>?
             ? $"the agent has not checked the node yet: {failure.Activity} fails: {failure.Error}"
             : "the agent has just started and has not checked the node yet";
 
-    /// <summary>The observation behind the report; null while there is no revision to run.</summary>
+    /// <summary>The observed node state from which the last report was built; null while there is no revision to run.</summary>
     public NodeObservation? Observation { get; set; }
 
     /// <summary>The time since the last report.</summary>

@@ -59,7 +59,9 @@ public sealed class ControlPlaneCopy(NodePaths paths, TimeProvider time)
         }
     }
 
-    /// <summary>Drops annotations that carry one-time requests, which must not run again.</summary>
+    /// <summary>
+    /// Whether an annotation belongs in the ControlPlane's copy. One-time requests do not, because they must not run again.
+    /// </summary>
     private static bool IsKept(KeyValuePair<string, string> annotation) =>
         annotation.Key is not (ClusterNames.RotateAnnotation or Successor.Annotation);
 }

@@ -38,7 +38,7 @@ public sealed partial class ControlPlaneRestorer(
     }
 
     /// <summary>
-    /// An object can be older than its CRD only if the CRD was deleted and recreated. Both times come from the API server.
+    /// Whether the ControlPlane was deleted with its CRD, which shows in an object older than the CRD. Both times come from the API server.
     /// </summary>
     internal static bool WasDeletedWithCrd(ControlPlane lost, DateTimeOffset defined) =>
         lost.Metadata.CreationTimestamp is { } made && made < defined;

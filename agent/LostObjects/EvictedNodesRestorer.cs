@@ -36,7 +36,8 @@ public sealed partial class EvictedNodesRestorer(
         listed is null ? copied : [.. copied.Where(copy => copy.Unrotated.Count > 0 && listed.All(node => node.Uid != copy.Uid))];
 
     /// <summary>
-    /// Reads the list again right before writing: another node may have restored an entry, and the operator may have updated it.
+    /// Writes missing entries back to the list of evicted nodes. Reads the list again first: another node may have restored an entry, and
+    /// the operator may have updated it.
     /// </summary>
     private async Task RestoreAsync(IKubernetesClient admin, CancellationToken cancellationToken)
     {

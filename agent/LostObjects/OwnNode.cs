@@ -41,7 +41,9 @@ public sealed class OwnNode(NodePaths paths, NodeIdentity node, Func<Cancellatio
         };
     }
 
-    /// <summary>Matches by sealing key, not by name, because another machine may have joined under the same name since.</summary>
+    /// <summary>
+    /// Whether this node was evicted from the cluster. Matches by its public key, because another machine may have joined under its name.
+    /// </summary>
     private async Task<bool> IsEvictedAsync(IKubernetesClient client, CancellationToken cancellationToken)
     {
         using var key = SealingKey.LoadOrCreate(paths);

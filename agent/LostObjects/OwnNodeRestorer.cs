@@ -34,7 +34,8 @@ public sealed partial class OwnNodeRestorer(
     }
 
     /// <summary>
-    /// Treats Forbidden as missing: the object owns the agent's role, so the garbage collector deletes the role soon after it.
+    /// Whether this node's ControlPlaneNode exists. Forbidden counts as missing: the object owns the agent's role, so the garbage collector
+    /// deletes the role soon after it.
     /// </summary>
     private async Task<bool> IsThereAsync(CancellationToken cancellationToken)
     {

@@ -4,7 +4,8 @@ using Cpctl.Api.Contract.Resources;
 namespace Cpctl.Agent.Machine;
 
 /// <summary>
-/// Decides from the last observation when the machine may change. Only then does the agent check the spec and the grant afresh. Pure.
+/// Decides from the last observation whether the host may be reconfigured or rebooted. Only then does the agent check afresh that the
+/// operator still wants and permits it. Pure.
 /// </summary>
 internal static class MachineApproval
 {
@@ -19,7 +20,8 @@ internal static class MachineApproval
         spec is { Reboot: { } reboot, Drain.State: NodeDrain.Done } && IsApproved(reboot.Id, spec, node);
 
     /// <summary>
-    /// Whether the change with this id may start. The node's files must be prepared, because that copies the machine service to the host.
+    /// Whether the machine configuration or reboot with this id may start. The node's files must be prepared, because that copies the
+    /// machine service to the host.
     /// </summary>
     private static bool IsApproved(string id, ControlPlaneNodeSpec spec, NodeObservation node) =>
         node is { IsPrepared: true, IsLeaving: false } && (spec.Role == NodeRoles.Worker || spec.AllowedRestart == id);

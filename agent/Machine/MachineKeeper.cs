@@ -29,7 +29,9 @@ internal sealed class MachineKeeper(
 {
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(2);
 
-    /// <summary>The age at which an approval is checked and written again, until the service has acted on it.</summary>
+    /// <summary>
+    /// How often the agent rechecks and renews its approval of a reboot or machine configuration, until the host's service has acted.
+    /// </summary>
     private static readonly TimeSpan Reapproval = MachineRequest.ApprovalLifetime / 4;
 
     private static readonly MachineStatus WithoutService = new()

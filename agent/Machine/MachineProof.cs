@@ -55,7 +55,10 @@ internal sealed class MachineProof(
         return problem is null && !node.HasStarted(PodName, trial) ? "the kubelet does not start a new pod" : unsteady;
     }
 
-    /// <summary>The check before a reboot. Pods may be unable to start until after it, so the node only has to reach the API.</summary>
+    /// <summary>
+    /// Why the node may not reboot for a new machine configuration yet; null when it may. Pods may be unable to start until after the
+    /// reboot, so the node only has to reach the API.
+    /// </summary>
     public async Task<string?> ObjectionBeforeRebootAsync(NodeObservation node, long trial, CancellationToken cancellationToken) =>
         Unsteady(await ApiProblemAsync(cancellationToken), node, trial);
 

@@ -15,10 +15,12 @@ internal sealed class MachineServiceWatch(NodePaths paths, FailureTracker failur
 
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(5);
 
-    /// <summary>The service rewrites its record every five seconds.</summary>
+    /// <summary>
+    /// How long the machine service may write nothing before it counts as not running. It rewrites its record every five seconds.
+    /// </summary>
     private static readonly TimeSpan Silence = TimeSpan.FromSeconds(10);
 
-    /// <summary>The service rewrites its report after each step. The longest step installs packages.</summary>
+    /// <summary>How long one step of the machine service may take before it counts as hung. The longest step installs packages.</summary>
     private static readonly TimeSpan StepLimit = TimeSpan.FromMinutes(15);
 
     private (DateTime Written, long Seen) _run;

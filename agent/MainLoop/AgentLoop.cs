@@ -32,7 +32,9 @@ internal sealed class AgentLoop(
     /// <summary>The poll interval while a step is awaited. No action of the kubelet is faster.</summary>
     private static readonly TimeSpan BusyPollInterval = TimeSpan.FromMilliseconds(200);
 
-    /// <summary>The poll interval while a committed node is degraded, or images or room are missing.</summary>
+    /// <summary>
+    /// The poll interval while a node that has applied its revision is degraded, or lacks images or capacity for its pods.
+    /// </summary>
     private static readonly TimeSpan DegradedPollInterval = TimeSpan.FromSeconds(1);
 
     /// <summary>The poll interval while there is nothing to do.</summary>

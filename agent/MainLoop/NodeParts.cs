@@ -52,7 +52,7 @@ internal sealed record NodeParts
 
     public required Journal Journal { get; init; }
 
-    /// <summary>Repairs the node's files; null leaves them alone.</summary>
+    /// <summary>Repairs the node's missing or damaged files; null disables such repairs.</summary>
     public NodeUpkeep? Upkeep { get; init; }
 
     public required FailureTracker Failures { get; init; }

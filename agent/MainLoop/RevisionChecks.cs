@@ -11,7 +11,10 @@ using Cpctl.StaticPods.Room;
 
 namespace Cpctl.Agent.MainLoop;
 
-/// <summary>Runs the checks that the next step needs (<see cref="Prerequisites"/>), and adds their results to the observation.</summary>
+/// <summary>
+/// Runs the checks of node capacity and of the virtual IP that the next step needs (<see cref="Prerequisites"/>), and adds their results to
+/// the observation.
+/// </summary>
 /// <param name="readRoom">Reads the node's room without the pods of <see cref="IsCountedFromDisk"/>.</param>
 internal sealed class RevisionChecks(
     NodePaths paths,
@@ -24,7 +27,9 @@ internal sealed class RevisionChecks(
 
     private (long Revision, VirtualIPSpec? Spec)? _lastGood;
 
-    /// <summary>Whether the plan counts a static pod by its manifest, because its mirror pod appears and disappears late.</summary>
+    /// <summary>
+    /// Whether a static pod's resource requests are counted from its manifest, because its mirror pod appears and disappears late.
+    /// </summary>
     public static bool IsCountedFromDisk(string podName) => ManifestFile.IsOurs(podName) || podName == KubeletProofManifest.PodName;
 
     public async Task<NodeObservation> RunAsync(NodeObservation node, CancellationToken cancellationToken)

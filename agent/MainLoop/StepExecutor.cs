@@ -182,7 +182,9 @@ internal sealed class StepExecutor(NodeParts parts, StagedRevisions revisions, E
             await parts.Cri.StopContainerAsync(container, RestartGrace, cancellationToken);
     }
 
-    /// <summary>Writes the configuration first, because the kubelet acts on the manifest as soon as it appears.</summary>
+    /// <summary>
+    /// Starts a static pod by writing its configuration and then its manifest, on which the kubelet acts as soon as it appears.
+    /// </summary>
     private void Start(TargetPod pod, TargetRevision target)
     {
         foreach (var file in target.FilesOf(pod.Component))

@@ -5,16 +5,20 @@ using Microsoft.Extensions.Logging;
 
 namespace Cpctl.Agent.MainLoop;
 
-/// <summary>Confirms the node's grant for the main loop, wherever <see cref="GrantRule"/> requires it.</summary>
+/// <summary>
+/// Makes the main loop confirm, before a disruptive step, that this node holds the cluster-wide permission to be down.
+/// <see cref="GrantRule"/> says which steps need it.
+/// </summary>
 internal sealed class StepGrants(NodeParts parts, ILogger logger)
 {
     private string? _objection;
 
-    /// <summary>Whether the node may not begin its target revision yet.</summary>
+    /// <summary>Whether the node still waits for the cluster-wide permission (grant) to begin its target revision.</summary>
     public bool IsHeldBack => _objection is not null;
 
     /// <summary>
-    /// Stores the spec's revision and retry count, if the node has the grant for them. Until then it keeps the revision that it runs.
+    /// Adopts the target revision and retry count from the node's spec, once the node has the cluster-wide permission (grant) to roll out.
+    /// Until then it keeps the revision that it runs.
     /// </summary>
     public async Task FollowAsync(ControlPlaneNodeSpec spec, CancellationToken cancellationToken)
     {
@@ -30,7 +34,7 @@ internal sealed class StepGrants(NodeParts parts, ILogger logger)
         _objection = objection;
     }
 
-    /// <summary>Returns the step if the node may execute it, and otherwise a wait that says why not.</summary>
+    /// <summary>Returns the step if it needs no permission to disrupt the node, or has it; otherwise a wait that says why not.</summary>
     public async Task<ApplyStep> CheckAsync(ApplyStep step, NodeObservation node, CancellationToken cancellationToken)
     {
         // A restart counts as finished, and its grant ends, when the node is healthy again.

@@ -4,7 +4,9 @@ using Cpctl.Api.Node.Cri;
 
 namespace Cpctl.Agent.Observing;
 
-/// <summary>Finds the images that the next steps need and the node lacks. Asks every time, because images get collected.</summary>
+/// <summary>
+/// Finds the images that the next steps need and the node lacks. Queries the runtime every time, because the kubelet deletes images.
+/// </summary>
 internal sealed class NeededImages(ICri cri)
 {
     private (long Revision, string? Image)? _sandbox;
@@ -25,7 +27,9 @@ internal sealed class NeededImages(ICri cri)
         return missing;
     }
 
-    /// <summary>A missing image of the component that is to restart next; null if there is none. Its sandbox stays.</summary>
+    /// <summary>
+    /// An image that the next component to restart needs and the node lacks; null if there is none. The pause image is not needed.
+    /// </summary>
     public async Task<string?> MissingForRestartAsync(NodeObservation node, CancellationToken cancellationToken) =>
         node.RestartNext is { } component && node.Target.Pod(component) is { } pod
             ? (await AbsentAsync(pod.Images, cancellationToken)).FirstOrDefault()
@@ -55,7 +59,9 @@ internal sealed class NeededImages(ICri cri)
         return image;
     }
 
-    /// <summary>containerd 2 does not report its setting, and the agent can't read the host's: the newest sandbox shows it.</summary>
+    /// <summary>
+    /// Finds the runtime's sandbox (pause) image. containerd 2 does not report it, so it is then read from the newest sandbox.
+    /// </summary>
     private async Task<string?> SandboxImageAsync(CancellationToken cancellationToken) =>
         (await cri.SettingsAsync(cancellationToken)).SandboxImage
         ?? (

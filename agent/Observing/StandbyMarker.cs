@@ -7,7 +7,9 @@ internal sealed class StandbyMarker(NodePaths paths)
 {
     private string Path => System.IO.Path.Combine(paths.RunDirectory, "agent-standby");
 
-    /// <summary>The pod that last stood by; null if none has since the machine booted.</summary>
+    /// <summary>
+    /// The name of the agent pod that last waited to take over from the active one; null if none has since the machine booted.
+    /// </summary>
     public string? Read() => File.Exists(Path) ? File.ReadAllText(Path).Trim() : null;
 
     public void Write(string podName)

@@ -72,8 +72,8 @@ internal static class ApplyPlan
         image == node.Target.KubeletProgram?.Image ? $"the kubelet can't be taken out of image {image}" : $"image {image} can't be pulled";
 
     /// <summary>
-    /// Each component must be healthy before the next is changed. Controller manager and scheduler change together, because they are
-    /// independent and other nodes run both.
+    /// The next step that updates a component to the target revision. Each must be healthy before the next is changed. Controller manager
+    /// and scheduler change together, because they are independent and other nodes run both.
     /// </summary>
     private static ApplyStep? Applying(NodeObservation node) =>
         KubeletSteps.Next(node)

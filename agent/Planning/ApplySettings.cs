@@ -7,7 +7,7 @@ namespace Cpctl.Agent.Planning;
 /// <param name="MinReady">How long all components must have been healthy before a revision counts as good.</param>
 internal sealed record ApplySettings(TimeSpan VerifyTimeout, TimeSpan MinReady)
 {
-    /// <summary>spec.rollout.allowOutage.</summary>
+    /// <summary>Whether etcd may restart in a cluster of two voters, although that causes an outage (spec.rollout.allowOutage).</summary>
     public bool AllowOutage { get; init; }
 
     public static ApplySettings Default { get; } = Of(new RolloutSpec());

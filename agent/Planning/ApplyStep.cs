@@ -28,7 +28,7 @@ internal abstract record ApplyStep
         public override string Text => $"wait: {Reason}";
     }
 
-    /// <summary>Updates certificates, encryption configuration and the launcher's files.</summary>
+    /// <summary>Updates the node's certificates, its encryption configuration, and the copy of cpctl that launches etcd.</summary>
     public sealed record Prepare : ApplyStep
     {
         public override string Text => "prepare certificates and programs";
@@ -192,7 +192,7 @@ internal abstract record ApplyStep
         public override string Text => $"restart {Component}, which mounts a deleted directory";
     }
 
-    /// <summary>The machine may shut down, because nothing depends on it any more.</summary>
+    /// <summary>Lets the machine shut down, because no other node or client depends on it any more.</summary>
     public sealed record ShutDown : ApplyStep
     {
         public override string Text => "the machine may shut down";

@@ -7,7 +7,7 @@ namespace Cpctl.Agent.Planning;
 /// <summary>The state of this node's etcd member, from its files and from the cluster.</summary>
 internal sealed record EtcdFacts
 {
-    /// <summary>membership.json is there.</summary>
+    /// <summary>Whether membership.json exists, which records this node's etcd member and cluster ids.</summary>
     public bool HasIdentity { get; init; }
 
     /// <summary>membership.json says that this member has run.</summary>
@@ -27,7 +27,7 @@ internal sealed record EtcdFacts
     /// <summary>The membership change that the operator reports as pending, and what it waits for; null if there is none.</summary>
     public string? Pending { get; init; }
 
-    /// <summary>The members in membership.json differ from the live list, so etcd would refuse a first start.</summary>
+    /// <summary>Whether the members in membership.json differ from the live list, so that etcd would refuse a first start.</summary>
     public bool IdentityIsStale { get; init; }
 
     /// <summary>Why etcd or its launcher last refused the data, since membership.json was written.</summary>
@@ -57,10 +57,12 @@ internal sealed record EtcdFacts
 
     public bool IsHealthyVoter => Health.IsHealthy && State == MemberState.Voter;
 
-    /// <summary>The member is healthy and has no failover, so requests wait as soon as it stops.</summary>
+    /// <summary>
+    /// Whether the API server depends on this healthy member alone, with no redirect to another, so that requests wait as soon as it stops.
+    /// </summary>
     public bool ServesAlone => IsHealthyVoter && Backends.Count == 0;
 
-    /// <summary>Whether the member may go down now.</summary>
+    /// <summary>Whether this etcd member may stop now without endangering the quorum.</summary>
     public GateDecision Gate { get; init; } = GateDecision.Refuse("not asked");
 
     /// <summary>The temporary member of a first install is the leader.</summary>
@@ -91,7 +93,7 @@ internal enum EtcdRefusal
 /// <summary>The state of this node's etcd member in the cluster's member list.</summary>
 internal enum MemberState
 {
-    /// <summary>No quorum answers: nothing may be concluded.</summary>
+    /// <summary>The member's state is unknown, because no quorum answers.</summary>
     Unknown,
 
     /// <summary>A quorum says that neither this node's identity nor its peer URL is in the list.</summary>
@@ -106,9 +108,9 @@ internal enum MemberState
     /// <summary>membership.json is missing, but the data identifies its member and no quorum contradicts that.</summary>
     Remembered,
 
-    /// <summary>Listed under this node's identity, without a vote yet.</summary>
+    /// <summary>The member list has this node's member as a learner, without a vote yet.</summary>
     Learner,
 
-    /// <summary>Listed under this node's identity, with a vote.</summary>
+    /// <summary>The member list has this node's member as a voter.</summary>
     Voter,
 }

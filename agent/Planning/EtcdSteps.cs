@@ -95,7 +95,8 @@ internal static class EtcdSteps
     }
 
     /// <summary>
-    /// Archives the data only if a majority of voters disagrees with it, because the differing peer may be the wrong one.
+    /// The step for an etcd member whose data differs from a peer's. Archives the data only if a majority of voters disagrees with it,
+    /// because the differing peer may be the wrong one.
     /// </summary>
     private static ApplyStep Inconsistent(NodeObservation node) =>
         node.Etcd.Content switch
@@ -123,7 +124,9 @@ internal static class EtcdSteps
             ),
         };
 
-    /// <summary>Never moves the data of a running etcd: removes the manifests, waits for the pods to stop, then archives.</summary>
+    /// <summary>
+    /// The next step towards archiving etcd's data: removes the manifests, waits for the pods to stop, and only then moves the data.
+    /// </summary>
     private static ApplyStep Archive(NodeObservation node, bool identity, string reason)
     {
         if (identity && WithoutMember(node) is { } stop)

@@ -7,11 +7,14 @@ using Cpctl.Api.Contract.Status;
 namespace Cpctl.Agent.Planning;
 
 /// <summary>
-/// Decides when the agent must confirm its grant. A first revision, a fall-back, a shutdown and the node's own repairs need none. Pure.
+/// Decides when the agent must confirm its grant, the cluster-wide permission for one control-plane node to be down. A first revision, a
+/// fall-back, a shutdown and the node's own repairs need none. Pure.
 /// </summary>
 internal static class GrantRule
 {
-    /// <summary>The grant without which the agent does not begin the spec's revision, or retry it; null if it needs none.</summary>
+    /// <summary>
+    /// The permission to disrupt the node that the agent needs to begin or retry the spec's revision; null if it needs none.
+    /// </summary>
     public static NeededGrant? ToBegin(AgentState state, ControlPlaneNodeSpec spec) =>
         state is { LastGood: not null, IsLeaving: false }
         && spec is { TargetRevision: > 0, Leave: not true }
@@ -21,7 +24,7 @@ internal static class GrantRule
             ? Rollout(next, stopsEtcd: false)
             : null;
 
-    /// <summary>The grant without which the agent does not execute the step; null if it needs none.</summary>
+    /// <summary>The permission to disrupt the node that the agent needs to execute a step; null if it needs none.</summary>
     public static NeededGrant? ToExecute(ApplyStep step, NodeObservation node, RestartProgress? restart)
     {
         if (node is not { IsShuttingDown: false, IsLeaving: false, LastGood: not null })
@@ -45,7 +48,9 @@ internal static class GrantRule
             : null;
     }
 
-    /// <summary>The step that replaces one whose grant was refused. The API server returns to its own etcd meanwhile.</summary>
+    /// <summary>
+    /// The step to take when a component's restart is not permitted: the API server returns to its own etcd, and the agent waits.
+    /// </summary>
     public static ApplyStep Refused(NodeObservation node, NeededGrant grant, string objection)
     {
         var component = grant.StopsEtcd ? ComponentNames.Etcd : node.RestartNext;
@@ -56,7 +61,7 @@ internal static class GrantRule
         new(Disruptions.Rollout, revision.ToString(CultureInfo.InvariantCulture), stopsEtcd);
 }
 
-/// <summary>A grant for this node.</summary>
+/// <summary>The cluster-wide permission to disrupt this node that an operation needs.</summary>
 /// <param name="Operation">One of <see cref="Disruptions"/>.</param>
 /// <param name="Id">The revision, request or machine configuration.</param>
 /// <param name="StopsEtcd">Whether the next step may stop the node's etcd member.</param>

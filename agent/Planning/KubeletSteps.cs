@@ -54,14 +54,16 @@ internal static class KubeletSteps
             : new ApplyStep.RemoveManifest(KubeletProofManifest.PodName);
     }
 
-    /// <summary>Whether the test pod has yet to start. A committed revision has passed its proof, and has no fallback.</summary>
+    /// <summary>
+    /// Whether the kubelet must still start a test pod before the target revision is accepted. A committed revision has passed that test.
+    /// </summary>
     public static bool NeedsProof(NodeObservation node) =>
         node is { IsCommitted: false, LastGood: not null }
         && (node.KubeletFilesDiffer || (!node.KubeletIsProved && (node.KubeletIsRewritten || UnprovedPods(node).Any())));
 
     /// <summary>
-    /// The host paths that the test pod mounts. A pod that is replaced in place stops before its successor can find one missing, and the
-    /// agent can't see them.
+    /// The new host paths of the revision's pods, which the test pod mounts to prove that they exist. The agent can't see them, and a pod
+    /// that is replaced in place would stop before its replacement finds one missing.
     /// </summary>
     public static IReadOnlyList<HostPath> UnprovedPaths(NodeObservation node) =>
         [.. UnprovedPods(node).SelectMany(pod => pod.ExtraPaths).Distinct()];

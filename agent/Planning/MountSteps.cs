@@ -14,11 +14,11 @@ internal static class MountSteps
             ? new ApplyStep.Remount(pod.Component, node.RunOf(pod)!.ContainerId!)
             : null;
 
-    /// <summary>The components that need a requested restart.</summary>
+    /// <summary>The components with a deleted mount that still work, and so wait until a user requests their restart.</summary>
     public static IEnumerable<string> Waiting(NodeObservation node) =>
         Affected(node).Where(pod => Serves(node, pod)).Select(pod => pod.Component);
 
-    /// <summary>The affected pods of etcd and the API server that do not work at this moment.</summary>
+    /// <summary>The etcd and API server pods that mount a deleted directory and do not work at this moment.</summary>
     public static IEnumerable<string> Failing(NodeObservation node) =>
         Affected(node)
             .Where(pod => pod.Component is ComponentNames.Etcd or ComponentNames.ApiServer && !Serves(node, pod))

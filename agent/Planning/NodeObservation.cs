@@ -14,7 +14,9 @@ internal sealed record NodeObservation
     /// <summary>The revision this node committed last; null before the first.</summary>
     public long? LastGood { get; init; }
 
-    /// <summary>The revision that the operator asked for has failed here, and the node runs the last good one in its place.</summary>
+    /// <summary>
+    /// Whether the revision that the operator assigned has failed here, so that the node runs the last good one in its place.
+    /// </summary>
     public bool IsFallenBack { get; init; }
 
     /// <summary>The node was asked to leave the cluster.</summary>
@@ -39,16 +41,18 @@ internal sealed record NodeObservation
     /// <summary>A missing image of <see cref="RestartNext"/>, without which it would not start again.</summary>
     public string? ImageMissingForRestart { get; init; }
 
-    /// <summary>The room for cpctl's pods; null unless the next step needs it and the node is registered.</summary>
+    /// <summary>
+    /// The node's resources that are free for cpctl's pods; null unless the next step needs them and the node is registered.
+    /// </summary>
     public RoomFacts? Room { get; init; }
 
-    /// <summary>Why a changed virtual address does not work; null if it does, or the next step does not depend on it.</summary>
+    /// <summary>Why a changed virtual IP does not work on this node; null if it does, or the next step does not depend on it.</summary>
     public AddressFault? AddressFault { get; init; }
 
     /// <summary>The last failure to pull one of the missing images; null if there was none.</summary>
     public ImageProblem? ImageProblem { get; init; }
 
-    /// <summary>It is too early to retry the failed pull.</summary>
+    /// <summary>Whether it is too early to retry the failed image pull.</summary>
     public bool IsPullBackingOff { get; init; }
 
     /// <summary>The kubelet's files on disk are not the target revision's.</summary>

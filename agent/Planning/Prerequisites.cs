@@ -6,18 +6,22 @@ using Cpctl.StaticPods.Room;
 namespace Cpctl.Agent.Planning;
 
 /// <summary>
-/// Holds a step back until the checks that it needs have passed. They ask the API or the network, so the agent runs them only right before
-/// such a step. A first revision, a fallback and the start of a missing component need none: nothing that works is at stake.
+/// Holds a step back until the node has capacity for its pods and a changed virtual IP works. These checks query the API or the network, so
+/// the agent runs them only right before such a step. A first revision, a fallback and the start of a missing component need none: nothing
+/// that works is at stake.
 /// </summary>
 internal static class Prerequisites
 {
     /// <summary>The virtual address's name in waits and failures.</summary>
     public const string VirtualAddress = "virtual-ip";
 
-    /// <summary>How long a missing interface or network may take to appear, as after a boot.</summary>
+    /// <summary>How long the virtual IP's missing interface or network may take to appear, as after a boot.</summary>
     private static readonly TimeSpan LateInterface = TimeSpan.FromSeconds(20);
 
-    /// <summary>The step that replaces <paramref name="step"/> because a check has not passed; null if it may go on.</summary>
+    /// <summary>
+    /// The wait or fallback that replaces <paramref name="step"/> while the node lacks capacity or the virtual IP does not work; null if
+    /// the step may go on.
+    /// </summary>
     public static ApplyStep? Obstacle(ApplyStep step, NodeObservation node) =>
         NeedsRoom(step, node) && node.Room is { } room ? WithoutRoom(room, node)
         : !NeedsAddress(step, node) || node.AddressFault is not { } fault ? null
@@ -36,15 +40,17 @@ internal static class Prerequisites
             _ => false,
         };
 
-    /// <summary>Whether the step gives the revision's settings to the virtual address's holder, or leads to the commit.</summary>
+    /// <summary>
+    /// Whether the virtual IP must be checked before this step, which applies the revision's settings or leads to its commit.
+    /// </summary>
     public static bool NeedsAddress(ApplyStep step, NodeObservation node) =>
         IsOnTrial(node)
         && node.Target.Pod(ComponentNames.ApiServer) is not null
         && step is ApplyStep.Prepare or ApplyStep.Commit or ApplyStep.Wait { Key: Waits.Settled };
 
     /// <summary>
-    /// The most that cpctl's pods request at any moment of the rest of the revision. The kubelet stops counting a static pod when its
-    /// manifest is removed.
+    /// The peak resource requests of cpctl's pods during the rest of the revision's rollout. The kubelet stops counting a static pod when
+    /// its manifest is removed.
     /// </summary>
     internal static Amounts Peak(NodeObservation node)
     {
@@ -98,7 +104,7 @@ internal static class Prerequisites
         manifests.Aggregate(default(Amounts), (sum, manifest) => sum.Plus(Amounts.OfManifest(manifest.Text)));
 }
 
-/// <summary>The room for cpctl's own pods on the node.</summary>
+/// <summary>The node's allocatable resources that other pods leave for cpctl's own.</summary>
 /// <param name="Available">What the other pods leave, under the kubelet's present settings and under the revision's.</param>
 /// <param name="Problem">Why the room could not be read; null if it was.</param>
 internal sealed record RoomFacts(Amounts Available, string? Problem = null);

@@ -27,7 +27,7 @@ internal static class StartBackOff
             ? new ApplyStep.EndBackOff(held.PodName)
             : null;
 
-    /// <summary>The pods whose dependencies are healthy.</summary>
+    /// <summary>The pods whose restart back-off may be cut short, because the components that they depend on are healthy.</summary>
     private static IEnumerable<TargetPod> Startable(ApplyStep.Wait wait, NodeObservation node) =>
         wait.Component == ComponentNames.Etcd ? []
         : Clients.Contains(wait.Component, StringComparer.Ordinal)

@@ -15,7 +15,10 @@ internal sealed partial record StrayManifest(string FileName, string? Component)
     /// <summary>The usual suffixes of manifests. Users may put their own static pods in the directory.</summary>
     private static readonly string[] Usual = [".yaml", ".yml", ".json", ".manifest"];
 
-    /// <summary>Null for a cpctl manifest under its proper name, for a user's static pod, and for files that the kubelet ignores.</summary>
+    /// <summary>
+    /// Classifies a file of the manifest directory. Null for a cpctl manifest under its proper name, for a user's static pod, and for files
+    /// that the kubelet ignores.
+    /// </summary>
     public static StrayManifest? Of(string fileName, string text)
     {
         if (!IsCandidate(fileName))

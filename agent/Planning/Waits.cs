@@ -11,10 +11,10 @@ internal static class Waits
     /// <summary>The key of a wait for the operator or other members. It never fails the revision.</summary>
     public const string Others = "others";
 
-    /// <summary>The key of a wait for room on the node. It never fails the revision.</summary>
+    /// <summary>The key of a wait for free CPU, memory or pod capacity on the node. It never fails the revision.</summary>
     public const string Room = "room";
 
-    /// <summary>The key of a wait for the API to tell how much room there is. It never fails the revision.</summary>
+    /// <summary>The key of a wait for the API to report the node's free capacity. It never fails the revision.</summary>
     public const string RoomUnknown = "room-unknown";
 
     /// <summary>The key of a wait for a kubelet whose configuration is unchanged. It never fails the revision.</summary>

@@ -13,7 +13,7 @@ public static class HostHook
     /// <inheritdoc cref="Machine"/>
     public static string Repair(string bin) => $"test ! -x {bin}/cpctl || timeout 60 {Machine(bin)} repair || true";
 
-    /// <summary>The line in the kubelet's guard script.</summary>
+    /// <summary>The line that runs the node's repair from the script that systemd calls before the kubelet starts.</summary>
     /// <inheritdoc cref="Machine"/>
     public static string GuardLine(string bin) => $"test \"$1\" != before-start || {Repair(bin)}";
 

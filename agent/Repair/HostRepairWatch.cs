@@ -17,7 +17,9 @@ internal sealed class HostRepairWatch(NodePaths paths, Func<bool> isResting, Fai
 
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(10);
 
-    /// <summary>The unit reports every 20 s, and gives one run a minute.</summary>
+    /// <summary>
+    /// How long the host's repair unit may write no report before it counts as stopped. It reports every 20 s; a run may take a minute.
+    /// </summary>
     private static readonly TimeSpan Silence = TimeSpan.FromMinutes(3);
 
     private (DateTime Written, long At)? _heard;

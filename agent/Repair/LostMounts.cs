@@ -25,7 +25,7 @@ internal sealed partial class LostMounts(NodePaths paths)
     private readonly HashSet<string> _containers = new(StringComparer.Ordinal);
     private (TargetRevision Revision, ILookup<string, string> Directories)? _mounts;
 
-    /// <summary>Notes the pods with a missing directory. Call it before anything rebuilds one.</summary>
+    /// <summary>Records the running pods whose mounted host directory is missing. Call it before anything rebuilds one.</summary>
     public void Note(TargetRevision running)
     {
         if (!ReferenceEquals(_mounts?.Revision, running))

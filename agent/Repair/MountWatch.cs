@@ -24,7 +24,9 @@ internal sealed class MountWatch(NodePaths paths, Func<IEnumerable<string>> read
     private Dictionary<string, string>? _sources;
     private FileStamps? _lock;
 
-    /// <summary>Returns the first path that was replaced.</summary>
+    /// <summary>
+    /// Watches the agent's mounted directories and lock file, and returns the first one that was deleted or moved on the host.
+    /// </summary>
     public async Task<string> RunAsync(TimeProvider time, CancellationToken cancellationToken)
     {
         string? replaced = null;
@@ -35,7 +37,7 @@ internal sealed class MountWatch(NodePaths paths, Func<IEnumerable<string>> read
         return replaced!;
     }
 
-    /// <summary>The path that was replaced since the first call; null if none was.</summary>
+    /// <summary>The mounted directory or lock file that was deleted or moved on the host since the first call; null if none was.</summary>
     internal string? Replaced()
     {
         // The fourth field is the mount's source within its file system. It follows a rename, and ends in "//deleted" after a deletion.

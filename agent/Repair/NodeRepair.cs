@@ -42,7 +42,7 @@ public sealed class NodeRepair(NodePaths paths, TimeProvider time, Action<string
             ? NodeIdentity.TryLoad(paths)
             : null;
 
-    /// <summary>Repairs what the agent needs.</summary>
+    /// <summary>Repairs the files that the agent needs to start: the node's identity, state, revisions, settings and credentials.</summary>
     /// <returns>What could not be repaired, one sentence each.</returns>
     public IReadOnlyList<string> Run(NodeIdentity node)
     {
@@ -60,7 +60,9 @@ public sealed class NodeRepair(NodePaths paths, TimeProvider time, Action<string
         return [.. _problems];
     }
 
-    /// <summary>Repairs the same, and what the kubelet needs to start an agent: its own files and the agent's manifest.</summary>
+    /// <summary>
+    /// Repairs the agent's files, and also what the kubelet needs to start an agent: its own files and the agent's manifest.
+    /// </summary>
     /// <inheritdoc cref="Run"/>
     public IReadOnlyList<string> BringAgentBack(NodeIdentity node)
     {
@@ -148,8 +150,8 @@ public sealed class NodeRepair(NodePaths paths, TimeProvider time, Action<string
     }
 
     /// <summary>
-    /// The agent rebuilds a missing membership.json from the data directory's stamp. The stamp is rebuilt from membership.json, but only if
-    /// etcd's own log names the same member and cluster.
+    /// Repairs the two records of the etcd member's identity. A damaged membership.json is set aside; the agent rebuilds it from the data
+    /// directory's stamp. The stamp is rebuilt from membership.json, but only if etcd's own log names the same member and cluster.
     /// </summary>
     private void Member()
     {

@@ -36,7 +36,10 @@ internal sealed class NodeUpkeep(
 
     private static readonly TimeSpan PreparationLimit = TimeSpan.FromSeconds(20);
 
-    /// <summary>A changed owner does not show in <see cref="FileStamps"/>.</summary>
+    /// <summary>
+    /// How often the node's files are checked although they look unchanged, because a changed owner does not show in
+    /// <see cref="FileStamps"/>.
+    /// </summary>
     private static readonly TimeSpan ReadInterval = TimeSpan.FromMinutes(1);
 
     private static readonly EnumerationOptions Below = new()
@@ -77,8 +80,8 @@ internal sealed class NodeUpkeep(
     public IReadOnlyList<string> LostMountsOf(IReadOnlyList<PodRun> runs) => _mounts.Observe(runs);
 
     /// <summary>
-    /// Reports the lost mounts that need a requested restart. Hides that of an etcd or API server which has only just begun to fail,
-    /// because an election makes them fail on every node at once.
+    /// Reports pods that mount a deleted directory and need a restart by a user. Hides an etcd or API server that has only just begun to
+    /// fail from the plan, because an election makes them fail on every node at once.
     /// </summary>
     public NodeObservation JudgeLostMounts(NodeObservation observed)
     {

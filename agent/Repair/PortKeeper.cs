@@ -25,7 +25,9 @@ internal sealed class PortKeeper(
 {
     private static readonly TimeSpan WhileClosed = TimeSpan.FromSeconds(1);
 
-    /// <summary>A working main loop restores a lost redirect sooner.</summary>
+    /// <summary>
+    /// The interval between checks while port 6443 is redirected. It is long, because a working main loop restores a lost redirect sooner.
+    /// </summary>
     private static readonly TimeSpan WhileOpen = TimeSpan.FromSeconds(30);
 
     private readonly ManifestDirectory _manifests = new(paths, time);
@@ -54,8 +56,8 @@ internal sealed class PortKeeper(
     }
 
     /// <summary>
-    /// False for a node that joins, whose server gets the port only when its etcd member has a vote, and for one that leaves. A state that
-    /// can't be read is no reason not to serve.
+    /// Whether this node is a full member of the control plane, and so should serve port 6443. False while it joins, until its etcd member
+    /// has a vote, and while it leaves. A state that can't be read is no reason not to serve.
     /// </summary>
     private bool IsMember() =>
         !File.Exists(paths.LeftMarker)

@@ -20,11 +20,12 @@ internal sealed class StatusReporter(IAgentApi api, FailureTracker failures, Tim
     private static readonly TimeSpan CheckInterval = TimeSpan.FromSeconds(5);
 
     /// <summary>
-    /// How long reports must succeed before the failed requests of other activities count. By then each has retried since the outage.
+    /// How long status reports must succeed after an API outage before the agent's other failed requests are reported. By then each has
+    /// been retried.
     /// </summary>
     private static readonly TimeSpan AfterOutage = TimeSpan.FromSeconds(45);
 
-    /// <summary>The gap between two reports from which failed ones count as an outage. A single lost report explains nothing.</summary>
+    /// <summary>How long status reports must fail to count as an API outage. A single lost report is none.</summary>
     private static readonly TimeSpan Outage = TimeSpan.FromSeconds(25);
 
     private readonly Wakeup _changed = new(time);
@@ -39,7 +40,7 @@ internal sealed class StatusReporter(IAgentApi api, FailureTracker failures, Tim
     /// <summary>Why the last status report failed; null when it succeeded.</summary>
     public string? Problem => _problem;
 
-    /// <summary>The status as it would be sent now.</summary>
+    /// <summary>The node's status as it would be sent to the API now.</summary>
     public ControlPlaneNodeStatus Current
     {
         get
@@ -55,7 +56,7 @@ internal sealed class StatusReporter(IAgentApi api, FailureTracker failures, Tim
         }
     }
 
-    /// <summary>Takes the status of an observation that was made just now.</summary>
+    /// <summary>Stores the node's newly observed status, and triggers a report to the API if it has changed significantly.</summary>
     public void Publish(ControlPlaneNodeStatus status)
     {
         var before = _latest;

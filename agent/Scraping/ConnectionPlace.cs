@@ -2,7 +2,7 @@ using System.Net;
 
 namespace Cpctl.Agent.Scraping;
 
-/// <summary>One client's place among the limited connections.</summary>
+/// <summary>One metrics client's share of the limited number of concurrent connections.</summary>
 /// <param name="from">The client's address.</param>
 /// <param name="since">The timestamp at which the place was taken.</param>
 internal sealed class ConnectionPlace(IPAddress from, long since)
@@ -13,10 +13,12 @@ internal sealed class ConnectionPlace(IPAddress from, long since)
 
     public long Since => since;
 
-    /// <summary>The client is authorized, and keeps the place until the response is sent.</summary>
+    /// <summary>
+    /// Whether the metrics client is authorized, so that no new client may displace its connection before the response is sent.
+    /// </summary>
     public bool IsAuthorized { get; set; }
 
-    /// <summary>Completes when another client has taken the place.</summary>
+    /// <summary>Completes when a new metrics client has displaced this client's connection.</summary>
     public Task Lost => _lost.Task;
 
     public void Lose() => _lost.SetResult();

@@ -28,7 +28,7 @@ internal sealed class ConnectionPlaces(TimeProvider time)
     /// <summary>The places that clients hold, oldest first.</summary>
     private readonly List<ConnectionPlace> _taken = [];
 
-    /// <summary>Waits until there is a place.</summary>
+    /// <summary>Waits until the limit of concurrent connections admits another metrics client.</summary>
     /// <returns>Null if the client's address has reached its limit.</returns>
     public async Task<ConnectionPlace?> TakeAsync(IPAddress from, CancellationToken cancellationToken)
     {
@@ -42,7 +42,7 @@ internal sealed class ConnectionPlaces(TimeProvider time)
         }
     }
 
-    /// <summary>Releases a place. Does nothing if another client has already taken it.</summary>
+    /// <summary>Frees a metrics client's connection for the next one. Does nothing if another client has already displaced it.</summary>
     public void GiveBack(ConnectionPlace place)
     {
         lock (_gate)

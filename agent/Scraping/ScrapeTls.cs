@@ -47,7 +47,7 @@ internal sealed class ScrapeTls(NodePaths paths)
         }
     }
 
-    /// <summary>A client certificate is optional, and an untrusted one is ignored.</summary>
+    /// <summary>The TLS options of the metrics server. A client certificate is optional, and an untrusted one is ignored.</summary>
     /// <param name="known">Receives the user named by a valid certificate.</param>
     /// <exception cref="IOException">A file is missing.</exception>
     public SslServerAuthenticationOptions ServerOptions(Action<UserInfo> known)

@@ -35,7 +35,7 @@ public sealed class ApiServerSlots : IApiServerSlots
     internal ApiServerSlots(IReadOnlyList<string> nft, Func<ServiceRoute?> service, TimeProvider time) =>
         (_nft, _service, _time) = (new Nft(nft, time), service, time);
 
-    /// <summary>The other slot than <paramref name="slot"/>.</summary>
+    /// <summary>Of the API server's two ports, 6444 and 6445, the one that is not <paramref name="slot"/>.</summary>
     public static int Other(int slot) => slot == First ? Second : First;
 
     public async Task<int?> CurrentAsync(CancellationToken cancellationToken) =>

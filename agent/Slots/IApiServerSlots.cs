@@ -6,7 +6,7 @@ namespace Cpctl.Agent.Slots;
 public interface IApiServerSlots
 {
     /// <summary>
-    /// The slot both chains redirect to, or null when there is no such redirect (after a reboot, or before the first one).
+    /// The API server port (slot) to which port 6443 is redirected; null without a redirect (after a reboot, or before the first one).
     /// </summary>
     /// <exception cref="SlotException">nft could not be run or refused.</exception>
     Task<int?> CurrentAsync(CancellationToken cancellationToken);

@@ -95,8 +95,8 @@ internal sealed record AgentState
     public long? Effective => Desired is { } desired && desired == Failed && !IsRetrying ? LastGood ?? desired : Desired;
 
     /// <summary>
-    /// Completes a rebuilt state when the node's spec is first observed. Its requests count as carried out: a user can repeat a request,
-    /// but can't take back a second restart or the retry of a failed revision.
+    /// Completes a state that was rebuilt after its file was lost, when the node's spec is first observed. The spec's requests count as
+    /// carried out: a user can repeat a request, but can't take back a second restart or the retry of a failed revision.
     /// </summary>
     public AgentState Resumed(ControlPlaneNodeSpec? spec) =>
         IsRebuilt != true || spec is null

@@ -11,8 +11,8 @@ namespace Cpctl.Agent.Undoing;
 internal sealed class LeaderDeadline(TimeSpan timeout)
 {
     /// <summary>
-    /// The time after a commit during which lease renewals prove nothing, because an operator keeps using the replaced API server while
-    /// that drains.
+    /// The time after a commit during which renewals of the operators' lease prove nothing, because an operator keeps using the replaced
+    /// API server while that drains.
     /// </summary>
     public static readonly TimeSpan Draining = TimeSpan.FromMinutes(2);
 

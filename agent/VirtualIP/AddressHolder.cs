@@ -9,7 +9,7 @@ using Microsoft.Extensions.Logging;
 
 namespace Cpctl.Agent.VirtualIP;
 
-/// <summary>Takes part in the election for the virtual address, and keeps the address configured while this node is the holder.</summary>
+/// <summary>Takes part in the election for the virtual IP, and keeps that address configured while this node is the one elected.</summary>
 /// <param name="node">This node's name.</param>
 /// <param name="wanted">spec.virtualIP; null for none.</param>
 /// <param name="open">Creates the handle for the address on this machine.</param>
@@ -149,7 +149,7 @@ public sealed class AddressHolder(
         }
     }
 
-    /// <summary>Applies a changed spec.</summary>
+    /// <summary>Applies a change of spec.virtualIP.</summary>
     private async Task FollowAsync(CancellationToken cancellationToken)
     {
         var spec = wanted();

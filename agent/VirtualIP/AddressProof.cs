@@ -3,7 +3,9 @@ using Cpctl.Api.Contract.Resources;
 
 namespace Cpctl.Agent.VirtualIP;
 
-/// <summary>Checks a changed spec.virtualIP before the node's holder gets it, and proves it before the revision is committed.</summary>
+/// <summary>
+/// Checks that a changed spec.virtualIP fits this node before it is applied, and that it answers before the revision is committed.
+/// </summary>
 /// <param name="open">Creates the handle for an address on this machine.</param>
 /// <param name="answers">Whether a ready API server of this cluster answers at an address.</param>
 /// <param name="isHeld">Whether this node holds the virtual address.</param>

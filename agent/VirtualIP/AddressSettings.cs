@@ -14,7 +14,7 @@ internal sealed class AddressSettings(NodePaths paths)
     private DateTime _written;
     private VirtualIPSpec? _spec;
 
-    /// <summary>The spec; null for none. If the file can't be read, returns the previous value.</summary>
+    /// <summary>Reads spec.virtualIP; null for none. If the file can't be read, returns the previous value.</summary>
     public VirtualIPSpec? Read()
     {
         var written = File.GetLastWriteTimeUtc(paths.At(NodeSettings.FilePath));

@@ -64,7 +64,7 @@ internal static class Election
 /// <param name="IsChallenged">Another node takes the address unless the holder renews the record.</param>
 public sealed record HolderRecord(string? Holder, long Revision, bool IsChallenged = false)
 {
-    /// <summary>The record that replaces this one.</summary>
+    /// <summary>The next version of the virtual IP's record in etcd, which names another node as its holder, or none.</summary>
     /// <param name="holder">The new holder; null frees the address.</param>
     public HolderRecord For(string? holder) => new(holder, Revision);
 }

@@ -3,7 +3,7 @@ namespace Cpctl.Agent.VirtualIP;
 /// <summary>The virtual address on this machine.</summary>
 public interface IVirtualAddress
 {
-    /// <summary>False while the interface that has it is down.</summary>
+    /// <summary>Whether the virtual IP's network interface is up.</summary>
     bool IsConnected { get; }
 
     /// <summary>Whether the machine had the address at the last <see cref="Locate"/>, as it does after an agent was replaced.</summary>

@@ -146,7 +146,7 @@ internal sealed class WorkerApi : IAgentApi
             Render(controlPlane);
     }
 
-    /// <summary>Reports which settings are committed and which are pending, by the revisions that the same status names.</summary>
+    /// <summary>Adds to a worker's status the ids of the kubelet and agent settings that it runs, and of those that it is trying.</summary>
     private void AddSettingsIds(JsonNode status)
     {
         var hasFailed = (string?)status["phase"] is AgentPhases.Failed or AgentPhases.FallingBack;
@@ -228,13 +228,18 @@ internal sealed class WorkerApi : IAgentApi
         _latest = last is not null && last.Content.Hash == content.Hash ? last : Revision.After(last, content);
     }
 
-    /// <summary>The assigned settings, or else those that the worker has; null for a new worker and one of an earlier release.</summary>
+    /// <summary>
+    /// The kubelet and agent settings that the operator has assigned to this worker, or else those that it runs; null for a new worker and
+    /// one of an earlier release.
+    /// </summary>
     private string? OwnSettings(ControlPlaneSpec spec, Revision? last) =>
         new[] { Assigned?.WorkerSettings, last is null ? null : WorkerSettings.In(last.Content.Files) }.FirstOrDefault(text =>
             text is not null && WorkerSettings.Over(spec, text) is not null
         );
 
-    /// <summary>Whether the operator gives workers their settings in turns. Under one of an earlier release they follow the spec.</summary>
+    /// <summary>
+    /// Whether the operator rolls settings out to workers in batches. Under one of an earlier release, workers follow the spec directly.
+    /// </summary>
     private static bool GivesTurns(ControlPlane controlPlane) =>
         controlPlane.Status?.Conditions.Any(condition => condition.Type == ConditionTypes.RolloutsComplete) == true;
 
