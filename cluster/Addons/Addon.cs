@@ -21,7 +21,9 @@ internal sealed record Addon(string Name, string Set, string Kind, string Worklo
     public static Addon Dns { get; } =
         new(RolloutLine.Dns, ManifestsReference.Dns, "Deployment", "coredns", "cpctl-coredns", "k8s-app=kube-dns");
 
-    /// <summary>Whether the operator replaces the pods itself. A Deployment starts each new pod before it stops an old one.</summary>
+    /// <summary>
+    /// Whether the add-on is a DaemonSet, whose pods the operator replaces itself. A Deployment starts a new pod before it stops one.
+    /// </summary>
     public bool IsDaemonSet => Kind == "DaemonSet";
 
     /// <summary>A manifest that only identifies the workload.</summary>

@@ -17,7 +17,9 @@ public sealed class AddonController : ControlPlaneController
 {
     private static readonly TimeSpan Debounce = TimeSpan.FromMilliseconds(250);
 
-    /// <summary>The poll interval during a change. Pods are not cached, because they are many and rarely matter.</summary>
+    /// <summary>
+    /// The poll interval while an add-on is being rolled out. Pods are not cached, because they are many and rarely matter.
+    /// </summary>
     private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(2);
 
     private static readonly TimeSpan PausedInterval = TimeSpan.FromSeconds(20);
@@ -49,7 +51,7 @@ public sealed class AddonController : ControlPlaneController
         Read(caches.RevisionSecrets);
     }
 
-    /// <summary>Reconciles soon, because the workloads may have changed.</summary>
+    /// <summary>Queues a reconciliation, because the workloads of kube-proxy or DNS may have changed.</summary>
     public void Refresh() => Enqueue();
 
     protected override async Task<ReconcileResult> ReconcileAsync(ControlPlane controlPlane, CancellationToken cancellationToken)

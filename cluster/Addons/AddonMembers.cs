@@ -3,7 +3,7 @@ using Cpctl.StaticPods.Rollouts;
 
 namespace Cpctl.Cluster.Addons;
 
-/// <summary>Describes an add-on's pods as input to <see cref="WavePlan"/>. The proof of a pod is its readiness probe. Pure.</summary>
+/// <summary>Describes an add-on's pods as input to <see cref="WavePlan"/>. A pod counts as working when it is ready. Pure.</summary>
 internal static class AddonMembers
 {
     /// <summary>The number of restarts from which a pod that is not ready counts as failed. One or two can have other causes.</summary>
@@ -11,7 +11,7 @@ internal static class AddonMembers
 
     private static readonly string[] Hopeless = ["ImagePullBackOff", "ErrImageNeverPull", "InvalidImageName", "CreateContainerConfigError"];
 
-    /// <summary>The nodes that are on and have no pod of a DaemonSet, each with the time since when.</summary>
+    /// <summary>Finds the running nodes that have no pod of a DaemonSet, each with the time at which that was first observed.</summary>
     /// <param name="before">The previous result.</param>
     public static Dictionary<string, DateTimeOffset> WithoutPod(
         IReadOnlyList<Pod> pods,

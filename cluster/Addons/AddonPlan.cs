@@ -7,7 +7,7 @@ namespace Cpctl.Cluster.Addons;
 
 /// <summary>
 /// Turns the steps of <see cref="WavePlan"/> into the state of an add-on's workload. Invariants: the pod template does not change while the
-/// wave is held; a template that fails on one node is replaced by the previous one, and is not tried again until a user asks. Pure.
+/// rollout is held back; a template that fails on one node is replaced by the previous one, and is not tried again until a user asks. Pure.
 /// </summary>
 internal static class AddonPlan
 {

@@ -19,10 +19,12 @@ public sealed class AddonRollouts(
     TimeProvider time
 )
 {
-    /// <summary>Since when each node has lacked kube-proxy's pod in the present trial. A new leader starts these waits again.</summary>
+    /// <summary>
+    /// Since when each node has lacked a kube-proxy pod during this rollout. A new leading operator restarts these timers.
+    /// </summary>
     private volatile Dictionary<string, DateTimeOffset> _withoutPod = [];
 
-    /// <summary>Returns the manifest sets for the manifests controller.</summary>
+    /// <summary>Returns the objects of kube-proxy and DNS that the manifests controller should apply now, as one set for each.</summary>
     public async Task<IReadOnlyList<LoadedManifestSet>> ReadSetsAsync(ControlPlane controlPlane, CancellationToken cancellationToken) =>
         [.. (await DecideAsync(controlPlane, cancellationToken)).SelectMany(decision => decision.Sets)];
 
@@ -104,7 +106,7 @@ public sealed class AddonRollouts(
 /// <param name="Line">The add-on's progress; null if cpctl does not run it.</param>
 internal sealed record AddonDecision(IReadOnlyList<LoadedManifestSet> Sets, RolloutLine? Line)
 {
-    /// <summary>Identifies the state that has yet to be applied; null if the workload is in it.</summary>
+    /// <summary>Identifies the rollout state that has yet to be applied to the workload; null if the workload already has it.</summary>
     public string? Unapplied { get; init; }
 
     public bool IsOnTrial { get; init; }

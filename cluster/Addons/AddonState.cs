@@ -28,10 +28,12 @@ internal sealed record AddonState(JsonObject Template, JsonObject? Previous = nu
     /// <summary>Whether a Deployment replaces no further pod.</summary>
     public bool IsPaused { get; init; }
 
-    /// <summary>Equal for two states exactly if the workload need not be applied to get from one to the other.</summary>
+    /// <summary>
+    /// A key for comparing rollout states. Two states have the same key exactly if the workload needs no update between them.
+    /// </summary>
     public (string?, bool, string?, bool) Key => (Id, Previous is null, FailedAttempt, IsPaused);
 
-    /// <summary>The state in which a rendered workload is complete.</summary>
+    /// <summary>The state of a finished rollout: the rendered workload's pod template, with no previous template to fall back to.</summary>
     public static AddonState Rendered(JsonObject workload)
     {
         var template = workload["spec"]!["template"]!.DeepClone().AsObject();

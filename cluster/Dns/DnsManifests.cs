@@ -17,7 +17,7 @@ internal static class DnsManifests
 
     private const string Template = "coredns.yaml";
 
-    /// <summary>The user "nonroot" of the official images.</summary>
+    /// <summary>The uid of the user "nonroot" in the official CoreDNS images.</summary>
     private const int User = 65532;
 
     /// <summary>

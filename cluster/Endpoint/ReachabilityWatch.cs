@@ -3,7 +3,7 @@ using Cpctl.Api.Kubernetes.Runtime;
 
 namespace Cpctl.Cluster.Endpoint;
 
-/// <summary>Runs in every agent and probes the current endpoint and the one that the spec requests.</summary>
+/// <summary>Runs in every agent and probes the cluster's current API endpoint, and the new one if the spec requests a move.</summary>
 /// <param name="controlPlane">Returns the last observed ControlPlane; null until one is observed.</param>
 /// <param name="ask">Probes a host:port.</param>
 public sealed class ReachabilityWatch(
@@ -12,7 +12,7 @@ public sealed class ReachabilityWatch(
     TimeProvider time
 ) : IController
 {
-    /// <summary>Consecutive failures before one is reported; a virtual address has failed over by then.</summary>
+    /// <summary>The number of consecutive failed probes before a failure is reported; a virtual IP has failed over by then.</summary>
     private const int Failures = 3;
 
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(5);
@@ -27,7 +27,7 @@ public sealed class ReachabilityWatch(
 
     public string Name => "endpoint-reachability";
 
-    /// <summary>The latest results, for the node's status.</summary>
+    /// <summary>The latest probe result for each API endpoint, for the node's status.</summary>
     public IReadOnlyList<EndpointStatus> Status => _status;
 
     /// <param name="authorityFile">The PEM file of the cluster's CAs; read for every request, because they can be rotated.</param>

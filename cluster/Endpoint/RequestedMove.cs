@@ -101,7 +101,8 @@ public sealed class RequestedMove(IKubernetesClient api, TimeProvider time, Text
     }
 
     /// <summary>
-    /// Re-reads the ControlPlane before patching it: the checks take seconds, and a merge patch replaces the whole certSANs list.
+    /// Writes the new API endpoint into the spec. Reads the ControlPlane again first: the checks take seconds, and a merge patch replaces
+    /// the whole certSANs list.
     /// </summary>
     private async Task<ControlPlane> WriteAsync(string to, string? kept, bool isPartial, CancellationToken cancellationToken)
     {

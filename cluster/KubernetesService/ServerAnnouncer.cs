@@ -22,8 +22,8 @@ public sealed class ServerAnnouncer(Func<IEnumerable<ControlPlaneNode>> nodes, i
         new PeriodicLoop(Name, time) { FirstPause = Interval }.RunAsync(AnnounceAsync, Interval, cancellationToken);
 
     /// <summary>
-    /// Whether a worker needs an announcement. It must have probed this cluster's endpoint before: a worker restored from a backup may
-    /// still belong to the original cluster.
+    /// Whether a worker's agent is silent and should be sent an API server's address. It must have probed this cluster's endpoint before: a
+    /// worker restored from a backup may still belong to the original cluster.
     /// </summary>
     internal static bool IsLost(ControlPlaneNode node, DateTimeOffset now) =>
         node is { Spec.Role: NodeRoles.Worker, Status.Endpoints.Count: > 0 } && AgentLiveness.IsSilent(node, now);

@@ -10,7 +10,7 @@ internal static class AppliedObject
 {
     public const string FieldManager = "cpctl-manifests";
 
-    /// <summary>The label whose value is the name of the object's set.</summary>
+    /// <summary>The label whose value names the manifest set (the group of manifests) that the object belongs to.</summary>
     public const string Label = "cpctl.dev/manifests";
 
     /// <summary>Hash of the manifest that was applied last.</summary>

@@ -5,8 +5,8 @@ using Cpctl.Pki.Joining;
 namespace Cpctl.Cluster.Manifests;
 
 /// <summary>
-/// Applies all sets once, and deletes objects that have left them. A rejected object does not block the others. The run is safe to repeat
-/// after an interruption at any point.
+/// Applies all manifest sets once, and deletes objects that have left them. A rejected object does not block the others. The run is safe to
+/// repeat after an interruption at any point.
 /// </summary>
 /// <param name="client">The operator's own client, which writes the inventory.</param>
 /// <param name="admin">A client that may apply any object.</param>
@@ -132,7 +132,9 @@ internal sealed class ManifestRun(IKubernetesClient client, IObjectClient admin)
         }
     }
 
-    /// <summary>Prunes an object that has left the sets, and returns whether it may leave the inventory too.</summary>
+    /// <summary>
+    /// Prunes an object that is in no manifest set any more, and returns whether the inventory of applied objects may drop it.
+    /// </summary>
     private async Task<bool> IsGoneAsync(ManifestObjectReference reference, Evidence evidence, CancellationToken cancellationToken)
     {
         try

@@ -62,7 +62,7 @@ public sealed partial class ManifestsController : ControlPlaneController
     /// <summary>The result of the last reconciliation; null before the first.</summary>
     public ManifestsReport? Report => _report;
 
-    /// <summary>A reconcile applies every object of every set.</summary>
+    /// <summary>The time limit of one reconciliation. It is long, because each one applies every object of every manifest set.</summary>
     protected override TimeSpan Limit => TimeSpan.FromMinutes(5);
 
     /// <summary>Applies all sets again soon, because an object has disappeared or one of cpctl's own sets has changed.</summary>

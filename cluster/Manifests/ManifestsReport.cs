@@ -23,11 +23,11 @@ public sealed record ManifestsReport(int Sets, int Applied, IReadOnlyList<string
 /// <param name="Command">The command that deletes the set's objects for good.</param>
 public sealed record KeptSet(string Name, string Command)
 {
-    /// <summary>What is the case, as a clause.</summary>
+    /// <summary>The notice's text, which says that the manifest set has left the spec and that its objects are kept.</summary>
     public string What =>
         $"set {Name} has left the spec; its objects are kept, but no longer updated or repaired"
         + (Name == ManifestsReference.Dns ? ", so CoreDNS loses the API when the cluster's authority is rotated" : "");
 
-    /// <summary>What to do, as a clause.</summary>
+    /// <summary>The notice's advice: add the manifest set again, or delete its objects.</summary>
     public string Remedy => $"add it again, or delete its objects with `{Command}`";
 }

@@ -43,11 +43,11 @@ internal static class OwnSets
             _ => [new(name, set, null)],
         };
 
-    /// <summary>Whether a node's change may alter the sets: it has committed another revision.</summary>
+    /// <summary>Whether a node's change may alter the manifests of kube-proxy or DNS: the node has committed another revision.</summary>
     public static bool DependOn(InformerChange<ControlPlaneNode> change) =>
         change.Previous?.Status?.LastGoodRevision != change.Object.Status?.LastGoodRevision;
 
-    /// <summary>Whether a Node's change may alter the sets.</summary>
+    /// <summary>Whether a Node's change may alter the manifests of kube-proxy or DNS: its deletion, taints or kubelet version.</summary>
     public static bool DependOn(InformerChange<KubeNode> change) =>
         change.Type == WatchEventType.Deleted
         || change.Previous?.Spec?.Taints?.Count != change.Object.Spec?.Taints?.Count

@@ -5,9 +5,9 @@ using Cpctl.Pki.Joining;
 namespace Cpctl.Cluster.Manifests;
 
 /// <summary>
-/// Decides whether an object that is in no set any more was given up. Absence is no evidence, because it may come from an outdated file, a
-/// failed download or a refused replacement. The evidence is a set without problems that lacks the object, a removed set whose ConfigMap
-/// was deleted too, or spec.kubeProxy.enabled set to false.
+/// Decides whether the user has given up an object that is in no manifest set any more, so that it may be deleted. Absence is no evidence,
+/// because it may come from an outdated file, a failed download or a refused replacement. The evidence is a set without problems that lacks
+/// the object, a removed set whose ConfigMap was deleted too, or spec.kubeProxy.enabled set to false.
 /// </summary>
 internal sealed class PruneGuard
 {
@@ -70,8 +70,8 @@ internal sealed class PruneGuard
     private bool IsRemoved(string set) => _sets.All(one => one.Name != set);
 
     /// <summary>
-    /// The ConfigMaps whose existence keeps a removed set. For DNS that is the Corefile's. A ConfigMap that another set uses does not
-    /// count, because the set was only renamed.
+    /// The ConfigMaps that protect a removed manifest set's objects from pruning while they exist. For DNS that is the Corefile's. A
+    /// ConfigMap that another set uses does not count, because the set was only renamed.
     /// </summary>
     private IEnumerable<ManifestObjectReference> ConfigMapsOf(string set) =>
         set == ManifestsReference.Dns

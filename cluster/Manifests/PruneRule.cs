@@ -39,6 +39,6 @@ internal enum Pruning
     /// <summary>Deleting it would also delete data or other objects, so a user must decide.</summary>
     Keep,
 
-    /// <summary>It is deleted.</summary>
+    /// <summary>The operator deletes the object.</summary>
     Delete,
 }

@@ -18,7 +18,7 @@ internal sealed class RolloutClock(TimeProvider time)
         }
     }
 
-    /// <summary>Records a decision.</summary>
+    /// <summary>Records a rollout decision. Returns the rollout's duration and result if the decision ends it.</summary>
     /// <returns>The duration and result of the rollout that this decision ended; null if it ended none.</returns>
     public (TimeSpan Took, string Result)? Decided(RolloutStep step)
     {

@@ -4,7 +4,10 @@ using Cpctl.Api.Contract.Text;
 
 namespace Cpctl.Cluster.Nodes;
 
-/// <summary>Patches of <see cref="ControlPlaneNodeStatus.Duplicate"/>. They touch nothing that the node's own agent reports.</summary>
+/// <summary>
+/// Builds the patches that set and clear <see cref="ControlPlaneNodeStatus.Duplicate"/>, which reports a second machine with the node's
+/// identity. They touch nothing that the node's own agent reports.
+/// </summary>
 public static class DuplicatePatch
 {
     public static JsonObject Seen(string address, DateTimeOffset now) =>

@@ -13,7 +13,9 @@ namespace Cpctl.Cluster.Nodes;
 /// </summary>
 public sealed partial class NodeAddressController : IController, IDisposable
 {
-    /// <summary>How long status.duplicate stays without renewal. A second machine renews it every few seconds.</summary>
+    /// <summary>
+    /// How long status.duplicate, the report of a cloned machine, stays without renewal. The clone renews it every few seconds.
+    /// </summary>
     internal static readonly TimeSpan DuplicateLifetime = TimeSpan.FromSeconds(45);
 
     private static readonly TimeSpan Recheck = TimeSpan.FromSeconds(10);
@@ -107,7 +109,10 @@ public sealed partial class NodeAddressController : IController, IDisposable
             : ReconcileResult.Done;
     }
 
-    /// <summary>Removes a record of a second machine that has not changed for its lifetime, so that no two clocks are compared.</summary>
+    /// <summary>
+    /// Whether the node's status still reports a cloned machine. Removes a report that this process has seen unchanged for its lifetime, so
+    /// that no two clocks are compared.
+    /// </summary>
     private async Task<bool> KeepsDuplicateAsync(string name, ControlPlaneNode node, CancellationToken cancellationToken)
     {
         if (node.Status?.Duplicate is { } duplicate)

@@ -10,7 +10,7 @@ internal sealed record AddOn(string Set, Workload Workload, IReadOnlyList<Pod>? 
 {
     public const string Namespace = "kube-system";
 
-    /// <summary>The warnings of the namespace; fetched only while a pod is missing or not ready.</summary>
+    /// <summary>The warning Events in the workload's namespace; fetched only while a pod is missing or not ready.</summary>
     public IReadOnlyList<KubeEvent> Warnings { get; init; } = [];
 
     public string Name => $"{Workload.Kind} {Namespace}/{Workload.Metadata.Name}";
@@ -19,14 +19,20 @@ internal sealed record AddOn(string Set, Workload Workload, IReadOnlyList<Pod>? 
 
     public int Desired => Workload.Spec.Replicas ?? Workload.Status.DesiredNumberScheduled ?? 0;
 
-    /// <summary>The pods that count. A DaemonSet replaces an ending pod only after it is gone; a Deployment does so at once.</summary>
+    /// <summary>
+    /// The pods that occupy one of the workload's replicas. A DaemonSet replaces an ending pod only after it is gone; a Deployment does so
+    /// at once.
+    /// </summary>
     public IEnumerable<Pod> Current =>
         (Pods ?? []).Where(pod => IsDaemonSet || pod is { Metadata.DeletionTimestamp: null, Status.Phase: not ("Failed" or "Succeeded") });
 
     /// <summary>Whether pods are missing. In older releases, a new DaemonSet whose pods are refused has no desired number.</summary>
     public bool LacksPods => Pods is not null && Current.Count() < Math.Max(Desired, Workload.IsUnobserved && Refusal is not null ? 1 : 0);
 
-    /// <summary>The newest refusal to create one of its pods. A Deployment's ReplicaSets have its name and a suffix.</summary>
+    /// <summary>
+    /// The workload's newest FailedCreate Event, which says why a pod could not be created. A Deployment's ReplicaSets have its name and a
+    /// suffix.
+    /// </summary>
     public KubeEvent? Refusal =>
         Warnings
             .Where(warning =>

@@ -9,16 +9,16 @@ namespace Cpctl.Cluster.Outcomes;
 /// </summary>
 internal static class AddOnCheck
 {
-    /// <summary>The wait for a pod with a known fault, and for one that does not exist.</summary>
+    /// <summary>How long a pod may be missing, or unready with a known fault, before that is reported.</summary>
     private static readonly TimeSpan Failing = TimeSpan.FromSeconds(30);
 
-    /// <summary>The wait for a pod that shows no fault, and may be fetching its image.</summary>
+    /// <summary>How long a pod may be unready without a known fault before that is reported. It may be pulling its image.</summary>
     private static readonly TimeSpan Starting = TimeSpan.FromMinutes(2);
 
-    /// <summary>A warning that was repeated this often is no hiccup of a starting pod.</summary>
+    /// <summary>How often a warning Event must repeat to count as a pod's fault. Starting pods often get a few.</summary>
     private const int RepeatedWarning = 3;
 
-    /// <summary>Finds the sets that the spec asks for, but that have no workload.</summary>
+    /// <summary>Finds the add-ons (kube-proxy, DNS) that the spec asks for, but whose DaemonSet or Deployment does not exist.</summary>
     /// <param name="seen">The sets that have had a workload. Others are expected only while rollouts are not paused.</param>
     public static IEnumerable<Finding> Missing(ObservedCluster cluster, IReadOnlyList<AddOn> addOns, IReadOnlySet<string> seen) =>
         from wanted in new[]

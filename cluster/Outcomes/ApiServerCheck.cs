@@ -7,7 +7,10 @@ namespace Cpctl.Cluster.Outcomes;
 /// <summary>Finds API servers that are ready for their own node, but that other control-plane nodes do not reach. Pure.</summary>
 internal static class ApiServerCheck
 {
-    /// <summary>Longer than the other nodes need to withdraw their reports about a server that has returned.</summary>
+    /// <summary>
+    /// How long an API server must be unreachable before that is reported. It is longer than the other nodes need to withdraw their reports
+    /// about a server that has returned.
+    /// </summary>
     private static readonly TimeSpan ReportAfter = TimeSpan.FromSeconds(20);
 
     public static IEnumerable<Finding> Of(ObservedCluster cluster) =>

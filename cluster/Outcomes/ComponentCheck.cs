@@ -15,12 +15,17 @@ internal static class ComponentCheck
     /// <summary>The time for a standby to take over after the holder's lease has expired.</summary>
     private static readonly TimeSpan TakeOver = TimeSpan.FromSeconds(15);
 
-    /// <summary>A longer lease delays the take-over, but the component does no work meanwhile.</summary>
+    /// <summary>
+    /// The longest leader-election lease that the check waits out. A longer one only prolongs the time in which no instance works.
+    /// </summary>
     private const int MaxLeaseSeconds = 30;
 
     private static readonly TimeSpan DefaultLeaseDuration = TimeSpan.FromSeconds(15);
 
-    /// <summary>Longer than a change of the leading instance, including the start of its caches.</summary>
+    /// <summary>
+    /// How long the scheduler or controller manager may make no progress before that is reported. It is longer than a change of the leading
+    /// instance, including the start of its caches.
+    /// </summary>
     private static readonly TimeSpan ReportAfter = TimeSpan.FromSeconds(40);
 
     /// <summary>The components that hold a Lease of their own name in kube-system, unless the spec changes their election.</summary>
@@ -79,7 +84,10 @@ internal static class ComponentCheck
         spec.Scheduler.Configuration?["profiles"] is not JsonArray { Count: > 0 } profiles
         || profiles.Any(profile => (profile as JsonObject)?["schedulerName"]?.ToString() is null or "default-scheduler");
 
-    /// <summary>A pod with claims is left out: it waits without a condition while its volumes or devices are provided.</summary>
+    /// <summary>
+    /// Whether the scheduler has yet to handle the pod. A pod with claims is left out: it waits without a condition while its volumes or
+    /// devices are provided.
+    /// </summary>
     private static bool AwaitsDecision(Pod pod) =>
         pod is { Metadata.DeletionTimestamp: null, Spec: { NodeName: null or "", ResourceClaims: null } spec }
         && (spec.Volumes ?? []).All(volume => volume is { PersistentVolumeClaim: null, Ephemeral: null })

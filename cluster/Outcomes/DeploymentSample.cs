@@ -31,7 +31,10 @@ internal sealed class DeploymentSample(IKubernetesClient client)
         return _lagging = page.Items.FirstOrDefault(Lags);
     }
 
-    /// <summary>A Deployment whose ReplicaSet is refused gets a false Progressing condition, but no observed generation.</summary>
+    /// <summary>
+    /// Whether the controller manager has not observed the Deployment's last change. A Deployment whose ReplicaSet is refused does not
+    /// count: it gets a false Progressing condition, but no observed generation.
+    /// </summary>
     private static bool Lags(Workload deployment) =>
         deployment is { IsUnobserved: true, Metadata.DeletionTimestamp: null }
         && !deployment.Status.Conditions.Any(condition => condition is { Type: "Progressing", Status: ConditionStatus.False });

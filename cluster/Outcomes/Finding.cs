@@ -1,6 +1,6 @@
 namespace Cpctl.Cluster.Outcomes;
 
-/// <summary>Something that does not work at the moment. It is reported once it has lasted.</summary>
+/// <summary>A fault that a health check observes at the moment. It reaches the cluster's status once it has lasted long enough.</summary>
 /// <param name="Key">Identifies the finding across observations, even if its message changes.</param>
 /// <param name="Reason">One word for programs.</param>
 /// <param name="Message">The node or object, the cause and the remedy.</param>

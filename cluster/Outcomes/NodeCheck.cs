@@ -8,7 +8,7 @@ internal static class NodeCheck
 {
     public const string NetworkRemedy = "check the network plugin on this node";
 
-    /// <summary>Longer than a kubelet is not Ready when it restarts.</summary>
+    /// <summary>How long a Node's bad condition must last before it is reported. That is longer than a kubelet's restart.</summary>
     private static readonly TimeSpan ReportAfter = TimeSpan.FromSeconds(20);
 
     /// <summary>How long a new Node may take to fetch and start its network plugin.</summary>

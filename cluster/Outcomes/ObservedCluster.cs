@@ -3,10 +3,10 @@ using Cpctl.StaticPods.NodeObjects;
 
 namespace Cpctl.Cluster.Outcomes;
 
-/// <summary>The cached objects that all checks of outcomes use, and which nodes are expected to work.</summary>
+/// <summary>The cached API objects that the operator's health checks share, and which nodes are expected to work.</summary>
 internal sealed class ObservedCluster
 {
-    /// <summary>How long the holder of the gate's grant is exempt from the checks.</summary>
+    /// <summary>How long a node with an approved disruption, such as a restart or a reboot, is exempt from the health checks.</summary>
     private static readonly TimeSpan LongestDisruption = TimeSpan.FromMinutes(10);
 
     private readonly Dictionary<string, KubeNode> _byName;

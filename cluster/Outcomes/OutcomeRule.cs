@@ -6,8 +6,8 @@ using Cpctl.Cluster.Status;
 namespace Cpctl.Cluster.Outcomes;
 
 /// <summary>
-/// Judges the cluster by what it achieves. Lasting findings about the control plane go to Degraded, and those about kube-proxy, DNS and
-/// workers to DataPlaneReady, for which no update waits.
+/// Derives conditions from checks that the cluster really works, for example that pods get scheduled. Lasting faults of the control plane
+/// go to Degraded, and those about kube-proxy, DNS and workers to DataPlaneReady, for which no update waits.
 /// </summary>
 /// <param name="reapply">Asks for the manifests to be applied again, after a workload has disappeared.</param>
 public sealed class OutcomeRule(IKubernetesClient client, Action reapply, TimeProvider time) : IConditionRule

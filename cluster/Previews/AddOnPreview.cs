@@ -49,7 +49,9 @@ public sealed class AddOnPreview(IKubernetesClient api, IObjectClient objects, I
         ];
     }
 
-    /// <summary>The sets when every node has the spec. Facts that no spec changes are left empty.</summary>
+    /// <summary>
+    /// Renders the manifest sets as they would be once every node runs the spec. Inputs that no spec changes are left empty.
+    /// </summary>
     private async Task<IReadOnlyList<LoadedManifestSet>> SetsAsync(
         ControlPlaneSpec spec,
         IReadOnlyList<ConfigMap> written,

@@ -8,7 +8,7 @@ namespace Cpctl.Cluster.Status;
 /// <summary>Reports what keeps failing in agents and operators. Nodes that share an error share one problem. Pure.</summary>
 internal static class FailureRules
 {
-    /// <summary>The most problems in the condition, which every agent receives.</summary>
+    /// <summary>The maximum number of failures in the Degraded condition. It is limited because every agent receives the status.</summary>
     private const int MostProblems = 8;
 
     private const int LongestText = 600;
@@ -47,7 +47,7 @@ internal static class FailureRules
         return $"the {process} on {nodes} reports a failure of {Shorten(activities)}{since}: {Shorten(first.Error)} ({Shorten(remedy)})";
     }
 
-    /// <summary>Bounds a node's text again, because any worker can write its own status.</summary>
+    /// <summary>Truncates and escapes an error text from a node's status, because any worker can write its own status.</summary>
     private static string Shorten(string text) => VisibleText.OfLine(text.Length <= LongestText ? text : $"{text[..LongestText]}...");
 
     private sealed record NodeFailure(string Node, bool IsWorker, string Process, FailureStatus Failure);

@@ -59,12 +59,18 @@ public sealed class ManifestsRule(Func<ManifestsReport?> lastReport) : IConditio
     /// <summary>Returns no problems, because manifests never degrade the control plane.</summary>
     public IEnumerable<(string Reason, string Message)> Problems(ControlPlane controlPlane, DateTimeOffset now) => [];
 
-    /// <summary>One notice for each kept set. A new leader repeats the previous leader's until it has its own report.</summary>
+    /// <summary>
+    /// One notice for each manifest set that has left the spec while its objects are kept. A new leader repeats the previous leader's until
+    /// it has its own report.
+    /// </summary>
     public IEnumerable<(string Reason, string Message)> Notices(ControlPlane controlPlane, DateTimeOffset now) =>
         lastReport()?.KeptSets.Select(set => (NoticeReasons.SetKept, $"{set.What} ({set.Remedy})"))
         ?? (controlPlane.Status?.Notices ?? []).Where(one => one.Reason == NoticeReasons.SetKept).Select(one => (one.Reason, one.Message));
 
-    /// <summary>A new leader repeats the previous leader's condition until it has its own report.</summary>
+    /// <summary>
+    /// The ManifestsApplied condition that the previous leading operator wrote, which a new leader repeats until it has applied the
+    /// manifests itself.
+    /// </summary>
     private static Verdict? Before(ControlPlane controlPlane)
     {
         var previous = controlPlane.Status?.Conditions.FirstOrDefault(condition => condition.Type == ConditionTypes.ManifestsApplied);

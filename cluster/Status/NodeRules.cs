@@ -87,7 +87,10 @@ internal static class NodeRules
                 + " (check that the machine is up and reaches the API; `cpctl status` there asks the agent)"
         );
 
-    /// <summary>One problem for the node replaces one for each component. The cause is among the agent's failures.</summary>
+    /// <summary>
+    /// Reports each node whose agent sends heartbeats but no longer observes the node. One problem for the node replaces one for each
+    /// component; the cause is among the agent's failures.
+    /// </summary>
     private static IEnumerable<(string, string)> UnobservedNodes(StatusInputs inputs) =>
         from node in inputs.Rollout
         let reported = Find(inputs, node.Name)

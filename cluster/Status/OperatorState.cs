@@ -20,10 +20,10 @@ public sealed class OperatorState(string node, TimeProvider time, ILogger? logge
 
     public string Node => node;
 
-    /// <summary>The failures of what every operator does, whether or not it leads.</summary>
+    /// <summary>The failures of the tasks that every operator runs, whether or not it leads.</summary>
     public FailureTracker Failures { get; } = new(time, logger);
 
-    /// <summary>The failures of the leader's controllers. They end with the term.</summary>
+    /// <summary>The failures of the controllers that only the leading operator runs. They are cleared when it stops leading.</summary>
     public FailureTracker LeaderFailures { get; } = new(time, logger);
 
     /// <summary>Why the operator can't take part in leader election; null if it can.</summary>

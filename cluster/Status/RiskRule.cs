@@ -58,7 +58,9 @@ public sealed class RiskRule(Func<IReadOnlyList<KubeNode>> listNodes) : IConditi
             _ => [],
         };
 
-    /// <summary>Names the largest zone if the other voters are no quorum. Nodes without the label are in no known zone.</summary>
+    /// <summary>
+    /// Reports the zone with the most etcd voters if its loss would end the quorum. Nodes without the label are in no known zone.
+    /// </summary>
     private IEnumerable<(string, string)> Zone(EtcdMemberStatus[] voters)
     {
         var names = voters.Select(voter => voter.Name).ToHashSet(StringComparer.Ordinal);

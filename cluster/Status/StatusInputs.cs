@@ -19,10 +19,10 @@ internal sealed record StatusInputs
     /// <summary>The control-plane nodes, as the rollout sees them.</summary>
     public required IReadOnlyList<RolloutNode> Rollout { get; init; }
 
-    /// <summary>What the rollout decided last; null before its first decision.</summary>
+    /// <summary>The last decision of the control-plane rollout; null before its first.</summary>
     public RolloutStep? Step { get; init; }
 
-    /// <summary>What the waves decided last; null before all of them have.</summary>
+    /// <summary>The latest progress of the batched rollouts, such as those of workers and add-ons; null until each has reported.</summary>
     public IReadOnlyList<RolloutLine>? Waves { get; init; }
 
     /// <summary>The spec's validation problems; empty if it is valid.</summary>
@@ -37,7 +37,7 @@ internal sealed record StatusInputs
     /// <summary>The image of agent and operator in the newest revision; null while there is none.</summary>
     public string? CpctlImage { get; init; }
 
-    /// <summary>host:port in the newest revision; null while there is none.</summary>
+    /// <summary>The API endpoint (host:port) in the newest revision; null while there is none.</summary>
     public string? Endpoint { get; init; }
 
     /// <summary>The progress of the move to another API endpoint; null unless the spec requests one.</summary>

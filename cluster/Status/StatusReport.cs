@@ -30,7 +30,9 @@ public sealed record StatusReport
 
     public EtcdClusterStatus? Etcd { get; init; }
 
-    /// <summary>Who holds the grant to disrupt a control-plane node, and who waits; null while nothing does either.</summary>
+    /// <summary>
+    /// The operation that may disrupt a control-plane node now, and those that wait for their turn; null if there are none.
+    /// </summary>
     public GateStatus? Gate { get; init; }
 
     public DateTimeOffset? SoonestCertificateExpiry { get; init; }
@@ -39,7 +41,7 @@ public sealed record StatusReport
     public KeyRotationStatus? Rotation { get; init; }
 }
 
-/// <summary>The cluster in one line.</summary>
+/// <summary>The cluster's name, endpoint, versions and newest revision, for the head of the status report.</summary>
 /// <param name="Name">spec.clusterName.</param>
 /// <param name="Endpoint">host:port of the API.</param>
 /// <param name="WantedVersion">The Kubernetes version in the spec.</param>

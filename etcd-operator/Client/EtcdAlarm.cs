@@ -1,6 +1,6 @@
 namespace Cpctl.Etcd.Client;
 
-/// <summary>A raised alarm.</summary>
+/// <summary>An alarm that an etcd member has raised, such as NOSPACE or CORRUPT.</summary>
 /// <param name="MemberId">
 /// The member that raised the alarm; 0 when etcd found corruption between two members and cannot attribute it.
 /// </param>

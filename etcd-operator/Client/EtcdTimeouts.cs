@@ -5,7 +5,7 @@ public sealed record EtcdTimeouts
 {
     public static EtcdTimeouts Default { get; } = new();
 
-    /// <summary>TCP connect and TLS handshake.</summary>
+    /// <summary>The time limit for the TCP connection and the TLS handshake together.</summary>
     public TimeSpan Connect { get; init; } = TimeSpan.FromSeconds(2);
 
     /// <summary>Status, member list and other reads. A healthy member answers in milliseconds.</summary>

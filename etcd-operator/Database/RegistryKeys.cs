@@ -46,10 +46,10 @@ public static class RegistryKeys
     public const string ControlPlaneNodes = Root + "cpctl.dev/controlplanenodes/";
     public const string EtcdBackups = Root + "cpctl.dev/etcdbackups/";
 
-    /// <summary>A Secret for each revision; its number follows.</summary>
+    /// <summary>The key prefix of the Secrets that hold the control plane's revisions; the revision's number follows it.</summary>
     public const string Revisions = Secrets + $"{ClusterNames.SystemNamespace}/revision-";
 
-    /// <summary>The authorities' keys, sealed to each control-plane node.</summary>
+    /// <summary>The key of the Secret with the cluster's CA and signing keys, encrypted to each control-plane node.</summary>
     public const string Signers = Secrets + $"{ClusterNames.SystemNamespace}/{ClusterNames.SignersSecret}";
 
     /// <summary>True for the key <paramref name="expected"/>.</summary>

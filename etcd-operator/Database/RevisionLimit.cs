@@ -8,7 +8,10 @@ namespace Cpctl.Etcd.Database;
 /// </summary>
 public static class RevisionLimit
 {
-    /// <summary>More revisions than a cluster writes in its lifetime; twice a restore's bump.</summary>
+    /// <summary>
+    /// The number of etcd revisions that must remain below the overflow: more than a cluster writes in its lifetime, and twice what a
+    /// restore adds.
+    /// </summary>
     private const long Room = 1L << 40;
 
     public static bool IsNear(long revision) => revision > long.MaxValue - Room;

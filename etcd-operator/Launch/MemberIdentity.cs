@@ -118,7 +118,7 @@ public sealed record MemberIdentity(
         }
     }
 
-    /// <summary>Null when there is no such file.</summary>
+    /// <summary>Reads the member's identity from membership.json; null when there is no such file.</summary>
     public static MemberIdentity? TryLoad(string path) => File.Exists(path) ? Load(path) : null;
 
     /// <returns>False when the same identity was there already.</returns>

@@ -17,7 +17,10 @@ public static class Defragmentation
     public static int Percent(ObservedMember member) =>
         member.Status is { DbSize: > 0 } status ? (int)(ReclaimableBytes(member) * 100 / status.DbSize) : 0;
 
-    /// <summary>The grant that the step needs; null if it needs none. A leader hands over only with the grant.</summary>
+    /// <summary>
+    /// The request to disrupt a member that must be granted before the maintenance step runs; null if the step needs none. A leadership
+    /// transfer needs one too.
+    /// </summary>
     /// <param name="claimant">Distinguishes the operator from a command, so that neither takes the other's grant for its own.</param>
     public static Claim? ClaimOf(MaintenanceStep step, ClusterView view, string claimant) =>
         step switch

@@ -16,10 +16,12 @@ internal sealed class LatencyMeter
 
     private readonly Dictionary<(ulong Member, string Series), (double Sum, double Count, double? Mean)> _last = [];
 
-    /// <summary>The series that <see cref="Next"/> needs.</summary>
+    /// <summary>The name prefixes of the Prometheus series from which <see cref="Next"/> computes a voter's latency.</summary>
     public static IReadOnlyList<string> Prefixes { get; } = [$"{Sync}_sum", $"{Sync}_count", $"{RoundTrip}_sum", $"{RoundTrip}_count"];
 
-    /// <summary>The voter's latency since its previous series; null until it has synced its log between two of them.</summary>
+    /// <summary>
+    /// Computes the voter's latency since its metrics were last read; null until it has synced its log between two readings.
+    /// </summary>
     public EtcdMemberLatency? Next(ObservedMember voter, IReadOnlyDictionary<string, double> series, ClusterView view)
     {
         var disk = Mean(voter.Id, series, Sync, "");

@@ -11,24 +11,24 @@ namespace Cpctl.Etcd.Maintenance;
 /// </summary>
 internal static class LatencyPlan
 {
-    /// <summary>The measurements in a row that must favour the same successor.</summary>
+    /// <summary>The number of consecutive measurements that must favour the same voter before leadership moves to it.</summary>
     public const int Sustained = 4;
 
     /// <summary>The latency from which a member is slow: the default interval of etcd's heartbeats.</summary>
     private const int SlowMilliseconds = 100;
 
-    /// <summary>A successor must be this many times faster than the leader, so leadership stays when all members are slow.</summary>
+    /// <summary>How many times faster than the leader a voter must be to take over, so that leadership stays when all are slow.</summary>
     private const int Advantage = 3;
 
-    /// <summary>The least time between two moves. It bounds the harm when whoever leads becomes slow.</summary>
+    /// <summary>The minimum time between two leadership transfers. It bounds the harm when whoever leads becomes slow.</summary>
     private static readonly TimeSpan MovePause = TimeSpan.FromMinutes(10);
 
     private static readonly TimeSpan RepublishAfter = TimeSpan.FromMinutes(5);
 
-    /// <summary>The least age of the published values before other values replace them; a new verdict replaces them at once.</summary>
+    /// <summary>The minimum time between two updates of the latencies in the status, unless a member becomes slow or recovers.</summary>
     private static readonly TimeSpan PublishPause = TimeSpan.FromMinutes(1);
 
-    /// <summary>Returns the newest measurement with its verdicts. A slow member recovers at half the limit.</summary>
+    /// <summary>Returns each voter's newest latency, marked as slow or not. A slow member recovers at half the limit.</summary>
     public static IReadOnlyList<EtcdMemberLatency> Judge(
         IReadOnlyList<IReadOnlyList<EtcdMemberLatency>> samples,
         EtcdLatencyStatus? published
@@ -46,7 +46,7 @@ internal static class LatencyPlan
                 ),
         ];
 
-    /// <summary>Whether the values are worth a write. Every agent receives each change of the status.</summary>
+    /// <summary>Whether the latencies should be written to the status again. Every agent receives each change of the status.</summary>
     public static bool IsNews(IReadOnlyList<EtcdMemberLatency> members, EtcdLatencyStatus? published, DateTimeOffset now)
     {
         if (published?.ObservedAt is not { } at || (now - at).Duration() >= RepublishAfter)

@@ -20,7 +20,7 @@ public sealed class MaintenanceController(
     MaintenanceOptions? options = null
 ) : IController
 {
-    /// <summary>A round may defragment or hash a whole database.</summary>
+    /// <summary>The time limit of one maintenance round, which may defragment or hash a whole database.</summary>
     private static readonly TimeSpan RoundLimit = TimeSpan.FromMinutes(6);
 
     private readonly MaintenanceOptions _options = options ?? MaintenanceOptions.Default;

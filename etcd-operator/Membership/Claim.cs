@@ -5,7 +5,9 @@ using Cpctl.Etcd.Observation;
 
 namespace Cpctl.Etcd.Membership;
 
-/// <summary>A request for the grant to disrupt one control-plane node.</summary>
+/// <summary>
+/// An operation's request for permission to disrupt one control-plane node. Only one claim holds that permission (the grant).
+/// </summary>
 /// <param name="Node">The node, which is also the name of its etcd member.</param>
 /// <param name="Operation">One of <see cref="Disruptions"/>.</param>
 /// <param name="Id">Distinguishes requests for the same operation, as a revision's number does.</param>
@@ -34,7 +36,10 @@ public sealed record Claim(string Node, string Operation, string Id, bool StopsE
     /// <summary>Creates the claim of an operation on an etcd member.</summary>
     public static Claim Of(ObservedMember member, string operation) => new(member.Info.Display, operation, MemberId.ToText(member.Id));
 
-    /// <summary>Whether both claims are one piece of work. An agent's newer revision or configuration replaces the older one.</summary>
+    /// <summary>
+    /// Whether both claims belong to the same operation on the same node. An agent's newer revision or configuration replaces the older
+    /// one.
+    /// </summary>
     public bool Continues(Claim? other) =>
         other is not null && other.Node == Node && other.Operation == Operation && (IsForAgent || other.Id == Id);
 

@@ -10,7 +10,7 @@ namespace Cpctl.Etcd.Membership;
 /// </summary>
 public static class DisruptionGate
 {
-    /// <summary>The order in which claims get a free grant, lowest first.</summary>
+    /// <summary>The priority of a request to disrupt a node, lowest first. The most urgent waiting request goes next.</summary>
     private enum Urgency
     {
         Overdue,
@@ -19,7 +19,7 @@ public static class DisruptionGate
         MemberIsDown,
     }
 
-    /// <summary>Decides whether the claim may act now.</summary>
+    /// <summary>Decides whether an operation may disrupt its control-plane node now.</summary>
     public static GateDecision Decide(GateState state, Claim claim)
     {
         if (!NeedsGrant(state, claim))
@@ -35,7 +35,9 @@ public static class DisruptionGate
             : ByQuorum(state, claim);
     }
 
-    /// <summary>Decides, and returns the record in which the claim holds the grant or waits for it.</summary>
+    /// <summary>
+    /// Decides whether an operation may disrupt its node, and returns the gate's new state, in which it is approved or waits.
+    /// </summary>
     public static (GateDecision Decision, GateRecord Record) Ask(GateState state, Claim claim)
     {
         var decision = Decide(state, claim);
@@ -47,7 +49,7 @@ public static class DisruptionGate
         );
     }
 
-    /// <summary>Returns the record in which the claim holds the grant. Decides nothing.</summary>
+    /// <summary>Returns the gate's new state with the operation as the one that may disrupt its node. Checks nothing.</summary>
     public static GateRecord Granted(GateState state, Claim claim) =>
         state.Record.Without(claim) with
         {
@@ -56,8 +58,9 @@ public static class DisruptionGate
         };
 
     /// <summary>
-    /// Whether the holder's grant must be left to expire, because more urgent work waits. Agents ask again before they stop etcd, but a
-    /// reboot and a machine trial can't be paused, so those give way only to work on a member that is down.
+    /// Whether the running operation's permission to disrupt its node must be left to expire, because more urgent work waits. Agents ask
+    /// again before they stop etcd, but a reboot and a machine trial can't be paused, so those give way only to work on a member that is
+    /// down.
     /// </summary>
     public static bool MustGiveWay(GateState state, Claim holder)
     {
@@ -66,11 +69,16 @@ public static class DisruptionGate
         return Ahead(state, holder, urgency == Urgency.Routine && !canPause ? Urgency.Recovery : urgency) is not null;
     }
 
-    /// <summary>Removing a member that is down can only lower the quorum, so nothing delays the replacement of a lost member.</summary>
+    /// <summary>
+    /// Whether the operation needs the gate's permission. Removing a member that is down does not: that can only lower the quorum, and
+    /// nothing may delay the replacement of a lost member.
+    /// </summary>
     private static bool NeedsGrant(GateState state, Claim claim) =>
         claim.Operation != Disruptions.Removal || !state.View.IsLinearizable || claim.MemberIn(state.View) is { IsHealthy: true };
 
-    /// <summary>The holder's node counts as down already, so its member may be removed.</summary>
+    /// <summary>
+    /// Whether a removal or repair may take over from the operation that disrupts the same node, which counts as down already.
+    /// </summary>
     private static bool Supersedes(Claim claim, Claim holder) =>
         claim.Operation is Disruptions.Removal or Disruptions.Repair && holder.IsForAgent && holder.Node == claim.Node;
 
@@ -113,7 +121,10 @@ public static class DisruptionGate
         };
     }
 
-    /// <summary>Lists the claim as waiting. Its ticket changes only when it is due for renewal, to keep writes rare.</summary>
+    /// <summary>
+    /// Returns the gate's new state with the refused operation in the queue. Its entry changes only when it is due for renewal, to keep
+    /// writes rare.
+    /// </summary>
     private static GateRecord Refused(GateState state, Claim claim, GateDecision decision)
     {
         var record = state.Record;

@@ -3,10 +3,12 @@ using Cpctl.Etcd.Observation;
 
 namespace Cpctl.Etcd.Membership;
 
-/// <summary>Keeps the gate's record in an etcd key, so that access needs a quorum but no API server.</summary>
+/// <summary>
+/// Stores in an etcd key which operation may disrupt a control-plane node, so that access needs a quorum but no API server.
+/// </summary>
 public sealed class EtcdGateStore(EtcdMemberPool pool) : IGateStore
 {
-    /// <summary>The key of the record. It is outside the API server's prefix.</summary>
+    /// <summary>The etcd key that holds the disruption gate's state. It is outside the API server's prefix.</summary>
     public const string Key = "cpctl.dev/gate";
 
     private readonly ClusterObserver _observer = new(pool);

@@ -5,18 +5,19 @@ using Cpctl.Etcd.Client;
 namespace Cpctl.Etcd.Membership;
 
 /// <summary>
-/// Changes the gate's record by compare-and-swap. It reads the record first and observes the members then, so a successful swap proves that
-/// no grant began or ended since the observation. Not thread-safe.
+/// Acquires, renews and releases the permission to disrupt a control-plane node (the grant), by compare-and-swap on a record in etcd. It
+/// reads the record first and observes the members then, so a successful swap proves that no grant began or ended since the observation.
+/// Not thread-safe.
 /// </summary>
 public sealed class GateClient(IGateStore store, TimeProvider time)
 {
-    /// <summary>How often a claim is decided when other claimants keep changing the record.</summary>
+    /// <summary>The number of compare-and-swap attempts while other processes keep changing the disruption gate's state.</summary>
     private const int Attempts = 3;
 
-    /// <summary>When this process first saw each ticket of the record, as timestamps.</summary>
+    /// <summary>When this process first saw each entry of the disruption gate's state, as monotonic timestamps.</summary>
     private Dictionary<Ticket, long> _firstSeen = [];
 
-    /// <summary>Asks for the grant, or confirms it, right before the caller acts. A refused claim is listed as waiting.</summary>
+    /// <summary>Requests or confirms the permission to disrupt a node, right before the caller acts. A refused request is queued.</summary>
     public async Task<GateDecision> AskAsync(
         Claim claim,
         IReadOnlyCollection<string> endpoints,
@@ -44,8 +45,8 @@ public sealed class GateClient(IGateStore store, TimeProvider time)
     }
 
     /// <summary>
-    /// Renews the claim's grant while the work runs, and releases it then. After a failure the grant is left to expire, because the work
-    /// may still take effect.
+    /// Renews the permission to disrupt a node while the work runs, and then releases it. After a failure it is left to expire, because the
+    /// work may still take effect.
     /// </summary>
     public async Task HoldAsync(Claim claim, IReadOnlyCollection<string> endpoints, Func<Task> work, CancellationToken cancellationToken)
     {
@@ -81,7 +82,7 @@ public sealed class GateClient(IGateStore store, TimeProvider time)
         }
     }
 
-    /// <summary>Observes the members, and combines them with the record that was read before.</summary>
+    /// <summary>Observes the etcd members, and combines them with the disruption gate's state that was read before.</summary>
     public async Task<GateState> ObserveAsync(
         GateReading reading,
         IReadOnlyCollection<string> endpoints,
@@ -95,8 +96,8 @@ public sealed class GateClient(IGateStore store, TimeProvider time)
     }
 
     /// <summary>
-    /// Stores a decision. Without a quorum, and under an alarm, etcd takes no write. The decision then stands unrecorded: in those states
-    /// the quorum rules admit only work that restores the cluster.
+    /// Writes the disruption gate's new state to etcd. Without a quorum, and under an alarm, etcd takes no write. The decision then stands
+    /// unrecorded: in those states the quorum rules admit only work that restores the cluster.
     /// </summary>
     /// <returns>Null if the decision stands; otherwise why it must be made again.</returns>
     public async Task<string?> WriteAsync(GateReading reading, GateState state, GateRecord record, CancellationToken cancellationToken) =>
@@ -106,7 +107,10 @@ public sealed class GateClient(IGateStore store, TimeProvider time)
 
     private static byte[] Serialize(GateRecord record) => JsonSerializer.SerializeToUtf8Bytes(record, GateJson.Default.GateRecord);
 
-    /// <summary>A damaged record counts as empty and is overwritten, because it would otherwise block every operation for good.</summary>
+    /// <summary>
+    /// Parses the disruption gate's stored state. A damaged one counts as empty and is overwritten, because it would otherwise block every
+    /// operation for good.
+    /// </summary>
     private static GateRecord Parse(EtcdValue? value)
     {
         try
@@ -176,7 +180,9 @@ public sealed class GateClient(IGateStore store, TimeProvider time)
         }
     }
 
-    /// <summary>Sets each ticket's age, and forgets the tickets that have left the record.</summary>
+    /// <summary>
+    /// Sets how long this process has seen each entry of the gate's state unchanged, and forgets the entries that are gone.
+    /// </summary>
     private GateRecord WithAges(GateRecord record)
     {
         var known = _firstSeen;
@@ -192,7 +198,7 @@ public sealed class GateClient(IGateStore store, TimeProvider time)
     }
 }
 
-/// <summary>The gate's record as it is stored, with expired tickets.</summary>
+/// <summary>The disruption gate's state as it was read from etcd, expired entries included.</summary>
 /// <param name="Revision">etcd's revision of the record's last change; 0 if there is no record.</param>
 /// <param name="Problem">Why the record could not be read; null if it was.</param>
 public sealed record GateReading(GateRecord Record, long Revision, string? Problem)

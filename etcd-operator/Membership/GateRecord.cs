@@ -6,7 +6,9 @@ using Cpctl.Etcd.Observation;
 
 namespace Cpctl.Etcd.Membership;
 
-/// <summary>The stored state of the gate: at most one grant, and the claims that wait.</summary>
+/// <summary>
+/// The stored state of the disruption gate: the one operation that may disrupt a control-plane node, and those that wait.
+/// </summary>
 public sealed record GateRecord
 {
     /// <summary>The etcd cluster in which the record was written. A restore creates another cluster, in which the record is void.</summary>
@@ -17,7 +19,9 @@ public sealed record GateRecord
     /// <summary>The claims that were refused, oldest first.</summary>
     public IReadOnlyList<Ticket> Waiting { get; set; } = [];
 
-    /// <summary>Unfinished operations that have held the grant for too long. They get it only while nothing else waits.</summary>
+    /// <summary>
+    /// Unfinished operations that have disrupted their node for too long. They get another turn only while nothing else waits.
+    /// </summary>
     public IReadOnlyList<Claim> Overdue { get; set; } = [];
 
     [JsonIgnore]
@@ -49,8 +53,8 @@ public sealed record GateRecord
 }
 
 /// <summary>
-/// A claim that holds the grant or waits for it. A ticket expires when a reader has seen it unchanged for <see cref="Lifetime"/>, so no
-/// decision compares the clocks of two machines.
+/// The entry of an operation that may disrupt its node, or waits for its turn. A ticket expires when a reader has seen it unchanged for
+/// <see cref="Lifetime"/>, so no decision compares the clocks of two machines.
 /// </summary>
 /// <param name="Since">When the ticket was issued, by its writer's clock; only for display.</param>
 /// <param name="ExpiresAt">When the ticket expires unless it is renewed, by its writer's clock; only for display.</param>
@@ -67,7 +71,9 @@ public sealed record Ticket(Claim Claim, DateTimeOffset Since, DateTimeOffset Ex
     /// <summary>The time from the first ticket of the claim to its last renewal.</summary>
     public TimeSpan Held { get; init; }
 
-    /// <summary>Whether the last renewal came from the process that acts, which may therefore be acting just now.</summary>
+    /// <summary>
+    /// Whether the last renewal came from the process that carries the operation out, which may therefore be acting just now.
+    /// </summary>
     public bool IsConfirmed { get; init; }
 
     /// <summary>Why the claim waits; null for the holder.</summary>
@@ -110,7 +116,7 @@ public sealed record Ticket(Claim Claim, DateTimeOffset Since, DateTimeOffset Ex
         };
 }
 
-/// <summary>Everything that the gate's decision depends on.</summary>
+/// <summary>The inputs for deciding whether a node may be disrupted: the gate's stored state, the etcd members and the time.</summary>
 /// <param name="Record">The record, without expired tickets.</param>
 /// <param name="View">The members, observed after the record was read.</param>
 /// <param name="Now">The time to write into tickets.</param>
@@ -119,7 +125,9 @@ public sealed record GateState(GateRecord Record, ClusterView View, DateTimeOffs
     public GateFacts Facts { get; init; } = GateFacts.None;
 }
 
-/// <summary>What a claimant knows beside the record and the members.</summary>
+/// <summary>
+/// The disruption gate's inputs from the API: spec.rollout.allowOutage, etcd's published status, and nodes that shut down.
+/// </summary>
 /// <param name="AllowOutage">spec.rollout.allowOutage.</param>
 /// <param name="Published">The operator's findings about the members; null if they are unknown.</param>
 /// <param name="ShuttingDown">Nodes whose machines are going down, although their members may still answer.</param>

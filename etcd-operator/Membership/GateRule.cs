@@ -1,6 +1,6 @@
 namespace Cpctl.Etcd.Membership;
 
-/// <summary>Why a gate refuses. The names are values of a metric label and must not change.</summary>
+/// <summary>Why the disruption of an etcd member is refused. The names are values of a metric label and must not change.</summary>
 public enum GateRule
 {
     /// <summary>The gate allows the action.</summary>
@@ -41,6 +41,6 @@ public enum GateRule
     /// <summary>The members have yet to prepare their data for the older release.</summary>
     DowngradePending,
 
-    /// <summary>Another operation holds the grant, or is ahead in line for it.</summary>
+    /// <summary>Another operation is disrupting a control-plane node, or is ahead in the queue for that.</summary>
     GrantHeld,
 }

@@ -100,7 +100,10 @@ internal static class LeavingStep
             : new MembershipStep.MoveLeader(member.Id, successor.Id, reason);
     }
 
-    /// <summary>The grant that the step needs; null if it needs none. The temporary member goes before anything else can run.</summary>
+    /// <summary>
+    /// The request to disrupt a node that must be granted before a voter is removed; null for other steps, and for the temporary bootstrap
+    /// member, which goes before anything else can run.
+    /// </summary>
     internal static Claim? ClaimOf(MembershipStep step, ClusterView view) =>
         step is MembershipStep.RemoveVoter remove && view.Find(remove.MemberId) is { } member && !IsBootstrap(member)
             ? Claim.Of(member, Disruptions.Removal)

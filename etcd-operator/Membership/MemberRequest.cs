@@ -14,6 +14,8 @@ public sealed record MemberRequest(string NodeName, string PeerUrl, bool WantsTo
     /// <summary>The node should leave, but its agent has not yet reported that the API server which uses this member has stopped.</summary>
     public bool StillServes { get; init; }
 
-    /// <summary>The node reports an address that the operator has not accepted: the old one is not proved silent.</summary>
+    /// <summary>
+    /// Whether the node reports a new IP address that the operator has not accepted, because the old one may still be in use.
+    /// </summary>
     public bool HasUnconfirmedAddress { get; init; }
 }

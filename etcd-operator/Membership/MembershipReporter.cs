@@ -56,7 +56,7 @@ internal sealed partial class MembershipReporter(IKubernetesClient client, Event
 
     internal void Settled() => _lastWait = null;
 
-    /// <summary>The same reason is logged once, not four times a second.</summary>
+    /// <summary>Logs why a membership change has to wait. The same reason is logged once, not four times a second.</summary>
     internal void Waiting(string reason)
     {
         var essence = WithoutDetails(reason);

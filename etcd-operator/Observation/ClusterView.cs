@@ -9,7 +9,7 @@ public sealed record ClusterView
     /// <summary>Creates the empty view for an observation in which no member answered.</summary>
     public static ClusterView Unknown(string problem) => new() { Problem = problem };
 
-    /// <summary>0 when no member answered.</summary>
+    /// <summary>etcd's cluster id; 0 when no member answered.</summary>
     public ulong ClusterId { get; init; }
 
     /// <summary>
@@ -33,7 +33,7 @@ public sealed record ClusterView
     /// <summary>Descriptions of manual changes to etcd that cpctl does not support; see <c>ManualEtcdChangesRule</c>.</summary>
     public IReadOnlyList<string> SetByHand { get; init; } = [];
 
-    /// <summary>Members hold different keys.</summary>
+    /// <summary>Whether the last comparison found a voter whose data differs from that of the others.</summary>
     public bool ContentDiffers => Voters.Any(IsDiffering);
 
     /// <summary>The members' content differs and no majority agrees, so the correct content is unknown.</summary>

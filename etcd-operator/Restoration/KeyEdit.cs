@@ -1,6 +1,6 @@
 namespace Cpctl.Etcd.Restoration;
 
-/// <summary>What becomes of one key in a restored database.</summary>
+/// <summary>Whether a restore keeps one etcd key, drops it, or replaces its value.</summary>
 /// <param name="IsDropped">It is not in the restored database, as if it had never been written.</param>
 /// <param name="Value">Its new value; null to leave it as it is.</param>
 public readonly record struct KeyEdit(bool IsDropped, byte[]? Value)

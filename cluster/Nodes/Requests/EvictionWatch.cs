@@ -14,7 +14,7 @@ internal sealed class EvictionWatch(IKubernetesClient api, TimeProvider time, Te
 {
     private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(1);
 
-    /// <summary>What an eviction would do beyond the removal.</summary>
+    /// <summary>Describes the key rotations that evicting the node would start, in addition to its removal.</summary>
     public static string Forecast(ControlPlaneNode node, IReadOnlyCollection<ControlPlaneNode> nodes)
     {
         var rest = nodes.Where(other => other.Metadata.Name != node.Metadata.Name).ToList();
@@ -46,7 +46,7 @@ internal sealed class EvictionWatch(IKubernetesClient api, TimeProvider time, Te
         }
     }
 
-    /// <summary>Checks the progress once. Tolerates an API server that is being replaced.</summary>
+    /// <summary>Checks once which of the evicted node's keys are not rotated yet. Tolerates an API server that is being replaced.</summary>
     private async Task<(string Text, ExitCode? Code)> CheckAsync(string name, CancellationToken cancellationToken)
     {
         try

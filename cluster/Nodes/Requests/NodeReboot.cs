@@ -61,7 +61,7 @@ public sealed class NodeReboot(IKubernetesClient api, TimeProvider time, TextWri
         return $"{Names(nodes)} rebooted";
     }
 
-    /// <summary>Withdraws requests; the operator then uncordons the nodes.</summary>
+    /// <summary>Withdraws the nodes' reboot requests; the operator then uncordons the nodes.</summary>
     /// <inheritdoc cref="RunAsync"/>
     public async Task<string> CancelAsync(IReadOnlyList<string> names, bool dryRun, CancellationToken cancellationToken)
     {
