@@ -15,9 +15,9 @@ internal enum AgeFailure
     /// <summary>The file is not an age file, or uses another version of the format.</summary>
     NotAge,
 
-    /// <summary>It was encrypted to other keys.</summary>
+    /// <summary>The file was encrypted to none of the given keys.</summary>
     OtherKey,
 
-    /// <summary>It was changed or cut off after it was written.</summary>
+    /// <summary>The file was changed or truncated after it was written.</summary>
     Damaged,
 }

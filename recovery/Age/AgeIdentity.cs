@@ -52,6 +52,6 @@ public sealed class AgeIdentity
             $"# created: {created:yyyy-MM-dd'T'HH:mm:ssK}\n# public key: {Recipient}\n{Bech32.Encode(Prefix, _scalar).ToUpperInvariant()}\n"
         );
 
-    /// <summary>Never includes the private key.</summary>
+    /// <summary>Describes the identity for logs, without its private key.</summary>
     public override string ToString() => $"identity of {Recipient}";
 }

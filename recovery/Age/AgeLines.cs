@@ -2,7 +2,7 @@ using System.Text;
 
 namespace Cpctl.Recovery.Age;
 
-/// <summary>Reads a header line by line, without reading ahead.</summary>
+/// <summary>Reads the header of an age-encrypted file line by line, without reading ahead.</summary>
 internal sealed class AgeLines(Stream stream, int longest)
 {
     private readonly List<byte> _taken = [];

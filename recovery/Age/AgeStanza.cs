@@ -3,7 +3,9 @@ using System.Text;
 
 namespace Cpctl.Recovery.Age;
 
-/// <summary>One "-> TYPE ARGUMENT…" entry of a header. Its body is the file key, wrapped for one recipient.</summary>
+/// <summary>
+/// One "-> TYPE ARGUMENT…" entry in the header of an age-encrypted file. Its body is the file key, wrapped for one recipient.
+/// </summary>
 internal sealed record AgeStanza(IReadOnlyList<string> Arguments, byte[] Body)
 {
     private const string X25519Type = "X25519";

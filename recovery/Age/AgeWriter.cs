@@ -67,7 +67,7 @@ internal sealed class AgeWriter : Stream
 
     public override void Flush() => _output.Flush();
 
-    /// <summary>Writes the last chunk.</summary>
+    /// <summary>Finishes the encrypted file by writing its last chunk.</summary>
     public void Complete() => SealChunk(isLast: true);
 
     public override int Read(byte[] buffer, int offset, int count) => throw new NotSupportedException();

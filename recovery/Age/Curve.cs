@@ -3,7 +3,7 @@ using Org.BouncyCastle.Math.EC.Rfc7748;
 
 namespace Cpctl.Recovery.Age;
 
-/// <summary>X25519, which .NET does not have; BouncyCastle's is plain managed code.</summary>
+/// <summary>The X25519 key exchange that age encryption uses. .NET lacks it, so this wraps BouncyCastle's managed code.</summary>
 internal static class Curve
 {
     /// <summary>Size of scalars and points, in bytes.</summary>

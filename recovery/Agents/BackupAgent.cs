@@ -29,7 +29,7 @@ public sealed partial class BackupAgent : IController, IDisposable
     /// </summary>
     private static readonly TimeSpan MountPollInterval = TimeSpan.FromSeconds(5);
 
-    /// <summary>The time limit for a backup with its upload and drill.</summary>
+    /// <summary>The time limit for one backup, including its upload and its test restore.</summary>
     private static readonly TimeSpan BackupLimit = TimeSpan.FromHours(2);
 
     private readonly AgentDutyContext _context;
@@ -159,7 +159,9 @@ public sealed partial class BackupAgent : IController, IDisposable
         }
     }
 
-    /// <summary>Applies retention. A failure here only wastes space and does not fail the backup.</summary>
+    /// <summary>
+    /// Deletes the old backups that the retention rules no longer keep. A failure here only wastes space and does not fail the backup.
+    /// </summary>
     private async Task PruneAsync(BundleStore store, BackupRetention retention, BundleRecord made, CancellationToken cancellationToken)
     {
         try

@@ -6,7 +6,7 @@ using Microsoft.Extensions.Logging;
 
 namespace Cpctl.Recovery.Agents;
 
-/// <summary>Test-restores a bundle that this node has just created.</summary>
+/// <summary>Test-restores a backup bundle that this node has just created.</summary>
 internal sealed partial class BundleDrill(Drill drill, ReportDrill reportAsync, ILogger logger)
 {
     /// <summary>

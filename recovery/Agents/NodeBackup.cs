@@ -76,8 +76,8 @@ internal sealed class NodeBackup(NodePaths paths, NodeIdentity node, EtcdMemberP
     }
 
     /// <summary>
-    /// Applies retention to the bundles of this etcd cluster only. A cluster restored from one of them has the same cluster id but another
-    /// etcd cluster id, and may share the destination.
+    /// Deletes the old backups of this etcd cluster that the retention rules no longer keep. A cluster restored from one of them has the
+    /// same cluster id but another etcd cluster id, and may share the destination.
     /// </summary>
     /// <param name="made">The record of the bundle that was just created.</param>
     /// <param name="signers">This node's signers. A bundle that their CA did not sign never displaces a signed one.</param>
@@ -99,7 +99,8 @@ internal sealed class NodeBackup(NodePaths paths, NodeIdentity node, EtcdMemberP
     }
 
     /// <summary>
-    /// Picks an unused name. A node of another cluster may have the same name, and an interrupted attempt has the same timestamp.
+    /// Picks a file name for the backup that is unused at the destination. A node of another cluster may have the same name, and an
+    /// interrupted attempt has the same timestamp.
     /// </summary>
     private async Task<string> FreeNameAsync(BundleStore store, DateTimeOffset began, bool isEncrypted, CancellationToken cancellationToken)
     {
@@ -116,7 +117,7 @@ internal sealed class NodeBackup(NodePaths paths, NodeIdentity node, EtcdMemberP
     }
 }
 
-/// <summary>A bundle that this process has just made.</summary>
+/// <summary>A backup bundle that this process has just created, with the key that decrypts it.</summary>
 /// <param name="Record">The record stored beside the bundle at its destination.</param>
 /// <param name="FileKey">The age file key, known only to this process and the recipients. A drill opens the bundle with it.</param>
 internal sealed record MadeBundle(BundleRecord Record, byte[] FileKey);

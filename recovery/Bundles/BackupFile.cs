@@ -40,15 +40,15 @@ internal static class BackupFile
 /// <summary>The kind of a backup file, detected from its first bytes.</summary>
 internal enum BackupKind
 {
-    /// <summary>Anything else: a snapshot of etcd, if it is a backup at all.</summary>
+    /// <summary>Any file that is no cpctl backup bundle: a plain etcd snapshot, if it is a backup at all.</summary>
     Snapshot,
 
-    /// <summary>A bundle in age's format.</summary>
+    /// <summary>A backup bundle that is encrypted with age.</summary>
     EncryptedBundle,
 
     /// <summary>An unencrypted bundle.</summary>
     PlaintextBundle,
 
-    /// <summary>age's text form, which cpctl does not write.</summary>
+    /// <summary>An age-encrypted file in ASCII armor (PEM-like text), which cpctl does not write.</summary>
     Armored,
 }

@@ -2,7 +2,7 @@ using System.Security.Cryptography;
 
 namespace Cpctl.Recovery.Bundles;
 
-/// <summary>manifest.json, the first file of a bundle, which describes the other files.</summary>
+/// <summary>manifest.json, the first file of a backup bundle, which describes the other files.</summary>
 public sealed record BundleManifest
 {
     /// <summary>The format version that this release writes; newer versions are refused.</summary>
@@ -13,7 +13,7 @@ public sealed record BundleManifest
 
     public required int FormatVersion { get; init; }
 
-    /// <summary>When the snapshot was requested.</summary>
+    /// <summary>When the backup's etcd snapshot was requested.</summary>
     public required DateTimeOffset CreatedAt { get; init; }
 
     public required string CpctlVersion { get; init; }
@@ -35,12 +35,12 @@ public sealed record BundleManifest
 /// <param name="Epoch">Counts bootstraps, restores and recoveries of the cluster; null in cpctl 0.1 bundles that lack it.</param>
 public sealed record BundleCluster(Guid Id, string Endpoint, string EtcdClusterId, string Node, long? Revision, long? Epoch = null);
 
-/// <summary>One file of a bundle.</summary>
+/// <summary>The manifest's entry for one file of a backup bundle.</summary>
 /// <param name="Path">The path in the archive, with forward slashes.</param>
 /// <param name="Sha256">Hexadecimal, lower case.</param>
 public sealed record BundleFile(string Path, long SizeBytes, string Sha256);
 
-/// <summary>A file that goes into a bundle, from disk.</summary>
+/// <summary>A file on disk that is to be written into a backup bundle.</summary>
 /// <param name="Path">The path in the archive.</param>
 /// <param name="Source">The path on disk.</param>
 internal sealed record BundlePart(string Path, string Source)
@@ -54,7 +54,7 @@ internal sealed record BundlePart(string Path, string Source)
     }
 }
 
-/// <summary>What the snapshot held when it was taken.</summary>
+/// <summary>Describes the etcd snapshot in a backup bundle: the member that sent it, its etcd revision, hash and key count.</summary>
 /// <param name="Member">The member that sent it.</param>
 /// <param name="EtcdVersion">That member's etcd version.</param>
 /// <param name="Revision">The revision of the last write in the snapshot.</param>
@@ -70,7 +70,7 @@ public sealed record BundleSnapshot(
     IReadOnlyList<string> Members
 );
 
-/// <summary>The paths inside a bundle.</summary>
+/// <summary>The paths of the files inside a backup bundle's archive.</summary>
 internal static class BundleLayout
 {
     public const string Manifest = "manifest.json";
@@ -84,9 +84,13 @@ internal static class BundleLayout
 
     public const string NodeIdentity = "node.json";
 
-    /// <summary>Prefix of the files of the node's revision, followed by their paths in the revision directory.</summary>
+    /// <summary>
+    /// The folder in a backup bundle for the node's revision: its static pod manifests and component configuration files.
+    /// </summary>
     public const string Revision = "revision/";
 
-    /// <summary>The file with the node's revision in the single-file form in which the operator published it.</summary>
+    /// <summary>
+    /// The file in a backup bundle that holds the node's static pod revision as one document, as the operator published it.
+    /// </summary>
     public const string PublishedRevision = "revision/revision.json";
 }

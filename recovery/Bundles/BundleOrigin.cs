@@ -4,8 +4,8 @@ using Cpctl.Pki.Signers;
 namespace Cpctl.Recovery.Bundles;
 
 /// <summary>
-/// Identifies who created a bundle. The cluster CA signs the manifest, which lists the SHA-256 of every other file. Bundles of earlier
-/// releases are unsigned, and anyone can create an unsigned bundle.
+/// Identifies which cluster CA created a backup bundle. The CA signs the bundle's manifest, which lists the SHA-256 of every other file.
+/// Bundles of earlier releases are unsigned, and anyone can create an unsigned bundle.
 /// </summary>
 public sealed class BundleOrigin
 {
@@ -18,13 +18,13 @@ public sealed class BundleOrigin
 
     public bool IsSigned => _signed is not null;
 
-    /// <summary>The pin of the CA that is active in a cluster restored from this bundle.</summary>
+    /// <summary>The pin (fingerprint) of the cluster CA that signs certificates in a cluster restored from this backup.</summary>
     public AuthorityPin Pin => _held.Active.Pin;
 
     /// <summary>Whether the backup is signed by the CA of the cluster that it holds.</summary>
     internal bool IsSignedByItsOwn => IsSignedBy(_held);
 
-    /// <summary>Whether the bundle is signed by a CA that the key ring trusts.</summary>
+    /// <summary>Whether the backup is signed by one of the given trusted CAs.</summary>
     public bool IsSignedBy(AuthorityKeyRing authorities) => IsSignedBy(authorities.Trusted.Select(authority => authority.Certificate));
 
     /// <summary>

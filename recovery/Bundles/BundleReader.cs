@@ -9,7 +9,7 @@ using Cpctl.Recovery.Age;
 
 namespace Cpctl.Recovery.Bundles;
 
-/// <summary>Reads a whole bundle and verifies it against its manifest, without writing anything to disk.</summary>
+/// <summary>Reads a whole backup bundle and verifies it against its manifest, without writing anything to disk.</summary>
 /// <param name="bundle">Read by one thread.</param>
 /// <param name="beside">
 /// The same bytes for a second thread, which inspects the snapshot while it is hashed; null to do both in sequence.
@@ -33,13 +33,15 @@ internal sealed class BundleReader(IByteSource bundle, IByteSource? beside = nul
     private SignedJson? _signed;
     private bool? _trailerMatches;
 
-    /// <summary>The snapshot, set by reading the bundle; null if the bundle has none.</summary>
+    /// <summary>The etcd snapshot in the backup, available after reading; null if the backup has none.</summary>
     public IByteSource? SnapshotSource { get; private set; }
 
     /// <summary>The cluster's CAs and keys, set by reading the bundle; null if they are missing or unreadable.</summary>
     public SignerSet? Signers { get; private set; }
 
-    /// <summary>The revision of the node that created the bundle, set by reading it; null if the bundle has none.</summary>
+    /// <summary>
+    /// The static pod revision of the node that created the backup, available after reading; null if the backup has none.
+    /// </summary>
     public byte[]? Revision { get; private set; }
 
     /// <summary>Reads the bundle in a file; fails as <see cref="ReadAsync"/> does.</summary>
@@ -219,7 +221,8 @@ internal sealed class BundleReader(IByteSource bundle, IByteSource? beside = nul
     }
 
     /// <summary>
-    /// Checks only that the bundle is signed by a CA that it contains. Whether to trust that CA is the caller's decision.
+    /// Determines which cluster CA the backup comes from. It checks only that the backup is signed by a CA that it contains; whether to
+    /// trust that CA is the caller's decision.
     /// </summary>
     private BundleOrigin? Origin()
     {
@@ -263,7 +266,7 @@ internal sealed class BundleReader(IByteSource bundle, IByteSource? beside = nul
     }
 }
 
-/// <summary>What reading a whole bundle found.</summary>
+/// <summary>The result of verifying a backup bundle: its contents and the problems found.</summary>
 /// <param name="Problems">Differences from the manifest; empty for a good bundle.</param>
 /// <param name="Snapshot">Null if the snapshot is missing or unreadable.</param>
 public sealed record BundleReport(BundleManifest Manifest, IReadOnlyList<string> Problems, SnapshotReport? Snapshot)
@@ -271,7 +274,7 @@ public sealed record BundleReport(BundleManifest Manifest, IReadOnlyList<string>
     /// <summary>The CA that the bundle comes from; null when the bundle's CAs and keys can't be read.</summary>
     public BundleOrigin? Origin { get; init; }
 
-    /// <summary><see cref="Problems"/>, then the damage of its snapshot.</summary>
+    /// <summary>All findings about the backup: its <see cref="Problems"/>, followed by the damage in its etcd snapshot.</summary>
     public IEnumerable<string> ProblemsAndDamage => Problems.Concat(Snapshot?.Damage.Select(damage => damage.What) ?? []);
 
     public bool IsGood => Problems.Count == 0 && Snapshot is { IsIntact: true };

@@ -5,12 +5,12 @@ using Cpctl.Pki.Signers;
 namespace Cpctl.Recovery.Bundles;
 
 /// <summary>
-/// NAME.json beside a bundle: metadata that can be read without a key. It is written after the bundle was read back, so a bundle with a
+/// The unencrypted metadata file, NAME.json, beside a backup bundle. It is written after the bundle was read back, so a bundle with a
 /// record was intact when stored; the SHA-256 shows whether it still is.
 /// </summary>
 public sealed record BundleRecord
 {
-    /// <summary>Added to the bundle's name.</summary>
+    /// <summary>The suffix that turns a backup bundle's file name into that of its metadata file.</summary>
     public const string Suffix = ".json";
 
     /// <summary>The prefix of the signed content, which ties a signature to this document type.</summary>
@@ -18,21 +18,21 @@ public sealed record BundleRecord
 
     private const string Prefix = "cpctl-";
 
-    /// <summary>The bundle's name at the destination.</summary>
+    /// <summary>The backup bundle's file name at the backup destination.</summary>
     public required string File { get; init; }
 
     public required long SizeBytes { get; init; }
 
-    /// <summary>The hash of the whole file, in lower-case hexadecimal.</summary>
+    /// <summary>The SHA-256 of the backup bundle's file, in lower-case hexadecimal.</summary>
     public required string Sha256 { get; init; }
 
-    /// <summary>When the snapshot was requested.</summary>
+    /// <summary>When the backup's etcd snapshot was requested.</summary>
     public required DateTimeOffset CreatedAt { get; init; }
 
     /// <summary>When the stored bundle was read back and verified.</summary>
     public required DateTimeOffset VerifiedAt { get; init; }
 
-    /// <summary>The cluster's GUID.</summary>
+    /// <summary>The id that cpctl gave the backed-up cluster.</summary>
     public required Guid Cluster { get; init; }
 
     /// <summary>The etcd cluster id in hexadecimal, which changes with every restore. Null in older records.</summary>
@@ -58,7 +58,7 @@ public sealed record BundleRecord
     internal bool IsOfTheSameEtcd(BundleRecord other) =>
         Cluster == other.Cluster && EtcdClusterId is { } id && id == other.EtcdClusterId && Epoch == other.Epoch;
 
-    /// <summary>Builds a file name that sorts by time and includes the node.</summary>
+    /// <summary>Builds the file name of a backup bundle, which sorts by time and includes the node's name.</summary>
     internal static string NameOf(DateTimeOffset moment, string node, bool encrypted) =>
         $"{Prefix}{CompactTime.Seconds(moment)}-{node}.tar{(encrypted ? ".age" : "")}";
 
@@ -83,7 +83,7 @@ public sealed record BundleRecord
     }
 }
 
-/// <summary>A bundle at a destination.</summary>
+/// <summary>A backup bundle found at a backup destination, with its metadata if it has any.</summary>
 /// <param name="SizeBytes">The actual size at the destination.</param>
 /// <param name="Record">Null if the bundle was never verified, or its record is lost.</param>
 public sealed record StoredBundle(string Name, long SizeBytes, BundleRecord? Record)
@@ -91,7 +91,7 @@ public sealed record StoredBundle(string Name, long SizeBytes, BundleRecord? Rec
     /// <summary>Whether the bundle was read back when stored and still has the recorded size.</summary>
     public bool IsVerified => Record is { } record && record.SizeBytes == SizeBytes;
 
-    /// <summary>The record as stored, with its signatures.</summary>
+    /// <summary>The content of the backup's metadata file as stored, with its signatures.</summary>
     internal byte[]? RecordJson { get; init; }
 
     /// <summary>Whether a trusted CA of the given cluster signed the bundle's record. Records of earlier releases are unsigned.</summary>

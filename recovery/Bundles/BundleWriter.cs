@@ -6,7 +6,7 @@ using Cpctl.Recovery.Age;
 
 namespace Cpctl.Recovery.Bundles;
 
-/// <summary>Writes a bundle's archive: the manifest, then every file it names.</summary>
+/// <summary>Writes the archive of a backup bundle: its manifest, then every file that the manifest names.</summary>
 internal static class BundleWriter
 {
     private const UnixFileMode Mode = UnixFileMode.UserRead | UnixFileMode.UserWrite;

@@ -3,7 +3,7 @@ using Cpctl.Recovery.Age;
 
 namespace Cpctl.Recovery.Bundles;
 
-/// <summary>Reads the key files and recipients that a user names.</summary>
+/// <summary>Reads the age private-key files and public keys (recipients) that a user passes to decrypt or encrypt a backup.</summary>
 internal static class IdentityFiles
 {
     /// <exception cref="CpctlException">Bad input (2): a file is missing or contains no identity.</exception>

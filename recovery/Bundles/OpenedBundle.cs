@@ -5,7 +5,7 @@ using Cpctl.StaticPods.RevisionStorage;
 
 namespace Cpctl.Recovery.Bundles;
 
-/// <summary>An open, verified bundle. Its snapshot is decrypted on demand and never written to disk.</summary>
+/// <summary>An open, verified backup bundle. Its etcd snapshot is decrypted on demand and never written to disk.</summary>
 internal sealed class OpenedBundle : IDisposable
 {
     private readonly IReadOnlyList<IDisposable> _held;
@@ -23,10 +23,12 @@ internal sealed class OpenedBundle : IDisposable
 
     public SignerSet Signers { get; }
 
-    /// <summary>The revision of the node that created the bundle, as <see cref="RevisionJson"/> reads it; null if it is absent.</summary>
+    /// <summary>
+    /// The static pod revision of the node that created the backup, as <see cref="RevisionJson"/> reads it; null if it is absent.
+    /// </summary>
     public byte[]? Revision { get; }
 
-    /// <summary>Who created the bundle. An intact bundle is not necessarily a trusted one.</summary>
+    /// <summary>The cluster CA that the backup comes from. An intact backup is not necessarily a trusted one.</summary>
     public BundleOrigin Origin => Report.Origin!;
 
     /// <summary>The etcd snapshot in the bundle. Not thread-safe.</summary>

@@ -1,6 +1,8 @@
 namespace Cpctl.Recovery.Bundles;
 
-/// <summary>Describes who created a bundle, so that users can compare its pin with the one they noted.</summary>
+/// <summary>
+/// Describes which CA signed a backup bundle, so that users can compare the CA's pin (fingerprint) with the one they noted.
+/// </summary>
 public static class OriginText
 {
     public static string Of(BundleOrigin origin) =>

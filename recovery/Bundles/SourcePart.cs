@@ -2,7 +2,7 @@ using Cpctl.Etcd.Database;
 
 namespace Cpctl.Recovery.Bundles;
 
-/// <summary>A byte range of another source.</summary>
+/// <summary>Exposes a byte range of a random-access byte source, such as one file in an archive, as a source of its own.</summary>
 internal sealed class SourcePart(IByteSource whole, long start, long length) : IByteSource
 {
     public long Length => length;

@@ -22,7 +22,7 @@ internal sealed class BackupMaker(NodePaths paths, TimeProvider time, string cpc
 {
     private const string RetryRemedy = "Check the members with `cpctl etcd status`, then run the same command again.";
 
-    /// <summary>The file system of a directory; replaced by tests.</summary>
+    /// <summary>Measures the free space of the file system that holds a directory; replaced by tests.</summary>
     internal Func<string, FileSystemSpace> SpaceOf { get; init; } = FileSystemSpace.Of;
 
     /// <exception cref="CpctlException">
@@ -84,7 +84,9 @@ internal sealed class BackupMaker(NodePaths paths, TimeProvider time, string cpc
             throw new CpctlException(ExitCode.Refused, "there is not enough space for a backup", missing, BackupDiskSpace.Remedy);
     }
 
-    /// <summary>Hashes the snapshot as it arrives, so that later corruption on this disk can't get into the bundle unnoticed.</summary>
+    /// <summary>
+    /// Downloads the etcd snapshot and hashes it as it arrives, so that later corruption on this disk can't get into the backup unnoticed.
+    /// </summary>
     private async Task<SnapshotDigest> FetchAsync(BackupRequest request, string snapshot, CancellationToken cancellationToken)
     {
         var options = new FileStreamOptions

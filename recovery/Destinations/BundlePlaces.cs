@@ -4,7 +4,7 @@ using Cpctl.Api.Kubernetes;
 
 namespace Cpctl.Recovery.Destinations;
 
-/// <summary>Opens a bundle location as a user writes it: a directory, or s3://BUCKET[/PREFIX].</summary>
+/// <summary>Opens a location of backups as a user writes it: a directory, or s3://BUCKET[/PREFIX].</summary>
 public sealed class BundlePlaces(BackupAccess access)
 {
     private const string Scheme = "s3://";
@@ -79,7 +79,7 @@ public sealed class BundlePlaces(BackupAccess access)
         );
     }
 
-    /// <summary>The ControlPlane of the cluster, which says in spec.backup where bundles go.</summary>
+    /// <summary>Fetches the cluster's ControlPlane, whose spec.backup says where backups are stored.</summary>
     public async Task<ControlPlane> ConfiguredAsync(CancellationToken cancellationToken)
     {
         using var client = access.Connect();

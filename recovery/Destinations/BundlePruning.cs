@@ -8,7 +8,7 @@ namespace Cpctl.Recovery.Destinations;
 /// <param name="tell">Receives the name of each expired bundle and the outcome of its deletion.</param>
 public sealed class BundlePruning(BackupAccess access, Func<string, Deletion, Task> tell)
 {
-    /// <summary>The advice shown for <see cref="Deletion.Hidden"/>.</summary>
+    /// <summary>The advice shown when a versioned bucket keeps the content of deleted backups (<see cref="Deletion.Hidden"/>).</summary>
     public const string HiddenRemedy =
         "Grant s3:ListBucketVersions and s3:DeleteObjectVersion, or let a lifecycle rule of the bucket expire noncurrent versions.";
 

@@ -21,7 +21,7 @@ public sealed class BundleStore(IBackupDestination destination) : IDisposable
     /// <exception cref="IOException">The destination can't be read.</exception>
     public Task<bool> HasAsync(string name, CancellationToken cancellationToken) => destination.HasAsync(name, cancellationToken);
 
-    /// <summary>Lists bundles newest first. Bundles without a record come last, ordered by name.</summary>
+    /// <summary>Lists the stored backups, newest first. Those without a metadata file come last, ordered by name.</summary>
     /// <exception cref="IOException">The destination can't be read.</exception>
     public async Task<IReadOnlyList<StoredBundle>> ListAsync(CancellationToken cancellationToken)
     {
@@ -45,7 +45,7 @@ public sealed class BundleStore(IBackupDestination destination) : IDisposable
         ];
     }
 
-    /// <summary>Stores a finished bundle, reads it back, and only then writes its record.</summary>
+    /// <summary>Stores a finished backup bundle, reads it back, and only then writes its metadata file.</summary>
     /// <param name="file">The local bundle file.</param>
     /// <param name="name">The name at the destination.</param>
     /// <param name="signers">Sign the record.</param>
@@ -94,7 +94,7 @@ public sealed class BundleStore(IBackupDestination destination) : IDisposable
         return record;
     }
 
-    /// <summary>Copies a bundle with its record and compares what arrived.</summary>
+    /// <summary>Copies a backup bundle and its metadata file to another store, and verifies the copy.</summary>
     /// <exception cref="IOException">It can't be read or written.</exception>
     /// <exception cref="BundleException">The bundle does not match its record; nothing was stored at the target.</exception>
     public async Task CopyToAsync(StoredBundle bundle, BundleStore target, CancellationToken cancellationToken)
@@ -121,7 +121,10 @@ public sealed class BundleStore(IBackupDestination destination) : IDisposable
         }
     }
 
-    /// <summary>Removes the bundle first, so that one that must stay keeps its record. A record without a bundle is never listed.</summary>
+    /// <summary>
+    /// Deletes a backup bundle and then its metadata file, so that a bundle under Object Lock keeps its metadata. A metadata file without a
+    /// bundle is never listed.
+    /// </summary>
     public async Task<Deletion> RemoveAsync(StoredBundle bundle, CancellationToken cancellationToken)
     {
         var outcome = await destination.DeleteAsync(bundle.Name, cancellationToken);

@@ -13,7 +13,10 @@ internal static class ConfiguredDestination
     private const string AccessKey = "accessKeyID";
     private const string SecretKey = "secretAccessKey";
 
-    /// <summary>Credentials are read on every call and never cached, so a changed Secret takes effect on the next use.</summary>
+    /// <summary>
+    /// Opens the backup directory or bucket. Credentials are read on every call and never cached, so a changed Secret takes effect on the
+    /// next use.
+    /// </summary>
     /// <exception cref="InvalidDataException">The spec has no destination.</exception>
     /// <exception cref="CpctlException">Bad input (2): the credentials are missing or incomplete.</exception>
     public static async Task<IBackupDestination> OpenAsync(

@@ -2,7 +2,7 @@ using Cpctl.Api.Node;
 
 namespace Cpctl.Recovery.Destinations;
 
-/// <summary>A local directory, created with mode 0700 on the first write.</summary>
+/// <summary>A backup destination that is a local directory, created with mode 0700 on the first write.</summary>
 internal sealed class DirectoryDestination(string directory) : IBackupDestination
 {
     public string Location { get; } = Path.GetFullPath(directory);

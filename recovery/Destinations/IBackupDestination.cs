@@ -3,7 +3,7 @@ namespace Cpctl.Recovery.Destinations;
 /// <summary>A flat store of named files that holds backup bundles and their metadata files.</summary>
 public interface IBackupDestination : IDisposable
 {
-    /// <summary>The location as a user would write it.</summary>
+    /// <summary>The destination's directory path or s3:// URL, for messages.</summary>
     string Location { get; }
 
     /// <summary>The local or mounted directory that holds the files; null for a remote destination.</summary>
@@ -12,10 +12,10 @@ public interface IBackupDestination : IDisposable
     /// <exception cref="IOException">The destination is missing or inaccessible. The other methods fail the same way.</exception>
     Task<IReadOnlyList<StoredFile>> ListAsync(CancellationToken cancellationToken);
 
-    /// <summary>Whether a file of that name is there.</summary>
+    /// <summary>Whether the destination has a file of that name.</summary>
     Task<bool> HasAsync(string name, CancellationToken cancellationToken);
 
-    /// <summary>Content of a small file.</summary>
+    /// <summary>Reads a small file of the destination into memory.</summary>
     Task<byte[]> ReadAsync(string name, CancellationToken cancellationToken);
 
     /// <summary>Opens a file of any size for sequential reading.</summary>
@@ -28,16 +28,16 @@ public interface IBackupDestination : IDisposable
     Task<Deletion> DeleteAsync(string name, CancellationToken cancellationToken);
 }
 
-/// <summary>What became of a file that was to be deleted.</summary>
+/// <summary>The outcome of deleting a file at a backup destination.</summary>
 public enum Deletion
 {
-    /// <summary>It is gone, and its space is free.</summary>
+    /// <summary>The file is deleted, and its space is free.</summary>
     Done,
 
-    /// <summary>It is no longer listed, but a versioned bucket keeps its content.</summary>
+    /// <summary>The file is no longer listed, but a versioned bucket keeps its content.</summary>
     Hidden,
 
-    /// <summary>It stays as it is, because Object Lock protects it.</summary>
+    /// <summary>The file was not deleted, because S3 Object Lock protects it.</summary>
     Locked,
 }
 

@@ -1,6 +1,6 @@
 namespace Cpctl.Recovery.Destinations;
 
-/// <summary>Passes all bytes to an observer, before they are written or after they are read.</summary>
+/// <summary>A stream wrapper that passes all bytes to a callback, before they are written or after they are read.</summary>
 /// <param name="inner">The underlying stream. The caller keeps ownership.</param>
 /// <param name="observe">An exception from the observer aborts the transfer.</param>
 internal sealed class ObservedStream(Stream inner, Action<ReadOnlySpan<byte>> observe) : Stream

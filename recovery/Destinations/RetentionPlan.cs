@@ -15,9 +15,9 @@ internal static class RetentionPlan
     private static readonly TimeSpan Tolerance = TimeSpan.FromMinutes(1);
 
     /// <summary>
-    /// Keeps a verified bundle while a rule selects it and the size limit allows it, and always keeps the newest. A bundle dated in the
-    /// future displaces no other, and only the size limit removes it. An unverified bundle counts for no rule, but stays until a newer
-    /// verified one exists, because it may be the only backup.
+    /// Selects the backups to delete. A verified backup stays while a retention rule selects it and the size limit allows it, and the
+    /// newest always stays. One dated in the future displaces no other, and only the size limit removes it. An unverified backup counts for
+    /// no rule, but stays until a newer verified one exists, because it may be the only one.
     /// </summary>
     /// <param name="bundles">All bundles of one etcd cluster.</param>
     /// <returns>The bundles to remove, oldest first.</returns>
@@ -46,9 +46,9 @@ internal static class RetentionPlan
     }
 
     /// <summary>
-    /// Applies retention where anyone who can write to the destination may have added records. Only a bundle signed by the cluster CA can
-    /// displace a signed one. Other records predate signing or a CA rotation, or are forged; the rules apply to them up to the revision of
-    /// the oldest signed bundle. One that claims a newer revision was not made by this cluster: it displaces nothing and is kept for an
+    /// Selects the backups to delete at a destination where others may have forged metadata files. Only a backup signed by the cluster CA
+    /// can displace a signed one. The rest predate signing or a CA rotation, or are forged; the rules apply to them up to the etcd revision
+    /// of the oldest signed backup. One that claims a newer revision was not made by this cluster: it displaces nothing and is kept for an
     /// administrator to examine.
     /// </summary>
     /// <param name="bundles">All bundles of one etcd cluster.</param>

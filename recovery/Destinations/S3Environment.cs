@@ -9,7 +9,7 @@ using Cpctl.Recovery.Destinations.S3;
 
 namespace Cpctl.Recovery.Destinations;
 
-/// <summary>Opens a store with the variables, files and roles that AWS' own tools use.</summary>
+/// <summary>Opens an S3 store with the environment variables, configuration files and roles that AWS' own tools use.</summary>
 internal static partial class S3Environment
 {
     public const string Endpoint = "AWS_ENDPOINT_URL";
@@ -22,7 +22,7 @@ internal static partial class S3Environment
 
     public static bool HasAccessKey => Variable(AccessKeyId) is not null;
 
-    /// <summary>Whether a variable says which store is meant.</summary>
+    /// <summary>Whether an AWS environment variable selects the S3 store to use.</summary>
     public static bool NamesStore => StoreVariables.Any(name => Variable(name) is not null);
 
     /// <summary>Matches the SDK's quotation of a credentials file line that it can't parse. The line may be a secret.</summary>

@@ -26,7 +26,7 @@ internal sealed class Drill(NodePaths paths, NodeIdentity node, ICri cri, TimePr
     private readonly DrillFiles _files = new(paths);
     private readonly DrillPods _pods = new(paths, cri, time);
 
-    /// <summary>Restores a bundle that is open.</summary>
+    /// <summary>Test-restores a backup bundle that is already open.</summary>
     /// <param name="bundle">A verified bundle.</param>
     /// <param name="say">Receives progress messages.</param>
     /// <exception cref="CpctlException">
@@ -35,7 +35,7 @@ internal sealed class Drill(NodePaths paths, NodeIdentity node, ICri cri, TimePr
     public Task<DrillReport> RunAsync(OpenedBundle bundle, Action<string> say, CancellationToken cancellationToken) =>
         WithinAsync(bundle.Snapshot.Length, ports => RunAsync(bundle, ports, say, cancellationToken), cancellationToken);
 
-    /// <summary>Fetches a bundle from its destination and restores it.</summary>
+    /// <summary>Fetches a backup bundle from its destination and test-restores it.</summary>
     /// <param name="fileKey">The file key from the bundle's creation; this node has no recipient's private key.</param>
     /// <param name="say">Receives progress messages.</param>
     /// <exception cref="CpctlException">As <see cref="RunAsync(OpenedBundle, Action{string}, CancellationToken)"/>.</exception>
@@ -57,7 +57,7 @@ internal sealed class Drill(NodePaths paths, NodeIdentity node, ICri cri, TimePr
             cancellationToken
         );
 
-    /// <summary>Removes the leftovers of a killed drill. A running drill is left alone.</summary>
+    /// <summary>Removes the pods and files that a killed test restore left behind. A running test restore is left alone.</summary>
     /// <returns>Whether anything was removed.</returns>
     /// <exception cref="CpctlException">Failed (1): a container does not stop.</exception>
     /// <exception cref="CriException">The container runtime does not answer.</exception>

@@ -16,6 +16,6 @@ internal sealed class DrillFiles(NodePaths paths)
     /// <summary>The directory for a bundle fetched from its destination.</summary>
     public string Fetched => Path.Combine(paths.DrillDirectory, "fetched");
 
-    /// <summary>A path as the node sees it.</summary>
+    /// <summary>Converts a path as this process sees it to the path on the host.</summary>
     public string OnNode(string path) => paths.OnNode(path);
 }

@@ -49,7 +49,7 @@ internal sealed class DrillPods(NodePaths paths, ICri cri, TimeProvider time)
         }
     }
 
-    /// <summary>Removes all manifests and containers of a drill, the API server's first because it depends on etcd.</summary>
+    /// <summary>Removes all manifests and containers of a test restore, the API server's first because it depends on etcd.</summary>
     /// <exception cref="CpctlException">Failed (1): a container does not stop.</exception>
     public async Task ClearAsync(CancellationToken cancellationToken)
     {

@@ -111,7 +111,7 @@ internal sealed class DrillRun(
         return expected;
     }
 
-    /// <summary>Fills in a manifest for the drill's simulated node.</summary>
+    /// <summary>Renders a component's static pod manifest with the address and ports of the test restore.</summary>
     private string Manifest(RevisionContent content, string component) =>
         NodePlaceholders
             .Fill(

@@ -4,7 +4,7 @@ using Cpctl.Pki.Signers;
 
 namespace Cpctl.Recovery.Drills;
 
-/// <summary>A Secret as stored in a bundle's snapshot.</summary>
+/// <summary>A Secret as stored in a backup's etcd snapshot, which a test restore must be able to read.</summary>
 /// <param name="Revision">The revision of its last write, which is its resource version in the API.</param>
 /// <param name="EncryptedBy">The value's encryption prefix, including the key name; null if it is not encrypted.</param>
 internal sealed record DrilledSecret(string Namespace, string Name, long Revision, string? EncryptedBy)

@@ -4,7 +4,7 @@ using Cpctl.Recovery.Quorum;
 namespace Cpctl.Recovery.InPlace;
 
 /// <summary>
-/// Checks that the restored etcd data has been built. Until then nothing may be stopped and the current data may not be moved.
+/// Checks that an in-place restore has built its new etcd data. Until then nothing may be stopped and the current data may not be moved.
 /// </summary>
 internal static class BuiltData
 {

@@ -40,7 +40,9 @@ internal sealed class InPlaceAbort(RecoveryWork recovery)
         );
     }
 
-    /// <summary>Undoes a swap that was interrupted between its renames, by moving the previous data back.</summary>
+    /// <summary>
+    /// Moves the node's previous etcd data directory back, if the restore was interrupted while it replaced that directory.
+    /// </summary>
     private void PutBack()
     {
         var (directory, leaving) = (recovery.Paths.EtcdDataDirectory, recovery.Files.Leaving);

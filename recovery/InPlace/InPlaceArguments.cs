@@ -8,10 +8,10 @@ namespace Cpctl.Recovery.InPlace;
 /// <param name="Abort">Aborts an unfinished restore.</param>
 public sealed record InPlaceArguments(string? File, IReadOnlyList<string> Identities, bool Yes, bool DryRun, bool Abort)
 {
-    /// <summary>Also accepts a bundle from this CA, which the cluster used before a rotation.</summary>
+    /// <summary>The pin (fingerprint) of another CA whose backups are accepted: one that the cluster used before a rotation.</summary>
     public AuthorityPin? AuthorityPin { get; init; }
 
-    /// <summary>The user vouches for an unsigned bundle of an earlier release.</summary>
+    /// <summary>Whether the user accepts an unsigned backup of an earlier release.</summary>
     public bool AllowUnsigned { get; init; }
 }
 

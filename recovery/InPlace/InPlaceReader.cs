@@ -17,7 +17,9 @@ namespace Cpctl.Recovery.InPlace;
 /// <summary>Reads the state of the running cluster and the backup; changes nothing.</summary>
 internal sealed class InPlaceReader(NodeServices services, NodeEtcdAccess etcd, NodeIdentity node)
 {
-    /// <summary>Space needed beyond the new data, for etcd's writes in the meantime and its WAL.</summary>
+    /// <summary>
+    /// The disk space that an in-place restore needs beyond the new etcd data, for etcd's writes in the meantime and its WAL.
+    /// </summary>
     private const long Reserve = 512L * 1024 * 1024;
 
     /// <exception cref="CpctlException">Failed (1): this node lacks its signers.</exception>

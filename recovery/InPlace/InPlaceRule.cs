@@ -8,7 +8,10 @@ namespace Cpctl.Recovery.InPlace;
 /// <summary>Decides whether a running cluster may be restored to a backup. Pure.</summary>
 internal static class InPlaceRule
 {
-    /// <summary>Space for journals, records, the retained objects, and the manifests and identities that are moved aside.</summary>
+    /// <summary>
+    /// The disk space that an in-place restore needs for its journals and progress files, the Kubernetes objects that it keeps, and the
+    /// manifests and member identities that it moves aside.
+    /// </summary>
     public const long StateNeeded = 64L << 20;
 
     /// <returns>Null if the restore may proceed.</returns>

@@ -23,7 +23,7 @@ internal sealed record InPlaceSituation
     /// <summary>Whether this node's member is a healthy voter.</summary>
     public required bool IsVoter { get; init; }
 
-    /// <summary>Names of the other voters.</summary>
+    /// <summary>The names of the other voting etcd members.</summary>
     public required IReadOnlyList<string> Others { get; init; }
 
     public required BundleManifest Manifest { get; init; }
@@ -38,10 +38,10 @@ internal sealed record InPlaceSituation
     /// <summary>Describes a required KMS plugin that does not respond on this node; null if all respond.</summary>
     public string? MissingKms { get; init; }
 
-    /// <summary>Bytes needed to build the new data beside the old.</summary>
+    /// <summary>The bytes needed to build the restored etcd data beside the current data.</summary>
     public required long Needed { get; init; }
 
-    /// <summary>Bytes that are free on the data's file system.</summary>
+    /// <summary>The free bytes on the file system of etcd's data directory.</summary>
     public required long Free { get; init; }
 
     /// <summary>Bytes that are free on the file system of cpctl's state, which holds the restore's progress and archived files.</summary>

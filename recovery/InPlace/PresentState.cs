@@ -9,8 +9,8 @@ using Cpctl.Recovery.Restore;
 namespace Cpctl.Recovery.InPlace;
 
 /// <summary>
-/// The keys that an in-place restore retains. They are read after all writers have stopped, and written to the new etcd before any reader
-/// starts.
+/// The current values of the etcd keys that an in-place restore does not roll back. They are read after all writers have stopped, and
+/// written to the new etcd before any reader starts.
 /// </summary>
 /// <param name="Revision">The etcd revision at which the keys were read.</param>
 internal sealed record PresentState(long Revision, IReadOnlyDictionary<string, byte[]> Values)

@@ -10,8 +10,8 @@ namespace Cpctl.Recovery.InPlace;
 internal static class RetainedKeys
 {
     /// <summary>
-    /// The retained key prefixes, in write order. Nodes come first so that no reader finds one missing. The ControlPlane is handled
-    /// separately: only its spec is restored.
+    /// The etcd key prefixes that an in-place restore does not roll back, in write order. Nodes come first so that no reader finds one
+    /// missing. The ControlPlane is handled separately: only its spec is restored.
     /// </summary>
     public static IReadOnlyList<string> Folders { get; } =
     [

@@ -63,7 +63,10 @@ internal static class ReturnedControlPlane
 
     private static readonly string[] Running = ["version", "controlPlaneEndpoint", "images", "imageRepository", "updates"];
 
-    /// <summary>The source decides the kubelets' version: without it, nodes would return to whatever package their machines have.</summary>
+    /// <summary>
+    /// Copies the running cluster's spec.kubelet.source into the restored spec. That field decides the kubelets' version: without it, nodes
+    /// would return to whatever package their machines have.
+    /// </summary>
     private static void KeepKubeletSource(JsonObject running, JsonObject spec)
     {
         if (running["kubelet"]?["source"] is { } source)

@@ -3,10 +3,12 @@ using Cpctl.Recovery.Quorum;
 
 namespace Cpctl.Recovery.InPlace;
 
-/// <summary>Detects which cluster's data is in the node's data directory.</summary>
+/// <summary>
+/// Detects whether the node's etcd data directory holds the restored data or still the data from before an in-place restore.
+/// </summary>
 internal static class SwappedData
 {
-    /// <summary>Whether the new cluster's data has been swapped in.</summary>
+    /// <summary>Whether the restored etcd data has replaced the node's previous data.</summary>
     public static bool IsInPlace(RecoveryWork recovery) =>
         LogMetadata.TryRead(recovery.Paths.EtcdDataDirectory)?.ClusterId == recovery.Member.ClusterId;
 }

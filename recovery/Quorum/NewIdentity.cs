@@ -5,8 +5,8 @@ using Cpctl.Etcd.Launch;
 namespace Cpctl.Recovery.Quorum;
 
 /// <summary>
-/// Records that the node's member belongs to the new cluster. membership.json is written last; from then on the launcher accepts only the
-/// new data.
+/// Records on disk that the node's etcd member belongs to the recovered or restored cluster. membership.json is written last; from then on
+/// cpctl starts etcd only with the new data.
 /// </summary>
 internal sealed class NewIdentity(RecoveryWork recovery)
 {

@@ -4,7 +4,9 @@ using Cpctl.Etcd.Observation;
 
 namespace Cpctl.Recovery.Quorum;
 
-/// <summary>What a node observed in its own data and at every known address, and the conclusions from it. Pure.</summary>
+/// <summary>
+/// The inputs of a quorum recovery's decision: what this node found in its own etcd data and at the other members' addresses. Pure.
+/// </summary>
 /// <param name="Own">The member and cluster ids of the node's data.</param>
 /// <param name="Log">The end of the node's WAL.</param>
 /// <param name="Stored">The member list in the node's database; null if it can't be read.</param>
@@ -20,8 +22,8 @@ internal sealed record QuorumFacts(
     public IReadOnlyCollection<string> OwnHosts { get; init; } = [];
 
     /// <summary>
-    /// Other evidence that a cluster serves: its endpoint responds, or a restored or recovered cluster has replaced it. Null if there is
-    /// none.
+    /// Evidence, apart from etcd's members, that the cluster still serves: its API endpoint responds, or a restored or recovered cluster
+    /// has replaced it. Null if there is none.
     /// </summary>
     public string? Serving { get; init; }
 

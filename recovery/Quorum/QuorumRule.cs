@@ -32,7 +32,7 @@ internal static class QuorumRule
         );
     }
 
-    /// <summary>Explains why hosts that could not be queried count as present.</summary>
+    /// <summary>Formats, for a refusal's message, the hosts that accept connections but can't be identified as etcd members.</summary>
     private static string Problems(QuorumSituation situation)
     {
         var unasked = situation

@@ -16,10 +16,12 @@ internal sealed record QuorumSituation(IReadOnlyList<VoterObservation> Voters, s
     public IReadOnlyList<string> Absent =>
         [.. Voters.Where(voter => !voter.IsPresent).Select(voter => voter.Name).Order(StringComparer.Ordinal)];
 
-    /// <summary>The present voters, including this node, and the unknown hosts.</summary>
+    /// <summary>
+    /// The names of the etcd voters that may still run, including this node, and the addresses of unknown hosts that may be voters.
+    /// </summary>
     public IReadOnlyList<string> Present => [.. Voters.Where(voter => voter.IsPresent).Select(voter => voter.Name), .. UnknownHosts];
 
-    /// <summary>The other voters that are present, whether or not they can be queried.</summary>
+    /// <summary>The other etcd voters that may still run, whether or not they can be queried.</summary>
     public IReadOnlyList<VoterObservation> OtherSurvivors => [.. Voters.Where(voter => voter is { IsThisNode: false, IsPresent: true })];
 
     public IReadOnlyList<VoterObservation> Others => [.. Voters.Where(voter => !voter.IsThisNode)];
@@ -47,7 +49,7 @@ internal sealed record QuorumSituation(IReadOnlyList<VoterObservation> Voters, s
 /// <param name="Revision">Its key-value revision; null if it does not respond.</param>
 internal sealed record VoterObservation(string Name, bool IsThisNode, bool Answers, ulong? Committed = null, long? Revision = null)
 {
-    /// <summary>Its current Raft term; null if it does not respond.</summary>
+    /// <summary>The voter's current Raft term; null if it does not respond.</summary>
     public ulong? Term { get; init; }
 
     /// <summary>

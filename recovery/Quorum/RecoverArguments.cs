@@ -16,7 +16,7 @@ public sealed record RecoverArguments(bool Yes, IReadOnlyList<string> AbsentAreO
         );
 }
 
-/// <summary>What the user confirmed.</summary>
+/// <summary>The user's confirmation of a quorum recovery, with the nodes that they declare to be off.</summary>
 /// <param name="IsConfirmed">True to recover, false to only report.</param>
 /// <param name="AbsentAreOff">The nodes that the user declares permanently off.</param>
 public sealed record QuorumOrder(bool IsConfirmed, IReadOnlyCollection<string> AbsentAreOff);

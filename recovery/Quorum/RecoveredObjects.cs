@@ -9,7 +9,8 @@ using Cpctl.Etcd.Restoration;
 namespace Cpctl.Recovery.Quorum;
 
 /// <summary>
-/// Edits the keys for a quorum recovery. Nearly all are kept, because the same cluster continues on one of its own nodes. Pure.
+/// Decides which etcd keys a quorum recovery changes or drops. Nearly all are kept, because the same cluster continues on one of its own
+/// nodes. Pure.
 /// </summary>
 /// <param name="member">The only member of the new etcd.</param>
 /// <param name="epoch">The epoch of the new etcd, from which the old nodes learn that they must yield.</param>

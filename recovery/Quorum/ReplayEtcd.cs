@@ -13,7 +13,7 @@ internal static class ReplayEtcd
 {
     public const string PodName = "recovery-etcd";
 
-    /// <summary>Time for etcd to flush and close its database.</summary>
+    /// <summary>The temporary etcd's termination grace period, in which it flushes and closes its database.</summary>
     private const int GraceSeconds = 30;
 
     /// <summary>
@@ -74,8 +74,8 @@ internal static class ReplayEtcd
     }
 
     /// <summary>
-    /// Whether a flag names no file, or one in the mounted folder. Flags of spec.etcd.extraArgs can name files that only the node's etcd
-    /// has mounted.
+    /// Whether the temporary etcd can use a flag: the flag names no file, or one in the mounted folder. Flags of spec.etcd.extraArgs can
+    /// name files that only the node's etcd has mounted.
     /// </summary>
     private static bool IsMounted(string argument, string folder) =>
         argument.Split('=', 2) is not [_, ['/', ..] path] || path.StartsWith(folder + "/", StringComparison.Ordinal);

@@ -8,7 +8,7 @@ using Cpctl.Etcd.Observation;
 
 namespace Cpctl.Recovery.Quorum;
 
-/// <summary>Reads this node's data and queries every known address; changes nothing.</summary>
+/// <summary>Gathers the facts for a quorum recovery from this node's etcd data and every known member address; changes nothing.</summary>
 internal sealed class SituationReader(NodePaths paths, NodeIdentity node, EtcdMemberPool pool, TimeProvider time)
 {
     private static readonly string[] Loopback = ["127.0.0.1", "::1", "localhost"];
@@ -41,7 +41,7 @@ internal sealed class SituationReader(NodePaths paths, NodeIdentity node, EtcdMe
         }
     }
 
-    /// <summary>Queries all addresses again during a recovery.</summary>
+    /// <summary>Queries the other etcd members' addresses again during a quorum recovery, in case they have come back.</summary>
     /// <exception cref="CpctlException">Refused (3): the others came back.</exception>
     public async Task CheckAsync(RecoveryRecord record, CancellationToken cancellationToken)
     {

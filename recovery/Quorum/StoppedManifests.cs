@@ -15,13 +15,13 @@ internal sealed class StoppedManifests(NodePaths paths, RecoveryFiles files)
     public static IReadOnlyList<string> Order { get; } =
     [ComponentNames.Agent, ComponentNames.Operator, ComponentNames.ApiServer, ComponentNames.Etcd];
 
-    /// <summary>Pods of the component whose manifests are kept aside.</summary>
+    /// <summary>The names of a component's static pods whose manifests a recovery has moved out of the kubelet's directory.</summary>
     public IReadOnlyList<string> PodsOf(string component) => Directory.Exists(files.Manifests) ? In(files.Manifests, component) : [];
 
-    /// <summary>The text of a manifest that is kept aside.</summary>
+    /// <summary>The text of a static pod manifest that a recovery has moved out of the kubelet's directory.</summary>
     public string Text(string podName) => File.ReadAllText(Path.Combine(files.Manifests, podName + ".yaml"));
 
-    /// <summary>Takes the component's manifests away from the kubelet.</summary>
+    /// <summary>Moves a component's manifests out of the kubelet's static pod directory, which stops its pods.</summary>
     /// <returns>False when there were none.</returns>
     public bool TakeAway(string component)
     {

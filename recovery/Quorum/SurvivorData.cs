@@ -3,7 +3,7 @@ using Cpctl.Api.Node;
 
 namespace Cpctl.Recovery.Quorum;
 
-/// <summary>The error for a survivor whose data is unusable.</summary>
+/// <summary>Builds the error for a quorum recovery on a node whose etcd data is unusable.</summary>
 internal static class SurvivorData
 {
     /// <summary>The error that stops a recovery because this node's etcd data is damaged; another surviving node's may be better.</summary>

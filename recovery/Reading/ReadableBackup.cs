@@ -4,7 +4,7 @@ using Cpctl.Recovery.Destinations;
 
 namespace Cpctl.Recovery.Reading;
 
-/// <summary>Distinguishes a bundle from a bare snapshot, and reports what is missing to read the file.</summary>
+/// <summary>Distinguishes a cpctl backup bundle from a plain etcd snapshot, and reports what is missing to read the file.</summary>
 internal static class ReadableBackup
 {
     /// <exception cref="CpctlException">Bad input (2): the file is unreadable or armored, or it needs a key.</exception>

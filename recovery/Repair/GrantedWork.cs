@@ -4,14 +4,20 @@ using Cpctl.Etcd.Membership;
 
 namespace Cpctl.Recovery.Repair;
 
-/// <summary>Runs a command's work under the gate's grant, and waits for its turn first.</summary>
+/// <summary>
+/// Runs a command's work that takes an etcd member down. It first waits for the grant: the cluster-wide lock that lets one control-plane
+/// node be disrupted at a time.
+/// </summary>
 /// <param name="endpoints">Client URLs of the etcd members.</param>
 /// <param name="tell">Prints what the command waits for.</param>
 internal sealed class GrantedWork(IGateStore store, IReadOnlyCollection<string> endpoints, TimeProvider time, Func<string, Task> tell)
 {
     private static readonly TimeSpan Poll = TimeSpan.FromSeconds(1);
 
-    /// <summary>How long a command waits for its turn: longer than a holder keeps the grant with the default verifyTimeout.</summary>
+    /// <summary>
+    /// How long a command waits for the cluster-wide disruption lock: longer than another operation keeps it with the default
+    /// verifyTimeout.
+    /// </summary>
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(12);
 
     private readonly GateClient _gate = new(store, time);

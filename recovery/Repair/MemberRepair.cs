@@ -110,7 +110,10 @@ public sealed class MemberRepair(NodeServices services, Func<string, Task> tell)
         }
     }
 
-    /// <summary>Executes the step; a removal runs under the gate's grant, which is read from the members that stay.</summary>
+    /// <summary>
+    /// Executes one repair step. The removal of an etcd member runs under the cluster-wide disruption lock, which is read from the members
+    /// that stay.
+    /// </summary>
     private Task DoAsync(NodeEtcdAccess etcd, ClusterView view, RepairStep step, CancellationToken cancellationToken)
     {
         Task ExecuteAsync() => new ContentRepair(etcd.Pool).DoAsync(view, step, cancellationToken);

@@ -29,13 +29,13 @@ internal interface IRestoredCluster : IDisposable
     /// <summary>The credentials with which the cluster's nodes pulled images; null if unknown.</summary>
     CredentialsFile? RegistryCredentials { get; }
 
-    /// <summary>Formats the plan for the user.</summary>
+    /// <summary>Formats the description of what the restore will do, for the user to confirm.</summary>
     string Plan(BootstrapRequest.Resolved request);
 
     /// <summary>The files that components got from Secrets and ConfigMaps. The first pods need them before the API serves.</summary>
     IReadOnlyList<RevisionFile> SourcedFiles { get; }
 
-    /// <summary>Makes the data of the new cluster's first member.</summary>
+    /// <summary>Builds the etcd data directory of the restored cluster's first member.</summary>
     /// <param name="spec">What the new machine changes.</param>
     /// <param name="directory">etcd's --data-dir; must be absent or empty.</param>
     /// <exception cref="InvalidDataException">The backup is damaged.</exception>

@@ -4,7 +4,7 @@ using Cpctl.Bootstrap.Sequence;
 
 namespace Cpctl.Recovery.Restore;
 
-/// <summary>Starts the operator, once the objects that it reconciles are those of the restored cluster.</summary>
+/// <summary>The phase of a restore that starts the operator, once the API objects are those of the restored cluster.</summary>
 internal sealed class OperatorPhase(Installation installation) : IPhase
 {
     private const string Step = "files";

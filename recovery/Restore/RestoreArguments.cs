@@ -20,7 +20,7 @@ public sealed record RestoreArguments(
     /// <summary>The pin of the CA that the backup must come from; null leaves the check to the user who reads the plan.</summary>
     public AuthorityPin? AuthorityPin { get; init; }
 
-    /// <summary>The file with changes of the backup's spec.</summary>
+    /// <summary>The file given with --patch, which changes the ControlPlane spec from the backup.</summary>
     public string? Patch { get; init; }
 
     /// <summary>Preflight checks whose failures are reported as warnings.</summary>

@@ -33,7 +33,10 @@ internal static class RestorePatch
         return problems.Count == 0 ? spec : throw Bad([.. problems.Select(result.Locate)]);
     }
 
-    /// <summary>One line for each field that differs. Variables and files may hold passwords, so their values are left out.</summary>
+    /// <summary>
+    /// Formats one line for each field that the patch changes in the spec. Environment variables and files may hold passwords, so their
+    /// values are left out.
+    /// </summary>
     public static IEnumerable<string> Differences(ControlPlaneSpec backup, ControlPlaneSpec restored) =>
         from line in ConfigDrift.Find(Json(backup), Json(restored))
         let field = line.Split(": ", 2)[0]

@@ -78,7 +78,7 @@ internal sealed class RestoreRequest(IHost host, ICri cri, NodePaths paths, Spec
         return new BootstrapRequest.Resolved(record, IsResumed: false, AlreadyDone: null);
     }
 
-    /// <summary>Adapts the endpoint and the virtual address to this machine, unless the patch decides them.</summary>
+    /// <summary>Adapts the spec's API endpoint and virtual IP to this machine, unless --patch sets them.</summary>
     private ControlPlaneSpec OnThisMachine(ControlPlaneSpec spec, SnapshotFacts facts, NodeNaming node)
     {
         var isAddressPatched = IsPatched("virtualIP");

@@ -12,7 +12,7 @@ using Cpctl.StaticPods.Rendering;
 
 namespace Cpctl.Recovery.Restore;
 
-/// <summary>Edits the old cluster's keys for a restore on a new machine. Pure.</summary>
+/// <summary>Decides which etcd keys of the old cluster are changed or dropped in a restore on a new machine. Pure.</summary>
 /// <param name="spec">The parts of the spec that change on the new machine.</param>
 internal sealed class RestoredObjects(SnapshotFacts facts, RestoredSpec spec)
 {
@@ -31,7 +31,8 @@ internal sealed class RestoredObjects(SnapshotFacts facts, RestoredSpec spec)
     }
 
     /// <summary>
-    /// Resets the status, whose members, nodes and conditions describe the old machines; an agent would look for etcd there.
+    /// Returns the ControlPlane for the restored cluster, with the adapted spec and a reset status. The old status describes the old
+    /// machines, where an agent would look for etcd.
     /// </summary>
     private byte[] ControlPlane(ReadOnlySpan<byte> value)
     {
@@ -94,7 +95,7 @@ internal sealed class RestoredObjects(SnapshotFacts facts, RestoredSpec spec)
         return Bytes(stored);
     }
 
-    /// <summary>Returns a ControlPlaneNode without its pending requests.</summary>
+    /// <summary>Returns a stored ControlPlaneNode without the requests in its spec, such as a restart, which must not run again.</summary>
     /// <exception cref="InvalidDataException">The value is not a JSON object.</exception>
     internal static byte[] WithoutIntents(ReadOnlySpan<byte> value)
     {

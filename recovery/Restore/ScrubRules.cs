@@ -9,7 +9,10 @@ namespace Cpctl.Recovery.Restore;
 /// </summary>
 internal static class ScrubRules
 {
-    /// <summary>Dropped prefixes: API server addresses, leases (whose holders are gone or will reacquire them), and backups.</summary>
+    /// <summary>
+    /// The etcd key prefixes that a restore drops: API server addresses, leases (whose holders are gone or will reacquire them), and
+    /// EtcdBackups.
+    /// </summary>
     private static readonly string[] Folders =
     [
         RegistryKeys.ApiServerAddresses,

@@ -16,7 +16,10 @@ namespace Cpctl.Recovery.Restore;
 /// <summary>The Secrets in a backup that the first pods need before an API serves them.</summary>
 internal static class StoredSecrets
 {
-    /// <summary>Reads a revision, which holds the files that components got from Secrets and ConfigMaps, even ones deleted since.</summary>
+    /// <summary>
+    /// Reads a static pod revision from the backup's etcd snapshot. It holds the files that components got from Secrets and ConfigMaps,
+    /// even ones deleted since.
+    /// </summary>
     /// <param name="number">The revision number.</param>
     /// <returns>Null when there is none.</returns>
     /// <exception cref="InvalidDataException">The backup or the revision is damaged, or no key decrypts it.</exception>

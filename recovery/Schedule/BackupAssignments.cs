@@ -78,7 +78,7 @@ internal sealed partial class BackupAssignments(
         }
     }
 
-    /// <summary>Persists corrected timestamps in place of those from a wrong clock.</summary>
+    /// <summary>Writes corrected timestamps into an EtcdBackup's status, in place of those from a wrong clock.</summary>
     public Task CorrectAsync(EtcdBackup seen, EtcdBackupStatus corrected, CancellationToken cancellationToken)
     {
         LogCorrected(logger, seen.Metadata.Name!, seen.Status!.StartedAt, corrected.StartedAt);
@@ -90,7 +90,10 @@ internal sealed partial class BackupAssignments(
         return PatchAsync(seen, status, cancellationToken);
     }
 
-    /// <summary>During a bootstrap, a restore or an outage no node qualifies for a while. That is no failed backup.</summary>
+    /// <summary>
+    /// Whether a backup that no node can take may still wait for one. No node qualifies for a while during a bootstrap, a restore or an
+    /// outage.
+    /// </summary>
     private bool MayWaitForNode(EtcdBackup backup)
     {
         if (_unplaced.Name != backup.Metadata.Name)
@@ -119,7 +122,9 @@ internal sealed partial class BackupAssignments(
         await PatchAsync(backup, failed, cancellationToken);
     }
 
-    /// <summary>Patches only the observed resource version, because an agent may have advanced the backup meanwhile.</summary>
+    /// <summary>
+    /// Patches an EtcdBackup's status only at the observed resource version, because an agent may have advanced it meanwhile.
+    /// </summary>
     private Task<EtcdBackup> PatchAsync(EtcdBackup backup, JsonObject status, CancellationToken cancellationToken) =>
         BackupStatusPatch.WriteAsync(client, backup.Metadata.Name!, status, backup.Metadata.ResourceVersion, cancellationToken);
 

@@ -18,7 +18,7 @@ public sealed class BackupController : ControlPlaneController
 
     private static readonly TimeSpan Debounce = TimeSpan.FromMilliseconds(250);
 
-    /// <summary>The poll interval while a backup is open, because an agent that goes silent causes no watch event.</summary>
+    /// <summary>The poll interval while a backup is waiting or running. An agent that goes silent causes no watch event.</summary>
     internal static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(20);
 
     private readonly IKubernetesClient _client;

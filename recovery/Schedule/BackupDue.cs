@@ -10,8 +10,8 @@ internal static class BackupDue
     private static readonly TimeSpan LongestRetry = TimeSpan.FromMinutes(30);
 
     /// <summary>
-    /// One backup makes up for any number of missed schedule times, and the first backup is due at once. A failed attempt is retried with
-    /// backoff until it succeeds; the next schedule time cuts the backoff short.
+    /// Computes when the next scheduled backup is due. One backup makes up for any number of missed schedule times, and the first is due at
+    /// once. A failed attempt is retried with backoff until it succeeds; the next schedule time cuts the backoff short.
     /// </summary>
     /// <param name="lastVerified">The start time of the newest verified backup; null if there is none.</param>
     /// <param name="failures">The number of failed attempts since then.</param>
@@ -44,7 +44,9 @@ internal static class BackupDue
     public static DateTimeOffset? StaleAt(CronSchedule schedule, DateTimeOffset lastVerified) =>
         schedule.Next(lastVerified) is { } first ? schedule.Next(first) : null;
 
-    /// <summary>When backups become stale if none exists yet, counted from the first observation.</summary>
+    /// <summary>
+    /// When the cluster's backups count as stale if it has no backup yet, counted from when the operator first saw the schedule.
+    /// </summary>
     /// <param name="before">The previously reported time. It is capped at the one computed now, in case that clock was ahead.</param>
     public static DateTimeOffset? FirstStaleAt(CronSchedule schedule, DateTimeOffset? before, DateTimeOffset now) =>
         StaleAt(schedule, now) is var found && before < found ? before : found;

@@ -50,7 +50,7 @@ internal static class BackupReport
         };
     }
 
-    /// <summary>Builds the merge patch, in which an absent field must be written as null.</summary>
+    /// <summary>Builds the merge patch for ControlPlane.status.backup, in which an absent field must be written as null.</summary>
     public static JsonNode? Patch(BackupStatus? status)
     {
         if (status is null)

@@ -9,7 +9,7 @@ namespace Cpctl.Recovery.Schedule;
 /// <summary>Reports the state of backups in the ControlPlane's status and in Events.</summary>
 internal sealed class BackupReporter(IKubernetesClient client, EventRecorder recorder)
 {
-    /// <summary>Writes the summary if it has changed, and records Events for what is new.</summary>
+    /// <summary>Writes ControlPlane.status.backup if it has changed, and records Events for the changes.</summary>
     public async Task ReportAsync(ControlPlane controlPlane, BackupStatus? status, CancellationToken cancellationToken)
     {
         var (before, patch) = (controlPlane.Status?.Backup, BackupReport.Patch(status));

@@ -20,15 +20,15 @@ internal sealed class DrillHistory
         _withoutBackup = [.. backups.Where(backup => backup.Spec.Drill && backup.Status is { Phase: BackupPhases.Failed, Drill: null })];
     }
 
-    /// <summary>The newest passed drill, even if retention has since removed its bundle.</summary>
+    /// <summary>The newest backup whose test restore passed, even if retention has since deleted its file.</summary>
     public EtcdBackup? LastPassed => _newestFirst.FirstOrDefault(backup => backup.Status!.Drill!.Passed);
 
-    /// <summary>The failed drills since the last passed one, newest first.</summary>
+    /// <summary>The backups whose test restore failed since the last one that passed, newest first.</summary>
     public IReadOnlyList<EtcdBackup> Failed => [.. _newestFirst.TakeWhile(backup => !backup.Status!.Drill!.Passed)];
 
     /// <summary>
-    /// The end times of unsuccessful attempts since the last passed drill, newest first: failed drills, and failed backups that were to be
-    /// drilled.
+    /// The end times of unsuccessful attempts since the last passed test restore, newest first: failed test restores, and failed backups
+    /// that were to be test-restored.
     /// </summary>
     public IReadOnlyList<DateTimeOffset> Attempts =>
         [
@@ -40,8 +40,8 @@ internal sealed class DrillHistory
         ];
 
     /// <summary>
-    /// When the next drill is due. A failed drill, scheduled or manual, is retried with the backoff of backups and does not wait for the
-    /// next schedule time.
+    /// When the next test restore is due. A failed one, scheduled or manual, is retried with the backoff of backups and does not wait for
+    /// the next schedule time.
     /// </summary>
     public BackupTiming Timing(CronSchedule schedule, DateTimeOffset now)
     {

@@ -8,7 +8,10 @@ namespace Cpctl.Recovery.Status;
 /// <summary>Records the result of a manual test restore in the backup's EtcdBackup.</summary>
 internal static class DrilledBundle
 {
-    /// <summary>Records the result in the EtcdBackup with the file's SHA-256, from which status, conditions and metrics derive.</summary>
+    /// <summary>
+    /// Records a test restore's result in the EtcdBackup that has the backup file's SHA-256. Status, conditions and metrics derive from
+    /// that object.
+    /// </summary>
     /// <param name="file">The bundle.</param>
     /// <param name="node">Where the drill ran.</param>
     /// <param name="passed">Whether the restored data is what the bundle says.</param>

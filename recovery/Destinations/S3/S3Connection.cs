@@ -46,7 +46,7 @@ internal sealed class S3Connection : IDisposable
 
     public S3Location Location { get; }
 
-    /// <summary>Runs one call, with retries for transient failures.</summary>
+    /// <summary>Runs one S3 request, with retries for transient failures.</summary>
     /// <param name="purpose">Describes the call in error messages, such as "store b.tar".</param>
     /// <exception cref="S3Exception">The call failed permanently, or the retries ran out.</exception>
     public async Task<T> CallAsync<T>(

@@ -6,7 +6,7 @@ namespace Cpctl.Recovery.Destinations.S3;
 /// <summary>A folder of a bucket, at any store that speaks S3.</summary>
 internal sealed class S3Destination : IBackupDestination
 {
-    /// <summary>Enough retries to wait about a minute for a store that restarts.</summary>
+    /// <summary>The number of retries for an S3 request: enough to wait about a minute for a store that restarts.</summary>
     private const int LongRetries = 6;
 
     private readonly S3Connection _connection;

@@ -11,7 +11,7 @@ internal sealed class S3Leftovers(S3Connection connection, TimeProvider time)
 
     private S3Location Place => connection.Location;
 
-    /// <summary>Best effort: a failure never blocks a backup, and the next upload tries again.</summary>
+    /// <summary>Aborts the abandoned multipart uploads. A failure never blocks a backup, and the next upload tries again.</summary>
     public async Task ClearAsync(CancellationToken cancellationToken)
     {
         try

@@ -30,7 +30,7 @@ internal sealed class S3ObjectStream(S3Connection connection, string name, TimeP
         set => throw new NotSupportedException();
     }
 
-    /// <summary>Sends the request. Calling this up front reports a missing object before the first read.</summary>
+    /// <summary>Sends the GET request for the S3 object. Calling this up front reports a missing object before the first read.</summary>
     public async Task OpenAsync(CancellationToken cancellationToken)
     {
         var request = new GetObjectRequest

@@ -5,7 +5,7 @@ using Cpctl.Recovery.Quorum;
 
 namespace Cpctl.Recovery.InPlace.Phases;
 
-/// <summary>Archives the node's etcd data and moves the prepared data into its place.</summary>
+/// <summary>The phase of an in-place restore that archives the node's etcd data and moves the restored data into its place.</summary>
 internal sealed class SwapPhase(RecoveryWork recovery, long epoch) : IPhase
 {
     public string Name => InPlacePhaseNames.Swap;

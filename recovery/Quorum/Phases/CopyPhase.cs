@@ -6,7 +6,9 @@ using Cpctl.Etcd.Restoration;
 
 namespace Cpctl.Recovery.Quorum.Phases;
 
-/// <summary>Copies the node's data and marks the copy's whole WAL as committed. The original is only read.</summary>
+/// <summary>
+/// The phase of a quorum recovery that copies the node's etcd data and marks the copy's whole WAL as committed. The original is only read.
+/// </summary>
 internal sealed class CopyPhase(RecoveryWork recovery) : IPhase
 {
     private const string Step = "log";

@@ -7,7 +7,9 @@ using Cpctl.Etcd.Launch;
 
 namespace Cpctl.Recovery.Quorum.Phases;
 
-/// <summary>Archives the node's data and puts the new cluster's in its place.</summary>
+/// <summary>
+/// The phase of a quorum recovery that archives the node's etcd data and puts the new single-member cluster's data in its place.
+/// </summary>
 /// <param name="knownEpoch">The epoch of the old cluster.</param>
 /// <param name="check">Throws if the other members are back. This is the last check before the point of no return.</param>
 internal sealed class DataPhase(RecoveryWork recovery, long knownEpoch, Func<CancellationToken, Task> check) : IPhase

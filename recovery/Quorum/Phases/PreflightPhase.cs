@@ -5,7 +5,8 @@ using Cpctl.Bootstrap.Sequence;
 namespace Cpctl.Recovery.Quorum.Phases;
 
 /// <summary>
-/// Checks the other members again, since the plan may be minutes old when it is confirmed, then records the confirmation.
+/// The first phase of a quorum recovery. It checks the other etcd members again, since the plan may be minutes old when the user confirms
+/// it, and then records the confirmation.
 /// </summary>
 /// <param name="check">Throws if the other members are back; nothing is recorded then.</param>
 internal sealed class PreflightPhase(RecoveryWork recovery, RecoveryRecord record, Func<CancellationToken, Task> check) : IPhase

@@ -7,7 +7,9 @@ using Cpctl.Etcd.Client;
 
 namespace Cpctl.Recovery.Quorum.Phases;
 
-/// <summary>Runs a temporary etcd that applies the copy's WAL to its database, then stops it.</summary>
+/// <summary>
+/// Runs a temporary etcd on the copy of the node's data, so that the whole WAL is applied to the database, then stops it.
+/// </summary>
 internal sealed class ReplayPhase(RecoveryWork recovery) : IPhase
 {
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(15);

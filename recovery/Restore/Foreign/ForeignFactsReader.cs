@@ -5,7 +5,7 @@ using Cpctl.Pki.Signers;
 
 namespace Cpctl.Recovery.Restore.Foreign;
 
-/// <summary>Gathers <see cref="ForeignFacts"/>, key by key.</summary>
+/// <summary>Gathers <see cref="ForeignFacts"/> from the etcd snapshot of a cluster that cpctl did not create, one key at a time.</summary>
 internal sealed class ForeignFactsReader(ForeignKeys places, IReadOnlyList<EncryptionKey> keys)
 {
     private readonly List<ForeignNode> _nodes = [];

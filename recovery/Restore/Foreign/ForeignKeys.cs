@@ -9,7 +9,9 @@ internal sealed class ForeignKeys(string prefix)
 {
     private readonly string _prefix = "/" + prefix.Trim('/') + "/";
 
-    /// <summary>Returns the key under the default prefix; null for a key outside the API server's prefix.</summary>
+    /// <summary>
+    /// Converts an etcd key of the old cluster to the default API server prefix; null for a key outside that cluster's prefix.
+    /// </summary>
     public string? Normal(ReadOnlySpan<byte> key)
     {
         var text = Encoding.UTF8.GetString(key);

@@ -4,7 +4,7 @@ using Cpctl.Etcd.Restoration;
 
 namespace Cpctl.Recovery.Restore.Foreign;
 
-/// <summary>Edits the keys for the restore of a cluster that cpctl did not create. Pure.</summary>
+/// <summary>Decides which etcd keys are changed or dropped in the restore of a cluster that cpctl did not create. Pure.</summary>
 internal sealed class ForeignObjects(ForeignFacts facts, ForeignKeys places, ValueDecryptor decryptor)
 {
     /// <summary>The annotation of a mirror pod.</summary>

@@ -37,7 +37,9 @@ internal static class ForeignPlanText
         );
     }
 
-    /// <summary>One line for each mode of the old etcd that is not restored.</summary>
+    /// <summary>
+    /// Formats one line for each cluster-wide state of the backup's etcd, such as enabled authentication, that is not restored.
+    /// </summary>
     internal static string LeftOut(IEnumerable<string> modes) =>
         string.Concat(modes.Select(mode => $"{Environment.NewLine}Left out: {mode} in the backup's etcd, and is not in the restored one."));
 

@@ -46,7 +46,7 @@ internal sealed class ForeignSnapshot : IRestoredCluster
                 + $"from the cluster with the CA {Signers.Cluster.Active.Pin}"
         );
 
-    /// <summary>The modes that are enabled in the old etcd and will not be in the restored one.</summary>
+    /// <summary>The cluster-wide states of the old etcd, such as enabled authentication, that the restored etcd will not have.</summary>
     public IReadOnlyList<string> Modes => _report.Database.Modes;
 
     public IReadOnlyList<MemberInfo> Members => _report.Database.Members;

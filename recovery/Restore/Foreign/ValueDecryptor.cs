@@ -2,7 +2,7 @@ using Cpctl.Pki.Signers;
 
 namespace Cpctl.Recovery.Restore.Foreign;
 
-/// <summary>Opens encrypted values with the keys that their prefixes name.</summary>
+/// <summary>Decrypts etcd values that an API server encrypted at rest, with the key that each value's prefix names.</summary>
 internal sealed class ValueDecryptor(IReadOnlyList<EncryptionKey> keys)
 {
     private readonly ILookup<string, EncryptionKey> _keys = keys.ToLookup(EncryptionConfiguration.ValuePrefix, StringComparer.Ordinal);

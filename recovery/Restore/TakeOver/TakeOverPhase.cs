@@ -16,8 +16,8 @@ using Cpctl.Pki.Sealing;
 namespace Cpctl.Recovery.Restore.TakeOver;
 
 /// <summary>
-/// Makes the old cluster yield once the restored one serves: first copies its node objects, then signals its nodes. Until the signal the
-/// old cluster keeps serving, and an interrupted restore does not harm it.
+/// The phase of a restore that moves the nodes of the still-running old cluster to the restored one: it copies their objects, then signals
+/// them. Until the signal the old cluster keeps serving, and an interrupted restore does not harm it.
 /// </summary>
 internal sealed class TakeOverPhase(Installation installation, TakenOver old, EtcdMemberPool pool) : IPhase
 {

@@ -9,8 +9,8 @@ namespace Cpctl.Recovery.Restore.TakeOver;
 internal static class TakenOverKeys
 {
     /// <summary>
-    /// The key prefixes, in write order: a ControlPlaneNode without its Node counts as removed, and an object without its owner is
-    /// garbage-collected.
+    /// The etcd key prefixes that are copied from the running cluster, in write order: a ControlPlaneNode without its Node counts as
+    /// removed, and an object without its owner is garbage-collected.
     /// </summary>
     public static IReadOnlyList<string> Folders { get; } =
     [
@@ -23,7 +23,9 @@ internal static class TakenOverKeys
         RegistryKeys.ClusterRoleBindings + "cpctl:agent:",
     ];
 
-    /// <summary>Returns the value for the restored cluster, without a node's pending requests.</summary>
+    /// <summary>
+    /// Returns the value of a copied etcd key for the restored cluster; a node loses its pending requests, such as a restart.
+    /// </summary>
     /// <exception cref="InvalidDataException">A ControlPlaneNode can't be read.</exception>
     public static byte[] Edit(string key, byte[] value) =>
         key.StartsWith(RegistryKeys.ControlPlaneNodes, StringComparison.Ordinal) ? RestoredObjects.WithoutIntents(value) : value;
