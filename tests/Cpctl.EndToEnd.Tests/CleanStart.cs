@@ -3,12 +3,14 @@ using Cpctl.EndToEnd.Tests.Upgrades;
 namespace Cpctl.EndToEnd.Tests;
 
 /// <summary>
-/// Before each class of tests: installs the cluster for the first one, and anew after a test that failed. What that test left behind must
-/// not fail those after it.
+/// A class fixture that installs the shared cluster before the first test class, and again after a failed test, so that its leftovers do
+/// not fail later tests.
 /// </summary>
 public sealed class CleanStart(SharedCluster cluster) : IAsyncLifetime
 {
-    /// <summary>A run in which more tests failed has failed: the rest is to end soon.</summary>
+    /// <summary>
+    /// The maximum number of cluster installations in a run. A run that needs more has failed anyway, and should end soon.
+    /// </summary>
     private const int MostInstallations = 3;
 
     public async ValueTask InitializeAsync()

@@ -3,7 +3,7 @@ using Cpctl.DevCluster.Nodes;
 
 namespace Cpctl.EndToEnd.Tests;
 
-/// <summary>What must be true of a control plane that has come up, or come back.</summary>
+/// <summary>Checks that a control plane is complete: Ready nodes, ready components, and all etcd members voting.</summary>
 internal static class ControlPlaneHealth
 {
     private static readonly string[] Components =
@@ -17,17 +17,13 @@ internal static class ControlPlaneHealth
     ];
     private static readonly string[] Processes = ["^/usr/bin/cpctl agent", "^/usr/bin/cpctl operator"];
 
-    /// <summary>
-    /// A container that was killed a few times is started again after five minutes at the latest: the kubelet's longest back-off.
-    /// </summary>
+    /// <summary>The timeout for a control plane to recover. It exceeds the kubelet's longest restart back-off of five minutes.</summary>
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(6);
 
     public static Task IsWholeAsync(IReadOnlyList<Node> nodes) =>
         Eventually.HoldsAsync("a whole control plane", Limit, () => ProblemAsync(nodes));
 
-    /// <summary>
-    /// What keeps the control plane from being whole at this moment; null when nothing does. Who does not answer is a problem too.
-    /// </summary>
+    /// <summary>Returns the control plane's first problem, or null if it has none. A failed request also counts as a problem.</summary>
     public static Task<string?> ProblemOrSilenceAsync(IReadOnlyList<Node> nodes) => Eventually.AskAsync(() => ProblemAsync(nodes));
 
     private static async Task<string?> ProblemAsync(IReadOnlyList<Node> nodes)
@@ -70,8 +66,8 @@ internal static class ControlPlaneHealth
     }
 
     /// <summary>
-    /// What each node says itself. A mirror pod looks ready for a while after its process was killed, and then the kubelet lets the next
-    /// one wait, for minutes; on a node that was cut off it tells what the kubelet saw before.
+    /// Checks the agent, operator and API server on the node itself. Mirror pods are not enough: they stay ready for a while after their
+    /// process is killed or their node is cut off.
     /// </summary>
     private static async Task<string?> OwnProblemAsync(Node node)
     {

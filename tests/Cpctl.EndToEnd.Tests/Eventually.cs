@@ -5,7 +5,7 @@ internal static class Eventually
 {
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(1);
 
-    /// <summary>Asks again until <paramref name="problem"/> gives null, or fails with the last problem it gave.</summary>
+    /// <summary>Polls until <paramref name="problem"/> returns null, or fails with the last problem when the time is up.</summary>
     public static async Task HoldsAsync(string what, TimeSpan limit, Func<Task<string?>> problem)
     {
         var started = TimeProvider.System.GetTimestamp();
@@ -17,12 +17,14 @@ internal static class Eventually
             if (TimeProvider.System.GetElapsedTime(started) > limit)
                 Assert.Fail($"{what}: not within {limit.TotalSeconds} s; last: {last}");
 
-            // A pause, not a period: on a busy machine, questions that follow each other at once delay what they wait for.
+            // Pause after each poll: on a busy machine, back-to-back polls delay the condition that they wait for.
             await Task.Delay(Interval, TimeProvider.System, TestContext.Current.CancellationToken);
         }
     }
 
-    /// <summary>A cluster that changes refuses connections now and then: that is an answer too, not the end of the wait.</summary>
+    /// <summary>
+    /// Runs a check, and returns a failed command or API request as its problem, because a changing cluster sometimes refuses connections.
+    /// </summary>
     public static async Task<string?> AskAsync(Func<Task<string?>> problem)
     {
         try

@@ -3,8 +3,8 @@ using Cpctl.DevCluster.Nodes;
 namespace Cpctl.EndToEnd.Tests;
 
 /// <summary>
-/// What a node knows about a test that failed: logs, journals, manifests, member list, in TEST/NODE of the folder that CPCTL_TEST_EVIDENCE
-/// names; artifacts/test/nodes when it names none.
+/// Saves a node's logs, journals, manifests and member list for diagnosing a test. They go to TEST/NODE in the folder CPCTL_TEST_EVIDENCE,
+/// by default artifacts/test/nodes.
 /// </summary>
 internal static class Evidence
 {
@@ -33,7 +33,7 @@ internal static class Evidence
         if (gathered.ExitCode != 0)
             return;
 
-        // Docker copies into a folder that is there already: what an earlier run left would hide this one's.
+        // Docker would copy into an existing folder, where an earlier run's files would hide the new ones.
         var evidence = Path.Combine(folder, "evidence");
         if (Directory.Exists(evidence))
             Directory.Delete(evidence, recursive: true);

@@ -39,7 +39,7 @@ public sealed class FreshNodes : IAsyncLifetime, ICollectionFixture<FreshNodes>
     public Installer VirtualAddressInstaller =>
         new(_cluster, Toolchain, Log.Progress) { VirtualAddress = _cluster.Settings.VirtualAddress };
 
-    /// <summary>A node on which nothing was installed; tests that share it leave it so.</summary>
+    /// <summary>Returns a shared node on which nothing is installed. Tests must leave it that way.</summary>
     public async Task<Node> BareAsync() => _bare ??= await AddAsync("bare1");
 
     public Task<Node> AddAsync(string name) =>

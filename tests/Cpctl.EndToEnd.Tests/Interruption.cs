@@ -2,7 +2,7 @@ using Cpctl.DevCluster.Nodes;
 
 namespace Cpctl.EndToEnd.Tests;
 
-/// <summary>kill -9 of a command at a moment that its journal tells; the same command is to go on from there.</summary>
+/// <summary>Kills a cpctl command when its journal reaches a given step, so that a test can check that the command resumes.</summary>
 internal static class Interruption
 {
     private const string Journals = "/var/lib/cpctl/journal";

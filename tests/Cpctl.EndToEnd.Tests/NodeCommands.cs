@@ -4,7 +4,7 @@ using Cpctl.DevCluster.Processes;
 
 namespace Cpctl.EndToEnd.Tests;
 
-/// <summary>Commands as an administrator types them on a node.</summary>
+/// <summary>Runs bash, kubectl, etcdctl and cpctl on a node, and reads objects from its API server.</summary>
 internal static class NodeCommands
 {
     /// <summary>etcdctl with this node's access to its own member; ETCDCTL_API=3 goes before it.</summary>
@@ -17,7 +17,7 @@ internal static class NodeCommands
     public static Task<string> KubectlAsync(this Node node, string arguments) =>
         node.BashAsync($"kubectl --kubeconfig /etc/kubernetes/admin.conf --request-timeout=20s {arguments}");
 
-    /// <summary>Every object of a kind in the plural; null for all namespaces.</summary>
+    /// <summary>Lists all objects of a resource, given by its plural name. A null namespace means all namespaces.</summary>
     public static Task<IReadOnlyList<JsonNode>> ListAsync(this Node node, string kind, string? ns = null, string? selector = null) =>
         node.Api.ListAsync(kind, ns, selector, TestContext.Current.CancellationToken);
 

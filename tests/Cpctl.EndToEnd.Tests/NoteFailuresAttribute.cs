@@ -4,7 +4,7 @@ using Xunit.v3;
 
 namespace Cpctl.EndToEnd.Tests;
 
-/// <summary>Notes for a collection that one of its tests failed.</summary>
+/// <summary>Records the last failed test of each collection, so that its cluster can be reinstalled.</summary>
 [AttributeUsage(AttributeTargets.Class)]
 internal sealed class NoteFailuresAttribute : BeforeAfterTestAttribute
 {

@@ -34,10 +34,12 @@ public sealed class SharedCluster : IAsyncLifetime, ICollectionFixture<SharedClu
 
     public bool IsInstalled { get; private set; }
 
-    /// <summary>Those that were begun.</summary>
+    /// <summary>The number of cluster installations that were started in this run.</summary>
     public int Installations { get; private set; }
 
-    /// <summary>For tests of upgrades alone.</summary>
+    /// <summary>
+    /// The older and newer releases for the upgrade tests. Available only if the cluster was installed in the older release.
+    /// </summary>
     public UpgradeReleases Releases =>
         _releases ?? throw new InvalidOperationException("The cluster was not installed in an older release.");
 
@@ -90,7 +92,7 @@ public sealed class SharedCluster : IAsyncLifetime, ICollectionFixture<SharedClu
     /// <summary>A node of the same network that belongs to no cluster; tests that share it leave it so.</summary>
     public async Task<Node> BareNodeAsync() => _bare ??= await AddAsync("bare1");
 
-    /// <summary>Another bare node, for one test.</summary>
+    /// <summary>Adds a node with nothing installed, for one test.</summary>
     public Task<Node> AddAsync(string name) => AddAsync(name, _isSingle ? NodeSystem.Containerd2 : NodeSystem.Debian13);
 
     public async Task<Node> AddAsync(string name, NodeSystem system)
@@ -102,7 +104,7 @@ public sealed class SharedCluster : IAsyncLifetime, ICollectionFixture<SharedClu
 
     public Task RemoveAsync(Node node) => _cluster.RemoveNodeAsync(node.Name, TestContext.Current.CancellationToken);
 
-    /// <summary>The tests after this one find the successor among the nodes.</summary>
+    /// <summary>Replaces a node in the cluster's node list, so that later tests use its replacement.</summary>
     public void Replaced(Node node, Node successor) => Nodes = [.. Nodes.Select(other => other == node ? successor : other)];
 
     /// <summary>Runs something while nobody reaches the cluster's endpoint: its load balancer is stopped.</summary>
@@ -133,7 +135,7 @@ public sealed class SharedCluster : IAsyncLifetime, ICollectionFixture<SharedClu
             added.Add(await AddAsync($"cp{added.Count + 1}", system));
         Nodes = added;
 
-        // The tests roll many revisions out, and would wait five seconds for each on each node.
+        // The tests roll out many revisions, and by default would wait five seconds for each on each node.
         await Installer.BootstrapAsync(Nodes[0], file => file["spec"]!["rollout"] = new JsonObject { ["minReadySeconds"] = 1 });
         await Installer.JoinAsync(Nodes[0], Nodes.Skip(1));
         _toolchain = _releases?.New ?? _toolchain;
@@ -146,7 +148,7 @@ public sealed class SharedCluster : IAsyncLifetime, ICollectionFixture<SharedClu
         });
     }
 
-    /// <summary>Puts an image on every node, in place of what has its name there.</summary>
+    /// <summary>Imports an image on every node, replacing any image of the same name.</summary>
     public Task ImportAsync(ImageArchive image) => _cluster.ImportAsync([image], TestContext.Current.CancellationToken);
 
     private async Task KeepEvidenceAsync(string test)

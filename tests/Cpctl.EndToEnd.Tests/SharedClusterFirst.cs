@@ -6,7 +6,7 @@ using Xunit.v3;
 
 namespace Cpctl.EndToEnd.Tests;
 
-/// <summary>Two collections run at a time: the longest one beside the others.</summary>
+/// <summary>Orders the test collections with the longest first, so that it runs in parallel with the others.</summary>
 public sealed class SharedClusterFirst : ITestCollectionOrderer
 {
     private static readonly string[] Order = [SharedCluster.Collection, FreshNodes.Collection, SingleNodeCluster.Collection];

@@ -9,7 +9,9 @@ using Cpctl.EndToEnd.Tests.Upgrades;
 
 namespace Cpctl.EndToEnd.Tests.BadInput;
 
-/// <summary>API servers with CEL rules refuse an edit that cpctl would refuse, and never a repair.</summary>
+/// <summary>
+/// API servers that support CEL reject the ControlPlane edits that cpctl would reject, but never an edit that repairs an invalid spec.
+/// </summary>
 [Collection(SingleNodeCluster.Collection)]
 [Trait("Category", "Soak")]
 [Trait("Matrix", "Representative")]

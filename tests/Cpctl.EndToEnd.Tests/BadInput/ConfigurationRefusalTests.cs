@@ -1,6 +1,6 @@
 namespace Cpctl.EndToEnd.Tests.BadInput;
 
-/// <summary>A configuration file that can't be: every problem at once, each with its place; nothing changed; exit 2.</summary>
+/// <summary>An invalid configuration file makes cpctl list every problem with its location, change nothing, and exit with code 2.</summary>
 [Collection(FreshNodes.Collection)]
 [Trait("Category", "Nodes")]
 public sealed class ConfigurationRefusalTests(FreshNodes nodes)

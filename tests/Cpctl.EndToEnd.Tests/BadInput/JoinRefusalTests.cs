@@ -2,7 +2,7 @@ using Cpctl.DevCluster.Installation;
 
 namespace Cpctl.EndToEnd.Tests.BadInput;
 
-/// <summary>A join that can't be: a clear error soon, and the node as it was.</summary>
+/// <summary>A `cpctl join` that cannot succeed fails quickly with a clear error, and leaves the node unchanged.</summary>
 [Collection(SharedCluster.Collection)]
 [Trait("Category", "Nodes")]
 public sealed class JoinRefusalTests(SharedCluster cluster)

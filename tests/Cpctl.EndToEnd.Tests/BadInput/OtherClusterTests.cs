@@ -2,7 +2,7 @@ using Cpctl.DevCluster.Installation;
 
 namespace Cpctl.EndToEnd.Tests.BadInput;
 
-/// <summary>A node belongs to one cluster: an installation over it would cut it out of the one it serves.</summary>
+/// <summary>`cpctl bootstrap` refuses to run on a node that belongs to another cluster, and changes nothing.</summary>
 [Collection(SharedCluster.Collection)]
 [Trait("Category", "Nodes")]
 public sealed class OtherClusterTests(SharedCluster cluster)

@@ -2,7 +2,7 @@ using Cpctl.EndToEnd.Tests.Machines;
 
 namespace Cpctl.EndToEnd.Tests.BadInput;
 
-/// <summary>A machine that isn't fit: everything that is wrong at once, each with its remedy; nothing changed.</summary>
+/// <summary>On an unsuitable machine, the preflight checks list every problem with its remedy, and change nothing.</summary>
 [Collection(FreshNodes.Collection)]
 [Trait("Category", "Nodes")]
 public sealed class PreflightTests(FreshNodes nodes)
@@ -75,7 +75,7 @@ public sealed class PreflightTests(FreshNodes nodes)
         );
         await PackagedKubelet.RunAsync(node, "/srv/theirs.conf");
 
-        // The oldest: a program that the kubelet starts has its name for a moment.
+        // Take the oldest process, because a program that the kubelet starts briefly has the kubelet's name.
         var before = await node.BashAsync("pgrep --oldest -x kubelet");
 
         var result = await node.CpctlAsync("bootstrap", "--config", "/etc/cpctl/cluster.yaml");

@@ -2,7 +2,7 @@ using System.Text.Json.Nodes;
 
 namespace Cpctl.EndToEnd.Tests.BadInput;
 
-/// <summary>Nonsense in the ControlPlane object is refused by the API server itself, and its message says what would be right.</summary>
+/// <summary>The API server itself rejects invalid values in the ControlPlane, with a message that says what would be valid.</summary>
 [Collection(SharedCluster.Collection)]
 [Trait("Category", "Nodes")]
 public sealed class SpecRefusalTests(SharedCluster cluster)
@@ -54,7 +54,7 @@ public sealed class SpecRefusalTests(SharedCluster cluster)
             );
 
         Assert.NotEqual(0, result.ExitCode);
-        // kubectl checks the names itself up to 1.24, and says them without their path.
+        // Up to 1.24, kubectl validates field names itself and reports them without their path.
         Assert.Matches("unknown field \"(spec\\.apiServer\\.)?eventTtl\"", result.Error);
     }
 
@@ -69,7 +69,9 @@ public sealed class SpecRefusalTests(SharedCluster cluster)
         );
     }
 
-    /// <summary>API servers publish no fields of an object that takes unknown ones, too.</summary>
+    /// <summary>
+    /// Lists the field names of a schema. It skips objects that accept unknown fields, whose fields API servers do not publish.
+    /// </summary>
     private static IEnumerable<string> Fields(JsonNode schema) =>
         (bool?)schema["x-kubernetes-preserve-unknown-fields"] == true
             ? []

@@ -4,12 +4,12 @@ using static Cpctl.EndToEnd.Tests.Certificates.RotationSteps;
 
 namespace Cpctl.EndToEnd.Tests.Certificates;
 
-/// <summary>A rotation goes on whatever is killed, and whoever joins in the middle of it.</summary>
+/// <summary>A CA rotation completes although processes are killed or a node joins in the middle of it.</summary>
 [Collection(SharedCluster.Collection)]
 [Trait("Category", "Soak")]
 public sealed class AuthorityRotationSoakTests(SharedCluster cluster)
 {
-    /// <summary>Each agent and each operator twice.</summary>
+    /// <summary>The number of kills: twice for each agent and each operator.</summary>
     private const int Kills = 12;
 
     private static readonly TimeSpan BetweenKills = TimeSpan.FromSeconds(4);

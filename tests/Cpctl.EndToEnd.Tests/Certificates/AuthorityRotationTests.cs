@@ -7,12 +7,12 @@ using static Cpctl.EndToEnd.Tests.Certificates.RotationSteps;
 
 namespace Cpctl.EndToEnd.Tests.Certificates;
 
-/// <summary>An authority is replaced on three nodes while clients work; afterwards the old one is worth nothing.</summary>
+/// <summary>A CA is rotated on three nodes under load; afterwards certificates of the old CA are rejected.</summary>
 [Collection(SharedCluster.Collection)]
 [Trait("Category", "Soak")]
 public sealed class AuthorityRotationTests(SharedCluster cluster)
 {
-    /// <summary>Clients of the API alone: whoever talks to etcd with the old authority's certificate is meant to fail.</summary>
+    /// <summary>A load without etcd clients, because their certificates from the old CA are meant to be rejected.</summary>
     private static readonly LoadOptions ApiOnly = new()
     {
         EtcdWritesPerSecond = 0,
@@ -122,7 +122,7 @@ public sealed class AuthorityRotationTests(SharedCluster cluster)
         return report;
     }
 
-    /// <summary>Each node's etcd and API server are restarted twice at most.</summary>
+    /// <summary>Asserts that clients saw only the failures allowed for two restarts of each node's etcd and API server.</summary>
     private void NobodyNoticed(LoadReport report) =>
         EtcdInstants.AreAllThatFailed(report, 2 * cluster.Nodes.Count, cutsPerWay: 2 * cluster.Nodes.Count);
 

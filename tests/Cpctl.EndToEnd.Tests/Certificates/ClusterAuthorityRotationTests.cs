@@ -6,7 +6,7 @@ using static Cpctl.EndToEnd.Tests.Certificates.RotationSteps;
 
 namespace Cpctl.EndToEnd.Tests.Certificates;
 
-/// <summary>The authority that everybody trusts is replaced on three nodes and a worker while clients work.</summary>
+/// <summary>The cluster CA is rotated on three nodes and a worker under load.</summary>
 [Collection(SharedCluster.Collection)]
 [Trait("Category", "Soak")]
 public sealed class ClusterAuthorityRotationTests(SharedCluster cluster)
@@ -14,7 +14,9 @@ public sealed class ClusterAuthorityRotationTests(SharedCluster cluster)
     private const string Bundle = $"{PkiFolder}/ca.crt";
     private const string OldCredentials = "/tmp/old.conf";
 
-    /// <summary>Volumes of pods are refreshed, and connections of clients end, by the clock.</summary>
+    /// <summary>
+    /// The timeout of the rotation, which waits fixed times for pods' volumes to be refreshed and for clients' connections to end.
+    /// </summary>
     private static readonly TimeSpan WaitLimit = TimeSpan.FromMinutes(25);
 
     private static readonly LoadOptions ApiOnly = new()
@@ -102,7 +104,7 @@ public sealed class ClusterAuthorityRotationTests(SharedCluster cluster)
         EtcdInstants.AreAllThatFailed(report, restarts: 0, cutsPerWay: 2 * cluster.Nodes.Count);
     }
 
-    /// <summary>Says each step as a person would see it.</summary>
+    /// <summary>Waits until the CA rotation is complete, and logs each of its steps.</summary>
     private static Task FollowAsync(Node first)
     {
         var seen = "";
@@ -116,7 +118,7 @@ public sealed class ClusterAuthorityRotationTests(SharedCluster cluster)
         });
     }
 
-    /// <summary>As a copy that somebody carried away, and with nothing but its certificate.</summary>
+    /// <summary>Asserts that a kubeconfig copied before the rotation is rejected, even when it skips verifying the server.</summary>
     private static async Task IsRefusedAsync(Node node)
     {
         const string Ask = "kubectl get --raw /api/v1/namespaces --request-timeout=10s";
@@ -129,7 +131,9 @@ public sealed class ClusterAuthorityRotationTests(SharedCluster cluster)
         Assert.Contains("NamespaceList", await node.BashAsync($"{Ask} --kubeconfig /etc/kubernetes/admin.conf"), StringComparison.Ordinal);
     }
 
-    /// <summary>In the ConfigMap that newer pods get, and in the file that a running one has.</summary>
+    /// <summary>
+    /// Asserts that pods trust only the given CA: in the ConfigMap kube-root-ca.crt, and in a running pod's mounted copy.
+    /// </summary>
     private async Task PodsTrustAsync(Node worker, string authority)
     {
         var map = await cluster.Nodes[0].GetAsync("configmaps", "kube-root-ca.crt", "default");

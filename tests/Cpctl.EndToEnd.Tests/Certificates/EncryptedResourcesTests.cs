@@ -14,7 +14,7 @@ public sealed class EncryptedResourcesTests(SharedCluster cluster)
 {
     private const string Name = "encrypted-resources";
 
-    /// <summary>What an API server answers for a value that none of its keys decrypts. Connections may break meanwhile.</summary>
+    /// <summary>The error text of an API server for a stored value that none of its keys decrypts.</summary>
     private const string Unreadable = "Internal error occurred";
 
     private const string Content = "plain-content-of-a-config-map";
@@ -58,7 +58,8 @@ public sealed class EncryptedResourcesTests(SharedCluster cluster)
     }
 
     /// <summary>
-    /// Changes the spec and waits for the rotation that follows. Meanwhile every node's API server is asked for the ConfigMap.
+    /// Sets the encrypted resources in the spec and waits for the resulting key rotation, while reading the ConfigMap from every API
+    /// server.
     /// </summary>
     private async Task ChangeAsync(params string[] resources)
     {

@@ -6,8 +6,8 @@ using Cpctl.DevCluster.Nodes;
 namespace Cpctl.EndToEnd.Tests.Certificates;
 
 /// <summary>
-/// All nodes, a worker among them, are off until every leaf has expired, those of kubelets too. Switched on again they come back by
-/// themselves.
+/// All nodes, including a worker, stay off until every leaf certificate has expired, the kubelets' too. They recover by themselves when
+/// switched on again.
 /// </summary>
 [Collection(FreshNodes.Collection)]
 [Trait("Category", "Soak")]
@@ -36,7 +36,7 @@ public sealed class ExpiredLeavesTests(FreshNodes fresh)
             var leaves = await LeavesAsync(nodes[0]);
             await Task.WhenAll(all.Select(node => node.StopAsync(Cancellation)));
 
-            // Renewed until the end perhaps: from now on nobody renews anything.
+            // A certificate may have been renewed just before the stop. From now on none is renewed.
             var last = Latest(leaves, TimeProvider.System.GetUtcNow());
             await Eventually.HoldsAsync("every leaf to have expired", TimeSpan.FromMinutes(4), () =>
                 Task.FromResult(TimeProvider.System.GetUtcNow() > last ? null : $"the last one expires at {last:HH:mm:ss}")
@@ -70,7 +70,10 @@ public sealed class ExpiredLeavesTests(FreshNodes fresh)
         }
     }
 
-    /// <summary>It is heard of since then, by its client certificate, and answers, by its serving one.</summary>
+    /// <summary>
+    /// Checks that the worker's kubelet has renewed its lease since the given time and serves /healthz, which proves both of its
+    /// certificates. Returns the problem, or null.
+    /// </summary>
     private static async Task<string?> KubeletProblemAsync(Node first, Node worker, DateTimeOffset since)
     {
         var heard = await first.KubectlAsync($"get lease -n kube-node-lease {worker.Name} -o jsonpath={{.spec.renewTime}}");
@@ -90,7 +93,7 @@ public sealed class ExpiredLeavesTests(FreshNodes fresh)
 
     private static DateTimeOffset NotAfter(JsonNode leaf) => DateTimeOffset.Parse((string)leaf["notAfter"]!, CultureInfo.InvariantCulture);
 
-    /// <summary>One that was made right before its node stopped lasts a whole life from then.</summary>
+    /// <summary>Returns the time by which all leaf certificates have expired, including any issued just before the nodes stopped.</summary>
     private static DateTimeOffset Latest(IReadOnlyList<JsonNode> leaves, DateTimeOffset stopped) =>
         leaves.Select(NotAfter).Append(stopped + TimeSpan.FromMinutes(2)).Max() + TimeSpan.FromSeconds(5);
 }

@@ -6,8 +6,8 @@ using static Cpctl.EndToEnd.Tests.Certificates.RotationSteps;
 namespace Cpctl.EndToEnd.Tests.Certificates;
 
 /// <summary>
-/// A KMS encrypts Secrets when the spec says so, and a local key again when it no longer does. A plugin that does not answer is named, and
-/// costs no API server.
+/// Secrets are encrypted by a KMS while the spec names one, and by a local key afterwards. The status reports an unresponsive KMS plugin,
+/// and no API server is lost to it.
 /// </summary>
 [Collection(SharedCluster.Collection)]
 [Trait("Category", "Nodes")]
@@ -16,7 +16,7 @@ public sealed class KmsEncryptionTests(SharedCluster cluster)
 {
     private const int FirstMinor = 29;
 
-    /// <summary>Every API server is replaced three times.</summary>
+    /// <summary>The timeout of a key rotation, which replaces every API server three times.</summary>
     private static readonly TimeSpan RotationLimit = 2 * RolloutSteps.WaitLimit;
 
     private const string Name = "kept-by-a-kms";
@@ -43,7 +43,7 @@ public sealed class KmsEncryptionTests(SharedCluster cluster)
         await first.KubectlAsync($"create secret generic {Name} --from-literal=value={Content}");
         try
         {
-            // One is silent: nothing begins.
+            // While one plugin is down, the rotation must not begin.
             var silent = cluster.Nodes[1];
             await KmsPluginOnNodes.StopAsync(silent);
             await SetAsync(Kms());
@@ -53,7 +53,7 @@ public sealed class KmsEncryptionTests(SharedCluster cluster)
             await KmsPluginOnNodes.StartAsync(silent, "key-1");
             await IsRotatedAsync("k8s:enc:kms:v2:vault-");
 
-            // One ends while all API servers need it: it is named, and the others serve.
+            // A plugin that stops while in use is reported, and the other API servers keep serving.
             await KmsPluginOnNodes.StopAsync(silent);
             await IsNamedAsync(silent.Name);
             Assert.Contains("value:", await first.KubectlAsync($"describe secret {Name}"), StringComparison.Ordinal);
@@ -65,7 +65,7 @@ public sealed class KmsEncryptionTests(SharedCluster cluster)
             Assert.DoesNotContain("/run/kms", await first.ApiServerManifestsAsync(), StringComparison.Ordinal);
             await ControlPlaneHealth.IsWholeAsync(cluster.Nodes);
 
-            // Not after a failure: API servers may need them.
+            // After a failure the plugins stay, because API servers may still need them.
             await plugins.RemoveAsync();
         }
         finally
@@ -99,7 +99,7 @@ public sealed class KmsEncryptionTests(SharedCluster cluster)
     private Task<string> StoredAsync() =>
         cluster.Nodes[0].EtcdctlAsync($"get /registry/secrets/default/{Name} --print-value-only | tr -d '\\000'");
 
-    /// <summary>The status says which plugin, where and why.</summary>
+    /// <summary>Waits until the condition Degraded reports that the KMS plugin on the node does not answer.</summary>
     private Task IsNamedAsync(string node) => Eventually.HoldsAsync("the silent plugin in the status", RolloutSteps.WaitLimit, async () =>
         {
             var message = (string?)(await cluster.Edit().ConditionAsync("Degraded"))?["message"] ?? "";
@@ -111,7 +111,9 @@ public sealed class KmsEncryptionTests(SharedCluster cluster)
                 : message;
         });
 
-    /// <summary>The rotation ends, every node's API server gives the Secret, and in etcd it begins so.</summary>
+    /// <summary>
+    /// Waits until the key rotation has ended and the Secret in etcd has the prefix, and asserts that every API server returns the Secret.
+    /// </summary>
     private async Task IsRotatedAsync(string prefix)
     {
         await Eventually.HoldsAsync($"the rotation to {prefix}", RotationLimit, async () =>

@@ -13,14 +13,14 @@ internal sealed class KmsPluginOnNodes(IReadOnlyList<Node> nodes)
 
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
-    /// <summary>Starts it everywhere.</summary>
+    /// <summary>Installs and starts the KMS plugin on every node.</summary>
     public async Task StartAsync()
     {
         await InstallAsync(nodes);
         await Task.WhenAll(nodes.Select(node => StartAsync(node, "key-1")));
     }
 
-    /// <summary>Publishes the program with its runtime, which nodes lack, and copies it to them.</summary>
+    /// <summary>Publishes the KMS plugin with the .NET runtime, which nodes lack, and copies it to the nodes.</summary>
     public static async Task InstallAsync(IReadOnlyList<Node> nodes)
     {
         var output = Path.Combine(DevPaths.Artifacts, "kms-plugin");
@@ -44,7 +44,7 @@ internal sealed class KmsPluginOnNodes(IReadOnlyList<Node> nodes)
 
     public static Task StopAsync(Node node) => node.BashAsync("systemctl stop kms-plugin");
 
-    /// <summary>Leaves nothing of it on the nodes.</summary>
+    /// <summary>Removes the KMS plugin from every node.</summary>
     public Task RemoveAsync() =>
         Task.WhenAll(nodes.Select(node => node.BashAsync($"systemctl stop kms-plugin; rm -rf {Program} /run/kms")));
 

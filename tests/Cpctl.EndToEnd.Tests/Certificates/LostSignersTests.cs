@@ -2,7 +2,7 @@ using Cpctl.DevCluster.Nodes;
 
 namespace Cpctl.EndToEnd.Tests.Certificates;
 
-/// <summary>The cluster's keys are gone from the disk of the node whose operator leads.</summary>
+/// <summary>The cluster's CA and signing keys are deleted from the disk of the node that runs the leading operator.</summary>
 [Collection(SharedCluster.Collection)]
 [Trait("Category", "Nodes")]
 public sealed class LostSignersTests(SharedCluster cluster)
@@ -40,7 +40,7 @@ public sealed class LostSignersTests(SharedCluster cluster)
         });
     }
 
-    /// <summary>Null between two.</summary>
+    /// <summary>Returns the node of the leading operator; null while there is no leader.</summary>
     private async Task<Node?> LeaderAsync()
     {
         var holder = (string?)(await cluster.Nodes[0].GetAsync("leases", "operator", "cpctl-system"))["spec"]?["holderIdentity"] ?? "";

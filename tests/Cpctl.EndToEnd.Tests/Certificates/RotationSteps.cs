@@ -7,12 +7,12 @@ using Cpctl.EndToEnd.Tests.Rollouts;
 
 namespace Cpctl.EndToEnd.Tests.Certificates;
 
-/// <summary>What tests of rotations look at.</summary>
+/// <summary>Waits and assertions that the tests of CA and key rotations share.</summary>
 internal static class RotationSteps
 {
     public const string PkiFolder = "/etc/kubernetes/pki";
 
-    /// <summary>SHA-256 of every certificate of a bundle.</summary>
+    /// <summary>Returns the SHA-256 fingerprint of every certificate in a CA bundle.</summary>
     public static async Task<IReadOnlyList<string>> FingerprintsAsync(this Node node, string bundle) =>
         Fingerprints(await node.BashAsync($"cat {bundle}"));
 
@@ -23,7 +23,7 @@ internal static class RotationSteps
         return [.. certificates.Select(certificate => certificate.GetCertHashString(HashAlgorithmName.SHA256))];
     }
 
-    /// <summary>Every node trusts one and the same authority, and openssl agrees that it signed the leaves.</summary>
+    /// <summary>Asserts that every node trusts the same single CA, and that OpenSSL verifies the leaf certificates against it.</summary>
     public static async Task SignedByOneAsync(IReadOnlyList<Node> nodes, string bundle, params string[] leaves)
     {
         var authority = Assert.Single(await nodes[0].FingerprintsAsync(bundle));
@@ -60,11 +60,11 @@ internal static class RotationSteps
         return IsAnswered((string?)controlPlane["metadata"]!["annotations"]?["cpctl.dev/rotate"], rotation) ? rotation : null;
     }
 
-    /// <summary>NAME/ID, or NAME/ID/brought.</summary>
+    /// <summary>Whether the rotation's status belongs to the request, which has the form NAME/ID or NAME/ID/brought.</summary>
     private static bool IsAnswered(string? asked, JsonNode? rotation) =>
         asked?.Split('/') is [var name, var id, ..] && name == (string?)rotation?["name"] && id == (string?)rotation?["id"];
 
-    /// <summary>Kills the operator that leads whenever the rotation gets on, until it is complete.</summary>
+    /// <summary>Kills the leading operator each time the key rotation advances, until the rotation is complete.</summary>
     /// <returns>Who was killed at which step.</returns>
     public static async Task<IReadOnlyList<string>> KilledAtEachStepAsync(IReadOnlyList<Node> nodes)
     {
@@ -94,8 +94,7 @@ internal static class RotationSteps
     }
 
     /// <summary>
-    /// Tells what clients saw while a key was rotated, and that nothing was lost and nothing failed but what a replaced API server before
-    /// 1.21 may cut off.
+    /// Logs what clients saw during a key rotation, and asserts that no write was lost and only tolerated requests failed.
     /// </summary>
     public static void NobodyNoticed(LoadReport report, string name, int nodes)
     {

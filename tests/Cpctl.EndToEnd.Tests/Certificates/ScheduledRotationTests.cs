@@ -4,7 +4,7 @@ using static Cpctl.EndToEnd.Tests.Certificates.RotationSteps;
 
 namespace Cpctl.EndToEnd.Tests.Certificates;
 
-/// <summary>An authority that spec.certificates.rotateEvery names is replaced without anybody's asking.</summary>
+/// <summary>A CA listed in spec.certificates.rotateEvery is rotated automatically.</summary>
 [Collection(SharedCluster.Collection)]
 [Trait("Category", "Soak")]
 public sealed class ScheduledRotationTests(SharedCluster cluster)
@@ -39,7 +39,7 @@ public sealed class ScheduledRotationTests(SharedCluster cluster)
         Assert.NotEqual(before, Assert.Single(await first.FingerprintsAsync(Bundle)));
         Assert.Contains("RotationComplete", await first.KubectlAsync("get events -A -o wide"), StringComparison.Ordinal);
 
-        // One for each step: the schedule itself makes none.
+        // Each rotation step creates one revision; the schedule itself creates none.
         Assert.Equal(revisions.Count + 3, (await cluster.Edit().NumbersAsync(Cancellation)).Count);
         await ControlPlaneHealth.IsWholeAsync(cluster.Nodes);
     }

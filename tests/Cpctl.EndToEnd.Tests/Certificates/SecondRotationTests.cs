@@ -3,7 +3,7 @@ using static Cpctl.EndToEnd.Tests.Certificates.RotationSteps;
 
 namespace Cpctl.EndToEnd.Tests.Certificates;
 
-/// <summary>An authority is replaced on three nodes, and nobody can begin with another meanwhile.</summary>
+/// <summary>While one CA is being rotated on three nodes, a second rotation is refused.</summary>
 [Collection(SharedCluster.Collection)]
 [Trait("Category", "Nodes")]
 public sealed class SecondRotationTests(SharedCluster cluster)

@@ -26,7 +26,9 @@ public sealed class ServedCertificatesTests(SharedCluster cluster)
         );
     }
 
-    /// <summary>One script for each node: a process in a node costs more than what it computes.</summary>
+    /// <summary>
+    /// Compares a node's certificates with the list. It uses a single script, because starting a process on a node is expensive.
+    /// </summary>
     /// <returns>What differs; null when nothing does.</returns>
     private static async Task<string?> CompareAsync(Node node, IReadOnlyList<JsonNode> listed)
     {
@@ -66,7 +68,9 @@ public sealed class ServedCertificatesTests(SharedCluster cluster)
             ("agent", "ca.crt", $"{node.Address}:10292"),
         ];
 
-    /// <summary>As `cpctl certs list` writes it: hexadecimal digits without colons.</summary>
+    /// <summary>
+    /// Builds a shell pipeline that prints a certificate's SHA-256 fingerprint as `cpctl certs list` does: hexadecimal without colons.
+    /// </summary>
     private static string Fingerprint(string source) =>
         $"{source} | openssl x509 -noout -fingerprint -sha256 | cut -d= -f2 | tr -d : | tr A-F a-f";
 }

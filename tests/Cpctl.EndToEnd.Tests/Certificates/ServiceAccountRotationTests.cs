@@ -82,7 +82,7 @@ public sealed class ServiceAccountRotationTests(SharedCluster cluster) : IAsyncD
         var answers = new List<string>();
         foreach (var token in tokens)
         {
-            // Each API server by itself: behind the load balancer one that is right would hide one that is wrong.
+            // Query each API server directly: behind the load balancer, a correct one would hide a faulty one.
             var codes = new HashSet<string>(StringComparer.Ordinal);
             foreach (var node in cluster.Nodes)
             {

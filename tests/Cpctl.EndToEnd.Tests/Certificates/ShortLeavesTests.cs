@@ -6,7 +6,7 @@ using Cpctl.EndToEnd.Tests.Rollouts;
 
 namespace Cpctl.EndToEnd.Tests.Certificates;
 
-/// <summary>Leaves that live for three minutes are renewed again and again under load, and nobody notices.</summary>
+/// <summary>Leaf certificates that are valid for three minutes are renewed repeatedly under load, and no request fails.</summary>
 [Collection(SharedCluster.Collection)]
 [Trait("Category", "Soak")]
 public sealed class ShortLeavesTests(SharedCluster cluster)
@@ -17,7 +17,8 @@ public sealed class ShortLeavesTests(SharedCluster cluster)
     private static readonly string[] Steady = ["^etcd --", "^kube-apiserver --", "^/usr/bin/cpctl agent", "^/usr/bin/cpctl operator"];
 
     /// <summary>
-    /// They keep a connection for up to five minutes, on which they show what has expired, and end when they lose their lease by that.
+    /// The processes that may restart in this test. They keep a connection with an expired certificate for up to five minutes, and exit
+    /// when that costs them their lease.
     /// </summary>
     private static readonly string[] Unsteady = ["^kube-controller-manager --", "^kube-scheduler --"];
 
@@ -28,7 +29,7 @@ public sealed class ShortLeavesTests(SharedCluster cluster)
     {
         var first = cluster.Nodes[0];
 
-        // Its own certificate is from before and outlives the test: what is looked at is the cluster's.
+        // The load's own certificate was issued earlier and outlives the test, which is about the cluster's certificates.
         await using var load = await ClusterLoad.StartAsync(
             cluster.Nodes,
             cluster.Endpoint.Split(':')[0],
@@ -48,7 +49,8 @@ public sealed class ShortLeavesTests(SharedCluster cluster)
                 .Select(pair => pair.First)
                 .ToList();
 
-            // What the load then looks through takes a kubectl longer than a certificate would live, and kubectl reads its own only once.
+            // Restore the normal validity first: verifying the load takes kubectl longer than a short certificate lasts, and kubectl reads
+            // its certificate only once.
             await SetLifeAsync(first, null);
             isShort = false;
             var report = await load.StopAsync(from, Cancellation);
@@ -74,7 +76,7 @@ public sealed class ShortLeavesTests(SharedCluster cluster)
         await ControlPlaneHealth.IsWholeAsync(cluster.Nodes);
     }
 
-    /// <summary>What lives longer than it should goes on until somebody asks.</summary>
+    /// <summary>Sets the validity of leaf certificates and renews them, because existing certificates keep their old validity.</summary>
     private async Task SetLifeAsync(Node first, string? life)
     {
         var before = await cluster.Edit().SettledAsync();
@@ -88,7 +90,9 @@ public sealed class ShortLeavesTests(SharedCluster cluster)
         });
     }
 
-    /// <summary>Counts renewals of each leaf until all have had enough and the time is over.</summary>
+    /// <summary>
+    /// Counts the renewals of each leaf certificate, until each has had enough and the test's minimum duration has passed.
+    /// </summary>
     private static async Task<Dictionary<string, int>> FollowAsync(Node first, Func<TimeSpan> elapsed)
     {
         Dictionary<string, (DateTimeOffset NotAfter, int Renewals)> seen = new(StringComparer.Ordinal);
@@ -125,8 +129,7 @@ public sealed class ShortLeavesTests(SharedCluster cluster)
         ];
 
     /// <summary>
-    /// Which process does what on which node: one that was restarted has another number. The kubelet is restarted, see
-    /// docs/certificates.md.
+    /// Lists the ids of the given processes on each node, to detect restarts. The kubelet does restart: see docs/certificates.md.
     /// </summary>
     private async Task<IReadOnlyList<string>> ProcessesAsync(string[] processes)
     {

@@ -2,13 +2,13 @@ using Cpctl.DevCluster.Nodes;
 
 namespace Cpctl.EndToEnd.Tests.Certificates;
 
-/// <summary>Secrets as users make them, and as they lie in etcd.</summary>
+/// <summary>Creates test Secrets, and inspects how they are encrypted in etcd.</summary>
 internal static class StoredSecrets
 {
     private const string Keys =
         "get /registry/secrets/ --prefix -w json | jq -r '.kvs[] | (.key|@base64d) + \" \" + (.value[0:120]|@base64d|(capture(\"^k8s:enc:[a-z]+:v1:(?<key>[^:]+):\").key)? // \"none\")'";
 
-    /// <summary>Makes so many, every tenth of them immutable.</summary>
+    /// <summary>Creates the given number of Secrets, every tenth of them immutable.</summary>
     public static Task MakeAsync(Node node, int count) =>
         node.BashAsync(
             $$$"""
@@ -32,14 +32,14 @@ internal static class StoredSecrets
             select $"{name} {secret["metadata"]!["uid"]} {secret["immutable"]} {secret["data"]!.ToJsonString()}",
         ];
 
-    /// <summary>With which key each value in etcd is encrypted.</summary>
+    /// <summary>Counts the Secrets in etcd by the name of the key that encrypts them.</summary>
     public static async Task<IReadOnlyDictionary<string, int>> KeysInEtcdAsync(Node node) =>
         (await node.EtcdctlAsync(Keys))
             .Split('\n', StringSplitOptions.RemoveEmptyEntries)
             .GroupBy(line => line.Split(' ')[1], StringComparer.Ordinal)
             .ToDictionary(group => group.Key, group => group.Count(), StringComparer.Ordinal);
 
-    /// <summary>The keys that a node's API server is given for Secrets, the writing one first.</summary>
+    /// <summary>Returns the names of the encryption keys in a node's API server configuration, the key for writing first.</summary>
     public static async Task<IReadOnlyList<string>> KeysOnDiskAsync(Node node) =>
         [
             .. (await node.BashAsync("grep -oP '(?<=- name: ).*' /var/lib/cpctl/encryption/config.yaml"))

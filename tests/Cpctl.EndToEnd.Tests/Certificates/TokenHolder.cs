@@ -3,7 +3,9 @@ using Cpctl.DevCluster.Nodes;
 
 namespace Cpctl.EndToEnd.Tests.Certificates;
 
-/// <summary>A pod of a service account of its own, which holds the token of a Secret as every pod does before Kubernetes 1.21.</summary>
+/// <summary>
+/// A test pod with its own service account, which mounts its token from a Secret as every pod does before Kubernetes 1.21.
+/// </summary>
 internal sealed class TokenHolder
 {
     private const string Name = "token-holder";
@@ -49,11 +51,11 @@ internal sealed class TokenHolder
         return new TokenHolder(node, Name);
     }
 
-    /// <summary>What the Secret holds.</summary>
+    /// <summary>Returns the service account token stored in the Secret.</summary>
     public async Task<string> SecretTokenAsync() =>
         (await _node.KubectlAsync($"get secret {_secret} -o jsonpath='{{.data.token}}' | base64 -d")).Trim();
 
-    /// <summary>What the pod reads.</summary>
+    /// <summary>Returns the service account token that is mounted in the pod.</summary>
     public async Task<string> MountedTokenAsync()
     {
         var uid = (string?)(await _node.GetAsync("pods", Name, "default"))["metadata"]!["uid"];

@@ -43,13 +43,13 @@ public sealed class TokenSignerTests(SharedCluster cluster)
         Assert.Equal(Base64Url.EncodeToString(SHA256.HashData(key.ExportSubjectPublicKeyInfo())), KeyId(signed));
         await AreAcceptedAsync(held, signed);
 
-        // Its keys stay in the spec: pods hold its tokens.
+        // The external signer's public keys stay in the spec, because pods still hold its tokens.
         await RollOutAsync("serviceAccountSigningEndpoint", null);
         Assert.Equal(KeyId(held), KeyId(await TokenAsync()));
         await AreAcceptedAsync(held, signed);
         await ControlPlaneHealth.IsWholeAsync(cluster.Nodes);
 
-        // Not after a failure: API servers may need it.
+        // After a failure the signer stays, because API servers may still need it.
         await Task.WhenAll(
             cluster.Nodes.Select(node =>
                 node.BashAsync($"systemctl stop token-signer; rm -rf {KmsPluginOnNodes.Program} {KeyFile} {Path.GetDirectoryName(Socket)}")
@@ -100,7 +100,7 @@ public sealed class TokenSignerTests(SharedCluster cluster)
 
     private async Task<string> TokenAsync() => (await cluster.Nodes[0].KubectlAsync("create token default --duration=2h")).Trim();
 
-    /// <summary>By the API server of every node.</summary>
+    /// <summary>Asserts that the API server of every node accepts each token.</summary>
     private async Task AreAcceptedAsync(params string[] tokens)
     {
         foreach (var node in cluster.Nodes)

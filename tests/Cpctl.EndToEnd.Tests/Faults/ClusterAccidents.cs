@@ -4,12 +4,12 @@ using static Cpctl.EndToEnd.Tests.Faults.SettingInterventions;
 
 namespace Cpctl.EndToEnd.Tests.Faults;
 
-/// <summary>Accidents that could reach every node, or users' own objects.</summary>
+/// <summary>Faults for the soak test that could harm every node, or users' own objects.</summary>
 internal static class ClusterAccidents
 {
     private const string Policy = "kubectl label namespace kube-system pod-security.kubernetes.io/enforce";
 
-    /// <summary>A change of the DaemonSet ends its controller's back-off.</summary>
+    /// <summary>A command that annotates kube-proxy's DaemonSet, which ends its controller's back-off.</summary>
     private const string Nudge = "kubectl -n kube-system annotate daemonset kube-proxy --overwrite accident";
 
     private const string AddOn = """{"apiVersion":"v1","kind":"ConfigMap","metadata":{"name":"add-on","namespace":"default"}}""";
@@ -95,7 +95,10 @@ internal static class ClusterAccidents
 
     private static string Version => "version=$(kubectl get controlplane cluster -o jsonpath={.spec.version}); ";
 
-    /// <summary>A pod requests all but 40m of the node's CPU, which is less than a second API server requests. It uses none.</summary>
+    /// <summary>
+    /// Creates an idle pod that requests all but 40m of the node's CPU, too little for a second API server, and starts an API server
+    /// rollout.
+    /// </summary>
     private static Task<string> FillAsync(InterventionTarget target) =>
         target.Other.AsAdministratorAsync(
             $$"""
@@ -118,7 +121,9 @@ internal static class ClusterAccidents
             """
         );
 
-    /// <summary>Other faults of the round may end the pod too, but only a static pod makes the kubelet preempt it.</summary>
+    /// <summary>
+    /// Deletes the filler pod, and asserts that the kubelet did not preempt it for a static pod. Other faults may end it for other reasons.
+    /// </summary>
     private static async Task EmptyAsync(InterventionTarget target)
     {
         var reason = await target.Other.AsAdministratorAsync(
@@ -127,7 +132,9 @@ internal static class ClusterAccidents
         Assert.False(reason.Contains("Preempting", StringComparison.Ordinal), $"the rollout has evicted a pod on {target.Node.Name}");
     }
 
-    /// <summary>Removes an applied set from the spec, as replacing the ControlPlane with the installation's file does.</summary>
+    /// <summary>
+    /// Applies a set of manifests and then removes it from the spec, as replacing the ControlPlane with the installation's file does.
+    /// </summary>
     private static Task<string> DropSetAsync(InterventionTarget target) =>
         target.Other.AsAdministratorAsync(
             $$"""

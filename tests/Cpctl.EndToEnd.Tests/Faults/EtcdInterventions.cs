@@ -3,10 +3,10 @@ using Cpctl.EndToEnd.Tests.Members;
 
 namespace Cpctl.EndToEnd.Tests.Faults;
 
-/// <summary>Damage to a member's data, and what people set in etcd by hand.</summary>
+/// <summary>Faults for the soak test: damage to an etcd member's data, and manual changes to etcd.</summary>
 internal static class EtcdInterventions
 {
-    /// <summary>etcdctl can only take alarms back; etcd's gateway from JSON to gRPC takes what raises one.</summary>
+    /// <summary>A script that raises etcd's NOSPACE alarm through the JSON gateway, because etcdctl can only disarm alarms.</summary>
     private const string Alarm = """
         ask() { curl -sf --cacert /etc/kubernetes/pki/etcd/ca.crt --cert /etc/kubernetes/pki/etcd/healthcheck-client.crt \
           --key /etc/kubernetes/pki/etcd/healthcheck-client.key -d "$2" "https://127.0.0.1:2379/v3/maintenance/$1"; }

@@ -4,14 +4,14 @@ using Cpctl.DevCluster.Nodes;
 namespace Cpctl.EndToEnd.Tests.Faults;
 
 /// <summary>
-/// A machine is said to be stolen: it is evicted, wiped, and joins again under its name, as another one would. Everything that it knew is
-/// rotated while the run goes on: five rotations, one after the other, of ten minutes each.
+/// A fault for the soak test: a supposedly stolen node is evicted, wiped, and joins again under its name. All keys that it held are rotated
+/// while the run goes on, in five rotations of ten minutes each.
 /// </summary>
 internal static class Eviction
 {
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(75);
 
-    /// <summary>Tokens of service accounts are accepted for a day by default.</summary>
+    /// <summary>A command that shortens the time for which old service account tokens are accepted, from a day to a minute.</summary>
     private static readonly string ShortRetirement = SettingInterventions.PatchSpec("""{"certificates":{"tokenRetirement":"1m"}}""");
 
     public static Intervention Once { get; } =

@@ -2,7 +2,7 @@ using System.Globalization;
 
 namespace Cpctl.EndToEnd.Tests.Faults;
 
-/// <summary>What the environment says to tests with random faults: see docs/development.md.</summary>
+/// <summary>The settings of tests with random faults, read from environment variables: see docs/development.md.</summary>
 internal static class FaultSettings
 {
     public static int Seed { get; } = Number("CPCTL_FAULT_SEED", Environment.TickCount);
@@ -11,7 +11,9 @@ internal static class FaultSettings
 
     public static int AtOnce => Number("CPCTL_FAULT_AT_ONCE", 10);
 
-    /// <summary>Whether the run may take hours, or has named what it wants.</summary>
+    /// <summary>
+    /// Whether to include faults that take very long: true for runs of 200 faults or more, and when faults are selected by name.
+    /// </summary>
     public static bool HasTime => Rounds >= 200 || Only.Length > 0;
 
     private static string Only => Environment.GetEnvironmentVariable("CPCTL_FAULT_ONLY") ?? "";

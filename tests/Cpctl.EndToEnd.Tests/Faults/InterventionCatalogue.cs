@@ -3,7 +3,7 @@ using Cpctl.DevCluster.Nodes;
 namespace Cpctl.EndToEnd.Tests.Faults;
 
 /// <summary>
-/// The faults and interventions that a run draws from: each may cost one node, and none may cost data, quorum or the truth of the status.
+/// All faults that the soak test chooses from. Each may take down one node, but none may lose data or quorum, or make the status wrong.
 /// </summary>
 internal static class InterventionCatalogue
 {
@@ -22,7 +22,7 @@ internal static class InterventionCatalogue
         Eviction.Once,
     ];
 
-    /// <summary>What is done on the drawn node itself.</summary>
+    /// <summary>Creates a fault that runs a script on the target node.</summary>
     public static Intervention OnNode(string name, string script, string? undo = null) =>
         new(
             name,
@@ -31,7 +31,10 @@ internal static class InterventionCatalogue
             undo is null ? null : target => target.Node.BashAsync(undo)
         );
 
-    /// <summary>A lasting state of the drawn machine. The same round may have restarted it, so this waits for its agent.</summary>
+    /// <summary>
+    /// Creates a fault that leaves the target machine in a bad state until it is undone. It waits for the agent first, because the machine
+    /// may just have restarted.
+    /// </summary>
     public static Intervention OnHost(string name, string script, string undo) =>
         OnNode(name, $"for i in $(seq 60); do pgrep -f '^/usr/bin/cpctl agent' > /dev/null && break; sleep 1; done\n{script}", undo) with
         {
@@ -39,7 +42,7 @@ internal static class InterventionCatalogue
             Needs = InterventionNeeds.Agent,
         };
 
-    /// <summary>What an administrator does with kubectl, on another node than the one that was drawn.</summary>
+    /// <summary>Creates a fault that runs an administrator's script on a node other than the target node.</summary>
     public static Intervention OnApi(
         string name,
         InterventionKind kind,
@@ -57,8 +60,8 @@ internal static class InterventionCatalogue
         (await node.ExecAsync(["bash", "-c", script], cancellationToken: TestContext.Current.CancellationToken)).ExitCode == 0;
 
     /// <summary>
-    /// As a member of system:masters, for an administrator's own binding may be among what was deleted; again and again for a minute, for
-    /// an API server or etcd's leader may be among what was killed.
+    /// Runs a script as a member of system:masters, because a fault may have deleted the administrator's role binding. It retries for a
+    /// minute, because a fault may have killed an API server or etcd's leader.
     /// </summary>
     public static Task<string> AsAdministratorAsync(this Node node, string script) =>
         node.BashAsync(

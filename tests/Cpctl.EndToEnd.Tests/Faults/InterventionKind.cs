@@ -1,8 +1,8 @@
 namespace Cpctl.EndToEnd.Tests.Faults;
 
 /// <summary>
-/// The kinds of interventions, in the order in which a round does them. All of a round that harm a node harm the same one, so that the
-/// quorum holds.
+/// The kinds of faults in the soak test, in the order in which a round applies them. All faults of a round target the same node, so that
+/// etcd keeps its quorum.
 /// </summary>
 internal enum InterventionKind
 {
@@ -15,15 +15,15 @@ internal enum InterventionKind
     /// <summary>Requests to the API are refused from then on. A round has at most one.</summary>
     Refusal,
 
-    /// <summary>Processes or files of the drawn node.</summary>
+    /// <summary>A process on the target node is killed or paused, or its files are damaged.</summary>
     Node,
 
-    /// <summary>The drawn machine stops, or nobody reaches it. A round has at most one.</summary>
+    /// <summary>The target machine stops or becomes unreachable. A round has at most one such fault.</summary>
     Machine,
 
-    /// <summary>A lasting state of the drawn machine, which a restart would end. A round has at most one.</summary>
+    /// <summary>The target machine is left in a bad state that a restart would end. A round has at most one such fault.</summary>
     Host,
 
-    /// <summary>Together with a second fault it would cost the quorum, or every client's access.</summary>
+    /// <summary>The fault needs a round of its own: with a second fault it would cost etcd's quorum, or every client's access.</summary>
     Alone,
 }

@@ -1,38 +1,42 @@
 namespace Cpctl.EndToEnd.Tests.Faults;
 
-/// <summary>What only one intervention of a round can have, because a second would undo it, hide it, or fail.</summary>
+/// <summary>
+/// Resources that only one fault in a round of the soak test may use, because a second fault would undo it, hide it, or fail.
+/// </summary>
 [Flags]
 internal enum InterventionNeeds
 {
     None = 0,
 
-    /// <summary>The next rollout: a revision with two faults would show one of them.</summary>
+    /// <summary>The fault uses the next rollout. A revision with two faults would show only one of them.</summary>
     Rollout = 1,
 
     EventTtl = 1 << 1,
     ClusterInfo = 1 << 2,
 
-    /// <summary>The objects in the namespace cpctl-system.</summary>
+    /// <summary>The fault deletes or depends on objects in the namespace cpctl-system.</summary>
     OwnNamespace = 1 << 3,
 
-    /// <summary>Whether the API accepts writes. While it does not, the status is stale and hides every other fault.</summary>
+    /// <summary>
+    /// The fault blocks API writes or depends on them. While writes are blocked, the status is stale and hides every other fault.
+    /// </summary>
     Writes = 1 << 4,
 
-    /// <summary>Whether the drawn node runs its agent.</summary>
+    /// <summary>The fault stops the target node's agent, or depends on it.</summary>
     Agent = 1 << 5,
 
-    /// <summary>Whether the drawn machine restarts, or is out of reach for another reason.</summary>
+    /// <summary>The fault restarts or disconnects the target machine, or depends on it staying up.</summary>
     Boot = 1 << 6,
 
-    /// <summary>The drawn node's folder of static pods.</summary>
+    /// <summary>The fault changes or copies the target node's static pod manifests.</summary>
     Manifests = 1 << 7,
 
-    /// <summary>The drawn node's data directory.</summary>
+    /// <summary>The fault changes or depends on the data of the target node's etcd member.</summary>
     EtcdData = 1 << 8,
 
-    /// <summary>Whether a node is cordoned.</summary>
+    /// <summary>The fault cordons a node, or asserts that none is cordoned.</summary>
     Cordon = 1 << 9,
 
-    /// <summary>kube-proxy and the sets of manifests, which a refused spec does not reach.</summary>
+    /// <summary>The fault changes kube-proxy or a set of manifests, or blocks such changes with an invalid spec.</summary>
     AddOns = 1 << 10,
 }

@@ -2,12 +2,12 @@ using System.Numerics;
 
 namespace Cpctl.EndToEnd.Tests.Faults;
 
-/// <summary>Draws which interventions come in which round, so that no round costs more than one node.</summary>
+/// <summary>Randomly distributes the soak test's faults over rounds, so that no round takes down more than one node.</summary>
 internal static class InterventionOrder
 {
     /// <summary>
-    /// Each intervention comes once before any comes again. A round takes about as long with ten as with one, so repetitions fill the
-    /// rounds that exist before they open another.
+    /// Returns the faults of each round. Every fault occurs once before any repeats. Repeats fill existing rounds before they open a new
+    /// one, because a round takes about as long with ten faults as with one.
     /// </summary>
     /// <param name="count">The number of interventions in all rounds together.</param>
     /// <param name="atOnce">How many a round may have.</param>

@@ -2,7 +2,10 @@ using static Cpctl.EndToEnd.Tests.Faults.InterventionCatalogue;
 
 namespace Cpctl.EndToEnd.Tests.Faults;
 
-/// <summary>Accidents of one machine, from other projects' bug reports, after which its last good report could stay in place.</summary>
+/// <summary>
+/// Faults of a single machine for the soak test, taken from other projects' bug reports. After each, the node's last healthy report could
+/// wrongly stay in the status.
+/// </summary>
 internal static class NodeAccidents
 {
     private const string State = "/var/lib/cpctl/agent-state.json";
@@ -11,7 +14,9 @@ internal static class NodeAccidents
     private const string Sandbox = """sandbox=$(containerd config dump 2>/dev/null | sed -nE 's/^ *sandbox(_image)? = .(.+).$/\2/p')""";
     private const string DropIn = "/run/systemd/system/cpctl-machine.service.d";
 
-    /// <summary>The ports that guides to kubeadm open. They lack those of the API server's slots.</summary>
+    /// <summary>
+    /// A script that installs a firewall with only the ports of kubeadm's guides. It lacks 6444 and 6445, to which cpctl redirects 6443.
+    /// </summary>
     private const string Firewall = """
         nft -f - <<'END'
         table inet accident {
@@ -120,7 +125,9 @@ internal static class NodeAccidents
         await target.Node.StartAsync(cancellationToken);
     }
 
-    /// <summary>The node must rebuild the file. If it does not, the run gets a finding and goes on with the copy.</summary>
+    /// <summary>
+    /// Asserts that the node has rebuilt its emptied state file. If not, it restores the saved copy, so that the run can go on.
+    /// </summary>
     private static async Task RestoreStateAsync(InterventionTarget target)
     {
         try

@@ -3,10 +3,10 @@ using static Cpctl.EndToEnd.Tests.Faults.InterventionCatalogue;
 
 namespace Cpctl.EndToEnd.Tests.Faults;
 
-/// <summary>Processes killed, files lost, machines that go.</summary>
+/// <summary>Faults for the soak test that kill processes, damage files, or stop or disconnect a machine.</summary>
 internal static class NodeInterventions
 {
-    /// <summary>Puts the manifests back, unless the node has written new ones.</summary>
+    /// <summary>A script that moves the manifests of etcd and the agent back, unless the node has written new ones.</summary>
     private const string PutBack = $"""
         for pod in etcd cpctl-agent; do ls {ManifestFolder}/$pod*.yaml || mv /root/away/$pod*.yaml {ManifestFolder}/; done; rm -rf /root/away
         """;

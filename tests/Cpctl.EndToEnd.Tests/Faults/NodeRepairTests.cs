@@ -13,7 +13,7 @@ public sealed class NodeRepairTests(SharedCluster cluster)
 
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(4);
 
-    /// <summary>The files without which no agent starts, or works.</summary>
+    /// <summary>The files that a node's agent needs in order to start and work.</summary>
     private static readonly string[] StartFiles =
     [
         $"{State}/agent-state.json",

@@ -1,6 +1,8 @@
 namespace Cpctl.EndToEnd.Tests.Faults;
 
-/// <summary>What people delete, replace and ask for.</summary>
+/// <summary>
+/// Faults for the soak test in which an administrator deletes or replaces API objects, or requests restarts and renewals.
+/// </summary>
 internal static class ObjectInterventions
 {
     private const string Revisions = "kubectl -n cpctl-system get secrets -o name --field-selector type=cpctl.dev/revision";

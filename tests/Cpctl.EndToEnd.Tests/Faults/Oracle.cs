@@ -38,7 +38,10 @@ internal sealed class Oracle : IAsyncDisposable
         subjects: [{kind: ServiceAccount, name: oracle, namespace: oracle}]
         """;
 
-    /// <summary>Nodes have no DNS client but the C library's, which gets a resolv.conf of its own in a mount namespace.</summary>
+    /// <summary>
+    /// A script that resolves a Service's name through the cluster's DNS. Nodes have no DNS tool, so it runs getent with its own
+    /// resolv.conf.
+    /// </summary>
     private const string Resolve = """
         printf 'nameserver 10.96.0.10\noptions timeout:2 attempts:1\n' > /run/oracle-resolv.conf
         unshare -m sh -c 'mount --bind /run/oracle-resolv.conf /etc/resolv.conf && getent ahostsv4 kubernetes.default.svc.cluster.local.' |
@@ -50,7 +53,10 @@ internal sealed class Oracle : IAsyncDisposable
     private static readonly TimeSpan WorkloadPause = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan RetryPause = TimeSpan.FromSeconds(2);
 
-    /// <summary>A step of the workload fails after this time. It gets as long again before the oracle starts over with a new pod.</summary>
+    /// <summary>
+    /// The time after which a step of the pod and Service probe counts as failed. After twice this time, the probe starts over with a new
+    /// pod.
+    /// </summary>
     private static readonly TimeSpan StepDeadline = TimeSpan.FromSeconds(15);
 
     private readonly ConcurrentDictionary<string, string?> _problems = new(StringComparer.Ordinal);
@@ -66,7 +72,7 @@ internal sealed class Oracle : IAsyncDisposable
     private Oracle(IReadOnlyList<Node> nodes, string endpoint, LoadUser user) =>
         (_nodes, _endpoint, _user, _http) = (nodes, endpoint, user, user.Connect(keepsConnection: false, RequestTimeout));
 
-    /// <summary>What fails at present; null while the last result of every probe is a success.</summary>
+    /// <summary>Describes the probes that currently fail; null if the last result of every probe is a success.</summary>
     public string? Problem =>
         _problems.Where(probe => probe.Value is not null).Select(probe => $"{probe.Key}: {probe.Value}").Order().ToList() is [_, ..] all
             ? string.Join("; ", all)
@@ -121,7 +127,9 @@ internal sealed class Oracle : IAsyncDisposable
             })
         );
 
-    /// <summary>Every exception counts as a failure: a probe that ended would leave its last result standing.</summary>
+    /// <summary>
+    /// Runs a probe and returns its error, or null. It catches every exception, because a probe loop that ended would keep its last result.
+    /// </summary>
     private async Task<string?> ProblemOfAsync(Func<Task> probe)
     {
         try
@@ -148,7 +156,10 @@ internal sealed class Oracle : IAsyncDisposable
         await SendAsync(HttpMethod.Patch, "configmaps/probe", $$"""{"data": {"value": "{{Guid.NewGuid()}}"} }""");
     }
 
-    /// <summary>The Service gets a new port each time, because the rules of a kube-proxy that is gone keep working.</summary>
+    /// <summary>
+    /// Runs a new pod behind a Service, and checks the Service and DNS from every node. The Service gets a new port each time, because the
+    /// rules of a dead kube-proxy keep working.
+    /// </summary>
     private async Task RunWorkloadAsync()
     {
         var turn = ++_turn;

@@ -12,7 +12,9 @@ namespace Cpctl.EndToEnd.Tests.Faults;
 [Trait("Category", "Soak")]
 public sealed class RandomInterventionsTests(SharedCluster cluster)
 {
-    /// <summary>The load is verified and begins anew after so many rounds: what is found then was done by one of these.</summary>
+    /// <summary>
+    /// The number of rounds after which the load's writes are verified and a new load starts. This narrows down the cause of a finding.
+    /// </summary>
     private const int RoundsOfALoad = 4;
 
     private static readonly TimeSpan UndoLimit = TimeSpan.FromMinutes(1);

@@ -2,7 +2,7 @@ using Cpctl.Api.Contract.Resources;
 
 namespace Cpctl.EndToEnd.Tests.Faults;
 
-/// <summary>What is set up in a cluster and refuses, or loses, the control plane's own requests.</summary>
+/// <summary>Faults for the soak test that make the API refuse or drop the control plane's own requests.</summary>
 internal static class RefusalInterventions
 {
     private const string Webhook = """
@@ -27,7 +27,7 @@ internal static class RefusalInterventions
         spec: {hard: {secrets: "0", configmaps: "0", count/leases.coordination.k8s.io: "0"}}
         """;
 
-    /// <summary>Before every schema but the exempt one, to a level where one request at a time is served and none waits.</summary>
+    /// <summary>A FlowSchema that sends all non-exempt requests to a priority level with minimal concurrency and no queue.</summary>
     private const string Starvation = """
         apiVersion: flowcontrol.apiserver.k8s.io/VERSION
         kind: PriorityLevelConfiguration
@@ -47,7 +47,9 @@ internal static class RefusalInterventions
 
     private static readonly string ApiService = $"{OwnApi.RequestedVersion}.{OwnApi.Group}";
 
-    /// <summary>Without the label, the API server would put its own registration back at once.</summary>
+    /// <summary>
+    /// An APIService that routes cpctl's API group to a Service that does not exist. The label keeps the API server from reverting it.
+    /// </summary>
     private static readonly string DeadServer = $$"""
         apiVersion: apiregistration.k8s.io/v1
         kind: APIService

@@ -40,7 +40,9 @@ public sealed class RestartTests(SharedCluster cluster)
         await ControlPlaneHealth.IsWholeAsync(cluster.Nodes);
     }
 
-    /// <summary>A component that ends by itself now and then (a scheduler that has lost its lease) is back a moment later.</summary>
+    /// <summary>
+    /// Runs a kill command, and returns its failure so that the caller can retry: the component may be restarting at that moment.
+    /// </summary>
     private static async Task<string?> TryKillAsync(Node node, string kill)
     {
         var result = await node.ExecAsync(["bash", "-c", kill], cancellationToken: TestContext.Current.CancellationToken);

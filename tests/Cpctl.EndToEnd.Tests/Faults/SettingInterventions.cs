@@ -1,6 +1,6 @@
 namespace Cpctl.EndToEnd.Tests.Faults;
 
-/// <summary>Edits of the ControlPlane, good ones and such as nodes must give up.</summary>
+/// <summary>Edits of the ControlPlane for the soak test: valid ones, and ones that nodes must roll back.</summary>
 internal static class SettingInterventions
 {
     public static IReadOnlyList<Intervention> All { get; } =
@@ -40,7 +40,9 @@ internal static class SettingInterventions
     public static string ChangeEventTtl(InterventionTarget target) =>
         PatchSpec($$"""{"apiServer": {"eventTTL": "{{EventTtl(target)}}"} }""");
 
-    /// <summary>The API server may refuse the setting at once.</summary>
+    /// <summary>
+    /// Creates a fault that sets a harmful value in the spec and later corrects it. The API server may reject the value at once.
+    /// </summary>
     private static Intervention Bad(string name, string spec, string correction) =>
         InterventionCatalogue.OnApi(name, InterventionKind.Request, _ => $"{PatchSpec(spec)} || true", _ => PatchSpec(correction)) with
         {

@@ -2,7 +2,7 @@ using Cpctl.DevCluster.Load;
 
 namespace Cpctl.EndToEnd.Tests.Faults;
 
-/// <summary>What a run has done and found.</summary>
+/// <summary>Collects the faults, findings and counts of a soak run, and formats its final report.</summary>
 internal sealed class SoakSummary(int seed)
 {
     public LoadClock Clock { get; } = new(TimeProvider.System);
@@ -16,10 +16,13 @@ internal sealed class SoakSummary(int seed)
 
     public List<string> Findings { get; } = [];
 
-    /// <summary>The status compared with the oracle.</summary>
+    /// <summary>Tracks how long `cpctl status` said healthy while the independent probes of the cluster failed.</summary>
     public StatusVerdict ByOracle { get; set; } = new(TimeSpan.FromSeconds(60));
 
-    /// <summary>The status compared with mirror pods, processes and members. Mirror pods lag behind, so the limit is longer.</summary>
+    /// <summary>
+    /// Tracks how long `cpctl status` said healthy while a mirror pod, process or etcd member was missing. Mirror pods lag, so the limit is
+    /// longer.
+    /// </summary>
     public StatusVerdict ByComponents { get; set; } = new(TimeSpan.FromSeconds(90));
 
     public int Rounds { get; set; }

@@ -4,7 +4,7 @@ namespace Cpctl.EndToEnd.Tests.Faults;
 /// <param name="Limit">The status is at fault once it has been wrong for this long.</param>
 internal sealed record StatusVerdict(TimeSpan Limit)
 {
-    /// <summary>Two observations that are further apart prove nothing about the time between them.</summary>
+    /// <summary>The longest gap between two observations for which the status is assumed to have been wrong in between, too.</summary>
     private static readonly TimeSpan LongestGap = TimeSpan.FromSeconds(30);
 
     /// <summary>For how long the status has been wrong at the last observation; null if it was right.</summary>
@@ -12,13 +12,13 @@ internal sealed record StatusVerdict(TimeSpan Limit)
 
     public TimeSpan Longest { get; private init; }
 
-    /// <summary>What failed at the end of the longest time.</summary>
+    /// <summary>The failure that was observed at the end of the longest period in which the status was wrong.</summary>
     public string? LongestProblem { get; private init; }
 
     /// <summary>True only for the observation that reaches the limit, so that one incident gives one finding.</summary>
     public bool ReachesLimit { get; private init; }
 
-    /// <summary>The status is wrong, and further observations decide whether that reaches the limit.</summary>
+    /// <summary>Whether the status is currently wrong, but has not been for as long as the limit.</summary>
     public bool IsOpen => WrongFor < Limit;
 
     private TimeSpan ObservedAt { get; init; }

@@ -4,7 +4,9 @@ using Cpctl.EndToEnd.Tests.Rollouts;
 
 namespace Cpctl.EndToEnd.Tests.Faults;
 
-/// <summary>Compares again and again what `cpctl status` says on each node with the oracle, and with the components themselves.</summary>
+/// <summary>
+/// Repeatedly compares `cpctl status` on each node with independent probes of the cluster, and with the state of its components.
+/// </summary>
 internal sealed class StatusWatch(IReadOnlyList<Node> nodes, Oracle oracle, SoakSummary summary)
 {
     private static readonly TimeSpan Recovers = TimeSpan.FromMinutes(7);
@@ -13,8 +15,8 @@ internal sealed class StatusWatch(IReadOnlyList<Node> nodes, Oracle oracle, Soak
     private string? _logged;
 
     /// <summary>
-    /// Watches until the status has named every lasting fault, or until the time in which it should have is over. While the status is
-    /// wrong, the faults stay until there is a verdict.
+    /// Polls until `cpctl status` has reported every lasting fault, or its deadline has passed. While the status wrongly says healthy, it
+    /// polls on until that ends or becomes a finding.
     /// </summary>
     public async Task UntilNamedAsync(IEnumerable<(Intervention Fault, InterventionTarget Target)> faults)
     {
@@ -40,7 +42,7 @@ internal sealed class StatusWatch(IReadOnlyList<Node> nodes, Oracle oracle, Soak
         summary.Unnamed.AddRange(waiting.Select(one => one.Fault));
     }
 
-    /// <summary>Watches until the cluster is whole, the oracle is content, and the status says so on every node.</summary>
+    /// <summary>Polls until all components run, all probes succeed, and `cpctl status` says healthy on every node.</summary>
     public async Task UntilWellAsync()
     {
         var started = summary.Clock.Now;
@@ -69,7 +71,10 @@ internal sealed class StatusWatch(IReadOnlyList<Node> nodes, Oracle oracle, Soak
 
     private static string Text(StatusClaim[] claims) => string.Join("; ", claims.SelectMany(claim => claim.Lines).Distinct());
 
-    /// <summary>A user may ask any node, so the status says "healthy" when it does so on one of them.</summary>
+    /// <summary>
+    /// Fetches every node's status and compares it with the probes. The status counts as healthy if any node says so, because a user may
+    /// ask any.
+    /// </summary>
     private async Task<(StatusClaim[] Claims, string? Problem)> ObserveAsync()
     {
         var claims = await Task.WhenAll(nodes.Select(StatusClaim.OfAsync));
@@ -96,7 +101,7 @@ internal sealed class StatusWatch(IReadOnlyList<Node> nodes, Oracle oracle, Soak
         }
     }
 
-    /// <summary>What the user asked for and what the API servers run with are one.</summary>
+    /// <summary>Checks that every API server's manifest has the spec's eventTTL. Returns the problem, or null.</summary>
     private Task<string?> SettingProblemAsync() =>
         Eventually.AskAsync(async () =>
         {
@@ -110,7 +115,7 @@ internal sealed class StatusWatch(IReadOnlyList<Node> nodes, Oracle oracle, Soak
             return null;
         });
 
-    /// <summary>Objects that cpctl owns are there again; the status needs not speak of them.</summary>
+    /// <summary>Checks that cpctl's own API objects exist and that no node is cordoned. Returns the problem, or null.</summary>
     private async Task<string?> ObjectProblemAsync()
     {
         foreach (var definition in new[] { "controlplanes", "controlplanenodes", "etcdbackups" })

@@ -6,7 +6,7 @@ using Cpctl.DevCluster.Nodes;
 namespace Cpctl.EndToEnd.Tests.FirstInstall;
 
 /// <summary>
-/// Nodes, their pods and a Service with an address of each family. The releases that have dual stack only as an alpha feature refuse it.
+/// Nodes, pods and a Service get both IPv4 and IPv6 addresses. cpctl refuses dual stack for releases that have it only as an alpha feature.
 /// </summary>
 [Collection(FreshNodes.Collection)]
 [Trait("Category", "Soak")]
@@ -62,7 +62,7 @@ public sealed class DualStackTests(FreshNodes nodes)
         }
     }
 
-    /// <summary>The container engine gives its nodes IPv4 only, and so does the network plugin's configuration there.</summary>
+    /// <summary>Adds IPv6 to a node and its CNI configuration, because the container engine gives nodes only IPv4.</summary>
     private static Task<string> AddIPv6Async(Node node, string address) =>
         node.BashAsync(
             $$"""
@@ -94,9 +94,7 @@ public sealed class DualStackTests(FreshNodes nodes)
         await first.KubectlAsync("delete node/dual2 controlplanenode/dual2 --ignore-not-found");
     }
 
-    /// <summary>
-    /// What the cluster knows otherwise of a node that has addresses and a range of pods of each family; null when nothing.
-    /// </summary>
+    /// <summary>Checks that the Node has both addresses and an IPv6 pod range. Returns the problem, or null.</summary>
     private static async Task<string?> AddressProblemAsync(Node first, Node node, string second)
     {
         var known = await first.KubectlAsync(
@@ -105,7 +103,7 @@ public sealed class DualStackTests(FreshNodes nodes)
         return known.StartsWith($"{node.Address} {second} fd00:10:244:", StringComparison.Ordinal) ? null : $"its Node has {known}";
     }
 
-    /// <summary>The cluster knows both addresses, and the API server answers at both with a certificate for them.</summary>
+    /// <summary>Waits until the Node has both addresses, and its API server answers at both with a valid certificate.</summary>
     private static Task IsAtAsync(Node node, string second) => Eventually.HoldsAsync($"{node.Name} at {second}", Limit, async () =>
         {
             await node.BashAsync(

@@ -1,6 +1,6 @@
 namespace Cpctl.EndToEnd.Tests.FirstInstall;
 
-/// <summary>What a user finds after the first install of three nodes.</summary>
+/// <summary>Checks the state of a three-node cluster right after its first installation.</summary>
 [Collection(SharedCluster.Collection)]
 [Trait("Category", "Nodes")]
 [Trait("Matrix", "Representative")]

@@ -33,7 +33,7 @@ public sealed partial class GettingStartedTests(SharedCluster cluster)
         }
     }
 
-    /// <summary>The headers of tables and the labels of lines. Notices depend on the cluster, and are left out.</summary>
+    /// <summary>Reduces a command's output to its table headers and line labels. It omits notices, which depend on the cluster.</summary>
     private static string Shape(string output) =>
         string.Join(
             '\n',

@@ -73,7 +73,9 @@ public sealed class IPv6OnlyTests(FreshNodes nodes)
         await first.BashAsync("set -o pipefail; (cpctl verify && cpctl status) 2>&1 | tee /var/log/tests/verify >&2");
     }
 
-    /// <summary>The container engine gives its nodes IPv4 only, and so does the network plugin's configuration there.</summary>
+    /// <summary>
+    /// Replaces IPv4 with IPv6 on a node and in its CNI configuration, because the container engine gives nodes only IPv4.
+    /// </summary>
     private static Task<string> ReplaceIPv4Async(Node node, int own, int other) =>
         node.BashAsync(
             $"""

@@ -5,9 +5,8 @@ using Cpctl.DevCluster.Nodes;
 namespace Cpctl.EndToEnd.Tests.FirstInstall;
 
 /// <summary>
-/// kill -9 of `cpctl bootstrap` in every phase, then the same command again: it finishes. A client that writes all the while, the hand-over
-/// included, with ordinary retries, loses no acknowledged write. It knows the API by a virtual address, which bootstrap has first and the
-/// agent afterwards.
+/// `cpctl bootstrap` is killed in every phase, and finishes when it is run again. A client that writes throughout, with ordinary retries,
+/// loses no acknowledged write. It uses a virtual IP, which bootstrap holds first and the agent afterwards.
 /// </summary>
 [Collection(FreshNodes.Collection)]
 [Trait("Category", "Nodes")]
@@ -51,9 +50,7 @@ public sealed class KillResumeTests(FreshNodes nodes)
         }
     }
 
-    /// <summary>
-    /// curl with the administrator's certificate: one create every 50 ms from the first answer of the API server on.
-    /// </summary>
+    /// <summary>Starts a curl loop that creates an object every 50 ms as the administrator, as soon as the API server answers.</summary>
     private static async Task StartWriterAsync(Node node)
     {
         await node.WriteFileAsync(

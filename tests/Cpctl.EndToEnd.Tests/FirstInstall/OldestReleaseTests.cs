@@ -6,7 +6,7 @@ using Cpctl.EndToEnd.Tests.Rollouts;
 
 namespace Cpctl.EndToEnd.Tests.FirstInstall;
 
-/// <summary>The oldest Kubernetes that can be fetched, on one node. All other tests run the newest packaged one.</summary>
+/// <summary>Installs the oldest Kubernetes release that can be fetched on one node. Other tests run the newest packaged release.</summary>
 [Collection(FreshNodes.Collection)]
 [Trait("Category", "Nodes")]
 public sealed class OldestReleaseTests(FreshNodes nodes)

@@ -3,7 +3,9 @@ using Cpctl.EndToEnd.Tests.Certificates;
 
 namespace Cpctl.EndToEnd.Tests.FirstInstall;
 
-/// <summary>A cluster under intermediates of one root that its owner made with OpenSSL: nodes install and join as under our own.</summary>
+/// <summary>
+/// Nodes install and join with intermediate CAs that the cluster's owner made with OpenSSL, as they do with CAs that cpctl generates.
+/// </summary>
 [Collection(FreshNodes.Collection)]
 [Trait("Category", "Soak")]
 public sealed class OwnAuthoritiesTests(FreshNodes nodes)
@@ -18,7 +20,7 @@ public sealed class OwnAuthoritiesTests(FreshNodes nodes)
         var second = await nodes.AddAsync("own2");
         try
         {
-            // A test before may have left a load balancer: whoever joins goes through it then.
+            // An earlier test may have left a load balancer, which joining nodes then use.
             await nodes.WriteConfigurationAsync(first, await nodes.Installer.EndpointAsync(first, TestContext.Current.CancellationToken));
             await MakeAsync(first);
             var refused = await first.BashAsync(
@@ -53,7 +55,7 @@ public sealed class OwnAuthoritiesTests(FreshNodes nodes)
         }
     }
 
-    /// <summary>The one that cpctl made is followed by one that is brought.</summary>
+    /// <summary>Rotates the front proxy's CA from the one that cpctl generated to one that the user provides.</summary>
     private static async Task FrontProxyIsRotatedAsync(Node first, Node second)
     {
         await OwnPki.IntermediateAsync(first, "/root/next/front-proxy-ca", "front proxy");
@@ -73,7 +75,9 @@ public sealed class OwnAuthoritiesTests(FreshNodes nodes)
         Assert.Contains(" already", again.Error, StringComparison.Ordinal);
     }
 
-    /// <summary>RSA for the cluster, elliptic curves and one more in between for etcd; the front proxy's is left to cpctl.</summary>
+    /// <summary>
+    /// Creates the user's CAs: RSA for the cluster, and ECDSA below a further intermediate for etcd. cpctl generates the front proxy's CA.
+    /// </summary>
     private static async Task MakeAsync(Node node)
     {
         await OwnPki.MakeRootAsync(node);

@@ -2,7 +2,7 @@ using Cpctl.DevCluster.Nodes;
 
 namespace Cpctl.EndToEnd.Tests.FirstInstall;
 
-/// <summary>What the owner of a cluster has of his own: a root and intermediates that it signed, made with OpenSSL on a node.</summary>
+/// <summary>Creates a user's own root CA and intermediate CAs with OpenSSL on a node, and checks how the cluster treats them.</summary>
 internal static class OwnPki
 {
     public const string Root = "/root/own/root.crt";
@@ -19,7 +19,7 @@ internal static class OwnPki
             """
         );
 
-    /// <summary>Writes PATH.key, and PATH.crt with its issuers after it.</summary>
+    /// <summary>Creates an intermediate CA: PATH.key, and PATH.crt followed by its issuers.</summary>
     public static Task IntermediateAsync(
         Node node,
         string path,
@@ -37,7 +37,7 @@ internal static class OwnPki
             """
         );
 
-    /// <summary>OpenSSL follows what a server shows to the root, knowing nothing else.</summary>
+    /// <summary>Asserts that OpenSSL can verify the certificate chain served on each port with only the root CA.</summary>
     public static async Task WhoTrustsTheRootAloneIsServedAsync(Node node, IReadOnlyList<string> ports)
     {
         foreach (var port in ports)
@@ -49,7 +49,7 @@ internal static class OwnPki
         }
     }
 
-    /// <summary>What another intermediate of the same root signed is worth nothing to the API, whatever it says of itself.</summary>
+    /// <summary>Asserts that the API server and etcd reject a client certificate from another intermediate CA of the same root.</summary>
     public static async Task OthersOfTheRootAreStrangersAsync(Node node)
     {
         await MakeStrangerAsync(node);
@@ -58,7 +58,7 @@ internal static class OwnPki
         await OthersOfTheRootAreStrangersToEtcdAsync(node);
     }
 
-    /// <summary>As the other, to etcd: the server is trusted by the root, and refuses.</summary>
+    /// <summary>Asserts that etcd rejects a client certificate from another intermediate CA of the same root.</summary>
     public static async Task OthersOfTheRootAreStrangersToEtcdAsync(Node node)
     {
         await MakeStrangerAsync(node);

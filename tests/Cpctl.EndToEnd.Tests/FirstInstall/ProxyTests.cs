@@ -1,6 +1,6 @@
 namespace Cpctl.EndToEnd.Tests.FirstInstall;
 
-/// <summary>A shell with a proxy that takes every request and leads nowhere: cpctl says so, and reaches the cluster without it.</summary>
+/// <summary>With proxy variables that name a dead HTTP proxy, cpctl says so and reaches the cluster without the proxy.</summary>
 [Collection(FreshNodes.Collection)]
 [Trait("Category", "Soak")]
 public sealed class ProxyTests(FreshNodes nodes)

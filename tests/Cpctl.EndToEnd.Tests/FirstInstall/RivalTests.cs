@@ -4,8 +4,8 @@ using Cpctl.EndToEnd.Tests.Machines;
 namespace Cpctl.EndToEnd.Tests.FirstInstall;
 
 /// <summary>
-/// One endpoint, one cluster: of two bootstraps at once one wins. The machine that lost can still join it, also when its kubelet has no
-/// unit, and leave it again.
+/// Of two concurrent bootstraps for one endpoint, one wins. The machine that lost can still join that cluster, even without a kubelet unit,
+/// and leave it again.
 /// </summary>
 [Collection(FreshNodes.Collection)]
 [Trait("Category", "Nodes")]

@@ -2,7 +2,7 @@ using System.Text.Json.Nodes;
 
 namespace Cpctl.EndToEnd.Tests.FirstInstall;
 
-/// <summary>`cpctl status` always has an answer.</summary>
+/// <summary>`cpctl status` gives a report even when no API server answers.</summary>
 [Collection(SingleNodeCluster.Collection)]
 [Trait("Category", "Nodes")]
 public sealed class StatusTests(SharedCluster cluster)

@@ -5,7 +5,7 @@ using Cpctl.DevCluster.Nodes;
 
 namespace Cpctl.EndToEnd.Tests.Images;
 
-/// <summary>Machines of one test, and the registry that they pull from.</summary>
+/// <summary>The nodes of one test, together with the image registry that they pull from.</summary>
 internal sealed class RegistryCluster(Toolchain toolchain) : IDisposable
 {
     private readonly Cluster _cluster = new(ClusterSettings.Test("registry", 9, "10.248"), Log.Progress);

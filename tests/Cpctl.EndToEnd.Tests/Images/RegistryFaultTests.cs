@@ -7,14 +7,14 @@ using Cpctl.EndToEnd.Tests.Recovery;
 
 namespace Cpctl.EndToEnd.Tests.Images;
 
-/// <summary>Registries that refuse, fail or send something else, and what a person is told.</summary>
+/// <summary>Tests cpctl's error messages when an image registry refuses a pull, fails, or sends wrong content.</summary>
 [Collection(FreshNodes.Collection)]
 [Trait("Category", "Soak")]
 public sealed class RegistryFaultTests(FreshNodes nodes)
 {
     private const string Hosts = ImageRegistry.MirrorFolder + "/hosts.toml";
 
-    /// <summary>The largest file of the registry is a layer of one of the components.</summary>
+    /// <summary>A shell command that sets $layer to the registry's largest blob, which is a layer of a component's image.</summary>
     private const string Layer =
         "layer=$(find /var/lib/registry -path '*/blobs/*' -name data -printf '%s %p\\n' | sort -rn | head -1 | cut -d' ' -f2)";
 
@@ -137,7 +137,7 @@ public sealed class RegistryFaultTests(FreshNodes nodes)
         return pull.Error;
     }
 
-    /// <summary>From now on this is all that the node's registry says.</summary>
+    /// <summary>Makes a fake registry on the node answer every request with the given HTTP status.</summary>
     private static async Task AnswerAsync(Node node, string status)
     {
         await node.WriteFileAsync(

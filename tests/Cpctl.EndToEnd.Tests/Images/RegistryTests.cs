@@ -8,8 +8,8 @@ using Cpctl.EndToEnd.Tests.Machines;
 namespace Cpctl.EndToEnd.Tests.Images;
 
 /// <summary>
-/// Machines that come without images. One pulls them, and is installed although a kubelet of another package runs on it; the other gets
-/// them from the first one's archive.
+/// Installs nodes that have no images. One pulls them from a registry, although another package's kubelet runs on it. The other loads them
+/// from an archive that the first one saved.
 /// </summary>
 [Collection(FreshNodes.Collection)]
 [Trait("Category", "Nodes")]
@@ -54,7 +54,7 @@ public sealed class RegistryTests(FreshNodes nodes)
         });
     }
 
-    /// <summary>Nobody logs in to tell a node of another mirror, and no revision is made.</summary>
+    /// <summary>Asserts that a registry mirror added to the spec reaches the node without a login and without a new revision.</summary>
     private static async Task FollowsAsync(Node node)
     {
         const string mirror = "http://mirror.example.org/proxy";
@@ -76,7 +76,7 @@ public sealed class RegistryTests(FreshNodes nodes)
         Assert.Equal(before.Select(one => one.Target), (await edit.RevisionsAsync(Cancellation)).Select(one => one.Target));
     }
 
-    /// <summary>All of them are there.</summary>
+    /// <summary>Returns the items of `cpctl images list`, and asserts that every image is present on the node.</summary>
     private static async Task<JsonArray> ListAsync(Node node, string options = "")
     {
         var images = JsonNode.Parse(

@@ -6,7 +6,7 @@ using Cpctl.DevCluster.Nodes;
 
 namespace Cpctl.EndToEnd.Tests.Images;
 
-/// <summary>The ways in which docs/install.md and docs/air-gapped.md get a release onto machines.</summary>
+/// <summary>Tests each way in which docs/install.md and docs/air-gapped.md put a release onto machines.</summary>
 [Collection(FreshNodes.Collection)]
 [Trait("Category", "Nodes")]
 [Trait("Category", "Full")]
@@ -19,7 +19,9 @@ public sealed class ReleaseGuideTests(FreshNodes nodes)
 
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
-    /// <summary>The node has a development image of the same version, too, and no registry.</summary>
+    /// <summary>
+    /// Installs from the release's package and image archive, on a node that has no registry but a development image of the same version.
+    /// </summary>
     [Theory]
     [InlineData("deb")]
     [InlineData("rpm")]
@@ -59,7 +61,10 @@ public sealed class ReleaseGuideTests(FreshNodes nodes)
         });
     }
 
-    /// <summary>The cluster names the image by its digest, and the worker has it from the release's archive, which names its tag.</summary>
+    /// <summary>
+    /// Installs and joins from a saved image archive. The cluster names cpctl's image by digest, while the worker's archive names it by
+    /// tag.
+    /// </summary>
     [Fact]
     public Task Archive_SavedOnOneMachine_InstallsAndJoinsOthersWithoutARegistry() =>
         WithRegistryAsync(ReleaseFiles.Repository, async (cluster, release) =>
@@ -92,7 +97,7 @@ public sealed class ReleaseGuideTests(FreshNodes nodes)
     private static async Task<string> PinnedAsync(Node node, ReleaseFiles release) =>
         $"{ReleaseFiles.Repository}:{release.Version}@{(await node.BashAsync("cat /usr/share/cpctl/image-digest")).Trim()}";
 
-    /// <summary>A machine without images, with a configuration that leaves the image of cpctl to the release.</summary>
+    /// <summary>Adds a node without images, whose configuration file leaves cpctl's image at the release's default.</summary>
     private async Task<Node> AddAsync(RegistryCluster cluster, string name)
     {
         var node = await cluster.AddNodeAsync(name);

@@ -5,9 +5,7 @@ using Cpctl.EndToEnd.Tests.Recovery;
 
 namespace Cpctl.EndToEnd.Tests.Machines;
 
-/// <summary>
-/// A control-plane node whose address changes, while it runs and while it is off, is a whole one again without anybody's doing.
-/// </summary>
+/// <summary>A control-plane node recovers by itself when its IP address changes, while it is running or while it is off.</summary>
 [Collection(SharedCluster.Collection)]
 [Trait("Category", "Soak")]
 public sealed class AddressChangeTests(SharedCluster cluster)
@@ -29,7 +27,7 @@ public sealed class AddressChangeTests(SharedCluster cluster)
             await fourth.BashAsync(Readdress(fourth.Address, cluster.UnusedAddress));
             await IsAtAsync(fourth, cluster.UnusedAddress, four);
 
-            // The container's own address is what it has again after a reboot.
+            // After a reboot, the container has its original address again.
             await fourth.RestartAsync(Cancellation);
             await IsAtAsync(fourth, fourth.Address, four);
 

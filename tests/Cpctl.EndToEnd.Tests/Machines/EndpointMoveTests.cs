@@ -6,9 +6,7 @@ using Cpctl.EndToEnd.Tests.Rollouts;
 
 namespace Cpctl.EndToEnd.Tests.Machines;
 
-/// <summary>
-/// A cluster that was installed at its first node's address gets other endpoints, by the command and by edits of the spec.
-/// </summary>
+/// <summary>The API endpoint of a cluster is moved away from its first node's address, by the command and by edits of the spec.</summary>
 [Collection(FreshNodes.Collection)]
 [Trait("Category", "Soak")]
 public sealed class EndpointMoveTests(FreshNodes nodes)

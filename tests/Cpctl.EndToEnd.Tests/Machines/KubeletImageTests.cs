@@ -71,7 +71,7 @@ public sealed class KubeletImageTests(SharedCluster cluster)
         }
     }
 
-    /// <summary>Makes an image of the node's own kubelet, changed in place, and puts it on the node.</summary>
+    /// <summary>Builds an image from the node's own kubelet, patched by a sed expression, and loads it on the node.</summary>
     private static async Task LoadAsync(Node node, string image, string change)
     {
         await node.BashAsync($"LC_ALL=C sed '{change}' $(command -v kubelet) > /tmp/kubelet && chmod +x /tmp/kubelet");
@@ -108,7 +108,7 @@ public sealed class KubeletImageTests(SharedCluster cluster)
         Assert.True(run.ExitCode == 0, run.Error);
     }
 
-    /// <summary>As the kubelets themselves report to the API server, and Ready.</summary>
+    /// <summary>Waits until each Node is Ready and reports the given kubelet version.</summary>
     private async Task HaveAsync(Node[] nodes, string version)
     {
         foreach (var node in nodes)

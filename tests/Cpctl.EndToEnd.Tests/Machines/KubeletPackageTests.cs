@@ -2,7 +2,7 @@ using Cpctl.DevCluster.Installation;
 
 namespace Cpctl.EndToEnd.Tests.Machines;
 
-/// <summary>Machines on which the unit of the kubelet's package is enabled, and fails until somebody configures it.</summary>
+/// <summary>Tests cpctl on machines where the kubelet package's unit is enabled, and fails until it is configured.</summary>
 [Collection(FreshNodes.Collection)]
 [Trait("Category", "Nodes")]
 public sealed class KubeletPackageTests(FreshNodes nodes)

@@ -5,7 +5,7 @@ using Cpctl.EndToEnd.Tests.Upgrades;
 
 namespace Cpctl.EndToEnd.Tests.Machines;
 
-/// <summary>The kubelet as cpctl's units have systemd run it.</summary>
+/// <summary>Tests how systemd runs and restarts the kubelet with cpctl's units.</summary>
 [Collection(SingleNodeCluster.Collection)]
 [Trait("Category", "Nodes")]
 [Trait("Matrix", "Representative")]
@@ -54,9 +54,7 @@ public sealed class KubeletTests(SharedCluster cluster)
 
     private static JsonObject Flags(JsonObject? flags) => new() { ["kubelet"] = new JsonObject { ["extraArgs"] = flags } };
 
-    /// <summary>
-    /// The etcd of each node, and not what else has run under that name for a moment: a restarted kubelet leaves containers alone.
-    /// </summary>
+    /// <summary>Returns the process id of each node's etcd, to show that a kubelet restart leaves containers running.</summary>
     private async Task<string> ContainersAsync() =>
         string.Concat(await Task.WhenAll(cluster.Nodes.Select(node => node.BashAsync("pgrep -xo etcd"))));
 

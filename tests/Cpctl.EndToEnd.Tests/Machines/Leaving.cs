@@ -3,12 +3,15 @@ using Cpctl.DevCluster.Nodes;
 
 namespace Cpctl.EndToEnd.Tests.Machines;
 
-/// <summary>A machine that joins a cluster and leaves it by `cpctl reset`, which archives what it removes.</summary>
+/// <summary>Test steps in which a machine joins a cluster, and leaves it again by `cpctl reset`.</summary>
 internal static class Leaving
 {
     private const string Mark = "/root/before-joining";
 
-    /// <summary>Of this cluster: an earlier one of the machine's own may have left some in the archive.</summary>
+    /// <summary>
+    /// A command that finds the cluster's key files on the machine. It ignores older ones, which an earlier cluster may have left in the
+    /// archive.
+    /// </summary>
     private const string Keys =
         $"find /var/lib/cpctl -newer {Mark} \\( -name signers.json -o -name sealing.key -o -name 'sa.key' -o -path '*encryption*.yaml' \\)";
 
@@ -20,7 +23,9 @@ internal static class Leaving
         await ControlPlaneHealth.IsWholeAsync([member, machine]);
     }
 
-    /// <summary>The cluster goes on without the machine, which has none of its keys any more.</summary>
+    /// <summary>
+    /// Resets the machine, and asserts that the cluster works without it and that the machine keeps none of the cluster's keys.
+    /// </summary>
     public static async Task ResetAsync(Node machine, Node member)
     {
         (await machine.CpctlAsync("reset", "--yes")).EnsureSuccess();

@@ -2,7 +2,7 @@ using Cpctl.DevCluster.Nodes;
 
 namespace Cpctl.EndToEnd.Tests.Machines;
 
-/// <summary>A worker finds an API server whatever became of its list of them.</summary>
+/// <summary>A worker's local API proxy finds an API server even when its stored list of servers is unusable.</summary>
 [Collection(FreshNodes.Collection)]
 [Trait("Category", "Soak")]
 public sealed class LocalEndpointTests(FreshNodes nodes)

@@ -3,7 +3,7 @@ using Cpctl.DevCluster.Nodes;
 
 namespace Cpctl.EndToEnd.Tests.Machines;
 
-/// <summary>What goes wrong when machines are configured, drained and upgraded: on one control-plane node and two workers.</summary>
+/// <summary>Tests failures while machines are configured, drained and upgraded, on one control-plane node and two workers.</summary>
 [Collection(FreshNodes.Collection)]
 [Trait("Category", "Soak")]
 public sealed class MachineFaultTests(FreshNodes nodes)
@@ -98,7 +98,9 @@ public sealed class MachineFaultTests(FreshNodes nodes)
             }
         );
 
-    /// <summary>A source with two packages of the node's kubelet: as it is, and as another patch release, which is installed.</summary>
+    /// <summary>
+    /// Creates a package repository on the node with the kubelet's own and another patch version, and installs the other one.
+    /// </summary>
     private static Task<string> InstallOtherPackageAsync(Node node, string release) =>
         node.BashAsync(
             $$"""

@@ -1,11 +1,15 @@
 namespace Cpctl.EndToEnd.Tests.Machines;
 
-/// <summary>A control-plane node gets the configuration of its machine from a NodePool, reboots on request, and gives it back.</summary>
+/// <summary>
+/// A control-plane node applies a NodePool's machine configuration, reboots on request, and reverts the configuration afterwards.
+/// </summary>
 [Collection(SharedCluster.Collection)]
 [Trait("Category", "Nodes")]
 public sealed class MachineTests(SharedCluster cluster)
 {
-    /// <summary>The parameter belongs to the node's network namespace: the kernel is this machine's.</summary>
+    /// <summary>
+    /// The spec of the test's NodePool. Its sysctl is local to the node's network namespace, because nodes share the host's kernel.
+    /// </summary>
     private const string Spec = """
         machine:
           sysctls: {net.core.somaxconn: "8191"}

@@ -60,7 +60,7 @@ public sealed class NodePoolTests(SharedCluster cluster)
         }
     }
 
-    /// <summary>How many pods its kubelet takes, and the pool's label.</summary>
+    /// <summary>Returns the Node's pod capacity and the value of the label that the NodePool sets.</summary>
     private static async Task<string> SettingsAsync(Node from, Node node) =>
         (
             await from.KubectlAsync($"get node {node.Name} -o jsonpath='{{.status.capacity.pods}} {{.metadata.labels.example\\.com/size}}'")

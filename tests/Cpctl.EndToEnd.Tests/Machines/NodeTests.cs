@@ -3,7 +3,7 @@ using Cpctl.DevCluster.Nodes;
 
 namespace Cpctl.EndToEnd.Tests.Machines;
 
-/// <summary>The machines that all other tests stand on.</summary>
+/// <summary>Tests the node containers themselves, on which all other end-to-end tests run.</summary>
 [Collection(FreshNodes.Collection)]
 [Trait("Category", "Nodes")]
 public sealed class NodeTests(FreshNodes nodes)
@@ -41,7 +41,9 @@ public sealed class NodeTests(FreshNodes nodes)
         await node.BashAsync("loginctl list-sessions");
     }
 
-    /// <summary>The target is a load balancer that this test starts, on another test network of this machine.</summary>
+    /// <summary>
+    /// A node cannot reach another network. The target is a load balancer that this test starts on a second test network.
+    /// </summary>
     [Fact]
     public async Task Packet_ForAnotherNetwork_IsRejected()
     {

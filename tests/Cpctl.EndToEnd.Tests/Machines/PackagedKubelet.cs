@@ -4,15 +4,17 @@ using Cpctl.DevCluster.Nodes;
 
 namespace Cpctl.EndToEnd.Tests.Machines;
 
-/// <summary>A kubelet that runs before cpctl comes, as some packages have it: enabled, with settings of its own.</summary>
+/// <summary>
+/// Simulates a distribution's kubelet that is already enabled and running with its own settings before cpctl is installed.
+/// </summary>
 internal static class PackagedKubelet
 {
     private const string Settings = "/etc/default/kubelet.yaml";
 
-    /// <summary>Shadows the drop-in of kubeadm's package.</summary>
+    /// <summary>The systemd drop-in of the simulated kubelet, which shadows that of kubeadm's package.</summary>
     private const string DropIn = "/etc/systemd/system/kubelet.service.d/10-kubeadm.conf";
 
-    /// <summary>Enables and starts it, and waits until it is healthy.</summary>
+    /// <summary>Enables and starts the kubelet, and waits until it is healthy.</summary>
     /// <param name="kubeconfig">The cluster that it serves; null for none.</param>
     public static async Task RunAsync(Node node, string? kubeconfig = null)
     {
@@ -37,7 +39,7 @@ internal static class PackagedKubelet
         );
     }
 
-    /// <summary>Leaves the machine with the program alone.</summary>
+    /// <summary>Removes the kubelet's systemd units, so that only its binary remains.</summary>
     public static Task RemoveUnitsAsync(Node node) =>
         node.BashAsync(
             "systemctl disable --now kubelet; rm -r /lib/systemd/system/kubelet.service* /etc/systemd/system/kubelet.service.d; systemctl daemon-reload"

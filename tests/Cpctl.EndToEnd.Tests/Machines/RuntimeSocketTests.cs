@@ -7,7 +7,9 @@ public sealed class RuntimeSocketTests(FreshNodes nodes)
 {
     private const string Socket = "/run/second/containerd.sock";
 
-    /// <summary>On the disk of the first: another may have no room for images.</summary>
+    /// <summary>
+    /// The second containerd's data directory. It is on the first one's disk, because other disks may have no room for images.
+    /// </summary>
     private const string Root = "/var/lib/containerd/second";
 
     [Fact]

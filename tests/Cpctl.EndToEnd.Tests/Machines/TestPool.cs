@@ -2,7 +2,7 @@ using Cpctl.DevCluster.Nodes;
 
 namespace Cpctl.EndToEnd.Tests.Machines;
 
-/// <summary>A NodePool, as an administrator on one node handles it.</summary>
+/// <summary>Creates, changes and observes a NodePool in tests, as an administrator on one node would.</summary>
 internal sealed class TestPool(Node from, string name)
 {
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(6);

@@ -9,8 +9,8 @@ using Cpctl.EndToEnd.Tests.Members;
 namespace Cpctl.EndToEnd.Tests.Machines;
 
 /// <summary>
-/// Machines and nothing else: they are installed by an address that none of them owns. <see cref="FirstInstall.KillResumeTests"/> has one
-/// machine with such an address, and `tools/dev bench endpoint` measures each fault.
+/// Installs clusters with a virtual IP instead of a load balancer. <see cref="FirstInstall.KillResumeTests"/> covers a single node with a
+/// virtual IP, and `tools/dev bench endpoint` measures each fault.
 /// </summary>
 [Collection(FreshNodes.Collection)]
 [Trait("Category", "Soak")]
@@ -18,7 +18,9 @@ public sealed class VirtualAddressTests(FreshNodes nodes)
 {
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(3);
 
-    /// <summary>Faults end before, during and after a take-over.</summary>
+    /// <summary>
+    /// The maximum duration of a fault. Random durations let faults end before, during and after a failover of the virtual IP.
+    /// </summary>
     private static readonly TimeSpan LongestFault = TimeSpan.FromSeconds(10);
 
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
@@ -45,7 +47,7 @@ public sealed class VirtualAddressTests(FreshNodes nodes)
 
             for (var done = 0; done < FaultSettings.Rounds; )
             {
-                // The holder, and half of the time another node as well.
+                // Hit the node that holds the virtual IP, and half of the time another node as well.
                 var holder = await HolderAsync(all);
                 var victims = all.Where(node => node != holder).OrderBy(_ => random.Next()).Take(random.Next(2)).Prepend(holder);
                 var faults = await Task.WhenAll(victims.Select(victim => FailAsync(victim, all, random)));
@@ -97,7 +99,10 @@ public sealed class VirtualAddressTests(FreshNodes nodes)
             Assert.Equal(all, await AddressHolders.OfAsync(Address, all, Cancellation));
         });
 
-    /// <summary>One in sixteen ends processes: the kubelet waits longer each time before it starts them again.</summary>
+    /// <summary>
+    /// Applies a random fault to a node for a random time. Only one in sixteen kills processes, because the kubelet's restart back-off
+    /// grows.
+    /// </summary>
     private static async Task<string> FailAsync(Node victim, Node[] all, Random random)
     {
         var faults = random.Next(16) == 0 ? NodeFault.Restarting : NodeFault.Passing;

@@ -3,7 +3,7 @@ using Cpctl.DevCluster.Nodes;
 
 namespace Cpctl.EndToEnd.Tests.Machines;
 
-/// <summary>A machine that only runs workloads: the agent looks after its certificate and kubelet, and nothing else is there.</summary>
+/// <summary>On a worker node, the agent manages the kubelet and its certificate, and no control-plane component runs.</summary>
 [Collection(SharedCluster.Collection)]
 [Trait("Category", "Nodes")]
 public sealed class WorkerTests(SharedCluster cluster)

@@ -1,6 +1,6 @@
 namespace Cpctl.EndToEnd.Tests.Manifests;
 
-/// <summary>The shared cluster has spec.dns. That pods resolve names is part of the test of `cpctl verify`.</summary>
+/// <summary>Tests the CoreDNS that spec.dns deploys. The test of `cpctl verify` checks that pods resolve names.</summary>
 [Collection(SharedCluster.Collection)]
 [Trait("Category", "Nodes")]
 public sealed class DnsTests(SharedCluster cluster)

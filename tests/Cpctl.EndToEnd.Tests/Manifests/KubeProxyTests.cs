@@ -1,8 +1,6 @@
 namespace Cpctl.EndToEnd.Tests.Manifests;
 
-/// <summary>
-/// cpctl's kube-proxy is what the spec says, whatever somebody does to its DaemonSet, and also when the spec says nothing.
-/// </summary>
+/// <summary>The operator restores kube-proxy's DaemonSet after manual changes, also when the spec omits kubeProxy.enabled.</summary>
 [Collection(SharedCluster.Collection)]
 [Trait("Category", "Soak")]
 public sealed class KubeProxyTests(SharedCluster cluster) : IAsyncLifetime
@@ -10,7 +8,7 @@ public sealed class KubeProxyTests(SharedCluster cluster) : IAsyncLifetime
     private const string Image =
         "-n kube-system get daemonset kube-proxy --ignore-not-found -o jsonpath='{.spec.template.spec.containers[0].image}'";
 
-    /// <summary>The operator looks at all manifests every five minutes.</summary>
+    /// <summary>The timeout for a correction. The operator reapplies all manifests every five minutes.</summary>
     private static readonly TimeSpan WaitLimit = TimeSpan.FromMinutes(7);
 
     public ValueTask InitializeAsync() => ValueTask.CompletedTask;

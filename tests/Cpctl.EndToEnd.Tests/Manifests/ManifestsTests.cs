@@ -4,8 +4,8 @@ using Cpctl.DevCluster.Nodes;
 namespace Cpctl.EndToEnd.Tests.Manifests;
 
 /// <summary>
-/// The operator applies a user's manifests whatever their order, says what is refused, and deletes what leaves them; the control plane
-/// never notices.
+/// The operator applies a user's manifests in any order, reports rejected objects, and deletes objects removed from them, without
+/// disturbing the control plane.
 /// </summary>
 [Collection(SingleNodeCluster.Collection)]
 [Trait("Category", "Nodes")]

@@ -1,6 +1,6 @@
 namespace Cpctl.EndToEnd.Tests.Members;
 
-/// <summary>The same for every other kind of damage.</summary>
+/// <summary>An etcd member detects damaged data and rejoins, for each kind of damage that DamagedDataTests does not cover.</summary>
 [Collection(SharedCluster.Collection)]
 [Trait("Category", "Soak")]
 public sealed class DamagedDataMatrixTests(SharedCluster cluster)

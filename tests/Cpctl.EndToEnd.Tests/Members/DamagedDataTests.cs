@@ -1,6 +1,6 @@
 namespace Cpctl.EndToEnd.Tests.Members;
 
-/// <summary>Data that a member must not serve from is found before it does, put aside, and the member joins anew.</summary>
+/// <summary>Damaged etcd data is detected before the member serves it, and is archived; the member then rejoins the cluster.</summary>
 [Collection(SharedCluster.Collection)]
 [Trait("Category", "Nodes")]
 public sealed class DamagedDataTests(SharedCluster cluster)

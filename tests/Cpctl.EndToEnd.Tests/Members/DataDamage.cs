@@ -1,9 +1,9 @@
 namespace Cpctl.EndToEnd.Tests.Members;
 
-/// <summary>Damages one node's etcd data and sees what becomes of it.</summary>
+/// <summary>Damages one node's etcd data, and asserts that the member rejoins the cluster.</summary>
 internal static class DataDamage
 {
-    /// <summary>In the middle of what the newest log holds.</summary>
+    /// <summary>A script that flips one bit in the middle of etcd's newest write-ahead log.</summary>
     public const string FlippedBit = """
         w=$(ls member/wal/*.wal | tail -1); at=$(($(tr -d '\0' < $w | wc -c) / 2))
         byte=$(od -An -tu1 -j $at -N 1 $w | tr -d ' '); printf "\\x$(printf %02x $((byte ^ 16)))" | dd of=$w bs=1 seek=$at conv=notrunc status=none

@@ -45,7 +45,7 @@ public sealed class DiskFullTests(SharedCluster cluster)
         NothingIsLost.In(report);
     }
 
-    /// <summary>etcd writes into what it has reserved at first: it takes some megabytes until it needs more of the disk.</summary>
+    /// <summary>Writes megabytes to etcd until the condition holds. etcd first fills the disk space that it has preallocated.</summary>
     private static Task WriteUntilAsync(Node writer, string what, Func<Task<string?>> problem) =>
         Eventually.HoldsAsync(what, TimeSpan.FromMinutes(3), async () =>
         {

@@ -1,8 +1,8 @@
 namespace Cpctl.EndToEnd.Tests.Members;
 
 /// <summary>
-/// A database that is full of what is still needed stays full, and the operator's lease runs out with it: deleting some helps all the same,
-/// and so does a larger quota.
+/// An etcd database that is full of live data stays full, and the operator loses its lease. Deleting keys or raising the quota still
+/// recovers it.
 /// </summary>
 [Collection(FreshNodes.Collection)]
 [Trait("Category", "Soak")]

@@ -1,8 +1,6 @@
 namespace Cpctl.EndToEnd.Tests.Members;
 
-/// <summary>
-/// A database that has reached its quota is emptied of history and holes, and takes writes again, without anybody's help.
-/// </summary>
+/// <summary>An etcd database that has reached its quota is compacted and defragmented automatically, and accepts writes again.</summary>
 [Collection(FreshNodes.Collection)]
 [Trait("Category", "Nodes")]
 [Trait("Category", "Full")]

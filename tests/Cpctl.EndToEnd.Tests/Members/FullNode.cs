@@ -8,7 +8,7 @@ internal static class FullNode
 {
     public const int Quota = 64 * 1024 * 1024;
 
-    /// <summary>Another key with each write.</summary>
+    /// <summary>A key pattern that gives a new key for each write, so that compaction frees nothing.</summary>
     public const string Needed = "/full/$i-$RANDOM";
 
     public static async Task WithFullNodeAsync(this FreshNodes nodes, string name, string key, Func<Node, Task> checks)
@@ -36,7 +36,7 @@ internal static class FullNode
         });
 
     /// <summary>
-    /// A megabyte for each $i in the key, or the same key again and again: nothing but history. Bounded: twice the quota.
+    /// Writes one megabyte at a time until etcd reports its quota exceeded, at most twice the quota. A key without $i creates only history.
     /// </summary>
     public static Task<string> FillAsync(Node node, string key) =>
         node.BashAsync(
@@ -51,8 +51,7 @@ internal static class FullNode
         );
 
     /// <summary>
-    /// Rewritten without holes the database has a little room again, and the alarm goes: until there is none left, and the operator cannot
-    /// renew its lease.
+    /// Refills the database after each defragmentation, until it has been full for so long that the operator's lease has expired.
     /// </summary>
     public static Task StaysFullAsync(Node node) =>
         Eventually.HoldsAsync("the database to be full for so long that the operator's lease runs out", TimeSpan.FromMinutes(6), async () =>

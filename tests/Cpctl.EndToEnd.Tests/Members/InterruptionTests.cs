@@ -3,7 +3,7 @@ using Cpctl.DevCluster.Nodes;
 
 namespace Cpctl.EndToEnd.Tests.Members;
 
-/// <summary>A member that is away for a while costs no acknowledged write, and is back by itself.</summary>
+/// <summary>An etcd member that is interrupted for a while recovers by itself, and no acknowledged write is lost.</summary>
 [Collection(SharedCluster.Collection)]
 [Trait("Category", "Nodes")]
 [Trait("Category", "Full")]

@@ -3,7 +3,7 @@ using Cpctl.DevCluster.Processes;
 
 namespace Cpctl.EndToEnd.Tests.Members;
 
-/// <summary>Faults of one node's etcd, done from outside.</summary>
+/// <summary>Injects faults into one node's etcd member.</summary>
 internal static class MemberFaults
 {
     private const string Data = "/var/lib/etcd";
@@ -45,7 +45,7 @@ internal static class MemberFaults
     public static Task FreezeAsync(Node node, int seconds) =>
         node.BashAsync($"pkill -STOP -x etcd; trap 'pkill -CONT -x etcd' EXIT; sleep {seconds}");
 
-    /// <summary>Names of what the node's agent has put aside.</summary>
+    /// <summary>Lists the archives into which the node's agent has moved data.</summary>
     public static async Task<IReadOnlyList<string>> ArchivedAsync(Node node) =>
         (await node.BashAsync("ls /var/lib/cpctl/archive /var/lib/etcd/archive 2>/dev/null | grep Z- || true")).Split(
             '\n',

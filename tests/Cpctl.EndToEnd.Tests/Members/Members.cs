@@ -3,7 +3,7 @@ using Cpctl.DevCluster.Nodes;
 
 namespace Cpctl.EndToEnd.Tests.Members;
 
-/// <summary>What `cpctl etcd` says.</summary>
+/// <summary>Reads the etcd members and their state from `cpctl etcd` and the ControlPlane's status.</summary>
 internal static class Members
 {
     /// <summary>Waits until exactly these nodes have a healthy voter each.</summary>
@@ -37,7 +37,7 @@ internal static class Members
         return nodes.Single(node => node.Name == (string?)leader["name"]);
     }
 
-    /// <summary>Why members do not change at the moment, as the API says.</summary>
+    /// <summary>Returns the ControlPlane's status.etcd.pending: the reason why a change of etcd's membership is waiting.</summary>
     public static async Task<string> PendingAsync(Node asked) =>
         (string?)(await asked.ControlPlaneAsync())["status"]?["etcd"]?["pending"] ?? "";
 }

@@ -3,7 +3,7 @@ using Cpctl.DevCluster.Nodes;
 
 namespace Cpctl.EndToEnd.Tests.Members;
 
-/// <summary>A machine takes the place of another without anybody touching etcd, and clients lose nothing.</summary>
+/// <summary>A new machine replaces a control-plane node without manual changes to etcd, and clients lose no write.</summary>
 [Collection(SharedCluster.Collection)]
 [Trait("Category", "Nodes")]
 public sealed class ReplacementTests(SharedCluster cluster)
@@ -20,7 +20,7 @@ public sealed class ReplacementTests(SharedCluster cluster)
     private Node First => cluster.Nodes[0];
 
     /// <summary>
-    /// The new one asks to join first: it has to wait, and is told for what. Deleting the lost one's Node is all that is needed.
+    /// A new machine that joins while a lost one is still a member waits and says why. Deleting the lost machine's Node lets it proceed.
     /// </summary>
     [Fact]
     public Task Machine_LostWithItsDisk_AnotherTakesItsPlace() =>
@@ -43,7 +43,7 @@ public sealed class ReplacementTests(SharedCluster cluster)
             await IsGoneAsync(lost);
         });
 
-    /// <summary>The one that is replaced goes when its successor votes, not before. It does nothing when it boots again.</summary>
+    /// <summary>A running node is removed only after its replacement is an etcd voter, and stays inactive after a reboot.</summary>
     [Fact]
     [Trait("Category", "Soak")]
     public Task Machine_ReplacedWhileItRuns_LeavesWhenItsSuccessorVotes() =>
@@ -94,7 +94,10 @@ public sealed class ReplacementTests(SharedCluster cluster)
             Assert.DoesNotContain(await First.ListAsync(kind), node => (string?)node["metadata"]!["name"] == gone.Name);
     }
 
-    /// <summary>Its kubelet still has a certificate, but no API server with which it could register the machine again.</summary>
+    /// <summary>
+    /// Reboots a removed node and asserts that only its agent runs. Its kubelet still has a certificate, but no API server to register
+    /// with.
+    /// </summary>
     private static async Task BootsAndDoesNothingAsync(Node removed)
     {
         await Eventually.HoldsAsync("the node knows that it was removed", TimeSpan.FromMinutes(1), async () =>

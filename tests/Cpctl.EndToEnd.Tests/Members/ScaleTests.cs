@@ -53,7 +53,7 @@ public sealed class ScaleTests(FreshNodes fresh)
         }
     }
 
-    /// <summary>The last two are new.</summary>
+    /// <summary>Joins the last two nodes of the list at once, and waits until all nodes are healthy etcd voters.</summary>
     private async Task GrowAsync(List<Node> nodes)
     {
         await fresh.Installer.JoinAsync(nodes[0], nodes.TakeLast(2), cancellationToken: Cancellation);

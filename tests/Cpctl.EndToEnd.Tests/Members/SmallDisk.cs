@@ -4,10 +4,7 @@ using Cpctl.DevCluster.Processes;
 
 namespace Cpctl.EndToEnd.Tests.Members;
 
-/// <summary>
-/// A file system of a few megabytes in place of a node's etcd disk, with the data that was there; disposed, the data is on the large one
-/// again.
-/// </summary>
+/// <summary>Moves a node's etcd data to a file system of a few megabytes. Disposing moves the data back to the normal disk.</summary>
 internal sealed class SmallDisk : IAsyncDisposable
 {
     private readonly Node _node;

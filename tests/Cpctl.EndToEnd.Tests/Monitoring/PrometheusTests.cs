@@ -15,7 +15,7 @@ public sealed class PrometheusTests(SharedCluster cluster) : IAsyncLifetime
 {
     private const string Binding = "prometheus-test";
 
-    /// <summary>A component of every node, and the jobs of docs/monitoring/prometheus.yml.</summary>
+    /// <summary>The number of scrape targets on each node: one for each job in docs/monitoring/prometheus.yml.</summary>
     private const int Jobs = 5;
 
     private Node Node => cluster.Nodes[0];

@@ -48,7 +48,7 @@ internal sealed partial class RunningPrometheus : IAsyncDisposable
         return new RunningPrometheus(Path.Combine(programs, "prometheus"), nodes, token, authority);
     }
 
-    /// <summary>What it reads, and with which success. None while it starts.</summary>
+    /// <summary>Returns Prometheus's active scrape targets with their health; empty while it starts.</summary>
     public async Task<IReadOnlyList<JsonNode>> TargetsAsync()
     {
         if (_process.IsCompleted)
@@ -63,7 +63,7 @@ internal sealed partial class RunningPrometheus : IAsyncDisposable
         }
     }
 
-    /// <summary>The instances for which an expression gives something, sorted.</summary>
+    /// <summary>Returns the sorted instance labels in the result of a PromQL query.</summary>
     public async Task<string[]> InstancesAsync(string expression) =>
         [
             .. (await AskAsync($"query?query={Uri.EscapeDataString(expression)}"))["result"]!
@@ -86,7 +86,9 @@ internal sealed partial class RunningPrometheus : IAsyncDisposable
 
     private static string Documented(string file) => Path.Combine(DevPaths.Repository, "docs/monitoring", file);
 
-    /// <summary>Debian builds it without service discovery in Kubernetes: it is told what that finds, with the same labels.</summary>
+    /// <summary>
+    /// Builds Prometheus's configuration with static targets that imitate Kubernetes service discovery, which Debian's build lacks.
+    /// </summary>
     private string Configuration(IReadOnlyList<JsonNode> nodes) =>
         "global: {scrape_interval: 2s}\n"
         + File.ReadAllText(Documented("prometheus.yml"))

@@ -41,7 +41,7 @@ internal sealed class AcknowledgedWrites(Node on, string name)
             (await AcknowledgedAsync()).Count is var now && now >= count ? null : now.ToString(CultureInfo.InvariantCulture)
         );
 
-    /// <summary>Acknowledged, and not there.</summary>
+    /// <summary>Returns the names of the objects whose creation was acknowledged, but which do not exist.</summary>
     public async Task<IReadOnlyList<string>> LostAsync()
     {
         var kept = Lines((await on.KubectlAsync("get configmaps -n default -o name")).Replace("configmap/", "", StringComparison.Ordinal));

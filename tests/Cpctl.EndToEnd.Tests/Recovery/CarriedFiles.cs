@@ -2,7 +2,7 @@ using Cpctl.DevCluster.Nodes;
 
 namespace Cpctl.EndToEnd.Tests.Recovery;
 
-/// <summary>What a person takes from one machine to another: above all a bundle, with the key that opens it.</summary>
+/// <summary>Copies files between nodes as an administrator would, such as a backup bundle and its decryption key.</summary>
 internal static class CarriedFiles
 {
     public const string Key = "/root/recovery.key";
@@ -10,7 +10,7 @@ internal static class CarriedFiles
 
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
-    /// <summary>Makes it on a node and carries it to another one.</summary>
+    /// <summary>Creates a backup bundle and its key on one node, and copies both to another.</summary>
     public static async Task CarryBundleAsync(Node from, Node to)
     {
         var recipient = (await from.CpctlAsync("backup", "keygen", "-o", Key)).EnsureSuccess().Output.Trim();

@@ -6,7 +6,9 @@ namespace Cpctl.EndToEnd.Tests.Recovery;
 /// <summary>Every object that a cluster holds, of every kind that can be listed, with its uid and resource version.</summary>
 internal sealed class ClusterObjects
 {
-    /// <summary>Begin anew on purpose, or go on by themselves within seconds: see docs/restore.md.</summary>
+    /// <summary>
+    /// Prefixes of the objects that may differ after a restore, because they are recreated or change by themselves: see docs/restore.md.
+    /// </summary>
     private static readonly string[] Moving =
     [
         "leases ",
@@ -21,7 +23,7 @@ internal sealed class ClusterObjects
         "etcdbackups ",
         "apiservices ",
         "componentstatuses ",
-        // Of the nodes, and of who may join next.
+        // These belong to the nodes, or let new nodes join.
         "clusterroles cpctl:agent:",
         "clusterrolebindings cpctl:agent:",
         "secrets cpctl-system/",
@@ -30,7 +32,7 @@ internal sealed class ClusterObjects
         "configmaps kube-public/cluster-info",
         "configmaps kube-system/extension-apiserver-authentication",
         "configmaps cpctl-system/own-objects",
-        // Has the cluster's endpoint, which may be another machine's address now.
+        // These contain the cluster's endpoint, which may be another machine's address now.
         "configmaps kube-system/kube-proxy",
         "controllerrevisions kube-system/kube-proxy-",
         // Their status follows the pods.
@@ -64,7 +66,9 @@ internal sealed class ClusterObjects
         return new ClusterObjects(versions.ToDictionary(same => same.Key, same => same.First()[1], StringComparer.Ordinal));
     }
 
-    /// <summary>What is missing, new or changed in <paramref name="after"/>, and does not differ by its nature.</summary>
+    /// <summary>
+    /// Lists the objects that are missing, new or changed in <paramref name="after"/>, except those that are expected to differ.
+    /// </summary>
     public IReadOnlyList<string> DifferencesTo(ClusterObjects after) =>
         [
             .. _versions

@@ -4,7 +4,9 @@ using Cpctl.DevCluster.Nodes;
 
 namespace Cpctl.EndToEnd.Tests.Recovery;
 
-/// <summary>A bundle is restored beside the cluster that runs: what is good passes, what is not is told, and nothing of it stays.</summary>
+/// <summary>
+/// A drill, which is a test restore beside the running cluster, passes a good backup, reports a bad one, and leaves nothing behind.
+/// </summary>
 [Collection(FreshNodes.Collection)]
 [Trait("Category", "Soak")]
 public sealed class DrillTests(FreshNodes nodes)
@@ -80,7 +82,7 @@ public sealed class DrillTests(FreshNodes nodes)
         await NothingStaysAsync(node);
     }
 
-    /// <summary>One that was encrypted with a key that nobody has.</summary>
+    /// <summary>Checks how a test restore reports a backup with a Secret whose encryption key does not exist.</summary>
     private static async Task UnreadableSecretAsync(Node node, string recipient)
     {
         await node.EtcdctlAsync("put /registry/secrets/default/lost k8s:enc:secretbox:v1:gone:0123456789abcdef");
@@ -132,7 +134,7 @@ public sealed class DrillTests(FreshNodes nodes)
         Assert.Contains("noted in EtcdBackup drill-", noted, StringComparison.Ordinal);
     }
 
-    /// <summary>The drill is lost with it, told as failed, and made anew.</summary>
+    /// <summary>Kills the agent during a test restore, and checks that the test restore is reported as failed and repeated.</summary>
     private static async Task AgentIsKilledAsync(Node node)
     {
         await node.ApplyAsync("apiVersion: cpctl.dev/v1beta1\nkind: EtcdBackup\nmetadata: {name: killed}\nspec: {drill: true}");

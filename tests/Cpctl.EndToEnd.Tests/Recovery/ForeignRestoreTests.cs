@@ -5,9 +5,7 @@ using Cpctl.EndToEnd.Tests.Certificates;
 
 namespace Cpctl.EndToEnd.Tests.Recovery;
 
-/// <summary>
-/// A cluster that kubeadm made is gone; its snapshot and its PKI directory make it a cluster under cpctl on another machine.
-/// </summary>
+/// <summary>A lost kubeadm cluster is restored under cpctl on another machine, from its etcd snapshot and its PKI directory.</summary>
 [Collection(FreshNodes.Collection)]
 [Trait("Category", "Soak")]
 public sealed class ForeignRestoreTests(FreshNodes nodes)
@@ -111,13 +109,13 @@ public sealed class ForeignRestoreTests(FreshNodes nodes)
             ?? throw new InvalidDataException("no token");
     }
 
-    /// <summary>What users made and what the cluster made for them, with uid and resource version.</summary>
+    /// <summary>Lists the test's objects, and those that controllers created for them, with uid and resource version.</summary>
     private static Task<string> ObjectsAsync(Node node) =>
         node.KubectlAsync(
             """get configmaps,secrets,serviceaccounts,rolebindings -n shop --sort-by=.metadata.uid -o jsonpath='{range .items[*]}{.kind} {.metadata.name} {.metadata.uid} {.metadata.resourceVersion} {.data}{"\n"}{end}'"""
         );
 
-    /// <summary>All that is left of the old cluster.</summary>
+    /// <summary>Copies the kubeadm cluster's etcd snapshot, PKI directory and admin.conf to the other machine.</summary>
     private static async Task TakeAsync(Node from, Node to)
     {
         await from.EtcdctlAsync(
@@ -155,9 +153,7 @@ public sealed class ForeignRestoreTests(FreshNodes nodes)
         return refused.Error;
     }
 
-    /// <summary>
-    /// Whom the API server takes a token's holder for; it may read pods, and nothing is said of a token that is not accepted.
-    /// </summary>
+    /// <summary>Asserts that a token may read pods, and returns its user name from a TokenReview.</summary>
     private static async Task<string> WhoAsync(Node node, string token)
     {
         await node.BashAsync(

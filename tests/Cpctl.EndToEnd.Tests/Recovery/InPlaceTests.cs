@@ -5,7 +5,7 @@ using Cpctl.EndToEnd.Tests.Members;
 
 namespace Cpctl.EndToEnd.Tests.Recovery;
 
-/// <summary>Back to yesterday: one command on one node of a cluster that serves, and all of it has the objects of the backup.</summary>
+/// <summary>`cpctl restore --in-place` on one node returns a whole running cluster to the objects of a backup.</summary>
 [Collection(FreshNodes.Collection)]
 [Trait("Category", "Soak")]
 public sealed class InPlaceTests(FreshNodes nodes)
@@ -96,7 +96,7 @@ public sealed class InPlaceTests(FreshNodes nodes)
                 Assert.All(informers, informer => Assert.Contains(gone, informer.Deleted()));
             await WorkloadsAsync(node);
 
-            // What was acknowledged before the fence is in the archive; what came after it stays.
+            // Writes acknowledged before the restore blocked the API are undone; later ones stay.
             var lost = (await writes.LostAsync()).Select(Number).ToList();
             var kept = (await writes.AcknowledgedAsync()).Select(Number).Except(lost).ToList();
             Log.Progress.Say($"{lost.Count} writes were undone, {kept.Count} made after the restore stay");
@@ -124,7 +124,7 @@ public sealed class InPlaceTests(FreshNodes nodes)
             await BackUpAsync(node);
             await ChangeAsync(node);
 
-            // Given up after the others were taken out: everything of now is there, and they come back.
+            // The restore is aborted after the other members were removed: the current objects stay, and the members rejoin.
             var now = await ObjectsAsync(node);
             await node.KillAtAsync("recovery", "read", [.. Restore, "--yes"]);
             Log.Progress.Say((await node.CpctlAsync("restore", "--in-place", "--abort")).EnsureSuccess().Output);
@@ -171,7 +171,7 @@ public sealed class InPlaceTests(FreshNodes nodes)
         await RunningAsync(node, "old", 2);
     }
 
-    /// <summary>Creates, changes and deletes; a Deployment that is deleted takes its pods along.</summary>
+    /// <summary>Creates, changes and deletes objects after the backup, including a Deployment with its pods.</summary>
     private static async Task ChangeAsync(Node node)
     {
         await node.KubectlAsync("-n shop create configmap later --from-literal=a=b");
@@ -218,7 +218,7 @@ public sealed class InPlaceTests(FreshNodes nodes)
                   containers: [{name: main, image: "{{{SharedCluster.PauseImage}}}"}]
             """;
 
-    /// <summary>What users made, without versions: a restore gives each object a new one.</summary>
+    /// <summary>Lists the test's objects without their resource versions, which a restore changes.</summary>
     private static Task<string> ObjectsAsync(Node node) =>
         node.KubectlAsync(
             """get configmaps,secrets,serviceaccounts,deployments -n shop --sort-by=.metadata.uid -o jsonpath='{range .items[*]}{.kind} {.metadata.name} {.metadata.uid} {.data}{"\n"}{end}'"""
@@ -230,7 +230,7 @@ public sealed class InPlaceTests(FreshNodes nodes)
             CultureInfo.InvariantCulture
         );
 
-    /// <summary>What the informer has is what the server has, to the version.</summary>
+    /// <summary>Waits until the informer's cache has the same objects and resource versions as the API server.</summary>
     private static Task KnowsAllAsync(Node node, LiveInformer informer) =>
         Eventually.HoldsAsync("an informer without stale objects", TimeSpan.FromMinutes(1), async () =>
         {

@@ -12,7 +12,9 @@ internal static class KubeadmCluster
 
     private const string Configuration = "/root/kubeadm.yaml";
 
-    /// <summary>Preflight is left out (it wants crictl), and so are the addons, whose images are not there.</summary>
+    /// <summary>
+    /// Runs `kubeadm init` without its preflight checks, which need crictl, and without its add-ons, whose images are missing.
+    /// </summary>
     public static async Task InstallAsync(Node node, Toolchain toolchain)
     {
         var cancellationToken = TestContext.Current.CancellationToken;

@@ -8,8 +8,8 @@ using Cpctl.DevCluster.Nodes;
 namespace Cpctl.EndToEnd.Tests.Recovery;
 
 /// <summary>
-/// A controller's eyes, as client-go's reflector: lists once, then watches from there, goes on from the last event when a watch ends, and
-/// lists anew only when the server says that the revision is too old (410). What it does not learn that way it never learns.
+/// An informer that behaves like client-go's reflector: it lists once, watches from there, resumes from the last event, and lists again
+/// only after 410 Gone.
 /// </summary>
 internal sealed class LiveInformer : IAsyncDisposable
 {
@@ -31,7 +31,7 @@ internal sealed class LiveInformer : IAsyncDisposable
         _running = RunAsync(_stop.Token);
     }
 
-    /// <summary>How often it listed.</summary>
+    /// <summary>The number of list requests that the informer has made.</summary>
     public int Lists => Volatile.Read(ref _lists);
 
     /// <param name="through">Whose API server is asked.</param>
@@ -69,14 +69,14 @@ internal sealed class LiveInformer : IAsyncDisposable
         );
     }
 
-    /// <summary>"NAMESPACE/NAME VERSION" of each object that it knows.</summary>
+    /// <summary>Returns "NAMESPACE/NAME VERSION" for each object in the informer's cache.</summary>
     public IReadOnlyList<string> Objects()
     {
         lock (_gate)
             return [.. _objects.Select(one => $"{one.Key} {one.Value}").Order(StringComparer.Ordinal)];
     }
 
-    /// <summary>Those that it was told are gone, and not there again.</summary>
+    /// <summary>Returns the objects that the informer saw deleted and not created again.</summary>
     public IReadOnlySet<string> Deleted()
     {
         lock (_gate)
@@ -119,7 +119,7 @@ internal sealed class LiveInformer : IAsyncDisposable
                     || (e is OperationCanceledException && !stop.IsCancellationRequested)
                 )
             {
-                // The server is away for a moment: on from the last event.
+                // The server is briefly unavailable; resume from the last event.
             }
             catch (OperationCanceledException)
             {

@@ -4,10 +4,10 @@ using Cpctl.DevCluster.Nodes;
 
 namespace Cpctl.EndToEnd.Tests.Recovery;
 
-/// <summary>What a cluster adds to a new namespace in its own time.</summary>
+/// <summary>Waits for the objects that Kubernetes adds to a new namespace asynchronously.</summary>
 internal static class NewNamespace
 {
-    /// <summary>From here on, nothing makes tokens for service accounts.</summary>
+    /// <summary>The first Kubernetes minor version that creates no token Secrets for service accounts.</summary>
     private const int MinorWithoutTokens = 24;
 
     /// <summary>Waits for the cluster's authority, the service accounts and, before Kubernetes 1.24, a token for each of them.</summary>

@@ -4,7 +4,7 @@ using Cpctl.EndToEnd.Tests.Members;
 
 namespace Cpctl.EndToEnd.Tests.Recovery;
 
-/// <summary>Two of three nodes are gone: the third makes itself the cluster again, and whoever comes back joins it.</summary>
+/// <summary>After two of three nodes are lost, `cpctl recover quorum` restores etcd on the third, and returning nodes join it.</summary>
 [Collection(FreshNodes.Collection)]
 [Trait("Category", "Soak")]
 public sealed class QuorumTests(FreshNodes nodes)
@@ -31,7 +31,7 @@ public sealed class QuorumTests(FreshNodes nodes)
             await writes.StopAsync();
             await RecoverAsync(left, lost);
 
-            // Through a node that is gone: what had not yet reached this one by then, one write at the most, it can't have.
+            // The client wrote through a lost node, so at most one write may not have reached the surviving member.
             var missing = await writes.LostAsync();
             var acknowledged = await writes.AcknowledgedAsync();
             Log.Progress.Say(string.Create(CultureInfo.InvariantCulture, $"{acknowledged.Count} acknowledged, {missing.Count} lost"));
@@ -150,7 +150,7 @@ public sealed class QuorumTests(FreshNodes nodes)
     }
 
     /// <summary>
-    /// A node whose own member is down knows from its files who else there may be: it must not take two that serve for gone.
+    /// A node whose own etcd member is down finds the other members in its files, and refuses a quorum recovery while they serve.
     /// </summary>
     [Fact]
     public async Task Recover_OwnMemberIsDownAndTheOthersServe_IsRefusedAndResetFindsThem()
@@ -190,7 +190,8 @@ public sealed class QuorumTests(FreshNodes nodes)
             await ControlPlaneHealth.IsWholeAsync(all);
             Assert.Empty(await writes.LostAsync());
 
-            // Removed, the node's etcd has ended for good: only others can tell that it is no member. (The endpoint was this node's own.)
+            // After the removal the node's etcd has exited, so only the others know that it is no member. The endpoint was this node's
+            // address.
             (await others[0].CpctlAsync("node", "remove", first.Name)).EnsureSuccess();
             await Eventually.HoldsAsync("an etcd that has ended", TimeSpan.FromMinutes(2), async () =>
                 await first.BashAsync("pgrep -x etcd || true") is { Length: > 0 } running ? running : null
@@ -225,7 +226,7 @@ public sealed class QuorumTests(FreshNodes nodes)
         return writes;
     }
 
-    /// <summary>Waits until the command tells that the quorum is lost, and how to recover it.</summary>
+    /// <summary>Waits until `cpctl recover quorum` reports that the quorum is lost, and prints the command that recovers it.</summary>
     private static async Task LostAsync(Node left, IReadOnlyList<Node> lost)
     {
         var plan = "";
@@ -256,7 +257,10 @@ public sealed class QuorumTests(FreshNodes nodes)
         await left.KubectlAsync("get nodes");
     }
 
-    /// <summary>As a person does with what never comes back: machines that take its place may have its addresses.</summary>
+    /// <summary>
+    /// Deletes the Nodes of machines that are lost for good, and waits until cpctl has forgotten them. New machines may reuse their
+    /// addresses.
+    /// </summary>
     private static async Task ForgetAsync(Node left, List<Node> lost)
     {
         await left.KubectlAsync($"delete node {string.Join(' ', lost.Select(node => node.Name))}");

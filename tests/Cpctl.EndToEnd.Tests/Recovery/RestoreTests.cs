@@ -4,7 +4,7 @@ using Cpctl.DevCluster.Nodes;
 
 namespace Cpctl.EndToEnd.Tests.Recovery;
 
-/// <summary>Nothing but one file: every node is gone, and the cluster is there again on a machine with another name and address.</summary>
+/// <summary>After all nodes are lost, one backup file restores the cluster on a machine with another name and address.</summary>
 [Collection(FreshNodes.Collection)]
 [Trait("Category", "Nodes")]
 [Trait("Matrix", "Representative")]
@@ -120,7 +120,7 @@ public sealed class RestoreTests(FreshNodes nodes)
         await NewNamespace.IsCompleteAsync(node, "shop", serviceAccounts: 2);
     }
 
-    /// <summary>What users made and what the cluster made for them, with uid and resource version.</summary>
+    /// <summary>Lists the test's objects, and those that controllers created for them, with uid and resource version.</summary>
     private static Task<string> ObjectsAsync(Node node) =>
         node.KubectlAsync(
             """get configmaps,secrets,serviceaccounts -n shop --sort-by=.metadata.uid -o jsonpath='{range .items[*]}{.kind} {.metadata.name} {.metadata.uid} {.metadata.resourceVersion} {.data}{"\n"}{end}'"""

@@ -6,8 +6,7 @@ using Cpctl.Recovery.Tests.Destinations.S3;
 namespace Cpctl.EndToEnd.Tests.Recovery;
 
 /// <summary>
-/// Backups of one node to a real S3 store over https: made, listed, fetched and pruned there; what is wrong with the store is told, and the
-/// credentials never are.
+/// Backups to a real S3 store over HTTPS are created, listed, fetched and pruned. Errors of the store are reported without the credentials.
 /// </summary>
 [Collection(FreshNodes.Collection)]
 [Trait("Category", "Soak")]
@@ -113,7 +112,7 @@ public sealed class S3BackupTests(FreshNodes nodes)
     }
 
     /// <summary>
-    /// On a machine that knows nothing of the cluster. To be told whose backup it is, it has to be fetched and decrypted.
+    /// Checks that a restore on a bare machine fetches and decrypts the backup from S3, far enough to name the cluster that it belongs to.
     /// </summary>
     private static async Task RestoreFindsItAsync(Node node, Node bare, S3Server store, TestAuthority authority, string file)
     {

@@ -5,7 +5,7 @@ using Cpctl.DevCluster.Nodes;
 namespace Cpctl.EndToEnd.Tests.Recovery;
 
 /// <summary>
-/// Scheduled backups: there when they are due, verified, kept by the rules, and no harm when their destination is away.
+/// Scheduled backups run when due, are verified and retained as configured, and do no harm while their destination is unavailable.
 /// </summary>
 [Collection(SharedCluster.Collection)]
 [Trait("Category", "Soak")]

@@ -5,7 +5,7 @@ using Cpctl.EndToEnd.Tests.Members;
 namespace Cpctl.EndToEnd.Tests.Recovery;
 
 /// <summary>
-/// A cluster is restored on another machine while its own nodes still run: they yield, and one that was off meanwhile yields when it boots.
+/// A cluster is restored on another machine while its old nodes still run. They stop serving, and so does one that was off and boots later.
 /// </summary>
 [Collection(FreshNodes.Collection)]
 [Trait("Category", "Soak")]

@@ -2,7 +2,9 @@ using Cpctl.DevCluster.Nodes;
 
 namespace Cpctl.EndToEnd.Tests.Rollouts;
 
-/// <summary>With such a kubelet no pod starts after a boot, so neither an agent nor an API server: the host goes back by itself.</summary>
+/// <summary>
+/// A node rolls back by itself from a kubelet setting with which no pod starts after a boot, not even the agent or the API server.
+/// </summary>
 [Collection(SingleNodeCluster.Collection)]
 [Trait("Category", "Nodes")]
 public sealed class BadKubeletTests(SharedCluster cluster)

@@ -2,7 +2,7 @@ using System.Text.Json.Nodes;
 
 namespace Cpctl.EndToEnd.Tests.Rollouts;
 
-/// <summary>A change that no node can run, and the change that puts it right.</summary>
+/// <summary>A spec change that no node can run, together with the change that corrects it.</summary>
 /// <param name="Spec">A merge patch of the spec.</param>
 /// <param name="Correction">Another one.</param>
 /// <param name="Words">What the condition Degraded has to say.</param>
@@ -39,7 +39,7 @@ internal sealed record BadRevision(JsonObject Spec, JsonObject Correction, param
                 "kube-scheduler",
                 "exit code"
             ),
-            // It answers, and starts nothing. The correction is a change of the kubelet that is good.
+            // This kubelet is healthy but starts no pods. The correction includes a valid change of the kubelet.
             "kubelet" => new(
                 Parse("""{"kubelet":{"resolvConf":"/no/such/resolv.conf"}}"""),
                 Parse("""{"kubelet":{"resolvConf":null,"maxPods":109}}"""),

@@ -4,8 +4,8 @@ using Cpctl.DevCluster.Installation;
 namespace Cpctl.EndToEnd.Tests.Rollouts;
 
 /// <summary>
-/// A bad revision reaches one node and no further, the condition says why, and the corrected spec goes everywhere. Clients notice nothing
-/// of either.
+/// Checks that a bad revision stops at the first node with a condition that says why, and that the corrected spec reaches all nodes without
+/// disturbing clients.
 /// </summary>
 internal sealed class BadRevisionScenario(SharedCluster cluster)
 {
@@ -20,7 +20,7 @@ internal sealed class BadRevisionScenario(SharedCluster cluster)
         var bad = BadRevision.Of(name);
         var edit = cluster.Edit();
         var good = await edit.SettledAsync();
-        // The image as it was: the development cluster's is not the default one.
+        // Remember the current image, because the development cluster does not use the default one.
         var etcdImage = (string?)(await edit.ReadAsync(Cancellation))["spec"]!["images"]!["etcd"];
         await using var load = interrupt is null ? await cluster.LoadAsync() : null;
         try
@@ -29,7 +29,7 @@ internal sealed class BadRevisionScenario(SharedCluster cluster)
         }
         finally
         {
-            // Also for the tests after this one, should it have failed.
+            // Correct the spec even after a failure, for the tests that follow.
             var correction = RolloutSteps.Patient(bad.Correction);
             if (correction["images"] is JsonObject images)
                 images["etcd"] = etcdImage;

@@ -1,6 +1,6 @@
 namespace Cpctl.EndToEnd.Tests.Rollouts;
 
-/// <summary>Other components and other ways to be wrong, as in <see cref="BadRevisionTests"/>.</summary>
+/// <summary>Rolls out bad revisions of the components and kinds that <see cref="BadRevisionTests"/> does not cover.</summary>
 [Collection(SharedCluster.Collection)]
 [Trait("Category", "Soak")]
 public sealed class BadRevisionSoakTests(SharedCluster cluster)

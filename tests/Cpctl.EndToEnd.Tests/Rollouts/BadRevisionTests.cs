@@ -1,6 +1,8 @@
 namespace Cpctl.EndToEnd.Tests.Rollouts;
 
-/// <summary>One change that is found out by its first start; the others are in <see cref="BadRevisionSoakTests"/>.</summary>
+/// <summary>
+/// Rolls out a bad revision whose component fails at its first start. <see cref="BadRevisionSoakTests"/> has the other kinds.
+/// </summary>
 [Collection(SharedCluster.Collection)]
 [Trait("Category", "Nodes")]
 [Trait("Category", "Full")]

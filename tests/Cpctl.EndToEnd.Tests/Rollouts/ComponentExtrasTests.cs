@@ -14,7 +14,7 @@ public sealed class ComponentExtrasTests(SharedCluster cluster)
 {
     private const string Password = "correct-horse";
 
-    /// <summary>As the scheduler's own user, in its own view of the file system.</summary>
+    /// <summary>A script that prints the scheduler's extra variable, files and mounted directory, as its process sees them.</summary>
     private const string Look = """
         pid=$(pgrep -x kube-scheduler)
         tr '\0' '\n' < /proc/$pid/environ | grep ^CLUSTER_COLOUR=

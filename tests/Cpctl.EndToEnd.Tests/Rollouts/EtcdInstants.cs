@@ -3,15 +3,14 @@ using Cpctl.DevCluster.Load;
 namespace Cpctl.EndToEnd.Tests.Rollouts;
 
 /// <summary>
-/// What an API server may pass on of the instants in which etcd's leadership moves (before 1.23) and in which an etcd ends;
-/// docs/rollouts.md tells.
+/// Asserts that API requests failed only in the brief moments when etcd's leader changed (before Kubernetes 1.23) or an etcd member
+/// stopped. See docs/rollouts.md.
 /// </summary>
 internal static class EtcdInstants
 {
     /// <summary>
-    /// An etcd that ends takes a request with its connection, or closes the request's stream without an answer in it. A leader that hands
-    /// over drops what it is asked itself (raft's ErrProposalDropped), and what a follower passes on (stepLeader, leadTransferee), for
-    /// which the follower waits until its limit.
+    /// The error texts that are tolerated during an etcd restart. A stopping member breaks a request's connection or stream. A leader that
+    /// hands over drops its own proposals (ErrProposalDropped) and forwarded ones, which then time out.
     /// </summary>
     private static readonly string[] Known =
     [
@@ -23,8 +22,8 @@ internal static class EtcdInstants
     ];
 
     /// <summary>
-    /// Nothing but such instants failed, and no more than two requests in each. Members that get too little of a busy machine choose a
-    /// leader without being asked to: that is one too.
+    /// Asserts that only tolerated etcd errors occurred, at most two for each restart or leader election. A busy machine can cause extra
+    /// elections.
     /// </summary>
     /// <param name="report">Of clients that used the API meanwhile.</param>
     /// <param name="restarts">How many etcds were restarted.</param>

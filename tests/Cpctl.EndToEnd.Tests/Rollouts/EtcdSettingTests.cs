@@ -1,8 +1,8 @@
 namespace Cpctl.EndToEnd.Tests.Rollouts;
 
 /// <summary>
-/// A changed setting of etcd restarts every member, one after the other, and those who use the API do not wait for it. In every run, the
-/// tests of upgrades replace etcd.
+/// A changed etcd setting restarts the members one at a time, without making API clients wait. The default run covers etcd restarts in the
+/// upgrade tests.
 /// </summary>
 [Collection(SharedCluster.Collection)]
 [Trait("Category", "Soak")]
@@ -26,7 +26,7 @@ public sealed class EtcdSettingTests(SharedCluster cluster)
             await IsAsBeforeAsync(node);
     }
 
-    /// <summary>Every etcd has the setting, and every API server works with its own node's again.</summary>
+    /// <summary>Asserts that the node's etcd has the new setting, and that its API server uses the local etcd again.</summary>
     private static async Task IsAsBeforeAsync(DevCluster.Nodes.Node node)
     {
         Assert.Contains(

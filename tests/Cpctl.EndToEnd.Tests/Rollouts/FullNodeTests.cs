@@ -2,7 +2,7 @@ using System.Text.Json.Nodes;
 
 namespace Cpctl.EndToEnd.Tests.Rollouts;
 
-/// <summary>The real kubelet and the real authorizer, for the agent's check that a node has room.</summary>
+/// <summary>With a real kubelet and authorizer, an API server rollout waits at a node that has no CPU left, and evicts no pod.</summary>
 [Collection(SharedCluster.Collection)]
 [Trait("Category", "Soak")]
 public sealed class FullNodeTests(SharedCluster cluster)

@@ -3,8 +3,7 @@ using Cpctl.DevCluster.Installation;
 namespace Cpctl.EndToEnd.Tests.Rollouts;
 
 /// <summary>
-/// A node that loses power while it applies a revision goes on with it. In every run, <see cref="BadKubeletTests"/> has a node boot in the
-/// middle of one.
+/// A node that loses power while it applies a revision resumes afterwards. The default run covers this in <see cref="BadKubeletTests"/>.
 /// </summary>
 [Collection(SharedCluster.Collection)]
 [Trait("Category", "Soak")]

@@ -4,9 +4,8 @@ using Cpctl.DevCluster.Nodes;
 namespace Cpctl.EndToEnd.Tests.Rollouts;
 
 /// <summary>
-/// A node that is switched off, and the load balancer with it, cut nobody else off from the API: others stay ready and take new pods. The
-/// node keeps nobody else from a scheduler's change; a change that restarts etcd waits for it and says so; back, it gets both. One whose
-/// kubelet hangs is in nobody's way either.
+/// While one node and the load balancer are off, the other nodes stay Ready and run new pods. A scheduler change proceeds without that
+/// node, an etcd change waits for it and says so, and the node gets both when it returns. A hung kubelet blocks no other node.
 /// </summary>
 [Collection(SharedCluster.Collection)]
 [Trait("Category", "Nodes")]
@@ -15,7 +14,10 @@ public sealed class MissingNodeTests(SharedCluster cluster)
 {
     private const string Quota = "--quota-backend-bytes=3221225472";
 
-    /// <summary>The controller manager waits 40 s (50 s since 1.32) for a kubelet, and may have to be elected first.</summary>
+    /// <summary>
+    /// The timeout for a stopped Node to become Unknown. The controller manager waits 40 s (50 s since 1.32), and may have to be elected
+    /// first.
+    /// </summary>
     private static readonly TimeSpan UnknownWithin = TimeSpan.FromMinutes(3);
 
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
@@ -66,9 +68,7 @@ public sealed class MissingNodeTests(SharedCluster cluster)
         await ControlPlaneHealth.IsWholeAsync(cluster.Nodes);
     }
 
-    /// <summary>
-    /// A kubelet that hangs says nothing about a revision: neither is the revision given up for it, nor do the others wait.
-    /// </summary>
+    /// <summary>A hung kubelet neither makes a revision fail nor delays the other nodes, and its node catches up afterwards.</summary>
     [Fact]
     [Trait("Category", "Soak")]
     public async Task Kubelet_Hangs_OthersGoOnAndItsNodeFollows()
@@ -148,7 +148,7 @@ public sealed class MissingNodeTests(SharedCluster cluster)
         }
     }
 
-    /// <summary>admin.conf names the load balancer.</summary>
+    /// <summary>Runs kubectl through the node's local API proxy, because admin.conf names the load balancer.</summary>
     private static Task<string> LocallyAsync(Node node, string arguments) =>
         node.KubectlAsync($"--server=https://127.0.0.1:7443 {arguments}");
 

@@ -2,10 +2,7 @@ using System.Text.Json.Nodes;
 
 namespace Cpctl.EndToEnd.Tests.Rollouts;
 
-/// <summary>
-/// A member is down because its image is gone. The change that names another image restarts etcd everywhere, and goes to that node first:
-/// it has nothing to lose.
-/// </summary>
+/// <summary>When an etcd member is down because its image is missing, the rollout of another image goes to that node first.</summary>
 [Collection(SharedCluster.Collection)]
 [Trait("Category", "Soak")]
 public sealed class RepairFirstTests(SharedCluster cluster)

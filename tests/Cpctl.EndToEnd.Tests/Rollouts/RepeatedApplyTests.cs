@@ -5,8 +5,7 @@ using Cpctl.DevCluster.Nodes;
 namespace Cpctl.EndToEnd.Tests.Rollouts;
 
 /// <summary>
-/// A GitOps tool applies the same file again and again, whatever somebody does with commands in between, and makes a deleted ControlPlane
-/// anew. Nothing restarts for it.
+/// No component restarts when a GitOps tool reapplies the same ControlPlane between cpctl commands, or recreates a deleted one.
 /// </summary>
 [Collection(SingleNodeCluster.Collection)]
 [Trait("Category", "Soak")]
@@ -50,7 +49,9 @@ public sealed class RepeatedApplyTests(SharedCluster cluster)
         Assert.All(await edit.RevisionsAsync(Cancellation), node => Assert.Equal((revision, revision), (node.Target, node.Current!.Value)));
     }
 
-    /// <summary>As docs/gitops.md says: the spec without what the cluster knows better.</summary>
+    /// <summary>
+    /// Builds the ControlPlane file for GitOps as docs/gitops.md describes it: the current spec without the endpoint and cpctl's image.
+    /// </summary>
     private static async Task<string> FileAsync(ControlPlaneEdit edit)
     {
         var spec = (await edit.ReadAsync(Cancellation))["spec"]!.DeepClone().AsObject();
@@ -65,7 +66,7 @@ public sealed class RepeatedApplyTests(SharedCluster cluster)
         }.ToJsonString();
     }
 
-    /// <summary>As Argo CD and Flux do it.</summary>
+    /// <summary>Applies the file by server-side apply with forced conflicts, as Argo CD and Flux do.</summary>
     private async Task ApplyAsync(string file) =>
         (
             await First.ExecAsync(

@@ -4,7 +4,9 @@ using Cpctl.DevCluster.Nodes;
 
 namespace Cpctl.EndToEnd.Tests.Rollouts;
 
-/// <summary>Edits in a row are few revisions, a pause holds them back, the last one wins, and old ones go.</summary>
+/// <summary>
+/// Rapid edits create few revisions, a pause holds them back, only the newest is rolled out, and old revisions are pruned.
+/// </summary>
 [Collection(SingleNodeCluster.Collection)]
 [Trait("Category", "Nodes")]
 public sealed class RevisionTests(SharedCluster cluster) : IAsyncDisposable
@@ -33,7 +35,7 @@ public sealed class RevisionTests(SharedCluster cluster) : IAsyncDisposable
             (string?)(await edit.ConditionAsync("Progressing"))?["reason"] is "Paused" ? null : "it does not"
         );
 
-        // Watched from the very moment of the edit on: what ends is the rollout of this edit's own revision.
+        // Watch from the moment of the edit, so that the rollout that ends is that of this edit's revision.
         await SetAsync(Edits + 1, paused: false);
         var watched = await cluster.Nodes[0].CpctlAsync("rollout", "status", "--watch", "--timeout", "6m");
         Assert.Equal(0, watched.ExitCode);
@@ -66,13 +68,13 @@ public sealed class RevisionTests(SharedCluster cluster) : IAsyncDisposable
             Assert.Contains(Value(100 + Kept + 2), await SchedulerAsync(node), StringComparison.Ordinal);
     }
 
-    /// <summary>A test that fails while the rollout is paused must not hold up those after it.</summary>
+    /// <summary>Resumes the rollout, so that a test that failed during a pause does not block later tests.</summary>
     public async ValueTask DisposeAsync() =>
         await cluster.Edit().PatchAsync(new JsonObject { ["rollout"] = new JsonObject { ["paused"] = false } }, CancellationToken.None);
 
     private static string Value(int number) => $"edit-{1000 + number}";
 
-    /// <summary>A variable of the scheduler: of all components, its restart costs least.</summary>
+    /// <summary>Sets the pause and an environment variable of the scheduler, which is the cheapest component to restart.</summary>
     private Task SetAsync(int number, bool paused) =>
         cluster
             .Edit()

@@ -1,11 +1,11 @@
 namespace Cpctl.EndToEnd.Tests.Rollouts;
 
-/// <summary>A changed setting reaches every node, whatever is killed meanwhile, and clients keep what they were promised.</summary>
+/// <summary>A changed setting reaches every node although agents and operators are killed meanwhile, and no request fails.</summary>
 [Collection(SharedCluster.Collection)]
 [Trait("Category", "Soak")]
 public sealed class RolloutSoakTests(SharedCluster cluster)
 {
-    /// <summary>Each agent and each operator once: killed more often, the kubelet lets them wait for minutes.</summary>
+    /// <summary>The number of kills: one for each agent and each operator. With more, the kubelet's back-off would take minutes.</summary>
     private const int Kills = 6;
 
     private static readonly TimeSpan BetweenKills = TimeSpan.FromSeconds(4);

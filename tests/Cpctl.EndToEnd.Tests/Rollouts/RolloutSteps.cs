@@ -5,13 +5,13 @@ using Cpctl.DevCluster.Nodes;
 
 namespace Cpctl.EndToEnd.Tests.Rollouts;
 
-/// <summary>What tests of rollouts do again and again with the shared cluster.</summary>
+/// <summary>Steps that the rollout tests share: editing the spec, starting a load, and waiting for revisions.</summary>
 internal static class RolloutSteps
 {
-    /// <summary>Two full replacements of every API server, on a machine that has other things to do.</summary>
+    /// <summary>The timeout for a rollout: enough to replace every API server twice on a busy machine.</summary>
     public static readonly TimeSpan WaitLimit = TimeSpan.FromMinutes(6);
 
-    /// <summary>Enough to notice a gap, little enough to leave the machine to the nodes.</summary>
+    /// <summary>A light load: enough to detect an outage, but leaving most of the CPU to the nodes.</summary>
     private static readonly LoadOptions Gentle = new()
     {
         EtcdWritesPerSecond = 20,
@@ -27,7 +27,7 @@ internal static class RolloutSteps
     public static Task<ClusterLoad> LoadAsync(this SharedCluster cluster) =>
         ClusterLoad.StartAsync(cluster.Nodes, cluster.Endpoint.Split(':')[0], Gentle, Cancellation);
 
-    /// <summary>Clients of etcd at this many writes a second in all, and some of the API on every way there is.</summary>
+    /// <summary>Starts a load with the given total rate of etcd writes, and a few requests on every route to the API.</summary>
     public static Task<ClusterLoad> LoadAsync(this SharedCluster cluster, int etcdWritesPerSecond) =>
         ClusterLoad.StartAsync(
             cluster.Nodes,
@@ -40,17 +40,17 @@ internal static class RolloutSteps
     public static async Task<long> SettledAsync(this ControlPlaneEdit edit) =>
         (await edit.WaitForRolloutAsync((await edit.NumbersAsync(Cancellation))[^1] - 1, WaitLimit, Cancellation))[0].Current!.Value;
 
-    /// <summary>The text that the command line of a node's kube-apiserver has for a flag, as its manifest says.</summary>
+    /// <summary>Returns the text of the node's kube-apiserver manifests.</summary>
     public static Task<string> ApiServerManifestsAsync(this Node node) =>
         node.BashAsync("cat /etc/kubernetes/manifests/kube-apiserver-r*.yaml");
 
-    /// <summary>A condition of the control plane.</summary>
+    /// <summary>Returns the ControlPlane's status condition of the given type, or null.</summary>
     public static async Task<JsonNode?> ConditionAsync(this ControlPlaneEdit edit, string type) =>
         (await edit.ReadAsync(Cancellation))["status"]
             ?["conditions"]?.AsArray()
             .FirstOrDefault(condition => (string?)condition!["type"] == type);
 
-    /// <summary>A patch that brings a fault in, and gives it a short time to show.</summary>
+    /// <summary>Adds a short rollout.verifyTimeout to a patch, so that a bad change fails quickly.</summary>
     public static JsonObject Impatient(JsonObject spec)
     {
         var patch = spec.DeepClone().AsObject();
@@ -58,7 +58,7 @@ internal static class RolloutSteps
         return patch;
     }
 
-    /// <summary>A patch that takes a fault out, and the short time with it.</summary>
+    /// <summary>Adds the removal of the short rollout.verifyTimeout to a patch that corrects a bad change.</summary>
     public static JsonObject Patient(JsonObject spec)
     {
         var patch = spec.DeepClone().AsObject();

@@ -12,8 +12,8 @@ using Microsoft.Extensions.Logging;
 namespace Cpctl.EndToEnd.Tests.Security;
 
 /// <summary>
-/// The OpenID Connect issuers /people and /ci, each with its own key, and the authorization webhook /authorize, which allows
-/// <see cref="Deployer"/> and denies everybody else.
+/// A test server with the OpenID Connect issuers /people and /ci, each with its own key, and the authorization webhook /authorize, which
+/// allows <see cref="Deployer"/> and denies everybody else.
 /// </summary>
 internal sealed class AccessServer : IAsyncDisposable
 {
@@ -42,7 +42,7 @@ internal sealed class AccessServer : IAsyncDisposable
         _web.MapPost("/authorize", Decide);
     }
 
-    /// <summary>https://HOST:PORT, once it is started.</summary>
+    /// <summary>The server's address as https://HOST:PORT, available once it is started.</summary>
     public string Url { get; private set; } = "";
 
     public string AuthorityPem => _authority.Pem;

@@ -1,14 +1,14 @@
 namespace Cpctl.EndToEnd.Tests.Security;
 
 /// <summary>
-/// Items of the CIS Kubernetes Benchmark about files: those that docs/security.md calls passed hold on every running node. What is rendered
-/// is held by unit tests.
+/// Every running node passes the file checks of the CIS Kubernetes Benchmark that docs/security.md lists as passed. Unit tests cover the
+/// rendered configuration.
 /// </summary>
 [Collection(SharedCluster.Collection)]
 [Trait("Category", "Nodes")]
 public sealed class CisFileTests(SharedCluster cluster)
 {
-    /// <summary>Items, which files they are about, and the permission bits that none of these may have.</summary>
+    /// <summary>For each group of CIS items: a command that finds the files, and the permission bits that they must not have.</summary>
     private static readonly (string Items, string Find, string Forbidden)[] Checks =
     [
         ("1.1.1 to 1.1.8", "find /etc/kubernetes/manifests -type f ! -name '.*'", "0177"),

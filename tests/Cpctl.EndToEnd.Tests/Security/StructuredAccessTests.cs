@@ -125,7 +125,10 @@ public sealed class StructuredAccessTests(SharedCluster cluster)
         return cluster.Edit().PatchAsync(none!.AsObject(), Cancellation);
     }
 
-    /// <summary>The API server fetches an issuer's keys after its start, and keeps the webhook's answers for a while.</summary>
+    /// <summary>
+    /// Waits until a request with the token gets the HTTP status. The API server fetches issuers' keys late, and caches the webhook's
+    /// answers.
+    /// </summary>
     private Task BecomesAsync(string status, string token, string ns) =>
         Eventually.HoldsAsync($"status {status} in {ns}", TimeSpan.FromMinutes(1), async () =>
             await ListAsync(token, ns) is var answer && answer == status ? null : answer

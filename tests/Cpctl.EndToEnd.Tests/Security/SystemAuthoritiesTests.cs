@@ -1,6 +1,6 @@
 namespace Cpctl.EndToEnd.Tests.Security;
 
-/// <summary>cpctl hides the machine's authorities from .NET: it still trusts them, and so do programs that it starts.</summary>
+/// <summary>cpctl hides the system's CA store from .NET, but it and the programs that it starts still trust those CAs.</summary>
 [Collection(SingleNodeCluster.Collection)]
 [Trait("Category", "Nodes")]
 public sealed class SystemAuthoritiesTests(SharedCluster cluster)

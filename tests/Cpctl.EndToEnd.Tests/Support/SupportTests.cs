@@ -2,14 +2,17 @@ using Cpctl.DevCluster.Nodes;
 
 namespace Cpctl.EndToEnd.Tests.Support;
 
-/// <summary>`cpctl support` on one node brings what is needed from all of them, and no key to anything.</summary>
+/// <summary>`cpctl support` on one node collects diagnostics from all nodes, and includes no keys or tokens.</summary>
 [Collection(SharedCluster.Collection)]
 [Trait("Category", "Nodes")]
 public sealed class SupportTests(SharedCluster cluster)
 {
     private const string Folder = "/root/support";
 
-    /// <summary>Every line of every private key of the node, the kubeconfig's key, and tokens that exist.</summary>
+    /// <summary>
+    /// A script that prints the secrets that a support archive must not contain: every line of the node's private keys, and existing
+    /// tokens.
+    /// </summary>
     private const string Secrets = """
         {
           cat $(find /etc/kubernetes/pki /var/lib/kubelet/pki /var/lib/cpctl/signers -name '*.key')

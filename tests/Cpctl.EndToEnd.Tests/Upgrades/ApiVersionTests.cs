@@ -48,7 +48,9 @@ public sealed class ApiVersionTests(SharedCluster cluster)
         }
     }
 
-    /// <summary>As a later release of cpctl would change the definition; the operator does the rest.</summary>
+    /// <summary>
+    /// Changes the CRD's storage version, as a later cpctl would, and waits until the operator has migrated the stored objects.
+    /// </summary>
     private async Task StoreInAsync(string version)
     {
         var (beta, alpha) = version == "v1beta1" ? ("true", "false") : ("false", "true");

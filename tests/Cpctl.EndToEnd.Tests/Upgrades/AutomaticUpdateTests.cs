@@ -4,11 +4,13 @@ using Cpctl.DevCluster.Releases;
 
 namespace Cpctl.EndToEnd.Tests.Upgrades;
 
-/// <summary>An index gains releases, good ones and bad ones, and the cluster installs or leaves them by itself.</summary>
+/// <summary>
+/// As good and bad releases are added to a release index, the cluster installs the good ones and rejects the bad ones automatically.
+/// </summary>
 [Collection(FreshNodes.Collection)]
 public sealed class AutomaticUpdateTests(FreshNodes fresh)
 {
-    /// <summary>Kubernetes 1.22 no longer serves its API version.</summary>
+    /// <summary>An Ingress in an API version that Kubernetes 1.22 no longer serves.</summary>
     private const string OldIngress = """
         apiVersion: extensions/v1beta1
         kind: Ingress

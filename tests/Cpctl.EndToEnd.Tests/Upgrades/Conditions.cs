@@ -2,12 +2,12 @@ using Cpctl.DevCluster.Installation;
 
 namespace Cpctl.EndToEnd.Tests.Upgrades;
 
-/// <summary>Waits for what a ControlPlane says about itself.</summary>
+/// <summary>Waits for status conditions of the ControlPlane.</summary>
 internal static class Conditions
 {
     private static readonly TimeSpan Soon = TimeSpan.FromMinutes(1);
 
-    /// <summary>Until the condition has the status, and its message holds the text.</summary>
+    /// <summary>Waits until the ControlPlane's condition has the given status, and its message contains the text.</summary>
     public static Task SaysAsync(this ControlPlaneEdit edit, string type, string status, string text = "") =>
         Eventually.HoldsAsync($"{type} is {status}", Soon, async () =>
         {

@@ -4,8 +4,8 @@ using Xunit.v3;
 namespace Cpctl.EndToEnd.Tests.Upgrades;
 
 /// <summary>
-/// Tests that upgrade the shared cluster. They run first, so that it is installed once, in the older release; all others run on what they
-/// leave.
+/// Marks tests that upgrade the shared cluster. They run first, so that the cluster is installed once, in the older release; all other
+/// tests run on the upgraded cluster.
 /// </summary>
 [AttributeUsage(AttributeTargets.Class)]
 internal sealed class OlderReleaseAttribute : Attribute

@@ -1,15 +1,13 @@
 namespace Cpctl.EndToEnd.Tests.Upgrades;
 
-/// <summary>
-/// A cluster that was made by an older cpctl gets the definitions and roles of the one that leads now, and never older ones than it has.
-/// </summary>
+/// <summary>The leading operator updates the CRDs and RBAC roles that an older cpctl installed, and never downgrades them.</summary>
 [Collection(SingleNodeCluster.Collection)]
 [Trait("Category", "Nodes")]
 public sealed class OwnObjectsTests(SharedCluster cluster)
 {
     private const string Mark = "-n cpctl-system configmap own-objects";
 
-    /// <summary>The operators are killed, so that one of them begins to lead.</summary>
+    /// <summary>A command that kills the operators, so that a new leader is elected.</summary>
     private const string Restart = "kill -9 $(pgrep -f '[c]pctl operator')";
 
     [Fact]

@@ -5,7 +5,9 @@ using Cpctl.DevCluster.Processes;
 
 namespace Cpctl.EndToEnd.Tests.Upgrades;
 
-/// <summary>A publisher of releases on this machine: signs an index with Debian's minisign, and serves both files over http.</summary>
+/// <summary>
+/// A local release server: it signs a release index with Debian's minisign, and serves the index and its signature over HTTP.
+/// </summary>
 internal sealed class ReleaseServer : IDisposable
 {
     private readonly DirectoryInfo _folder = TemporaryFolder.Create();
@@ -23,10 +25,10 @@ internal sealed class ReleaseServer : IDisposable
         _http.Start();
     }
 
-    /// <summary>As in spec.updates.source.</summary>
+    /// <summary>The release index's URL, for spec.updates.source.</summary>
     public string Url { get; }
 
-    /// <summary>As in spec.updates.publicKeys.</summary>
+    /// <summary>The public key that verifies the release index, for spec.updates.publicKeys.</summary>
     public string PublicKey => File.ReadAllLines(PathOf("key.pub"))[1];
 
     /// <param name="address">Of this machine, that nodes can reach.</param>

@@ -9,13 +9,17 @@ using Cpctl.EndToEnd.Tests.Recovery;
 
 namespace Cpctl.EndToEnd.Tests.Upgrades;
 
-/// <summary>A cluster that a released commit installed, and today's cpctl. The commit is built from this repository's history.</summary>
+/// <summary>
+/// The current cpctl upgrades and restores clusters that a released commit installed. That commit is built from this repository's history.
+/// </summary>
 [Collection(FreshNodes.Collection)]
 [Trait("Category", "Nodes")]
 [Trait("Category", "Full")]
 public sealed class ReleasedCommitTests(FreshNodes nodes)
 {
-    /// <summary>Prints nothing if the unit runs, or if systemd has yet to load the drop-in that installs it.</summary>
+    /// <summary>
+    /// A script that prints "no" unless the unit cpctl-repair runs, or systemd has yet to load the drop-in that installs it.
+    /// </summary>
     private const string HasRepair =
         "systemctl -q is-active cpctl-repair || { ! systemctl show -p ExecStartPre kubelet | grep -q guard "
         + "&& grep -q guard /etc/systemd/system/kubelet.service.d/20-cpctl.conf "
@@ -65,7 +69,7 @@ public sealed class ReleasedCommitTests(FreshNodes nodes)
         });
     }
 
-    /// <summary>Publishes the commit with its own script, once: the program stays in the cache.</summary>
+    /// <summary>Builds the released commit's cpctl with that commit's own script, and caches the binary.</summary>
     private static async Task<string> PublishAsync(string commit)
     {
         var folder = Path.Combine(DevPaths.Cache, "released", commit);
@@ -120,7 +124,7 @@ public sealed class ReleasedCommitTests(FreshNodes nodes)
         );
     }
 
-    /// <summary>Changes one field through the API, and nothing on the node.</summary>
+    /// <summary>Upgrades the cluster to the current cpctl by changing only spec.images.cpctl, and waits for the rollout.</summary>
     private async Task UpgradeAsync(Node node)
     {
         var image = nodes.Toolchain.CpctlImage!.Name;

@@ -7,7 +7,7 @@ using Cpctl.DevCluster.Releases;
 
 namespace Cpctl.EndToEnd.Tests.Upgrades;
 
-/// <summary>A new cluster that follows an index of releases and takes its kubelets from images, and the publisher of that index.</summary>
+/// <summary>A test cluster with automatic updates and kubelets from images, together with the server of its release index.</summary>
 internal sealed class UpdatedCluster(FreshNodes fresh, Node[] nodes, ReleaseServer server)
 {
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(15);
@@ -65,7 +65,7 @@ internal sealed class UpdatedCluster(FreshNodes fresh, Node[] nodes, ReleaseServ
         return version;
     }
 
-    /// <summary>Publishes other programs.</summary>
+    /// <summary>Imports the images of a Kubernetes release on the nodes, and adds the release to the index.</summary>
     public async Task PublishAsync(KubernetesRelease release)
     {
         await fresh.ImportAsync([.. await Toolchain.KubernetesImagesAsync(release, Log.Progress, Cancellation)]);
@@ -97,7 +97,7 @@ internal sealed class UpdatedCluster(FreshNodes fresh, Node[] nodes, ReleaseServ
         return (string)failed["message"]!;
     }
 
-    /// <summary>Waits until the control plane is at rest with these versions.</summary>
+    /// <summary>Waits until the control plane runs the given versions and no rollout is under way.</summary>
     public Task RunsAsync(string servers, string kubelets) =>
         Eventually.HoldsAsync($"API servers run {servers} and kubelets {kubelets}", Limit, async () =>
         {
@@ -156,7 +156,9 @@ internal sealed class UpdatedCluster(FreshNodes fresh, Node[] nodes, ReleaseServ
     private async Task ImportKubeletAsync(KubernetesRelease release) =>
         await fresh.ImportAsync(await Toolchain.KubeletImageAsync(release, Log.Progress, Cancellation));
 
-    /// <summary>The edit has the operator look now, and not within the hour.</summary>
+    /// <summary>
+    /// Builds and publishes a release index, and edits the spec so that the operator fetches it at once instead of within the hour.
+    /// </summary>
     private async Task PublishAsync(string options)
     {
         await server.PublishAsync(await First.BashAsync($"cd /root && cpctl release build index.json {options} >&2 && cat index.json"));

@@ -20,7 +20,7 @@ public sealed class UpgradeTests(SharedCluster cluster)
 {
     private const int WritesPerSecond = 20;
 
-    /// <summary>Longer than a node's verifyTimeout.</summary>
+    /// <summary>The timeout for upgrading one node, which exceeds the rollout's verifyTimeout.</summary>
     private static readonly TimeSpan OfOneNode = TimeSpan.FromMinutes(7);
     private static readonly TimeSpan OfAllNodes = TimeSpan.FromMinutes(10);
     private static readonly string[] Components = ["kube-apiserver", "kube-controller-manager", "kube-scheduler"];
@@ -117,7 +117,7 @@ public sealed class UpgradeTests(SharedCluster cluster)
         });
     }
 
-    /// <summary>The last step of an upgrade, as a package would do it.</summary>
+    /// <summary>Replaces and restarts the kubelet on every node, as a package upgrade would. This is the last step of an upgrade.</summary>
     private async Task UpgradeKubeletsAsync()
     {
         foreach (var node in cluster.Nodes)
@@ -137,7 +137,9 @@ public sealed class UpgradeTests(SharedCluster cluster)
 
     private static string ImageOf(JsonNode pod) => (string)pod["spec"]!["containers"]![0]!["image"]!;
 
-    /// <summary>Whoever comes after the canary gets, under the new etcd's name, an image without etcd in it.</summary>
+    /// <summary>
+    /// Once the first node has begun its upgrade, replaces the new etcd image on the other nodes with one that contains no etcd.
+    /// </summary>
     private async Task<string> BreakSecondAsync(long before)
     {
         var begun = await Edit.WaitAsync(
@@ -158,7 +160,9 @@ public sealed class UpgradeTests(SharedCluster cluster)
         return next.First(node => node.Name != canary && node.Target > before).Name;
     }
 
-    /// <summary>What can't be done is refused by the command and by the operator, with one reason, and makes no revision.</summary>
+    /// <summary>
+    /// Asserts that both the command and the operator refuse to skip a minor version, for the same reason, and create no revision.
+    /// </summary>
     private async Task RefusesToSkipAsync()
     {
         var (node, edit) = (cluster.Nodes[0], Edit);
@@ -184,8 +188,8 @@ public sealed class UpgradeTests(SharedCluster cluster)
     }
 
     /// <summary>
-    /// A downgrade in which a member loses its data, and that is called off before any node has begun; then a whole one and the upgrade
-    /// again, under writes.
+    /// Tests etcd downgrades under load: first one in which a member loses its data and that is cancelled before any node begins, then a
+    /// complete one followed by another upgrade.
     /// </summary>
     private async Task DowngradeAsync()
     {

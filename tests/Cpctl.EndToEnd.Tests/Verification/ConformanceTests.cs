@@ -2,7 +2,9 @@ using Cpctl.DevCluster.Images;
 
 namespace Cpctl.EndToEnd.Tests.Verification;
 
-/// <summary>Nodes have no image of the conformance suite: kube-proxy without its privileges stands for a suite that fails.</summary>
+/// <summary>
+/// Tests how a failing conformance run is reported. Nodes lack the suite's image, so an unprivileged kube-proxy stands in for it.
+/// </summary>
 [Collection(SingleNodeCluster.Collection)]
 [Trait("Category", "Soak")]
 public sealed class ConformanceTests(SharedCluster cluster)
