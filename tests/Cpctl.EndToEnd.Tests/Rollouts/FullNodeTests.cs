@@ -14,7 +14,7 @@ public sealed class FullNodeTests(SharedCluster cluster)
     {
         var (node, edit) = (cluster.Nodes[1], cluster.Edit());
         var before = await edit.SettledAsync();
-        var allocatable = Milli((await node.GetAsync("node", node.Name))["status"]!["allocatable"]!["cpu"]);
+        var allocatable = Milli((await node.GetAsync("nodes", node.Name))["status"]!["allocatable"]!["cpu"]);
         var requests = await node.KubectlAsync(
             $"get pods -A --field-selector spec.nodeName={node.Name},status.phase=Running "
                 + "-o jsonpath='{.items[*].spec.containers[*].resources.requests.cpu}'"
