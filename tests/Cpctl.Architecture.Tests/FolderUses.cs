@@ -69,11 +69,13 @@ internal sealed partial class FolderUses
     )]
     private static partial Regex Declaration();
 
-    /// <summary>A string with braces is left alone, because it may hold code.</summary>
+    /// <summary>Matches comments and string literals. It skips strings with braces, which may contain code.</summary>
     [GeneratedRegex(@"""[^""{\n]*""|(?<!:)//.*", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 5000)]
     private static partial Regex CommentOrText();
 
-    /// <summary>A name after a single dot is a member; after two, it is spread into a collection.</summary>
+    /// <summary>
+    /// Matches a qualified name that starts with a capital. It skips member accesses after one dot, but not spreads after two.
+    /// </summary>
     [GeneratedRegex(@"(?<!\w|[^.]\.)[A-Z]\w*(\.\w+)*", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 5000)]
     private static partial Regex DottedName();
 

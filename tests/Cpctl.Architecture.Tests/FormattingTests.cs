@@ -7,7 +7,7 @@ namespace Cpctl.Architecture.Tests;
 [Trait("Category", "Unit")]
 public sealed partial class FormattingTests
 {
-    /// <summary>As max_line_length in .editorconfig, by which CSharpier breaks lines.</summary>
+    /// <summary>The maximum length of a comment line, equal to max_line_length in .editorconfig.</summary>
     private const int LongestComment = 140;
 
     [Fact]

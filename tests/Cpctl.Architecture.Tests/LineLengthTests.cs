@@ -2,11 +2,13 @@ using System.Text.RegularExpressions;
 
 namespace Cpctl.Architecture.Tests;
 
-/// <summary>CSharpier can't break a string: write a long one as a sum, with every part interpolated where a handler takes it.</summary>
+/// <summary>
+/// Checks that lines of product code fit the limit. CSharpier cannot break a string, so write a long one as a concatenation.
+/// </summary>
 [Trait("Category", "Unit")]
 public sealed partial class LineLengthTests
 {
-    /// <summary>As max_line_length in .editorconfig.</summary>
+    /// <summary>The maximum line length, equal to max_line_length in .editorconfig.</summary>
     private const int LongestLine = 140;
 
     [Fact]
@@ -21,7 +23,7 @@ public sealed partial class LineLengthTests
         Assert.Empty(tooLong);
     }
 
-    /// <summary>Not the lines of a raw string, where a break would change the text, and not those that hold a pattern.</summary>
+    /// <summary>Returns the lines of a file that could be broken: all but those of raw strings and regular expressions.</summary>
     private static IEnumerable<(int Number, string Text)> Breakable(string file)
     {
         var isRaw = false;

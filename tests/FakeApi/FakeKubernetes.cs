@@ -43,16 +43,16 @@ internal sealed class FakeKubernetes : IKubernetesClient
     /// </summary>
     public Action<JsonObject>? OnCreate { get; set; }
 
-    /// <summary>Runs when an object was created: the operator, in tests of the asking side.</summary>
+    /// <summary>A callback that runs when an object has been created; it plays the operator in tests of the requesting side.</summary>
     public Func<ObjectKey, Task>? Created { get; set; }
 
     /// <summary>Called after each patch, with its path: what it throws is what the caller sees, as if it were killed there.</summary>
     public Action<string>? AfterPatch { get; set; }
 
-    /// <summary>The connection breaks at that write (1 is the first), as a killed operator would find it.</summary>
+    /// <summary>The number of the write (1 is the first) at which the connection breaks, simulating a killed operator.</summary>
     public int? FailAtWrite { get; set; }
 
-    /// <summary>Whether that write has taken effect.</summary>
+    /// <summary>Whether the write at which the connection breaks still takes effect.</summary>
     public bool FailAfterEffect { get; set; }
 
     public IEnumerable<string> EventReasons
@@ -85,7 +85,7 @@ internal sealed class FakeKubernetes : IKubernetesClient
             return string.Join('\n', _objects.Values.Select(stored => stored.ToJsonString()));
     }
 
-    /// <summary>Stores as if somebody else had.</summary>
+    /// <summary>Stores an object as if another client had written it.</summary>
     public void Put<T>(ResourceType<T> type, T obj)
         where T : class, IKubeObject
     {
@@ -244,7 +244,7 @@ internal sealed class FakeKubernetes : IKubernetesClient
         }
     }
 
-    /// <summary>As if somebody had deleted what a manifest names.</summary>
+    /// <summary>Deletes the object that a manifest names, as if another client had done so.</summary>
     public void Delete(JsonObject manifest)
     {
         lock (_gate)
@@ -281,14 +281,14 @@ internal sealed class FakeKubernetes : IKubernetesClient
     private static JsonObject Json<T>(ResourceType<T> type, T obj)
         where T : class, IKubeObject => JsonSerializer.SerializeToNode(obj, type.Json)!.AsObject();
 
-    /// <summary>The object that a write is for, if it is there, and as the writer saw it.</summary>
+    /// <summary>Returns the stored object that a write targets, which must exist and have the version that the writer saw.</summary>
     private static JsonObject Current(JsonObject? existing, string? name, string? version) =>
         existing is null ? throw new KubernetesApiException(HttpStatusCode.NotFound, "NotFound", $"{name} not found")
         : version is not null && version != (string?)existing["metadata"]!["resourceVersion"]
             ? throw new KubernetesApiException(HttpStatusCode.Conflict, "Conflict", "the object has been modified")
         : existing;
 
-    /// <summary>Of selectors only those of one label that is to be there, or not.</summary>
+    /// <summary>Whether an object matches a label selector. Only the presence or absence of one label is supported.</summary>
     private static bool IsSelected(JsonObject stored, string? selector) =>
         selector is null
         || (
@@ -297,7 +297,7 @@ internal sealed class FakeKubernetes : IKubernetesClient
                 : (stored["metadata"]!["labels"]?[selector.TrimStart('!')] is null) == selector.StartsWith('!')
         );
 
-    /// <summary>Without a namespace, those of every namespace.</summary>
+    /// <summary>Whether an object is in the namespace. A null namespace matches all.</summary>
     private static bool IsIn<T>(ResourceType<T> type, string? ns, string path)
         where T : class, IKubeObject =>
         type.Namespaced && ns is null
@@ -354,7 +354,7 @@ internal sealed class FakeKubernetes : IKubernetesClient
             throw new KubernetesTransportException("killed here", new IOException("killed here"));
     }
 
-    /// <summary>What is stored is not changed afterwards: watches tell of it later.</summary>
+    /// <summary>Stores an object. It is never changed afterwards, because watches may deliver it later.</summary>
     private void Store(string path, JsonObject stored)
     {
         var change = _objects.ContainsKey(path) ? WatchEventType.Modified : WatchEventType.Added;

@@ -2,7 +2,7 @@ using System.Text;
 
 namespace Cpctl.Fuzzing;
 
-/// <summary>Bytes that were something once: changed, doubled, taken out, put in, or cut off.</summary>
+/// <summary>Mutates bytes for fuzzing: it changes, duplicates, removes or inserts some, or truncates them.</summary>
 internal static class ByteDamage
 {
     private const int Longest = 200;

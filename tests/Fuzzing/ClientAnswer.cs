@@ -3,8 +3,7 @@ using System.Text.Json;
 namespace Cpctl.Fuzzing;
 
 /// <summary>
-/// Answers with null among the items of a list are refused by the client, whatever is asked for; so nobody behind it has to be prepared for
-/// them.
+/// Tells whether the API client would accept a response. It rejects lists with null items, so later code never sees them.
 /// </summary>
 internal static class ClientAnswer
 {

@@ -3,7 +3,7 @@ using System.Formats.Asn1;
 namespace Cpctl.Fuzzing;
 
 /// <summary>
-/// Certificates, requests and keys as the elements they consist of: one is changed, and all around it have the right lengths again.
+/// Parses certificates, requests and keys into DER elements, so that fuzzing can change one and keep all enclosing lengths valid.
 /// </summary>
 internal sealed class DerTree
 {

@@ -2,7 +2,7 @@ using System.Text.Json.Nodes;
 
 namespace Cpctl.Fuzzing;
 
-/// <summary>A document that is still one, with fields that no reader hopes to meet.</summary>
+/// <summary>Mutates fields of a document to unexpected values, while keeping it well-formed.</summary>
 internal static class FieldDamage
 {
     internal static readonly string[] Nasty =

@@ -5,6 +5,6 @@ namespace Cpctl.Fuzzing;
 /// <param name="End">Behind its last byte.</param>
 internal abstract record FuzzPart(int Start, int End)
 {
-    /// <summary>What comes in its place.</summary>
+    /// <summary>Returns the damaged replacement for this part of the input.</summary>
     public abstract byte[] Damaged(Random random, byte[] whole);
 }

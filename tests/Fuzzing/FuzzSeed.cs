@@ -6,7 +6,7 @@ namespace Cpctl.Fuzzing;
 /// </summary>
 internal sealed class FuzzSeed
 {
-    /// <summary>One damage in so many ignores what the input is made of.</summary>
+    /// <summary>One mutation in this many ignores the input's structure.</summary>
     private const int Blindly = 4;
 
     private readonly byte[] _whole;

@@ -76,7 +76,7 @@ internal static class JsonParts
         return random => Convert.ToBase64String(wrapped.Damaged(random));
     }
 
-    /// <summary>A field of another name is a field that is missing.</summary>
+    /// <summary>A field's name as a part to mutate. Renaming a field is the same as removing it.</summary>
     private sealed record NamePart(int Start, int End) : FuzzPart(Start, End)
     {
         public override byte[] Damaged(Random random, byte[] whole) => random.Next(4) == 0 ? "\"\""u8.ToArray() : "\"x\""u8.ToArray();

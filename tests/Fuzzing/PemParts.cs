@@ -3,7 +3,7 @@ using System.Text;
 
 namespace Cpctl.Fuzzing;
 
-/// <summary>What stands between the marks of PEM, damaged as what it encodes.</summary>
+/// <summary>Finds the PEM blocks of an input, so that fuzzing can mutate the data that they encode.</summary>
 internal static class PemParts
 {
     public static IReadOnlyList<FuzzPart> Of(byte[] whole)

@@ -18,14 +18,15 @@ internal static class ReaderFuzz
     private const long Memory = 256L << 20;
 
     /// <summary>
-    /// Longer is a hang, or the way to one. On a machine that has other things to do it is read again, and the processor's time counts.
+    /// The time limit for one input, beyond which the parser counts as hung. On a busy machine the input is parsed again and CPU time
+    /// counts.
     /// </summary>
     private static readonly TimeSpan WaitLimit = TimeSpan.FromSeconds(2);
 
-    /// <summary>A reader that never ends can't be ended from outside: the process ends, and says in which round.</summary>
+    /// <summary>The time after which the process exits and names the round, because a hung parser cannot be stopped otherwise.</summary>
     private static readonly TimeSpan Hangs = TimeSpan.FromMinutes(2);
 
-    /// <summary>As many as the environment says.</summary>
+    /// <summary>Runs the number of fuzz rounds that the environment specifies.</summary>
     public static void RunLong(IReadOnlyList<FuzzedReader> readers, long standard) =>
         Run(readers, Number("CPCTL_FUZZ_FIRST", 1_000_000), Number("CPCTL_FUZZ_ROUNDS", standard));
 
@@ -101,7 +102,7 @@ internal static class ReaderFuzz
         }
     }
 
-    /// <summary>The first place in the product.</summary>
+    /// <summary>Returns the first frame of an exception's stack trace that is in the product.</summary>
     private static string Place(Exception exception) =>
         exception.StackTrace?.Split('\n').FirstOrDefault(line => line.Contains(" Cpctl.", StringComparison.Ordinal))?.Trim() ?? "";
 

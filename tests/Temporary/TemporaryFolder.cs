@@ -8,12 +8,14 @@ internal static class TemporaryFolder
 {
     private const string Prefix = "cpctl-tests-";
 
-    /// <summary>A file is there a moment before it is locked.</summary>
+    /// <summary>The age below which a run's lock file is left alone, because it exists briefly before it is locked.</summary>
     private static readonly TimeSpan Young = TimeSpan.FromMinutes(1);
 
     private static readonly Lazy<string> OfRun = new(() => Begin(Path.GetTempPath()));
 
-    /// <summary>In memory where there is such a place: for what syncs all it writes and has nothing to be durable.</summary>
+    /// <summary>
+    /// This run's folder in a memory file system, if there is one. It suits tests that sync every write but need no durability.
+    /// </summary>
     private static readonly Lazy<string> OfRunInMemory = new(() => Directory.Exists("/dev/shm") ? Begin("/dev/shm") : OfRun.Value);
 
     public static DirectoryInfo Create() => Create(OfRun.Value);
@@ -37,7 +39,7 @@ internal static class TemporaryFolder
         return name;
     }
 
-    /// <summary>A run that goes on holds its lock.</summary>
+    /// <summary>Removes the folder of an earlier run, unless that run still holds its lock.</summary>
     private static void TryRemove(string file)
     {
         try

@@ -19,7 +19,7 @@ using ContainerStatus = Cpctl.Api.Node.Cri.Protocol.ContainerStatus;
 
 namespace Cpctl.Api.Tests.Fuzz;
 
-/// <summary>Everything of this project that reads what people, servers and crashes left.</summary>
+/// <summary>The fuzz targets of the API projects: every parser of user input, server responses and files left by crashes.</summary>
 internal sealed class ApiReaders : IDisposable
 {
     private const string Duration = "1h30m5.5s";
@@ -217,7 +217,7 @@ internal sealed class ApiReaders : IDisposable
             Labels = { ["a"] = "b" },
         };
 
-    /// <summary>What a client does with it before its first request; nothing is sent.</summary>
+    /// <summary>Loads a kubeconfig and builds a client from it, without sending a request.</summary>
     private void UseKubeconfig(byte[] input)
     {
         var file = Path.Combine(_directory.Path, "kubeconfig");
@@ -230,7 +230,10 @@ internal sealed class ApiReaders : IDisposable
             .Dispose();
     }
 
-    /// <summary>As <see cref="ApiCalls"/> reads them, which makes a transport's fault of each refusal.</summary>
+    /// <summary>
+    /// Creates a fuzz target that parses a list response as <see cref="ApiCalls"/> does, which reports invalid responses as transport
+    /// errors.
+    /// </summary>
     private static FuzzedReader Lists<T>(ResourceType<T> type, string path)
         where T : class, IKubeObject
     {

@@ -69,7 +69,7 @@ public sealed class FileLockTests : IDisposable
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() => waiting);
     }
 
-    /// <summary>What fork(2) does with every descriptor.</summary>
+    /// <summary>Duplicates a file descriptor, as fork(2) does with all of them.</summary>
     [DllImport("libc", EntryPoint = "dup")]
     [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
     private static extern int Dup(int descriptor);

@@ -6,7 +6,9 @@ namespace Cpctl.Api.Tests.Node;
 [Trait("Category", "Unit")]
 public sealed class StrictTarTests
 {
-    /// <summary>Digits for sizes and times, the types of entries, and the marks of numbers in base 256.</summary>
+    /// <summary>
+    /// The byte values to write into a tar header: digits for sizes and times, entry types, and the markers of base-256 numbers.
+    /// </summary>
     private static readonly byte[] Values = [.. "0137 9LKSgx=\n"u8, 0, 0x80, 0xff];
 
     [Theory]
@@ -41,7 +43,7 @@ public sealed class StrictTarTests
     public async Task NextEntry_CutWithinAHeader_ThrowsInvalidData() =>
         Assert.True(await IsRefusedAsync(Archive(TarEntryFormat.Pax)[..1100]));
 
-    /// <summary>Reads it in both ways, which have to agree.</summary>
+    /// <summary>Returns whether the tar archive is rejected. It reads it synchronously and asynchronously, and both must agree.</summary>
     private static async Task<bool> IsRefusedAsync(byte[] archive)
     {
         await using var tar = new TarReader(new MemoryStream(archive));
@@ -59,7 +61,9 @@ public sealed class StrictTarTests
         }
     }
 
-    /// <summary>The name needs a header of its own in either format: three blocks come before the content.</summary>
+    /// <summary>
+    /// Builds a tar archive with one file whose long name needs an extra header, so that three blocks precede the content.
+    /// </summary>
     private static byte[] Archive(TarEntryFormat format)
     {
         var name = new string('n', 200);

@@ -25,7 +25,7 @@ internal sealed class FakeApiServer : IAsyncDisposable
     /// <summary>Every request, as "list", "list/continue", "watch from 101".</summary>
     public Channel<string> Requests { get; } = Channel.CreateUnbounded<string>();
 
-    /// <summary>Consulted before each request; true means it has answered, badly.</summary>
+    /// <summary>A hook that runs before each request. It returns true if it has sent a faulty response itself.</summary>
     public Func<FakeExchange, Task<bool>>? Fault { get; set; }
 
     /// <summary>Watches that are open now.</summary>
@@ -48,7 +48,7 @@ internal sealed class FakeApiServer : IAsyncDisposable
         }
     }
 
-    /// <summary>Deletes; silently when watchers should not hear of it, as if it happened while they were away.</summary>
+    /// <summary>Deletes a ConfigMap, optionally without a watch event, as if watchers had been disconnected.</summary>
     public void Delete(string name, bool silently = false)
     {
         lock (_gate)
@@ -68,7 +68,7 @@ internal sealed class FakeApiServer : IAsyncDisposable
             _watchers.ForEach(watcher => watcher.Writer.TryWrite(line));
     }
 
-    /// <summary>Like a real one, it is no valid object apart from its metadata.</summary>
+    /// <summary>Sends a bookmark event to the watchers. Like a real one, it is no valid object apart from its metadata.</summary>
     public void Bookmark()
     {
         lock (_gate)

@@ -28,7 +28,7 @@ internal sealed class FakeExchange
 
     public Dictionary<string, string> Headers { get; } = new(StringComparer.OrdinalIgnoreCase);
 
-    /// <summary>Each line by itself, also when a name is repeated.</summary>
+    /// <summary>The request's header lines in order, with repeated names kept apart.</summary>
     public List<(string Name, string Value)> HeaderLines { get; } = [];
 
     public string Body { get; private set; } = "";
@@ -100,7 +100,7 @@ internal sealed class FakeExchange
         _client.Close();
     }
 
-    /// <summary>False when the connection can't serve another request.</summary>
+    /// <summary>Ends the response. Returns false if the connection cannot serve another request.</summary>
     public async Task<bool> FinishAsync()
     {
         if (_streaming && !_aborted)

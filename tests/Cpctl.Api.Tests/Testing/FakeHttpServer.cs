@@ -25,7 +25,7 @@ internal sealed class FakeHttpServer : IAsyncDisposable
         _accepting = AcceptAsync();
     }
 
-    /// <summary>With a certificate that nobody trusts: a kubeconfig's credentials are only sent over TLS.</summary>
+    /// <summary>Creates a server with an untrusted certificate, because a kubeconfig's credentials are sent only over TLS.</summary>
     public static FakeHttpServer WithTls(Func<FakeExchange, Task> handler) =>
         new(handler, new TestCertificates().Server(null, IPAddress.Loopback));
 

@@ -14,7 +14,7 @@ internal sealed class FakeLeaseClient : IKubernetesClient
 
     public Lease? Lease { get; private set; }
 
-    /// <summary>Thrown by a call, if it returns an exception.</summary>
+    /// <summary>A hook that runs on each call; the call throws the exception that it returns.</summary>
     public Func<string, Exception?> Fault { get; set; } = _ => null;
 
     public int Writes { get; private set; }

@@ -75,7 +75,7 @@ internal sealed class InformerFixture(Func<ConfigMap, ConfigMap>? transform = nu
         }
     }
 
-    /// <summary>The next change, which must be this one.</summary>
+    /// <summary>Asserts that the informer's next change has the given type, name and value.</summary>
     public async Task<InformerChange<ConfigMap>> ExpectAsync(WatchEventType type, string name, string? value)
     {
         var change = await Changes.Reader.ReadAsync(Eventually.Within);

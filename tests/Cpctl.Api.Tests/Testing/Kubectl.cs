@@ -5,7 +5,7 @@ namespace Cpctl.Api.Tests.Testing;
 /// <summary>The real kubectl, as the oracle for what its files mean: of KUBE_BIN_DIR, which `tools/dev test` sets, or of PATH.</summary>
 internal static class Kubectl
 {
-    /// <summary>Runs it with an environment that names no other kubeconfig and no proxy.</summary>
+    /// <summary>Runs kubectl with an environment that names no other kubeconfig and no proxy.</summary>
     /// <returns>Its output. The test fails if kubectl does.</returns>
     public static async Task<string> RunAsync(string home, string kubeconfigs, params string[] arguments)
     {

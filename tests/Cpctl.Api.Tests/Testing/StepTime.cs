@@ -2,10 +2,7 @@ using Microsoft.Extensions.Time.Testing;
 
 namespace Cpctl.Api.Tests.Testing;
 
-/// <summary>
-/// Time that a test moves, and only while something waits for it: advancing while the code under test is still busy would make it
-/// late without its fault.
-/// </summary>
+/// <summary>A fake clock that advances only while timers wait, so that code under test is not made late while it is still busy.</summary>
 internal sealed class StepTime : TimeProvider
 {
     private readonly FakeTimeProvider _inner = new(new DateTimeOffset(2025, 1, 1, 0, 0, 0, TimeSpan.Zero));
@@ -40,10 +37,10 @@ internal sealed class StepTime : TimeProvider
         return counted;
     }
 
-    /// <summary>Moves on at once, whatever waits.</summary>
+    /// <summary>Advances the clock at once, regardless of waiting timers.</summary>
     public void Jump(TimeSpan span) => _inner.Advance(span);
 
-    /// <summary>Moves on in small steps, each when at least so many timers wait.</summary>
+    /// <summary>Advances the clock in small steps, each only when at least the given number of timers wait.</summary>
     public async Task AdvanceAsync(TimeSpan span, int waiting = 1)
     {
         for (var left = span; left > TimeSpan.Zero; left -= TimeSpan.FromMilliseconds(500))
@@ -73,7 +70,9 @@ internal sealed class StepTime : TimeProvider
         return GetElapsedTime(started);
     }
 
-    /// <summary>Counted only while its due time stands: a step before that would put it off by that much.</summary>
+    /// <summary>
+    /// A timer that counts as waiting only once its due time is set, because an earlier step of the clock would delay it.
+    /// </summary>
     private sealed class CountedTimer : ITimer
     {
         private readonly StepTime _owner;

@@ -12,7 +12,7 @@ public sealed class ContainerdDumpTests
     private readonly FakeHost _host = new() { Programs = { "containerd" }, Answers = { ["config"] = Dump(Socket, "default:1") } };
     private readonly FakeCri _cri = new();
 
-    /// <summary>In the format of containerd 2.1.</summary>
+    /// <summary>Returns the output of `containerd config dump` in the format of containerd 2.1.</summary>
     internal static string Dump(string socket, string sandbox) =>
         $"""
             version = 3

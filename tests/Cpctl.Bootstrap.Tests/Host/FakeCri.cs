@@ -48,7 +48,7 @@ internal sealed class FakeCri : ICri
                 .Select(pod => new CriContainer(pod, pod, "", 0, "", "", StateOf(pod), default, Labels(pod), Nothing)),
         ]);
 
-    /// <summary>The containers of <see cref="Pods"/> in full; one that is not here runs.</summary>
+    /// <summary>Detailed statuses of the containers of <see cref="Pods"/>. A container without an entry counts as running.</summary>
     public Dictionary<string, CriContainerStatus> Statuses { get; } = [];
 
     public Task<CriContainerStatus?> TryGetContainerAsync(string id, CancellationToken cancellationToken) =>
@@ -62,7 +62,7 @@ internal sealed class FakeCri : ICri
 
     public Task RemoveSandboxAsync(string id, CancellationToken cancellationToken) => Answer(0);
 
-    /// <summary>What was pulled, and with which credentials; it is on the node then.</summary>
+    /// <summary>The images that were pulled, with the credentials used. A pulled image is then present.</summary>
     public List<(string Image, RegistryCredentials? Credentials)> Pulled { get; } = [];
 
     public CriSettings Settings { get; set; } = new();

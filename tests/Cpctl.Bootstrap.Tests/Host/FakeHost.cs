@@ -5,7 +5,7 @@ using Cpctl.Bootstrap.Host;
 
 namespace Cpctl.Bootstrap.Tests.Host;
 
-/// <summary>A machine on which all is well, unless a test says otherwise.</summary>
+/// <summary>A fake host machine that passes every check unless a test changes it.</summary>
 internal sealed class FakeHost : IHost
 {
     public bool IsRoot { get; set; } = true;
@@ -56,7 +56,7 @@ internal sealed class FakeHost : IHost
 
     public Dictionary<string, string> Variables { get; } = [];
 
-    /// <summary>What "host:port" does; everything else answers.</summary>
+    /// <summary>The result of connecting to each "host:port". All other addresses answer.</summary>
     public Dictionary<string, Reachability> Reachable { get; } = [];
 
     /// <summary>What a program other than the kubelet answers to its first argument.</summary>

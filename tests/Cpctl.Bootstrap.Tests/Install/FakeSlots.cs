@@ -2,7 +2,7 @@ using Cpctl.Agent.Slots;
 
 namespace Cpctl.Bootstrap.Tests.Install;
 
-/// <summary>A redirect that is there or not.</summary>
+/// <summary>A fake of the nftables redirect from port 6443 to an API server's own port.</summary>
 internal sealed class FakeSlots : IApiServerSlots
 {
     public int? Slot { get; set; } = 6444;

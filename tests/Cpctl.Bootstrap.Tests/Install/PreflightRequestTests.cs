@@ -5,7 +5,7 @@ using Cpctl.Bootstrap.Tests.Host;
 
 namespace Cpctl.Bootstrap.Tests.Install;
 
-/// <summary>What the checks look at, also between the runs of a bootstrap that is not finished.</summary>
+/// <summary>Tests the inputs of the preflight checks, also when an unfinished bootstrap is run again.</summary>
 [Trait("Category", "Unit")]
 public sealed class PreflightRequestTests : IDisposable
 {

@@ -3,7 +3,7 @@ using Cpctl.Bootstrap.Kubelets;
 
 namespace Cpctl.Bootstrap.Tests.Kubelets;
 
-/// <summary>The script itself, run by a shell on a node's files.</summary>
+/// <summary>Runs the kubelet's guard script in a real shell on a node's files.</summary>
 [Trait("Category", "Unit")]
 public sealed class KubeletGuardTests : IDisposable
 {

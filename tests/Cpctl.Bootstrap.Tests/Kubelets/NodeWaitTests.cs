@@ -142,7 +142,7 @@ public sealed class NodeWaitTests : IDisposable
 
     private NodeWait Wait() => new(new NodeServices(_time, _host, _node.Paths), _cri, new Polling(_time, TimeSpan.Zero), ["cpctl-agent"]);
 
-    /// <summary>The kubelet of the package has restarted 500 times before the wait.</summary>
+    /// <summary>Runs a wait that must fail, with a kubelet that has already restarted 500 times, and returns the error.</summary>
     private Task<CpctlException> FailAsync(int restartsPerLook, string state = "active")
     {
         var restarts = 500;

@@ -2,7 +2,7 @@ using Cpctl.Bootstrap.Sequence;
 
 namespace Cpctl.Bootstrap.Tests.Sequence;
 
-/// <summary>Ends a sequence where it tells something for the given time, as a kill would: nothing behind it is done.</summary>
+/// <summary>A progress sink that aborts a sequence of phases at its n-th report, simulating a kill.</summary>
 internal sealed class KillingProgress(int calls) : IPhaseProgress
 {
     private int _left = calls;

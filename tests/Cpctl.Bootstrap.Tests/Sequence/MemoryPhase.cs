@@ -2,7 +2,9 @@ using Cpctl.Bootstrap.Sequence;
 
 namespace Cpctl.Bootstrap.Tests.Sequence;
 
-/// <summary>A phase whose achievement is a flag; it works only when the flag is not set yet, as real phases look at the machine.</summary>
+/// <summary>
+/// A fake phase that sets a flag, and does its work only while the flag is unset, as real phases inspect the machine first.
+/// </summary>
 internal sealed class MemoryPhase(string name) : IPhase
 {
     public string Name { get; } = name;

@@ -2,7 +2,7 @@ using Cpctl.Bootstrap.Sequence;
 
 namespace Cpctl.Bootstrap.Tests.Sequence;
 
-/// <summary>For tests in which nobody watches a sequence.</summary>
+/// <summary>A progress sink that discards all reports.</summary>
 internal sealed class SilentProgress : IPhaseProgress
 {
     public void Begin(string phase) { }

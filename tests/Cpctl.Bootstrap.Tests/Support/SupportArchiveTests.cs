@@ -4,7 +4,7 @@ using Cpctl.Bootstrap.Support;
 
 namespace Cpctl.Bootstrap.Tests.Support;
 
-/// <summary>What another node sends is believed no further than its own folder.</summary>
+/// <summary>Files that another node sends for the support archive cannot leave that node's folder.</summary>
 [Trait("Category", "Unit")]
 public sealed class SupportArchiveTests
 {

@@ -10,7 +10,7 @@ using ZstdSharp;
 
 namespace Cpctl.Cli.Tests.Backup;
 
-/// <summary>What comes through pipes, is compressed, or is no backup at all.</summary>
+/// <summary>Tests the backup commands with piped input, compressed input, and files that are no backup.</summary>
 [Trait("Category", "Unit")]
 public sealed class BackupFormatTests : IDisposable
 {

@@ -6,7 +6,7 @@ using Cpctl.Bootstrap.Tests.Host;
 
 namespace Cpctl.Cli.Tests.Backup;
 
-/// <summary><c>cpctl backup list|prune|copy</c> with places: no cluster and no key.</summary>
+/// <summary>Tests <c>cpctl backup list|prune|copy</c> on backup destinations, without a cluster or a key.</summary>
 [Trait("Category", "Unit")]
 public sealed class BackupStoreCommandTests : IDisposable
 {
@@ -90,7 +90,7 @@ public sealed class BackupStoreCommandTests : IDisposable
         Assert.Contains("does not name a bucket", run.Error, StringComparison.Ordinal);
     }
 
-    /// <summary>A file that its record tells of, made at that hour.</summary>
+    /// <summary>Adds a backup file made at the given hour, with its metadata record, and returns its name.</summary>
     private string Add(int hour, string? etcdClusterId = null)
     {
         var name = $"cpctl-20261123T0{hour}0000Z-cp2.tar.age";

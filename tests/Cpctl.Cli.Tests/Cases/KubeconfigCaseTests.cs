@@ -203,7 +203,7 @@ public sealed class KubeconfigCaseTests : IDisposable
         return await CommandRun.OfAsync(_node, new FakeHost(), "certs", "inspect", file);
     }
 
-    /// <summary>A person at a terminal, who does something once the question is there.</summary>
+    /// <summary>An output writer that simulates a user: it runs an action once a prompt has been written.</summary>
     private sealed class AnsweringWriter(string question, Action answer) : StringWriter
     {
         public string Text => ToString();

@@ -8,7 +8,7 @@ using Cpctl.Pki.Signers;
 
 namespace Cpctl.Cli.Tests.Certs;
 
-/// <summary>The way in when the cluster's roles refuse everybody.</summary>
+/// <summary>Tests `cpctl certs break-glass`, which gives access when the cluster's RBAC roles deny everybody.</summary>
 [Trait("Category", "Unit")]
 public sealed class BreakGlassTests : IDisposable
 {

@@ -11,7 +11,7 @@ public sealed class ConfigCommandTests : IDisposable
 {
     private const string Head = "apiVersion: cpctl.dev/v1beta1\nkind: ControlPlane\nspec:\n  version: v1.28.4\n";
 
-    /// <summary>With characters that a terminal must not get.</summary>
+    /// <summary>A YAML comment with characters that must not reach a terminal.</summary>
     private const string Comment = "# Production \u26a0\ufe0f\r\n";
 
     private readonly TemporaryNode _node = new();

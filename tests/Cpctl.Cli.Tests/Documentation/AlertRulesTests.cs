@@ -5,8 +5,8 @@ using Cpctl.Api.Contract.Configuration;
 namespace Cpctl.Cli.Tests.Documentation;
 
 /// <summary>
-/// Alert rules and configuration before Prometheus' own checker, which tools/binaries/fetch-prometheus.sh unpacks from Debian's package
-/// once.
+/// Checks the alert rules and Prometheus configuration with promtool, which tools/binaries/fetch-prometheus.sh unpacks from Debian's
+/// package.
 /// </summary>
 [Trait("Category", "Unit")]
 public sealed partial class AlertRulesTests
@@ -16,7 +16,7 @@ public sealed partial class AlertRulesTests
     private const string Configuration = "docs/monitoring/prometheus.yml";
     private const string Objects = "docs/monitoring/prometheus-operator.yaml";
 
-    /// <summary>The first time the package is downloaded.</summary>
+    /// <summary>The timeout for promtool, long enough to download its package on first use.</summary>
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(5);
 
     [Theory]

@@ -46,10 +46,10 @@ internal static class CommandManPage
             $".TP\n\\fB{Escaped(name)}\\fR\n{(description.Length == 0 ? "\\&" : Line(description))}\n"
         );
 
-    /// <summary>A line of text: troff takes one that begins with a dot or an apostrophe for a request.</summary>
+    /// <summary>Formats a line of text for troff, which would treat a leading dot or apostrophe as a request.</summary>
     private static string Line(string? text) => (text ?? "") is ['.' or '\'', ..] ? "\\&" + Escaped(text!) : Escaped(text ?? "");
 
-    /// <summary>In ASCII: what troff would read as its own, or in another encoding, is written by name.</summary>
+    /// <summary>Escapes troff's special characters and non-ASCII characters by their names.</summary>
     private static string Escaped(string text) =>
         string.Concat(
             text.Select(letter =>

@@ -5,7 +5,7 @@ using static Cpctl.Cli.Tests.Documentation.CommandReference;
 
 namespace Cpctl.Cli.Tests.Documentation;
 
-/// <summary>docs/commands.md.</summary>
+/// <summary>Generates docs/commands.md from the command tree.</summary>
 internal static class CommandMarkdown
 {
     public static string Of(RootCommand root)
@@ -59,7 +59,7 @@ internal static class CommandMarkdown
 
     private static string Cell(string text) => text.Replace("|", "\\|", StringComparison.Ordinal);
 
-    /// <summary>Outside of backticks, what Markdown would take for a tag or for emphasis.</summary>
+    /// <summary>Escapes text outside of backticks that Markdown would treat as a tag or as emphasis.</summary>
     private static string Escaped(string? text) =>
         string.Join(
             '`',

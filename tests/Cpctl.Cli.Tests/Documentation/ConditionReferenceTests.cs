@@ -76,7 +76,7 @@ public sealed partial class ConditionReferenceTests
         Assert.Empty(written);
     }
 
-    /// <summary>The operator's controllers of members name their events after their steps.</summary>
+    /// <summary>Returns the Event reasons of the etcd controllers, which are named after their steps.</summary>
     private static IEnumerable<string> Steps(Type steps) =>
         steps
             .GetNestedTypes(BindingFlags.Public | BindingFlags.NonPublic)

@@ -94,7 +94,10 @@ public sealed partial class ContributingTests
                 Path.GetRelativePath(Repository.Root, Path.GetFullPath(target, Path.GetDirectoryName(Repository.PathOf(page))!))
             );
 
-    /// <summary>The changelog, the decisions and the measurements tell of their time, and are not changed with a new minor.</summary>
+    /// <summary>
+    /// Whether a file mentions the newest Kubernetes minor. It ignores the changelog, decisions and measurements, which a new minor does
+    /// not change.
+    /// </summary>
     private static bool NamesTheNewestMinor(string file)
     {
         var minor = SupportedReleases.NewestKubernetesMinor.ToString(CultureInfo.InvariantCulture);

@@ -77,7 +77,7 @@ public sealed class ReleasedCommandTests
         return new CommandRun(code, output.ToString(), error.ToString());
     }
 
-    /// <summary>These commands ask etcd, which is not recorded: the test formats a healthy member instead.</summary>
+    /// <summary>Produces the output of an etcd command from a fake healthy member, because etcd's responses are not recorded.</summary>
     private static CommandRun OfEtcd(string line)
     {
         var info = new MemberInfo(1, "cp1", ["https://cp1:2380"], ["https://cp1:2379"], IsLearner: false);
@@ -126,7 +126,7 @@ public sealed class ReleasedCommandTests
             users: [{name: u, user: {token: test} }]
             """;
 
-    /// <summary>The date stands still; timers run, so that requests keep their time limits.</summary>
+    /// <summary>A clock whose date stands still but whose timers run, so that requests keep their timeouts.</summary>
     private sealed class StoppedClock(DateTimeOffset now) : TimeProvider
     {
         public override DateTimeOffset GetUtcNow() => now;

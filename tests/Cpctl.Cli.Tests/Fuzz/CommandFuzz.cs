@@ -11,8 +11,8 @@ using Cpctl.Fuzzing;
 namespace Cpctl.Cli.Tests.Fuzz;
 
 /// <summary>
-/// Gives commands damaged files, kubeconfigs, configurations and answers of servers. Whatever they are, a command ends with an exit code of
-/// its own and an error in words, and nothing that drives a terminal comes out. A round is told by its number, and can be repeated by it.
+/// Runs commands with damaged files, kubeconfigs, configurations and server responses. Each must end with a documented exit code and a
+/// readable error, and print no terminal control characters. A round can be repeated by its number.
 /// </summary>
 internal sealed class CommandFuzz : IAsyncDisposable
 {
@@ -152,7 +152,9 @@ internal sealed class CommandFuzz : IAsyncDisposable
             """
         );
 
-    /// <summary>One that would run a plugin, or lead to another server than the test's, is replaced with an empty one.</summary>
+    /// <summary>
+    /// Writes a damaged kubeconfig. If it would run a plugin or name another server than the test's, an empty one is written instead.
+    /// </summary>
     private string DamagedKubeconfig()
     {
         var content = ByteDamage.Of(_random, Kubeconfig());

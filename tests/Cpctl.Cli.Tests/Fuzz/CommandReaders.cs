@@ -16,8 +16,7 @@ using Cpctl.StaticPods.Rollouts;
 namespace Cpctl.Cli.Tests.Fuzz;
 
 /// <summary>
-/// What commands read beyond what other features read for them: records of what was begun, arguments that were copied, and objects to be
-/// shown.
+/// The fuzz targets of the command line itself: records of unfinished operations, pasted arguments, and objects to display.
 /// </summary>
 internal sealed class CommandReaders : IDisposable
 {
@@ -124,7 +123,7 @@ internal sealed class CommandReaders : IDisposable
         File.WriteAllBytes(file, content);
     }
 
-    /// <summary>As the client reads an answer: what it refuses reaches nobody.</summary>
+    /// <summary>Parses a response as the API client does; null if the client would reject it.</summary>
     private static T? Parsed<T>(byte[] input)
         where T : class
     {

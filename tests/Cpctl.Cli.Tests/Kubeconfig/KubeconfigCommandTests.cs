@@ -11,7 +11,7 @@ using Cpctl.Pki.Users;
 
 namespace Cpctl.Cli.Tests.Kubeconfig;
 
-/// <summary>What a person reads who gives out kubeconfigs.</summary>
+/// <summary>Tests the messages of `cpctl kubeconfig` for an administrator who issues kubeconfigs.</summary>
 [Trait("Category", "Unit")]
 public sealed class KubeconfigCommandTests : IDisposable
 {

@@ -10,7 +10,7 @@ internal sealed class ReleaseFolder : IDisposable
     public const string Key = "RWQzg/w7X3Q6ZzMoOS9Chqo/TnIwHlk1B0qT0Oq5/EhkqkicayC5fuSC";
     public const string Password = "secret";
 
-    /// <summary>With libsodium's lowest limits for scrypt: those of `minisign -G` take seconds.</summary>
+    /// <summary>A minisign secret key with libsodium's lowest scrypt limits, because those of `minisign -G` take seconds.</summary>
     private const string SecretKey =
         "RWRTY0IyyH1bJ2GhsbpWASDk+aqfPhGuyI8MChPBmeeBs0jTiYMAgAAAAAAAAAAAAAEAAAAA04+7NatfSrFXcJn9ZpIUneWOUpaBxVA9sW"
         + "ZesBaYWn8WDxhSGKafoL4wfdPcouqMSu6mUX1vkWSKgJRa0ISJqBesdIGPV0jNw6EOnVQ8A4/rEWRfGJBjBEbtMw12QXiIMUH9MBHfcfU=";

@@ -3,7 +3,7 @@ using Cpctl.StaticPods.Tests.Updates.Releases;
 
 namespace Cpctl.Cli.Tests.Release;
 
-/// <summary>Releases on their way between real registries and archives.</summary>
+/// <summary>Tests copying releases between real image registries and archives.</summary>
 [Trait("Category", "Unit")]
 public sealed class ReleaseMirrorTests : IDisposable
 {

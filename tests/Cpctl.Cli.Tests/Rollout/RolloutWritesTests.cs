@@ -78,7 +78,7 @@ public sealed class RolloutWritesTests : IDisposable
             TestContext.Current.CancellationToken
         );
 
-    /// <summary>The agents do not answer: it is waited for them for a while, and no longer.</summary>
+    /// <summary>Runs `cpctl rollout retry` with agents that never answer, advancing the clock until the command stops waiting.</summary>
     private async Task<int> RetryAsync(bool dryRun = false)
     {
         _simulation.Put("RollingOut", "True", "", latest: 5);

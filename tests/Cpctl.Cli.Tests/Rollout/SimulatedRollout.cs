@@ -89,7 +89,7 @@ internal sealed class SimulatedRollout : IDisposable
             }
         );
 
-    /// <summary>Makes a revision after the last one of a manifest with these flags, and a file beside it.</summary>
+    /// <summary>Creates the next revision, with an API server manifest that has the given flags, and an audit policy file.</summary>
     public Revision Make(Revision? previous, string flags, string policy = "rules: []\n")
     {
         var manifest =

@@ -6,7 +6,7 @@ using Cpctl.Bootstrap.Tests.Host;
 
 namespace Cpctl.Cli.Tests.Support;
 
-/// <summary>On a node of which nothing runs any more: its files are all there is.</summary>
+/// <summary>Tests `cpctl support` on a node where nothing runs and only files remain.</summary>
 [Trait("Category", "Unit")]
 public sealed class SupportCommandTests : IDisposable
 {

@@ -15,7 +15,7 @@ public sealed class PackageTests : IDisposable
         "A <a@example.org>"
     );
 
-    /// <summary>What a control plane has on its machine.</summary>
+    /// <summary>Files of an installed control plane, which package operations must leave alone.</summary>
     private static readonly string[] ControlPlane =
     [
         "etc/kubernetes/manifests/etcd-r1.yaml",
@@ -126,7 +126,7 @@ public sealed class PackageTests : IDisposable
     private static PackageContent Content(string version) =>
         new(version, MachineArchitecture.Host, "/bin/true", DevPaths.Repository, Commit) { ImageDigest = "sha256:5f1e" };
 
-    /// <summary>Takes each step and looks at what is there; the last one leaves nothing of the package.</summary>
+    /// <summary>Runs package operations and checks the files after each. The last one must leave nothing of the package.</summary>
     private async Task HoldsAsync(params Func<Task>[] steps)
     {
         foreach (var file in ControlPlane)

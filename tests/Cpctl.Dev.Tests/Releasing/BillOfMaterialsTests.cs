@@ -53,12 +53,12 @@ public sealed class BillOfMaterialsTests : IDisposable
             ])
         );
 
-    /// <summary>The development program's, which are restored like the product's.</summary>
+    /// <summary>Returns the NuGet packages of the development tool, which are restored like the product's.</summary>
     private static IReadOnlyList<RestoredPackage> Packages() =>
         RestoredPackage.ReadTarget(Path.Combine(DevPaths.Repository, "tools/Cpctl.Dev/obj/project.assets.json"), "net10.0");
 
     /// <summary>
-    /// By CycloneDX' own schemas. They refer to each other relative to where they say they are published, which is taken out.
+    /// Validates a bill of materials against the CycloneDX schemas, with their published URLs removed so that references resolve locally.
     /// </summary>
     private async Task<CommandResult> ValidateAsync(JsonNode bom)
     {

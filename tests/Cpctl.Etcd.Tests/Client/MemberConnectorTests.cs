@@ -10,7 +10,7 @@ public sealed class MemberConnectorTests
 {
     private static readonly TimeSpan LostAfter = TimeSpan.FromSeconds(3);
 
-    /// <summary>Without the kernel's limits, a read waits for a quarter of an hour or for ever.</summary>
+    /// <summary>The timeout for a dead connection to fail. Without TCP timeouts, a read would wait for 15 minutes or for ever.</summary>
     private static readonly TimeSpan WaitLimit = TimeSpan.FromMinutes(1);
 
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;

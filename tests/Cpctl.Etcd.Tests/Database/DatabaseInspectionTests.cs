@@ -147,7 +147,7 @@ public sealed class DatabaseInspectionTests
         Assert.Equal(expected, hash.Value);
     }
 
-    /// <summary>Numbers are set to what hurts most, at places that mean something, and anywhere.</summary>
+    /// <summary>Fuzzes the database reader by writing extreme numbers at page headers and at random offsets.</summary>
     internal static void Fuzz(long iterations)
     {
         var image = Image(writes: 60).Build(withFreeList: true);

@@ -84,7 +84,7 @@ internal sealed class EtcdImage
         return file;
     }
 
-    /// <summary>As etcd sends it: with its SHA-256 behind it.</summary>
+    /// <summary>Builds a snapshot as etcd sends it: the database followed by its SHA-256.</summary>
     public byte[] Snapshot() => Build() is var file ? [.. file, .. SHA256.HashData(file)] : [];
 
     private ulong NextPage => (ulong)(_pages.Count + Gap);

@@ -2,7 +2,7 @@ using System.Globalization;
 
 namespace Cpctl.Etcd.Tests.Database;
 
-/// <summary>How many damaged inputs a reader is given for long: as many as somebody has time for.</summary>
+/// <summary>The number of rounds for long fuzz tests.</summary>
 internal static class FuzzRounds
 {
     private const string Variable = "CPCTL_FUZZ_ROUNDS";

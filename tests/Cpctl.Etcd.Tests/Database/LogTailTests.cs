@@ -144,7 +144,7 @@ public sealed class LogTailTests : IDisposable
         return (tail.RecordedCommit, tail.LastIndex, tail.LastTerm);
     }
 
-    /// <summary>Zero when the log says nothing.</summary>
+    /// <summary>Returns the last Raft index in the write-ahead log; zero if the log is unreadable.</summary>
     private ulong LastIndex()
     {
         try

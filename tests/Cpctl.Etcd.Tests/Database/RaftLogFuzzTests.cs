@@ -5,7 +5,7 @@ using CsCheck;
 
 namespace Cpctl.Etcd.Tests.Database;
 
-/// <summary>Whatever lies there as a member's log: its good records are read, or it is refused, and nothing else happens.</summary>
+/// <summary>The reader of etcd's write-ahead log either reads the valid records of any input or rejects it, and never crashes.</summary>
 [Trait("Category", "Unit")]
 public sealed class RaftLogFuzzTests
 {
@@ -28,7 +28,7 @@ public sealed class RaftLogFuzzTests
     public void Next_RandomDamage_NeverThrowsAnythingElse() => Fuzz(rounds: 3000);
 
     /// <summary>
-    /// Frames are where lengths stand; elsewhere checksums refuse most of what is changed, so some logs get a good checksum again.
+    /// Fuzzes the log reader, mostly at frame lengths. Some logs get valid checksums again, because checksums reject most other changes.
     /// </summary>
     internal static void Fuzz(long rounds)
     {
@@ -80,7 +80,7 @@ public sealed class RaftLogFuzzTests
         return damaged;
     }
 
-    /// <summary>Any content behind checksums that fit.</summary>
+    /// <summary>Builds a write-ahead log with valid checksums from arbitrary records.</summary>
     private static byte[] Signed((byte Kind, byte[] Data)[] records)
     {
         var log = new RaftLogWriter();

@@ -10,7 +10,7 @@ internal sealed class AnsweringEtcd : HttpMessageHandler
 {
     private static readonly Uri Endpoint = new("https://127.0.0.1:2379");
 
-    /// <summary>A message of the protocol, or what was one.</summary>
+    /// <summary>The bytes that every call returns: a protobuf message, possibly damaged.</summary>
     public byte[] Answer { get; set; } = [];
 
     public EtcdMember Member =>

@@ -13,7 +13,7 @@ using Google.Protobuf;
 
 namespace Cpctl.Etcd.Tests.Fuzz;
 
-/// <summary>Everything of this project that reads members' answers, databases, logs and files beside them.</summary>
+/// <summary>The fuzz targets of the etcd project: every parser of members' responses, databases, logs and related files.</summary>
 internal sealed class EtcdReaders : IDisposable
 {
     private const string MemberJson =

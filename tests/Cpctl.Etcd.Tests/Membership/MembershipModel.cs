@@ -42,7 +42,7 @@ internal sealed class MembershipModel
 
     private bool HasQuorum => Voters.Count(m => m.Up) >= ClusterView.QuorumOf(Voters.Count());
 
-    /// <summary>Something happens outside the controller's power.</summary>
+    /// <summary>Applies an external event to a node, such as a join, a departure or a failure.</summary>
     internal void Happen(int what, int node)
     {
         Trace.Add($"event {what} on {node}");
@@ -85,7 +85,7 @@ internal sealed class MembershipModel
         Elect();
     }
 
-    /// <summary>Everything works from now on: whose node exists is up and catches up.</summary>
+    /// <summary>Ends all faults: every existing node is up and catches up.</summary>
     internal void Heal()
     {
         for (var node = 1; node <= Nodes; node++)
@@ -123,7 +123,7 @@ internal sealed class MembershipModel
         _time.Advance(time);
     }
 
-    /// <summary>What the nodes asked for is what the member list says.</summary>
+    /// <summary>Asserts that etcd's member list matches what the nodes requested.</summary>
     internal void AssertSettled()
     {
         var wanted = Enumerable.Range(1, Nodes).Where(n => _joins[n] && !_leaves[n]).Select(n => (ulong)n).ToHashSet();
@@ -215,7 +215,7 @@ internal sealed class MembershipModel
             _bootstrapMayGo
         );
 
-    /// <summary>An agent wants to join as long as its node has no member.</summary>
+    /// <summary>Whether the node has an etcd member with data. Without one, its agent asks to join.</summary>
     private bool HasData(int node) => _members.Exists(m => m.Node == (ulong)node && m.Applied > 0 && !_lost.Contains(m.Id));
 
     private string PeerUrl(int node) => _moved[node] ? $"https://10.0.1.{node}:2380" : Views.PeerUrl((ulong)node);

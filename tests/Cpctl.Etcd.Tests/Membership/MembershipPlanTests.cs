@@ -350,7 +350,10 @@ public sealed class MembershipPlanTests
 
     private static MembershipStep.Wait Wait(string part) => new(part);
 
-    /// <summary>Reasons are prose: of a wait the given part must be there, of other steps only what is done counts.</summary>
+    /// <summary>
+    /// Asserts that two membership steps are equal. For a wait, the reason must contain the expected text; other steps' reasons are
+    /// ignored.
+    /// </summary>
     private static void AssertStep(string name, MembershipStep expected, MembershipStep actual)
     {
         if (expected is MembershipStep.Wait wait)

@@ -4,7 +4,9 @@ using Cpctl.Etcd.Observation;
 
 namespace Cpctl.Etcd.Tests.Membership;
 
-/// <summary>Cluster views in few words. Member n is node "cp{n}" at https://10.0.0.{n}:2380; member 100 is the temporary one.</summary>
+/// <summary>
+/// Builds views of an etcd cluster for tests. Member n is node "cp{n}" at https://10.0.0.{n}:2380; member 100 is the temporary one.
+/// </summary>
 internal static class Views
 {
     internal const ulong BootstrapId = 100;

@@ -8,7 +8,9 @@ public sealed class CatchUpRunTests
 {
     private const string SecondRun = "starting etcd again";
 
-    /// <summary>More than the 5,000 entries that a leader keeps for followers: a new member gets a snapshot, of every release.</summary>
+    /// <summary>
+    /// The number of keys to write. It exceeds the 5,000 entries that a leader keeps for followers, so that a new member gets a snapshot.
+    /// </summary>
     private const int Keys = 5_300;
 
     private static readonly TimeSpan Soon = TimeSpan.FromSeconds(30);

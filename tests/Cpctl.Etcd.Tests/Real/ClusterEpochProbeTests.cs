@@ -5,7 +5,7 @@ using Cpctl.Etcd.Observation;
 
 namespace Cpctl.Etcd.Tests.Real;
 
-/// <summary>Observations ask few members while all is well, and must notice at once when it no longer is.</summary>
+/// <summary>Observing a healthy etcd cluster queries few members, but must notice at once when the cluster changes.</summary>
 [Trait("Category", "Etcd")]
 public sealed class ClusterEpochProbeTests
 {

@@ -80,7 +80,7 @@ public sealed class ContentRepairTests
         await cluster.Client("cp1").PutAsync("/registry/new", "x"u8.ToArray(), Cancellation);
     }
 
-    /// <summary>What the command does: look, decide, do one step, until there is nothing to do.</summary>
+    /// <summary>Repairs as `cpctl etcd repair` does: observes, decides and runs one step, until nothing is left to do.</summary>
     private static async Task<List<RepairStep>> RepairAsync(TestCluster cluster, string? given = null)
     {
         var repair = new ContentRepair(cluster.Pool);

@@ -31,7 +31,7 @@ internal sealed class EtcdControl(TestCluster cluster, string member)
     public async Task<JsonArray> KeysAsync() =>
         JsonNode.Parse(await ClientAsync("get", "", "--from-key", "--write-out=json"))!["kvs"]?.AsArray() ?? [];
 
-    /// <summary>etcdutl has it from 3.5.</summary>
+    /// <summary>Runs `snapshot status` on a file with etcd's offline tool, which is etcdutl from 3.5 on.</summary>
     public async Task<JsonNode> StatusAsync(string file)
     {
         return JsonNode.Parse(await RunAsync(Offline, "snapshot", "status", file, "--write-out=json"))!;

@@ -4,7 +4,7 @@ using Cpctl.Etcd.Maintenance;
 namespace Cpctl.Etcd.Tests.Real;
 
 /// <summary>
-/// One of three members holds something else, and etcd ends with its own words about that: the hashes of all tell who is wrong.
+/// One of three etcd members has different data and exits with etcd's corruption message. Comparing all hashes identifies the faulty one.
 /// </summary>
 [Trait("Category", "Etcd")]
 public sealed class InconsistentMemberTests
@@ -52,7 +52,7 @@ public sealed class InconsistentMemberTests
         });
     }
 
-    /// <summary>Ends the member and starts it again as the kubelet does; what its agent makes of its last words.</summary>
+    /// <summary>Restarts a member as the kubelet would, and returns the agent's verdict on the inconsistency that it exits with.</summary>
     private static async Task<ContentVerdict> RestartedAsync(TestCluster cluster, string name)
     {
         var node = cluster.Node(name);

@@ -59,7 +59,10 @@ internal sealed class LaunchedProcess : IAsyncDisposable
         await ExitCodeAsync(TimeSpan.FromSeconds(20));
     }
 
-    /// <summary>At once: looking for its children first would give other members time to write what a test wants lost.</summary>
+    /// <summary>
+    /// Kills the process at once. Searching for its children first would give other members time to persist writes that the test wants
+    /// lost.
+    /// </summary>
     internal async Task KillAsync()
     {
         _process.Kill();

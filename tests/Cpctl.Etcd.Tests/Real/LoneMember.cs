@@ -26,7 +26,7 @@ internal sealed class LoneMember : IAsyncDisposable
         )!;
     }
 
-    /// <summary>Has it apply its whole log, then write everything to its database.</summary>
+    /// <summary>Waits until the member has applied its whole log, then stops it so that everything is in its database.</summary>
     internal async Task ServeAndEndAsync(CancellationToken cancellationToken)
     {
         using var http = new HttpClient();

@@ -6,7 +6,7 @@ using Microsoft.Extensions.Time.Testing;
 
 namespace Cpctl.Etcd.Tests.Real;
 
-/// <summary>What the operator beside etcd's leader finds out about the members' content, and publishes.</summary>
+/// <summary>Tests how the operator on the etcd leader's node compares the members' data and publishes the result.</summary>
 [Trait("Category", "Etcd")]
 public sealed class MaintenanceRoundTests
 {
@@ -73,7 +73,9 @@ public sealed class MaintenanceRoundTests
             },
         };
 
-    /// <summary>Rounds of whichever operator is beside the leader now, a comparison's interval apart.</summary>
+    /// <summary>
+    /// Runs maintenance rounds on the current etcd leader's node, one comparison interval apart, until the condition holds.
+    /// </summary>
     private async Task UntilAsync(TestCluster cluster, string what, Func<EtcdComparisonStatus, bool> holds, bool writes = false)
     {
         var events = new EventRecorder(_kubernetes, "cpctl-operator", null, _time, NullLogger.Instance);

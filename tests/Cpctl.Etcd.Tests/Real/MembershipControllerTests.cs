@@ -11,7 +11,7 @@ public sealed class MembershipControllerTests
 {
     private static readonly TimeSpan WaitLimit = TimeSpan.FromSeconds(40);
 
-    /// <summary>The definition of ControlPlaneNodes is as old as the cluster.</summary>
+    /// <summary>A fake API in which the ControlPlaneNode CRD is as old as the cluster.</summary>
     private readonly FakeKubernetes _kubernetes = new()
     {
         Raw =

@@ -25,7 +25,7 @@ internal sealed class PlanDriver(TestCluster cluster, MembershipLimits? limits =
     internal void Request(string name, bool joins = false, bool leaves = false) =>
         _requests[name] = new MemberRequest(name, cluster.Node(name).PeerUrl, joins, leaves, MemberId: null);
 
-    /// <summary>cp1, which is alone, and those that join it.</summary>
+    /// <summary>Requests the given number of voters: cp1, which starts alone, and nodes that join it.</summary>
     internal void RequestVoters(int number)
     {
         for (var node = 1; node <= number; node++)
@@ -34,7 +34,7 @@ internal sealed class PlanDriver(TestCluster cluster, MembershipLimits? limits =
 
     internal void Forget(string name) => _requests.Remove(name);
 
-    /// <summary>What was done when, for figures.</summary>
+    /// <summary>The steps taken and their times, for measurements.</summary>
     internal List<string> Timeline { get; } = [];
 
     internal Task UntilSettledAsync() => UntilAsync("nothing is left to do", step => step is MembershipStep.Nothing);

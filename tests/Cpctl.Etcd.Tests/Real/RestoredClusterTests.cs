@@ -144,7 +144,7 @@ public sealed class RestoredClusterTests
         }
     }
 
-    /// <summary>What it was to serve was known from the snapshot alone.</summary>
+    /// <summary>Asserts that the member serves the keys and the hash that were predicted from the snapshot file alone.</summary>
     private static async Task ServesAsync(EtcdMember member, string snapshot)
     {
         using var file = new FileBytes(snapshot);

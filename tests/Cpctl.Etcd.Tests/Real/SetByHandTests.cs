@@ -3,7 +3,7 @@ using Cpctl.Etcd.Tests.Membership;
 
 namespace Cpctl.Etcd.Tests.Real;
 
-/// <summary>What etcd itself says after somebody has switched something on with its own tool.</summary>
+/// <summary>Tests how cpctl reads etcd's responses after somebody has changed its settings with etcdctl.</summary>
 [Trait("Category", "Etcd")]
 public sealed class SetByHandTests
 {

@@ -5,7 +5,9 @@ namespace Cpctl.Etcd.Tests.Real;
 [Trait("Category", "Etcd")]
 public sealed class StepsOnRealMembersTests
 {
-    /// <summary>A learner that starts needs a few seconds on a busy machine; one that never does is told from it by this.</summary>
+    /// <summary>
+    /// Limits under which a learner has ten seconds to start: enough on a busy machine, and short enough to detect one that never starts.
+    /// </summary>
     private static readonly MembershipLimits LearnersMustStart = new()
     {
         LearnerStart = TimeSpan.FromSeconds(10),

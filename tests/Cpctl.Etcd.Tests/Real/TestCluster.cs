@@ -64,7 +64,7 @@ internal sealed class TestCluster : IAsyncDisposable
         return cluster;
     }
 
-    /// <summary>A directory that goes with the cluster.</summary>
+    /// <summary>Returns the path of a scratch directory that is deleted with the test cluster.</summary>
     internal string Scratch(string name) => Path.Combine(_directory.FullName, name);
 
     /// <summary>The node of that name; not started by this.</summary>
@@ -105,7 +105,7 @@ internal sealed class TestCluster : IAsyncDisposable
             }
         });
 
-    /// <summary>What a node's agent does once its peer URL is in the list.</summary>
+    /// <summary>Starts a node's etcd as its agent would once its peer URL is in the member list.</summary>
     internal async Task StartJoinedAsync(string name, EtcdMember source)
     {
         var node = Node(name);

@@ -38,7 +38,8 @@ internal sealed class TestMember(string directory, string name, EtcdRelease rele
     }
 
     /// <summary>
-    /// What etcd knows of its peers when it starts is what the last snapshot of its log says: until there is one, its check asks nobody.
+    /// etcd's --snapshot-count. A restarted member knows its peers only from its last snapshot, so until there is one its consistency check
+    /// queries nobody.
     /// </summary>
     internal int SnapshotCount { get; init; } = new EtcdSpec().SnapshotCount;
 

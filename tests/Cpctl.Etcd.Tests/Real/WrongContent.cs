@@ -45,7 +45,7 @@ internal static class WrongContent
         node.SkipsContentCheck = false;
     }
 
-    /// <summary>What a member does that finds a difference while it serves: the client of cpctl never raises an alarm.</summary>
+    /// <summary>Raises etcd's CORRUPT alarm, as a member does that finds a difference. cpctl's own client cannot raise alarms.</summary>
     internal static async Task RaiseAlarmAsync(TestCluster cluster, string on, ulong member)
     {
         using var channel = Connect(cluster, on);
@@ -58,7 +58,7 @@ internal static class WrongContent
         await new Etcdserverpb.Maintenance.MaintenanceClient(channel).AlarmAsync(request, new CallOptions(cancellationToken: Cancellation));
     }
 
-    /// <summary>For requests that cpctl's client does not have.</summary>
+    /// <summary>Opens a raw gRPC channel to a member, for requests that cpctl's client does not offer.</summary>
     internal static GrpcChannel Connect(TestCluster cluster, string name)
     {
         var files = cluster.Certificates.Client;

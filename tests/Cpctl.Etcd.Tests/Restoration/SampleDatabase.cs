@@ -5,7 +5,7 @@ using Mvccpb;
 
 namespace Cpctl.Etcd.Tests.Restoration;
 
-/// <summary>A member's database with every bucket that a restore has an opinion about.</summary>
+/// <summary>Builds an etcd database with every bucket that a restore changes or checks.</summary>
 internal sealed class SampleDatabase
 {
     public const int PageSize = 4096;
@@ -14,7 +14,7 @@ internal sealed class SampleDatabase
 
     public long CompactRevision { get; init; } = 2;
 
-    /// <summary>Somebody has enabled authentication, and a downgrade.</summary>
+    /// <summary>Whether the database has authentication and a downgrade enabled.</summary>
     public bool HasModes { get; init; }
 
     public void Put(string key, long revision, string value, long lease = 0) =>

@@ -17,7 +17,7 @@ using Cpctl.Pki.Signers;
 
 namespace Cpctl.Pki.Tests.Fuzz;
 
-/// <summary>Everything of this project that reads keys, certificates, requests and what is said of them in the API.</summary>
+/// <summary>The fuzz targets of the PKI project: every parser of keys, certificates, certificate requests and their API objects.</summary>
 internal sealed class PkiReaders : IDisposable
 {
     private const string Serial = "0123456789abcdef";
@@ -173,7 +173,7 @@ internal sealed class PkiReaders : IDisposable
 
     private static FuzzSeed[] Secrets(Secret secret) => [FuzzSeed.Of(JsonSerializer.SerializeToUtf8Bytes(secret, ApiJson.Default.Secret))];
 
-    /// <summary>What the client lets through: an object with its metadata.</summary>
+    /// <summary>Parses a Secret as the API client does; null unless it is an object with metadata.</summary>
     private static Secret? Parsed(byte[] input)
     {
         try
@@ -233,7 +233,10 @@ internal sealed class PkiReaders : IDisposable
         }
     }
 
-    /// <summary>TLS has decoded the certificates themselves: what is no PEM never gets here.</summary>
+    /// <summary>
+    /// Verifies a fuzzed server certificate chain against the pinned CA. Input without certificates is skipped, because TLS would reject it
+    /// first.
+    /// </summary>
     private void UseServerChain(byte[] input)
     {
         var presented = AuthorityBundle.Read(Text(input));
@@ -266,7 +269,7 @@ internal sealed class PkiReaders : IDisposable
         );
     }
 
-    /// <summary>What a request says, without its signature.</summary>
+    /// <summary>Returns the DER body of a join's certificate request, without its signature.</summary>
     private byte[] RequestInfo()
     {
         var pem = JoinRequest.Create(
@@ -280,7 +283,7 @@ internal sealed class PkiReaders : IDisposable
         return new AsnReader(der, AsnEncodingRules.DER).ReadSequence().PeekEncodedValue().ToArray();
     }
 
-    /// <summary>Whoever holds a token can sign anything.</summary>
+    /// <summary>Signs an arbitrary certificate request body, as any holder of a join token could.</summary>
     private string Signed(byte[] info)
     {
         var writer = new AsnWriter(AsnEncodingRules.BER);

@@ -4,7 +4,7 @@ using Cpctl.Pki.Signers;
 
 namespace Cpctl.Pki.Tests.Import;
 
-/// <summary>An authority as its owner has it: a root, or an intermediate of another.</summary>
+/// <summary>A CA that a user provides: a root, or an intermediate of another.</summary>
 internal sealed class OwnAuthority
 {
     private readonly OwnAuthority? _issuer;
@@ -59,7 +59,7 @@ internal sealed class OwnAuthority
     internal static OwnAuthority Root(DateTimeOffset now, string name = "Example root", int? length = null, int days = 365) =>
         new(name, issuer: null, now, length, isAuthority: true, X509KeyUsageFlags.KeyCertSign, days);
 
-    /// <summary>Another certificate for an authority's key and name.</summary>
+    /// <summary>Cross-signs another CA: issues a new certificate for its key and name.</summary>
     internal X509Certificate2 Signs(OwnAuthority other, DateTimeOffset now)
     {
         var request = other.Key.Request(other.Certificate.SubjectName);

@@ -70,7 +70,7 @@ internal sealed class JoinCase : IDisposable
 
     public void Dispose() => Sealing.Dispose();
 
-    /// <summary>Its own key has been admitted as this worker before.</summary>
+    /// <summary>Builds the ControlPlaneNode of a worker that was admitted earlier.</summary>
     internal static ControlPlaneNode Worker(string? uid = "u2", string ip = "10.0.0.12", string? key = null) =>
         new()
         {
@@ -87,7 +87,7 @@ internal sealed class JoinCase : IDisposable
 
     internal string KeyFingerprint => "sha256:" + Convert.ToHexStringLower(SHA256.HashData(Key.PublicKeyInfo));
 
-    /// <summary>As its own agent asks, with an identity that carries a uid or does not.</summary>
+    /// <summary>Makes the request come from the worker's own agent, with or without a uid in its groups.</summary>
     internal void AskAsWorker(string? uid)
     {
         (Username, TokenSecret) = ("cpctl:agent:cp2", null);

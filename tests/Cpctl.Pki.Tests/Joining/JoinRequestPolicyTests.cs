@@ -357,7 +357,7 @@ public sealed class JoinRequestPolicyTests
         return request.CreateSigningRequestPem();
     }
 
-    /// <summary>The last bytes of a request are its signature.</summary>
+    /// <summary>Damages the signature of a certificate request, which is in its last bytes.</summary>
     private static string Forged(string pem)
     {
         var der = PemEncoding.Find(pem) is var fields ? Convert.FromBase64String(pem[fields.Base64Data]) : [];

@@ -285,7 +285,7 @@ public sealed class NodeIdentityControllerTests : IDisposable
 
     private static CancellationToken Token => TestContext.Current.CancellationToken;
 
-    /// <summary>What the API server notes of whoever creates a certificate request.</summary>
+    /// <summary>Makes the fake API record this user and these groups in new certificate requests, as a real one does.</summary>
     private void RequestAs(string user, params string[] groups) =>
         _api.OnCreate = created =>
         {

@@ -229,7 +229,7 @@ public sealed class SealedSignersTests : IDisposable
         return SignerSet.FromJson(Encoding.UTF8.GetBytes(json.ToJsonString()));
     }
 
-    /// <summary>Of the same cluster id, and newer.</summary>
+    /// <summary>Builds a foreign set of CA and signing keys that has the cluster's id and a higher generation.</summary>
     private SignerSet Foreign()
     {
         var json = JsonNode.Parse(SignerSet.Create(_node.Settings, _node.Time).ToJson())!.AsObject();

@@ -6,7 +6,7 @@ using Cpctl.Pki.Tests.Import;
 
 namespace Cpctl.Pki.Tests.Leaves;
 
-/// <summary>What an intermediate signs: trusted by the cluster for that one's sake, and by others for the root's.</summary>
+/// <summary>Certificates from an intermediate CA are trusted by the cluster through that CA, and by others through its root.</summary>
 [Trait("Category", "Unit")]
 public sealed class IntermediateLeafTests : IDisposable
 {

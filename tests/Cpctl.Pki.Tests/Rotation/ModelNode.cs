@@ -3,7 +3,7 @@ using Cpctl.Pki.Rotation;
 namespace Cpctl.Pki.Tests.Rotation;
 
 /// <summary>
-/// A node of a <see cref="RotationModel"/>. What was sealed for it when it was admitted is what it begins with, however late.
+/// A node of a <see cref="RotationModel"/>. It starts with the keys that it was given on admission, however late it starts.
 /// </summary>
 internal sealed class ModelNode(string name, bool isWorker, KeyRing admitted)
 {
@@ -17,15 +17,15 @@ internal sealed class ModelNode(string name, bool isWorker, KeyRing admitted)
 
     internal bool IsDown { get; set; }
 
-    /// <summary>Admitted and counted; a member only when it has begun to run.</summary>
+    /// <summary>Whether the node has started. Before that it is admitted and counted, but no member.</summary>
     internal bool IsMember { get; private set; }
 
     internal bool Works => IsMember && !IsDown;
 
-    /// <summary>The line on its disk: it produces by this at once.</summary>
+    /// <summary>The key ring on the node's disk, whose active key the node uses at once.</summary>
     internal KeyRing Taken { get; private set; } = admitted;
 
-    /// <summary>What its components have loaded.</summary>
+    /// <summary>The keys that the node's running components have loaded and accept.</summary>
     internal IReadOnlySet<string> Accepts { get; private set; } = new HashSet<string>();
 
     internal IEnumerable<string> Shown => _shown;

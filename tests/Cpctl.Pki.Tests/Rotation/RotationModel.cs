@@ -3,8 +3,8 @@ using Cpctl.Pki.Rotation;
 namespace Cpctl.Pki.Tests.Rotation;
 
 /// <summary>
-/// A cluster that rotates one key over and over, in which everything lags: nodes take the published line up late, their components load it
-/// later, what they show is replaced one piece at a time, and the operator decides from reports that may be old.
+/// A model of a cluster that rotates one key repeatedly with every possible lag: nodes fetch the published keys late, components load them
+/// later, certificates are replaced one at a time, and the operator decides from old reports.
 /// </summary>
 internal sealed class RotationModel
 {
@@ -26,7 +26,7 @@ internal sealed class RotationModel
 
     internal IReadOnlyList<ModelNode> Nodes => _nodes;
 
-    /// <summary>One thing happens, whichever is possible.</summary>
+    /// <summary>Applies one action to the model, if it is possible.</summary>
     internal void Do(ModelAction action, int which)
     {
         var node = _nodes[which % _nodes.Count];
@@ -80,7 +80,7 @@ internal sealed class RotationModel
         }
     }
 
-    /// <summary>Everybody is up and does his work until nothing is left to do.</summary>
+    /// <summary>Brings all nodes up and runs them until nothing is left to do.</summary>
     internal void Settle()
     {
         for (var round = 0; round < 12; round++)
@@ -142,7 +142,9 @@ internal sealed class RotationModel
         }
     }
 
-    /// <summary>A worker is signed for by an operator that has taken up the line as published, and by no other.</summary>
+    /// <summary>
+    /// Returns the key that would sign for a node. For a worker, only an operator that has the published active key signs; otherwise null.
+    /// </summary>
     private string? SignerFor(ModelNode node, int which)
     {
         if (!node.IsWorker)

@@ -89,7 +89,7 @@ public sealed class TrustAnchorsTests
             from
         );
 
-    /// <summary>It says that the anchor's key signed it, and another one did.</summary>
+    /// <summary>Builds a certificate that names the trust anchor's key as its issuer, but is signed by another key.</summary>
     private static X509Certificate2 Forged(Authority anchor, OwnAuthority signer, PrivateKey key)
     {
         var request = key.Request(new X500DistinguishedName("CN=leaf"));
@@ -110,7 +110,7 @@ public sealed class TrustAnchorsTests
         );
     }
 
-    /// <summary>Both sides judge: the client whom it reached, the server who came.</summary>
+    /// <summary>Tries a TLS handshake in which client and server verify each other, and returns whether it succeeds.</summary>
     private static async Task<bool> IsServedAsync(
         TrustAnchors anchors,
         X509Certificate2 leaf,

@@ -35,15 +35,15 @@ internal sealed class SigningCluster : IDisposable
     /// <summary>False for a controller manager that is down.</summary>
     internal bool IsSigning { get; set; } = true;
 
-    /// <summary>--cluster-signing-duration.</summary>
+    /// <summary>The longest certificate validity that the fake signer grants, like --cluster-signing-duration.</summary>
     internal TimeSpan Longest { get; set; } = TimeSpan.FromHours(8760);
 
-    /// <summary>The field expirationSeconds is not known.</summary>
+    /// <summary>Makes the fake API drop expirationSeconds from certificate requests, as Kubernetes 1.20 does.</summary>
     internal void BeKubernetes120() => Api.OnCreate = created => (created["spec"] as JsonObject)?.Remove("expirationSeconds");
 
     public void Dispose() => _authority.Dispose();
 
-    /// <summary>A binding that somebody made.</summary>
+    /// <summary>Adds an existing role binding to the fake API.</summary>
     internal void Bind(string? ns, string name, string role, params (string Kind, string Name)[] subjects)
     {
         var binding = new RoleBinding

@@ -2,7 +2,7 @@ using Cpctl.Recovery.Age;
 
 namespace Cpctl.Recovery.Tests.Age;
 
-/// <summary>Against Debian's age: what one writes, the other reads.</summary>
+/// <summary>Tests interoperability with Debian's age: each reads what the other writes.</summary>
 [Trait("Category", "Unit")]
 public sealed class AgeToolTests : IDisposable
 {

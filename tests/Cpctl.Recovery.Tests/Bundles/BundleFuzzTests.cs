@@ -8,7 +8,7 @@ using CsCheck;
 
 namespace Cpctl.Recovery.Tests.Bundles;
 
-/// <summary>Whatever somebody hands over as a bundle: it is read, or refused with a reason, and nothing else happens.</summary>
+/// <summary>Any input given as a backup bundle is either read or rejected with a reason, and never crashes the reader.</summary>
 public sealed class BundleFuzzTests : IDisposable
 {
     private const int Few = 2000;

@@ -3,9 +3,7 @@ using CsCheck;
 
 namespace Cpctl.Recovery.Tests.Bundles;
 
-/// <summary>
-/// JSON that is still JSON and no longer what it should be: something taken out, doubled, or replaced by what a reader hopes not to meet.
-/// </summary>
+/// <summary>Mutates JSON while keeping it well-formed: values are removed, duplicated, or replaced by unexpected ones.</summary>
 internal static class JsonDamage
 {
     private static readonly string?[] Nasty =

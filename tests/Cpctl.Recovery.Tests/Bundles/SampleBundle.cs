@@ -3,7 +3,7 @@ using Cpctl.Recovery.Bundles;
 
 namespace Cpctl.Recovery.Tests.Bundles;
 
-/// <summary>A bundle around a real snapshot, with real signers.</summary>
+/// <summary>Builds a backup bundle from a real etcd snapshot and real CA and signing keys.</summary>
 internal sealed class SampleBundle : IDisposable
 {
     private readonly DirectoryInfo _directory = TemporaryFolder.Create();
@@ -14,10 +14,10 @@ internal sealed class SampleBundle : IDisposable
 
     public string At(string name) => Path.Combine(_directory.FullName, name);
 
-    /// <summary>What is in it.</summary>
+    /// <summary>The CA and signing keys in the sample backup.</summary>
     public SignerSet Signers { get; } = SignerSet.Create(new PkiSettings { Endpoint = "10.0.0.9:6443" }, TimeProvider.System);
 
-    /// <summary>In the clear.</summary>
+    /// <summary>Builds the backup bundle without encryption.</summary>
     /// <param name="unsigned">As earlier releases made them.</param>
     /// <param name="by">Who signs it; null for <see cref="Signers"/>.</param>
     public async Task<byte[]> BuildAsync(

@@ -132,7 +132,7 @@ public sealed class BundleStoreTests : IDisposable
         return await store.AddAsync(file, Name, manifest, encrypted: true, Signers, TimeProvider.System, Cancellation);
     }
 
-    /// <summary>A disk that writes something else.</summary>
+    /// <summary>A backup destination that corrupts the bytes that it stores.</summary>
     private sealed class FlippingDestination(IBackupDestination inner) : IBackupDestination
     {
         public string Location => inner.Location;

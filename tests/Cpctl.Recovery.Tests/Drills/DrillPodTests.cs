@@ -7,7 +7,7 @@ using Cpctl.StaticPods.Rendering;
 
 namespace Cpctl.Recovery.Tests.Drills;
 
-/// <summary>What a drill starts reaches nobody, and nothing takes it for a part of the cluster.</summary>
+/// <summary>The pods of a test restore cannot reach anything, and are not mistaken for a part of the cluster.</summary>
 [Trait("Category", "Unit")]
 public sealed class DrillPodTests
 {

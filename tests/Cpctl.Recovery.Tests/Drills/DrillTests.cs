@@ -8,7 +8,7 @@ using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Cpctl.Recovery.Tests.Drills;
 
-/// <summary>Whatever becomes of a drill, the node is as it was.</summary>
+/// <summary>However a test restore ends, it leaves the node unchanged.</summary>
 [Trait("Category", "Unit")]
 public sealed class DrillTests : IDisposable
 {

@@ -6,7 +6,7 @@ namespace Cpctl.Recovery.Tests.Fuzz;
 /// <summary>A store whose every answer is the bytes that it was given, without a network.</summary>
 internal sealed class AnsweringStore : HttpMessageHandler
 {
-    /// <summary>Who asks more often for one listing asks for ever.</summary>
+    /// <summary>The number of requests for one listing after which the client counts as looping for ever.</summary>
     private const int MostRequests = 50;
 
     private int _requests;

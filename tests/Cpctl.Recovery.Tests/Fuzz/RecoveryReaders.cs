@@ -20,7 +20,9 @@ using Cpctl.Recovery.Tests.Bundles;
 
 namespace Cpctl.Recovery.Tests.Fuzz;
 
-/// <summary>Everything of this project that reads bundles, their records, stores' answers and stored objects.</summary>
+/// <summary>
+/// The fuzz targets of the recovery project: every parser of backup bundles, their records, stores' responses and stored objects.
+/// </summary>
 internal sealed class RecoveryReaders : IDisposable
 {
     private const string Listing = """
@@ -207,7 +209,7 @@ internal sealed class RecoveryReaders : IDisposable
         _ = StoredObject.Map(input, ObjectFields.ConfigMapData);
     }
 
-    /// <summary>Every way in which it comes back.</summary>
+    /// <summary>Passes a stored ControlPlane through every kind of restore.</summary>
     private static void Restore(byte[] present, byte[] backup)
     {
         var key = Encoding.UTF8.GetBytes(RegistryKeys.ControlPlane);
@@ -233,7 +235,7 @@ internal sealed class RecoveryReaders : IDisposable
         throw new InvalidOperationException("The sample has no manifest.");
     }
 
-    /// <summary>What comes behind it is missing: it is judged before.</summary>
+    /// <summary>Builds a tar archive with only the backup's manifest, which is validated before any other entry.</summary>
     private static byte[] Archive(byte[] manifest)
     {
         using var output = new MemoryStream();

@@ -70,7 +70,7 @@ public sealed class InPlaceSimulationTests
         simulation.CheckDone();
     }
 
-    /// <summary>As a person does: the command that is wanted, and the other one where it is refused.</summary>
+    /// <summary>Runs the restore or its abort as a user would: the wanted command first, and the other one if that is refused.</summary>
     private static async Task GetOutAsync(SimulatedInPlaceRestore simulation, bool abort)
     {
         if (await TryAsync(simulation, abort, new KillingProgress(MoreThanAll)) is not null)

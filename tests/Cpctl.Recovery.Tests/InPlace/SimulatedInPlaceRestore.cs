@@ -52,7 +52,7 @@ internal sealed class SimulatedInPlaceRestore : IDisposable
 
     private bool EtcdStarts => File.Exists(_node.Paths.Manifest("etcd-r1"));
 
-    /// <summary>As the handler does it.</summary>
+    /// <summary>Runs the phases of an in-place restore as the command's handler does.</summary>
     public async Task RestoreAsync(IPhaseProgress progress, CancellationToken cancellationToken)
     {
         if (HasNewData && !IsBegun)
@@ -94,7 +94,7 @@ internal sealed class SimulatedInPlaceRestore : IDisposable
 
     public void LoseBuilt() => Directory.Delete(_recovery.Files.Building, recursive: true);
 
-    /// <summary>What holds at any time.</summary>
+    /// <summary>Asserts the invariants that hold at any time, such as that the old data still exists.</summary>
     public void Check()
     {
         var archived = Directory.Exists(_node.Paths.ArchiveDirectory) ? Directory.GetDirectories(_node.Paths.ArchiveDirectory) : [];
@@ -108,7 +108,7 @@ internal sealed class SimulatedInPlaceRestore : IDisposable
             Assert.Null(new DataDirectory(_node.Paths.EtcdDataDirectory).Check(MemberIdentity.Load(_node.Paths.MembershipFile)));
     }
 
-    /// <summary>What holds when a command has got out.</summary>
+    /// <summary>Asserts the state after a restore or its abort has finished.</summary>
     public void CheckDone()
     {
         Assert.False(IsBegun);

@@ -47,7 +47,7 @@ internal sealed class RecoveryNode : IDisposable
 
     public bool HasOldData => LogMetadata.TryRead(Paths.EtcdDataDirectory)?.ClusterId == Old.ClusterId;
 
-    /// <summary>As after the phases up to the replay.</summary>
+    /// <summary>Puts the node into the state of a quorum recovery that has just replayed etcd's log.</summary>
     public void Replayed()
     {
         Record.Save(Paths);

@@ -20,7 +20,7 @@ using Cpctl.Updates.Releases;
 
 namespace Cpctl.StaticPods.Tests.Fuzz;
 
-/// <summary>Everything of this project that reads files of a node, revisions, and what others wrote into objects.</summary>
+/// <summary>The fuzz targets of the static pods project: every parser of a node's files, revisions, and API objects.</summary>
 internal sealed class StaticPodReaders : IDisposable
 {
     private static readonly DateTimeOffset Now = new(2026, 12, 1, 0, 0, 0, TimeSpan.Zero);
@@ -132,7 +132,7 @@ internal sealed class StaticPodReaders : IDisposable
         File.WriteAllBytes(file, content);
     }
 
-    /// <summary>As the client reads an answer: what it refuses reaches nobody.</summary>
+    /// <summary>Parses a response as the API client does; null if the client would reject it.</summary>
     private static T? Parsed<T>(byte[] input, JsonTypeInfo<T> type)
         where T : class
     {
@@ -146,7 +146,7 @@ internal sealed class StaticPodReaders : IDisposable
         }
     }
 
-    /// <summary>What operators, agents and commands make of the objects.</summary>
+    /// <summary>Passes fuzzed objects through the status logic of operators, agents and commands.</summary>
     private static void Judge(ControlPlane controlPlane, IReadOnlyList<ControlPlaneNode> nodes)
     {
         if (controlPlane.Metadata is null)

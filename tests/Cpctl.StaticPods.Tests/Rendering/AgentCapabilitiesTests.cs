@@ -5,7 +5,9 @@ using CsCheck;
 
 namespace Cpctl.StaticPods.Tests.Rendering;
 
-/// <summary>Revisions ask of agents what every one of them can: while cpctl is upgraded, nobody gets what it cannot carry out.</summary>
+/// <summary>
+/// Revisions use only features that every agent supports, so that no agent gets one that it cannot apply during an upgrade of cpctl.
+/// </summary>
 [Trait("Category", "Unit")]
 public sealed class AgentCapabilitiesTests
 {

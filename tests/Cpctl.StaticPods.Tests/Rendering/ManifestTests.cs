@@ -108,7 +108,7 @@ public class ManifestTests
         }
     }
 
-    /// <summary>Where the container sees what of the host.</summary>
+    /// <summary>Returns the mounts of a component's container, mapping each container path to its host path.</summary>
     private static Dictionary<string, string> Mounts(string component)
     {
         var volumes = Yaml.Read(Files.Single(file => file.Component == component && file.IsManifest).Text)!["spec"]!["volumes"]!.AsArray();

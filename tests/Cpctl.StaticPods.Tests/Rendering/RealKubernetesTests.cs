@@ -12,7 +12,7 @@ public partial class RealKubernetesTests
 {
     private const string Version = "v1.20.3";
 
-    /// <summary>Leads nowhere: the scheduler opens its ports before it asks anybody.</summary>
+    /// <summary>A kubeconfig for a server that does not exist. The scheduler opens its ports before it contacts the API.</summary>
     private const string Kubeconfig = """
         apiVersion: v1
         kind: Config

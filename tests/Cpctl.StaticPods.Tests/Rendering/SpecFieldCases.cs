@@ -287,7 +287,9 @@ internal static class SpecFieldCases
             text
         );
 
-    /// <summary>The agent asks the plugin; API servers see it when a key needs it.</summary>
+    /// <summary>
+    /// Creates the test case for a KMS field, which changes the agent. API servers change only when a key needs the plugin.
+    /// </summary>
     private static FieldCase Kms(Action<KmsSpec> change, string text) =>
         new(
             s => change(s.Encryption.Kms = new KmsSpec { Endpoint = "unix:///run/kms/plugin.sock" }),
@@ -297,7 +299,9 @@ internal static class SpecFieldCases
 
     private static FieldCase Backup(Action<BackupSpec> change) => new(s => change(s.Backup = new BackupSpec()), [], null);
 
-    /// <summary>The operator decides which nodes get it, and when.</summary>
+    /// <summary>
+    /// Creates the test case for a field of spec.kubelet.source, which changes no component: the operator rolls it out separately.
+    /// </summary>
     private static FieldCase KubeletSource(Action<KubeletSourceSpec> change) =>
         new(
             s =>

@@ -113,7 +113,7 @@ public sealed class EndpointMoveTests
         return (_cluster.Revisions().Count, _cluster.ControlPlane.Endpoint);
     }
 
-    /// <summary>cp1, cp2 and then workers, one for each word.</summary>
+    /// <summary>Creates one node for each word of the states: cp1, cp2, and then workers.</summary>
     private ControlPlaneNode[] Nodes(string states) => [.. states.Split(' ').Select(Node)];
 
     private ControlPlaneNode Node(string state, int index)

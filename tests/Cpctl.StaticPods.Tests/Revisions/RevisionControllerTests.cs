@@ -310,7 +310,7 @@ public sealed class RevisionControllerTests : IDisposable
         File.WriteAllBytes(Path.Combine(_cluster.Disk.Revision(revision.Number), "revision.json"), RevisionJson.Write(revision));
     }
 
-    /// <summary>Revision 2 runs on two nodes, and the status knows.</summary>
+    /// <summary>Sets up a cluster in which revision 2 runs on two nodes, and the status says so.</summary>
     private async Task TwoOnNodesAsync()
     {
         await _cluster.ReconcileRevisionsAsync();

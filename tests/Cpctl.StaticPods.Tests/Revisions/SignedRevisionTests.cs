@@ -23,7 +23,7 @@ public sealed class SignedRevisionTests : IDisposable
     private static readonly Authority Later = NewAuthority();
     private static readonly Revision First = Revision.After(null, RevisionRenderer.Render(TestSpecs.Spec(), TestSpecs.Facts));
 
-    /// <summary>None of the edits below gives the same.</summary>
+    /// <summary>A revision that no operator rendered. None of this class's edits produces the same content.</summary>
     private static readonly Revision Forged = Revision.After(null, RevisionRenderer.Render(Changed("99h"), TestSpecs.Facts));
 
     private readonly DirectoryInfo _root = TemporaryFolder.Create();

@@ -6,7 +6,7 @@ using Cpctl.StaticPods.Rollouts;
 
 namespace Cpctl.StaticPods.Tests.Rollouts;
 
-/// <summary>Rollouts in few words: node cpN is etcd member N; revisions of the same hundred have the same etcd.</summary>
+/// <summary>Builds rollout states for tests. Node cpN is etcd member N; revisions in the same hundred have the same etcd.</summary>
 internal static class Rollout
 {
     public static RolloutNode Node(

@@ -21,7 +21,7 @@ internal sealed class RolloutModel
 
     public RolloutStep Last { get; private set; } = new RolloutStep.Settled();
 
-    /// <summary>What never may be, in words; null while all is well.</summary>
+    /// <summary>The first invariant that was broken, as text; null if there is none.</summary>
     public string? Violation { get; private set; }
 
     public void Happen(int what, int which)

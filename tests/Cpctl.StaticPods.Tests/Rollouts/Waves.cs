@@ -4,7 +4,7 @@ using Cpctl.StaticPods.Tests.Rendering;
 
 namespace Cpctl.StaticPods.Tests.Rollouts;
 
-/// <summary>The objects that waves are decided from.</summary>
+/// <summary>Builds the API objects from which rollouts to workers are planned.</summary>
 internal static class Waves
 {
     public const string Version = "v1.30.2";

@@ -20,10 +20,12 @@ internal sealed record LoadedKeys(
     public const string Plain = "";
     private const string PemEnd = "-----END PUBLIC KEY-----\n";
 
-    /// <summary>Names of the keys of Secrets; the first encrypts.</summary>
+    /// <summary>The names of the keys that decrypt Secrets; the first one also encrypts.</summary>
     public IReadOnlyList<string> Decrypts => [.. ProvidersOf("secrets").Where(name => name != Plain)];
 
-    /// <summary>What the configuration does not name is stored as it is.</summary>
+    /// <summary>
+    /// Returns the encryption providers of a resource. A resource that the configuration does not name is stored unencrypted.
+    /// </summary>
     public IReadOnlyList<string> ProvidersOf(string resource) => Providers.GetValueOrDefault(resource, [Plain]);
 
     /// <param name="paths">The node's.</param>

@@ -44,7 +44,7 @@ internal sealed class ProducedValues(TimeProvider time) : IStoredValues
         }
     }
 
-    /// <summary>A KMS has a provider for each resource: KEY.RESOURCE.</summary>
+    /// <summary>Returns the prefix of a stored value. A KMS has a provider for each resource, named KEY.RESOURCE.</summary>
     private static string Prefix(string key) =>
         key == LoadedKeys.Plain ? ""
         : key.Contains('.', StringComparison.Ordinal) ? $"k8s:enc:kms:v2:{key}:"

@@ -66,22 +66,22 @@ internal sealed class RotatingNode : IDisposable
     /// <summary>What etcd and the API server trust of etcd, as they read it when they started.</summary>
     public IReadOnlyList<string> EtcdTrust { get; private set; } = [];
 
-    /// <summary>What those trust as the cluster's authority who read it when they started, and those who read it again and again.</summary>
+    /// <summary>The cluster CAs that components trust, both those that load them at start and those that reload them.</summary>
     public IReadOnlyList<string> ClusterTrust => [.. _clusterTrust.Values, File.ReadAllText(ClusterBundle)];
 
-    /// <summary>As the API server reads it: again and again.</summary>
+    /// <summary>The front proxy CAs that the API server trusts, which it reloads continuously.</summary>
     public string FrontProxyTrust => File.ReadAllText(Path.Combine(Paths.PkiDirectory, "front-proxy-ca.crt"));
 
-    /// <summary>What its API server went by when it started.</summary>
+    /// <summary>The keys that the node's API server loaded when it started.</summary>
     public LoadedKeys? Loaded { get; private set; }
 
-    /// <summary>By which its API server runs.</summary>
+    /// <summary>The manifest that the node's API server runs from.</summary>
     public string ApiServerManifest { get; private set; } = "";
 
     /// <summary>Where the node's KMS plugin listens.</summary>
     public const string KmsEndpoint = "unix:///run/kms/plugin.sock";
 
-    /// <summary>Why it can't be used.</summary>
+    /// <summary>The reason why the node's KMS plugin cannot be used.</summary>
     public string? KmsProblem { get; set; }
 
     public IEnumerable<string> ShownToEtcd =>
@@ -98,7 +98,7 @@ internal sealed class RotatingNode : IDisposable
 
     public string ShownToExtensions => Leaf("front-proxy-client");
 
-    /// <summary>It has its box and its object; what it finds in the box is what it begins with.</summary>
+    /// <summary>Joins the node: it gets its API object, and starts with the keys that were sealed for it.</summary>
     public async Task JoinAsync(long revision)
     {
         _cluster.Kubernetes.Put(
@@ -145,7 +145,7 @@ internal sealed class RotatingNode : IDisposable
         return true;
     }
 
-    /// <summary>The agent's look at its certificates.</summary>
+    /// <summary>Runs the agent's check of the node's certificates.</summary>
     public async Task CheckCertificatesAsync()
     {
         if (Runs)

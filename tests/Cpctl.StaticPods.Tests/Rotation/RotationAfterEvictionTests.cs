@@ -5,7 +5,7 @@ using Cpctl.Pki.Signers;
 
 namespace Cpctl.StaticPods.Tests.Rotation;
 
-/// <summary>An evicted node knew every key.</summary>
+/// <summary>All keys are rotated after a node's eviction, because that node knew them.</summary>
 [Trait("Category", "Unit")]
 public sealed class RotationAfterEvictionTests
 {

@@ -36,7 +36,7 @@ internal sealed class SimulatedRotation : IDisposable
 
     public FakeCluster Cluster { get; }
 
-    /// <summary>What API servers have encrypted and signed.</summary>
+    /// <summary>The values that the API servers have encrypted and signed.</summary>
     public ProducedValues Values { get; }
 
     public IReadOnlyList<RotatingNode> Nodes => _nodes;
@@ -66,7 +66,7 @@ internal sealed class SimulatedRotation : IDisposable
         return simulation;
     }
 
-    /// <summary>As `cpctl certs rotate` does, when none is under way.</summary>
+    /// <summary>Requests a rotation as `cpctl certs rotate` does, unless one is under way.</summary>
     public void Request(string name)
     {
         var controlPlane = Cluster.ControlPlane;
@@ -83,7 +83,7 @@ internal sealed class SimulatedRotation : IDisposable
         );
     }
 
-    /// <summary>As `cpctl certs rotate --authorities` does.</summary>
+    /// <summary>Requests a rotation to a provided CA, as `cpctl certs rotate --authorities` does.</summary>
     public async Task RequestAsync(string name, Authority brought)
     {
         var request = new RotationRequest(name, (++_requests).ToString(), brought.Fingerprint);
@@ -167,7 +167,9 @@ internal sealed class SimulatedRotation : IDisposable
         await Cluster.Kubernetes.DeleteAsync(ResourceTypes.ControlPlaneNodes, null, node.Name, default);
     }
 
-    /// <summary>By somebody who can only write the Secret.</summary>
+    /// <summary>
+    /// Adds a forged recipient to the Secret with the cluster's keys, as an attacker who can only write that Secret would.
+    /// </summary>
     public async Task<SealingKey> PatchInABoxAsync(string name)
     {
         var intruder = SealingKey.Create();
@@ -182,7 +184,7 @@ internal sealed class SimulatedRotation : IDisposable
     public async Task<Secret> PublishedAsync() =>
         (await Cluster.Kubernetes.TryGetAsync(ResourceTypes.Secrets, ClusterNames.SystemNamespace, ClusterNames.SignersSecret, default))!;
 
-    /// <summary>Nothing is signed, and nobody knows that it could be: a cluster of an older cpctl.</summary>
+    /// <summary>Removes all signatures and any memory of them, to simulate a cluster of an older cpctl.</summary>
     public async Task ForgetSignaturesAsync()
     {
         await PatchSignersAsync(
@@ -239,7 +241,7 @@ internal sealed class SimulatedRotation : IDisposable
         }
     }
 
-    /// <summary>Everybody works until nothing changes any more, and for as long as what is waited out takes.</summary>
+    /// <summary>Runs all nodes and controllers until nothing changes, advancing the clock through their waits.</summary>
     public async Task SettleAsync()
     {
         for (var round = 0; round < 12; round++)
@@ -249,7 +251,7 @@ internal sealed class SimulatedRotation : IDisposable
         }
     }
 
-    /// <summary>Everybody does all that he can do at the moment.</summary>
+    /// <summary>Lets every node and controller do all that it can without advancing the clock.</summary>
     public async Task WorkAsync(int rounds)
     {
         for (var round = 0; round < rounds; round++)
@@ -266,7 +268,7 @@ internal sealed class SimulatedRotation : IDisposable
         }
     }
 
-    /// <summary>Whoever runs would be let in by whoever else runs.</summary>
+    /// <summary>Asserts that every running component would accept the credentials of every other one.</summary>
     public void AssertTrust()
     {
         var running = _nodes.Where(node => node.Runs).ToList();

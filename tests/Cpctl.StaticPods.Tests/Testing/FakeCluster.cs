@@ -40,13 +40,13 @@ internal sealed class FakeCluster
 
     public FakeTimeProvider Time { get; } = new(new DateTimeOffset(2026, 1, 1, 12, 0, 0, TimeSpan.Zero));
 
-    /// <summary>As the operator's caches use them; they outlive those of one run here.</summary>
+    /// <summary>The operator's record of the nodes' clocks, which outlives a single controller run.</summary>
     public NodeClocks Clocks => _clocks ??= new NodeClocks(Time);
 
-    /// <summary>Of the node whose operator leads; empty unless given.</summary>
+    /// <summary>The disk of the node whose operator leads; empty by default.</summary>
     public NodePaths Disk { get; init; } = new("/nonexistent");
 
-    /// <summary>On that disk; none unless given.</summary>
+    /// <summary>The CA and signing keys on the leading operator's disk; none by default.</summary>
     public SignerSet? Signers { get; set; }
 
     /// <summary>What the operator knows beside the spec.</summary>
@@ -70,7 +70,7 @@ internal sealed class FakeCluster
 
     public ControlPlane ControlPlane => Kubernetes.Get(ResourceTypes.ControlPlanes, null, "cluster");
 
-    /// <summary>An edit: the API server counts it in the generation.</summary>
+    /// <summary>Replaces the ControlPlane's spec and increments its generation, as the API server would.</summary>
     public void SetSpec(ControlPlaneSpec spec) =>
         Kubernetes.Put(
             ResourceTypes.ControlPlanes,
@@ -81,7 +81,7 @@ internal sealed class FakeCluster
             }
         );
 
-    /// <summary>As a person who thinks that nobody needs them.</summary>
+    /// <summary>Deletes the revisions, as a careless administrator would.</summary>
     public async Task DeleteRevisionsAsync(params long[] numbers)
     {
         foreach (var number in numbers)

@@ -6,7 +6,7 @@ using Cpctl.StaticPods.Upgrades;
 
 namespace Cpctl.StaticPods.Tests.Upgrades;
 
-/// <summary>What somebody learns of a changed file before he applies it.</summary>
+/// <summary>Tests the preview of what applying a changed ControlPlane file would do.</summary>
 [Trait("Category", "Unit")]
 public sealed class SpecPreviewTests
 {

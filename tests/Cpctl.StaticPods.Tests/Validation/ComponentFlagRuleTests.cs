@@ -4,7 +4,7 @@ using Cpctl.StaticPods.Versions;
 
 namespace Cpctl.StaticPods.Tests.Validation;
 
-/// <summary>A flag that a component would end for is found before a node is touched.</summary>
+/// <summary>A flag that would make a component exit is rejected before any node is changed.</summary>
 [Trait("Category", "Unit")]
 public sealed class ComponentFlagRuleTests
 {

@@ -4,7 +4,7 @@ using Cpctl.Api.Contract.Resources;
 
 namespace Cpctl.Api.Tests.Contract.Configuration;
 
-/// <summary>What a schema can't say about users from outside and about admission plugins.</summary>
+/// <summary>Tests the rules for external users and admission plugins that the CRD schema cannot express.</summary>
 [Trait("Category", "Unit")]
 public sealed class ApiServerSettingsTests
 {

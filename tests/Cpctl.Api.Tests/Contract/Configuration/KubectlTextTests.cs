@@ -11,7 +11,7 @@ public sealed class KubectlTextTests : IDisposable
     private const string Head = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\n";
     private const string Json = """{"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "a"}}""";
 
-    /// <summary>Each is the rest of a document.</summary>
+    /// <summary>YAML fragments with unusual scalars and syntax. Each is appended to the head of a document.</summary>
     private static readonly string[] Fields =
     [
         "x: [0891, 0644, -0644, 0o17, 0b101, -0b11, 0x1F, -0x1f, 0X1f, 1_000, 0_8, +1, 0, -0, 00, 0x, 0b2, 1f, _1, 1:30, 10e, 0e0]",
@@ -113,7 +113,7 @@ public sealed class KubectlTextTests : IDisposable
         Assert.Contains("too large", error.Message, StringComparison.Ordinal);
     }
 
-    /// <summary>Fields in order, and numbers as Go holds them.</summary>
+    /// <summary>Formats JSON for comparison, with sorted fields and with numbers as Go represents them.</summary>
     private static string Canonical(JsonElement element) =>
         element.ValueKind switch
         {
@@ -134,7 +134,10 @@ public sealed class KubectlTextTests : IDisposable
         return values;
     }
 
-    /// <summary>An empty local patch prints the objects that `kubectl apply` would send, and needs no server.</summary>
+    /// <summary>
+    /// Asserts that cpctl parses a file as kubectl does. An empty local patch prints the objects that `kubectl apply` would send, without a
+    /// server.
+    /// </summary>
     private async Task AssertAsKubectlAsync(string text)
     {
         var nowhere = _directory.Write(

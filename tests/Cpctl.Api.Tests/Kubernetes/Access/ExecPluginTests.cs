@@ -6,7 +6,9 @@ using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Cpctl.Api.Tests.Kubernetes.Access;
 
-/// <summary>How a credential plugin is run: as kubectl does, and never so that it stays behind or is half heard.</summary>
+/// <summary>
+/// Credential plugins are run as kubectl runs them; their process is never left behind, and partial output is never used.
+/// </summary>
 [Trait("Category", "Unit")]
 public sealed class ExecPluginTests : IDisposable
 {
@@ -93,7 +95,7 @@ public sealed class ExecPluginTests : IDisposable
 
     public void Dispose() => _directory.Dispose();
 
-    /// <summary>A process that nobody has waited for yet runs no more either.</summary>
+    /// <summary>Whether the process is running. A zombie counts as ended.</summary>
     private static bool IsRunning(int id)
     {
         try

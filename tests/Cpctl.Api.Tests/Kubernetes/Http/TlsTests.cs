@@ -175,8 +175,8 @@ public sealed class TlsTests
     }
 
     /// <summary>
-    /// Who showed himself, in order. More than one connection may show the same: a pool that hoped for HTTP/2 sometimes opens a second one
-    /// when it learns that the server speaks 1.1.
+    /// Returns the distinct client certificate subjects that the server saw, in order. A client may open a second connection when it falls
+    /// back from HTTP/2.
     /// </summary>
     private static IEnumerable<string> Shown(FakeHttpServer server) => server.ClientSubjects.Distinct();
 

@@ -46,7 +46,9 @@ public sealed class ControllerHostTests
         await running;
     }
 
-    /// <summary>Its n-th run throws or returns when the script does so or says true, and otherwise waits to be stopped.</summary>
+    /// <summary>
+    /// A controller whose n-th run throws if the script throws, returns if the script gives true, and otherwise waits to be stopped.
+    /// </summary>
     private sealed class Scripted(string name, Func<int, bool> script) : IController
     {
         private int _runs;

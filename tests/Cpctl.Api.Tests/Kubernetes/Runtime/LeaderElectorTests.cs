@@ -255,7 +255,7 @@ public sealed class LeaderElectorTests
         public LeaderElector Elector { get; }
 
         /// <summary>
-        /// Its work runs. Begun by a thread of the pool, it may be late by any time of the test's clock: what is measured by that is
+        /// Whether the leader's work is running. It starts on a pool thread and may lag the fake clock, so timing assertions use
         /// <see cref="LeaderElector.IsLeader"/>.
         /// </summary>
         public bool Leads => Volatile.Read(ref _working) == 1;

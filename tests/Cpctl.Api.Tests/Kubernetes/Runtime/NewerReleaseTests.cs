@@ -5,7 +5,7 @@ using Microsoft.Extensions.Logging.Abstractions;
 namespace Cpctl.Api.Tests.Kubernetes.Runtime;
 
 /// <summary>
-/// While programs of two releases run, an older one does not lead after a newer one has; and somebody always leads in the end.
+/// While operators of two releases run, an older one never leads after a newer one has, and some operator always leads eventually.
 /// </summary>
 [Trait("Category", "Unit")]
 public sealed class NewerReleaseTests

@@ -255,7 +255,7 @@ public sealed class CriClientTests : IAsyncLifetime
         }
     }
 
-    /// <summary>A call that took the old connection before its end was known fails as unreachable, once, and may be repeated.</summary>
+    /// <summary>Lists images with one retry, because a call that used the old connection before its end was noticed fails once.</summary>
     private static async Task<IReadOnlyList<CriImage>> ListAgainAsync(CriClient client)
     {
         try

@@ -8,7 +8,7 @@ using Microsoft.Extensions.Logging;
 
 namespace Cpctl.Api.Tests.Node.Cri;
 
-/// <summary>A gRPC server on a unix socket: one handler a method, framed by hand.</summary>
+/// <summary>A fake CRI runtime: a gRPC server on a Unix socket, with one handler for each method.</summary>
 internal sealed class FakeRuntime : IAsyncDisposable
 {
     private const string NotFoundStatus = "5";
@@ -28,7 +28,7 @@ internal sealed class FakeRuntime : IAsyncDisposable
 
     internal Task StartAsync() => _app.StartAsync(TestContext.Current.CancellationToken);
 
-    /// <summary>Null answers NOT_FOUND.</summary>
+    /// <summary>Registers the handler of a gRPC method. A handler that returns null answers NOT_FOUND.</summary>
     internal void On<TRequest>(string method, MessageParser<TRequest> parser, Func<TRequest, IMessage?> handler)
         where TRequest : IMessage<TRequest> => _handlers[method] = bytes => handler(parser.ParseFrom(bytes));
 

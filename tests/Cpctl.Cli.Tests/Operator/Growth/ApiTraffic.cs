@@ -1,17 +1,17 @@
 namespace Cpctl.Cli.Tests.Operator.Growth;
 
-/// <summary>What was asked of the API, and what it handed out.</summary>
+/// <summary>Counts the operator's API requests and the data returned to it.</summary>
 internal sealed class ApiTraffic
 {
     public int Requests { get; set; }
 
-    /// <summary>Of objects, in answers and watches.</summary>
+    /// <summary>The total size of the objects in responses and watch events.</summary>
     public long Bytes { get; set; }
 
-    /// <summary>How many of these objects were none of cpctl's business.</summary>
+    /// <summary>The number of returned objects that are irrelevant to cpctl.</summary>
     public int Foreign { get; set; }
 
-    /// <summary>Each answer to a list.</summary>
+    /// <summary>The resource and object count of each list response.</summary>
     public List<(string Plural, int Objects)> Pages { get; } = [];
 
     /// <summary>The kind of each object that was written.</summary>

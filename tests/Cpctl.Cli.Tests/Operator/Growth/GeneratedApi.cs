@@ -18,7 +18,7 @@ internal sealed class GeneratedApi : HttpMessageHandler
 
     public ApiTraffic Traffic { get; set; } = new();
 
-    /// <summary>Of answering requests, which happens in the middle of the client's own work.</summary>
+    /// <summary>The cost of answering requests, which is subtracted from the client's because both share a thread.</summary>
     public Cost Cost { get; private set; }
 
     public JsonObject Get(string plural, string name) => _objects[(plural, null, name)].Json();

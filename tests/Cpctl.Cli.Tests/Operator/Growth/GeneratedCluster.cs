@@ -17,7 +17,7 @@ internal sealed class GeneratedCluster(GeneratedApi api, int workers, TimeProvid
 
     private const string Version = "v1.30.0";
 
-    /// <summary>A prime: when in an interval a node reports does not depend on how many others there are.</summary>
+    /// <summary>A prime that spreads the nodes' reports over an interval, independently of the number of nodes.</summary>
     private const int Scatter = 997;
 
     private const int Leases = 5_000;
@@ -46,7 +46,7 @@ internal sealed class GeneratedCluster(GeneratedApi api, int workers, TimeProvid
 
     private static GeneratedObject Lease(int node) => new("leases", "kube-node-lease", NameOf(node), () => []) { IsForeign = true };
 
-    /// <summary>Before the first revision is made.</summary>
+    /// <summary>Creates the objects that exist before the cluster's first revision.</summary>
     public void Install()
     {
         var cluster = new ControlPlane
@@ -64,7 +64,7 @@ internal sealed class GeneratedCluster(GeneratedApi api, int workers, TimeProvid
             api.Put(Report(node, revision: 0));
     }
 
-    /// <summary>Once it is.</summary>
+    /// <summary>Creates the nodes, leases and other objects, after the first revision exists.</summary>
     public void Populate()
     {
         api.Put(new("nodepools", null, Pool, () => Json(ResourceTypes.NodePools, new NodePool { Metadata = { Generation = 1 } })));
@@ -105,7 +105,7 @@ internal sealed class GeneratedCluster(GeneratedApi api, int workers, TimeProvid
         }
     }
 
-    /// <summary>By its agent.</summary>
+    /// <summary>Builds a node's ControlPlaneNode as its agent would report it.</summary>
     public GeneratedObject Report(int node, long revision = 1, string? endpointProblem = null)
     {
         var (now, isWorker) = (time.GetUtcNow(), node >= ControlPlaneNodes);
@@ -176,7 +176,7 @@ internal sealed class GeneratedCluster(GeneratedApi api, int workers, TimeProvid
             SignedBy = new string('b', 64),
         };
 
-    /// <summary>By its kubelet.</summary>
+    /// <summary>Builds a Node as its kubelet would report it.</summary>
     private GeneratedObject KubeNode(int node)
     {
         var now = time.GetUtcNow();

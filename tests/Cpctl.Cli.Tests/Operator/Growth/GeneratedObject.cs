@@ -2,7 +2,7 @@ using System.Text.Json.Nodes;
 
 namespace Cpctl.Cli.Tests.Operator.Growth;
 
-/// <summary>An object that takes no room until somebody asks for it.</summary>
+/// <summary>An API object that is generated only when it is requested, to save memory.</summary>
 /// <param name="Plural">Its kind.</param>
 /// <param name="Namespace">Null when it has none.</param>
 /// <param name="Name">Its name.</param>
@@ -11,7 +11,7 @@ internal sealed record GeneratedObject(string Plural, string? Namespace, string 
 {
     public long Version { get; init; }
 
-    /// <summary>None of cpctl's business: a node's lease, or what applications store.</summary>
+    /// <summary>Whether the object is irrelevant to cpctl, such as a node's lease or an application's data.</summary>
     public bool IsForeign { get; init; }
 
     public JsonObject Json()
@@ -25,7 +25,9 @@ internal sealed record GeneratedObject(string Plural, string? Namespace, string 
         return json;
     }
 
-    /// <summary>Of selectors only those that cpctl uses: a name, and one label that is there, is not there, or has a value.</summary>
+    /// <summary>
+    /// Whether the object matches a selector. Only those that cpctl uses are supported: a name, or one label's presence, absence or value.
+    /// </summary>
     public bool IsSelected(string? ns, string? labels, string? fields) =>
         (ns is null || ns == Namespace)
         && (fields is null || fields == $"metadata.name={Name}")

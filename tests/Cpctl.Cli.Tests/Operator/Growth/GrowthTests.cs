@@ -6,10 +6,10 @@ public sealed class GrowthTests
 {
     private const int Workers = 1000;
 
-    /// <summary>Every agent reports once, and what the operator polls is polled.</summary>
+    /// <summary>A period in which every agent reports once and every polling loop of the operator runs.</summary>
     private static readonly TimeSpan Round = TimeSpan.FromSeconds(45);
 
-    /// <summary>Controllers wait a moment for further changes.</summary>
+    /// <summary>The time for which controllers wait to batch further changes.</summary>
     private static readonly TimeSpan Moment = TimeSpan.FromSeconds(1);
 
     [Fact]

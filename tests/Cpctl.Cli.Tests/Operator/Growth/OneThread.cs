@@ -15,7 +15,9 @@ internal sealed class OneThread : SynchronizationContext, IDisposable
 
     public bool IsIdle => _ready.Count == 0;
 
-    /// <summary>Code that ignores the context goes on in the thread pool, unless there is none when what it waits for is done.</summary>
+    /// <summary>
+    /// Completes an operation without a synchronization context, so that continuations run inline instead of on the thread pool.
+    /// </summary>
     public static void Inline(Action complete)
     {
         var context = Current;
@@ -32,7 +34,7 @@ internal sealed class OneThread : SynchronizationContext, IDisposable
             next.Work(next.State);
     }
 
-    /// <summary>Until all have ended, however they do.</summary>
+    /// <summary>Runs queued work until all tasks have ended, successfully or not.</summary>
     public void Finish(IEnumerable<Task> tasks)
     {
         var ended = EndedAsync();

@@ -24,7 +24,7 @@ namespace Cpctl.Cli.Tests.Operator.Growth;
 /// </summary>
 internal sealed class SimulatedOperator : IDisposable
 {
-    /// <summary>They connect to the control-plane nodes themselves.</summary>
+    /// <summary>The controllers that the simulation omits, because they connect to the control-plane nodes directly.</summary>
     private static readonly string[] LeftOut = ["etcd-membership", "service-endpoints"];
 
     private readonly TemporaryNode _node = new();
@@ -71,7 +71,9 @@ internal sealed class SimulatedOperator : IDisposable
     /// <summary>Size of the cached Nodes and ControlPlaneNodes as JSON.</summary>
     public long CachedBytes => Size(_caches!.Nodes, ResourceTypes.ControlPlaneNodes) + Size(_caches.KubeNodes, ResourceTypes.Nodes);
 
-    /// <summary>Until the caches are filled and every controller has looked.</summary>
+    /// <summary>
+    /// Starts the operator, runs it until its caches are filled and every controller has reconciled, and returns the cost.
+    /// </summary>
     public Period Start() => Measure(() => Spend(() => Run(controller => !LeftOut.Contains(controller.Name))));
 
     public Period Pass(TimeSpan span) =>
@@ -149,7 +151,7 @@ internal sealed class SimulatedOperator : IDisposable
         return new Period(Api.Traffic, _reconciles, _cost);
     }
 
-    /// <summary>What the operator does upon something, without the API's part.</summary>
+    /// <summary>Triggers an event, runs the operator until it is idle, and adds the cost without that of the fake API.</summary>
     private void Spend(Action? cause)
     {
         if (cause is null && _thread.IsIdle)
@@ -161,7 +163,7 @@ internal sealed class SimulatedOperator : IDisposable
         _cost += Cost.SoFar - Api.Cost - before;
     }
 
-    /// <summary>Other tests use the same meter, on other threads.</summary>
+    /// <summary>Counts reconciles and retries on this thread only, because other tests use the same meter.</summary>
     private void CountReconciles()
     {
         var thread = Environment.CurrentManagedThreadId;

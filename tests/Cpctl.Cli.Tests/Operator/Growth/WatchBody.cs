@@ -2,7 +2,7 @@ using System.Text;
 
 namespace Cpctl.Cli.Tests.Operator.Growth;
 
-/// <summary>The answer to a watch: lines that are told while it is read. For one thread.</summary>
+/// <summary>The response body of a fake watch, to which lines are added while it is read. It is not thread-safe.</summary>
 internal sealed class WatchBody : MemoryStream
 {
     private readonly Queue<byte[]> _lines = [];

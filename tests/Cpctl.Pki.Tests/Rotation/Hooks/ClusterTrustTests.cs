@@ -10,7 +10,7 @@ using Microsoft.Extensions.Time.Testing;
 
 namespace Cpctl.Pki.Tests.Rotation.Hooks;
 
-/// <summary>Who counts in a rotation of the cluster's authority beside control-plane nodes.</summary>
+/// <summary>Tests which parties other than control-plane nodes a rotation of the cluster CA waits for.</summary>
 [Trait("Category", "Unit")]
 public sealed class ClusterTrustTests : IDisposable
 {

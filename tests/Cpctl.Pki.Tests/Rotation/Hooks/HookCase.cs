@@ -6,7 +6,7 @@ using Microsoft.Extensions.Time.Testing;
 
 namespace Cpctl.Pki.Tests.Rotation.Hooks;
 
-/// <summary>A rotation at the moment when every node produces with the new key.</summary>
+/// <summary>A test fixture for a key rotation at the stage where every node signs or encrypts with the new key.</summary>
 internal sealed class HookCase
 {
     /// <param name="name">What is rotated.</param>

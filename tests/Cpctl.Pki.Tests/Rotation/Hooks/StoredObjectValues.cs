@@ -4,7 +4,7 @@ using Cpctl.Pki.Rotation.Hooks;
 
 namespace Cpctl.Pki.Tests.Rotation.Hooks;
 
-/// <summary>An etcd of a dictionary: what each value begins with, by its key.</summary>
+/// <summary>A fake etcd that maps each key to the beginning of its value.</summary>
 internal sealed class StoredObjectValues : IStoredValues
 {
     internal SortedDictionary<string, string> Prefixes { get; } = new(StringComparer.Ordinal);

@@ -1,9 +1,9 @@
 namespace Cpctl.Recovery.Tests.Destinations.S3;
 
-/// <summary>A disk that stops giving in the middle.</summary>
+/// <summary>A stream that fails in the middle of being read.</summary>
 internal sealed class FailingStream(byte[] content, int failAt) : MemoryStream(content)
 {
-    /// <summary>Called then, instead of an exception.</summary>
+    /// <summary>A callback that runs at the point of failure, instead of throwing an exception.</summary>
     public Action? Failing { get; init; }
 
     public override async ValueTask<int> ReadAsync(Memory<byte> buffer, CancellationToken cancellationToken = default)

@@ -1,6 +1,6 @@
 namespace Cpctl.Recovery.Tests.Destinations.S3;
 
-/// <summary>What goes over the network.</summary>
+/// <summary>An HTTP handler that records the requests that are sent.</summary>
 internal sealed class RecordingHandler(HttpMessageHandler inner) : DelegatingHandler(inner)
 {
     public List<(HttpMethod Method, string ContentSha256, string Headers)> Sent { get; } = [];

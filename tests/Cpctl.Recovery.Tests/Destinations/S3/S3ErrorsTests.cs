@@ -4,7 +4,7 @@ using Cpctl.Recovery.Destinations.S3;
 
 namespace Cpctl.Recovery.Tests.Destinations.S3;
 
-/// <summary>Answers that a store for tests does not give.</summary>
+/// <summary>Tests the handling of S3 error responses that the test store never gives.</summary>
 [Trait("Category", "Unit")]
 public sealed class S3ErrorsTests
 {

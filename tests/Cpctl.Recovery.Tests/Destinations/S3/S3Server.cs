@@ -31,7 +31,7 @@ internal sealed class S3Server : IDisposable
 
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
-    /// <summary>With its bucket.</summary>
+    /// <summary>Starts the S3 server and creates its bucket.</summary>
     /// <param name="host">An address of this machine.</param>
     public static async Task<S3Server> StartAsync(string host = "127.0.0.1")
     {
@@ -42,7 +42,7 @@ internal sealed class S3Server : IDisposable
         return server;
     }
 
-    /// <summary>With its bucket, and then with https.</summary>
+    /// <summary>Starts the S3 server, creates its bucket, and restarts it with HTTPS.</summary>
     public static async Task<S3Server> StartAsync(TestAuthority authority, string host = "127.0.0.1")
     {
         var server = await StartAsync(host);
@@ -63,14 +63,14 @@ internal sealed class S3Server : IDisposable
             ?? 0;
     }
 
-    /// <summary>What is left of a client that was killed.</summary>
+    /// <summary>Starts a multipart upload and abandons it, as a killed client would.</summary>
     public async Task BeginUploadAsync(string key)
     {
         using var store = Administrator();
         await store.InitiateMultipartUploadAsync(Bucket, key, Cancellation);
     }
 
-    /// <summary>As a machine that loses power.</summary>
+    /// <summary>Kills the S3 server, as in a power failure.</summary>
     public void Kill()
     {
         _process!.Kill(entireProcessTree: true);
@@ -79,7 +79,7 @@ internal sealed class S3Server : IDisposable
         _process = null;
     }
 
-    /// <summary>At the same address, with what it has.</summary>
+    /// <summary>Restarts the S3 server at the same address, with its stored data.</summary>
     public async Task StartAgainAsync()
     {
         var start = new ProcessStartInfo(Script(), [_root, Address, AccessKey, Secret, .. _tls])

@@ -15,7 +15,7 @@ public sealed class S3StoreTests(S3ServerFixture fixture) : IClassFixture<S3Serv
 {
     private const string Name = "cpctl-20261123T070000Z-cp2.tar.age";
 
-    /// <summary>Two parts and a bit.</summary>
+    /// <summary>Random content that is slightly larger than two parts of a multipart upload.</summary>
     private static readonly byte[] Large = RandomNumberGenerator.GetBytes((2 * S3Upload.SmallestPart) + 4_321);
 
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;

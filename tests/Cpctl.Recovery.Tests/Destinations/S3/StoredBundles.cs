@@ -5,7 +5,7 @@ using Cpctl.Recovery.Destinations;
 
 namespace Cpctl.Recovery.Tests.Destinations.S3;
 
-/// <summary>Small bundles, one an hour.</summary>
+/// <summary>Creates small backup bundles, dated one hour apart.</summary>
 internal static class StoredBundles
 {
     private static readonly SignerSet Signers = SignerSet.Create(new PkiSettings { Endpoint = "10.0.0.9:6443" }, TimeProvider.System);

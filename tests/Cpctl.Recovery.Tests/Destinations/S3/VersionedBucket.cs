@@ -94,7 +94,7 @@ internal sealed class VersionedBucket : HttpMessageHandler
         return Xml($"<ListBucketResult>{string.Concat(entries)}</ListBucketResult>");
     }
 
-    /// <summary>A page has one entry.</summary>
+    /// <summary>Answers ListObjectVersions with one entry on each page.</summary>
     private HttpResponseMessage ListVersions(string prefix, string? after)
     {
         if (Denied == "s3:ListBucketVersions")

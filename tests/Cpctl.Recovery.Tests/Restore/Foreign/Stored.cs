@@ -31,7 +31,7 @@ internal static class Stored
     public static byte[] SecretWith(string key, byte[] value) =>
         Object(Message((1, Text("a"))), (2, Message((1, Text(key)), (2, value))), (3, Text("Opaque")));
 
-    /// <summary>The inverse of what is tested, by other code than that where there is any.</summary>
+    /// <summary>Encrypts a value as an API server would, independently of the code under test where possible.</summary>
     public static byte[] Encrypt(EncryptionKey key, byte[] value, string place)
     {
         byte[] prefix = Encoding.UTF8.GetBytes(EncryptionConfiguration.ValuePrefix(key));

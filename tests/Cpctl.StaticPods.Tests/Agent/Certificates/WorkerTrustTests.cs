@@ -8,7 +8,7 @@ using Cpctl.StaticPods.Tests.Rendering;
 
 namespace Cpctl.StaticPods.Tests.Agent.Certificates;
 
-/// <summary>A worker trusts what its revision was made for, and takes nothing else up.</summary>
+/// <summary>A worker trusts exactly the CAs that its revision names.</summary>
 [Trait("Category", "Unit")]
 public sealed class WorkerTrustTests : IDisposable
 {

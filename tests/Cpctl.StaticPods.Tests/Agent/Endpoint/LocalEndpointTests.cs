@@ -7,7 +7,7 @@ using Microsoft.Extensions.Time.Testing;
 
 namespace Cpctl.StaticPods.Tests.Agent.Endpoint;
 
-/// <summary>The local endpoint between real sockets.</summary>
+/// <summary>Tests the node's local API proxy with real sockets.</summary>
 [Trait("Category", "Unit")]
 public sealed class LocalEndpointTests : IDisposable
 {
@@ -206,7 +206,7 @@ public sealed class LocalEndpointTests : IDisposable
         return Own(new NetworkStream(socket, ownsSocket: true));
     }
 
-    /// <summary>A connection that has passed something is made: a clock that goes on can no longer end the attempt.</summary>
+    /// <summary>Sends data through a connection to prove that it is established, so that advancing the clock cannot time it out.</summary>
     private static async Task PassAsync(NetworkStream from, NetworkStream to)
     {
         await from.WriteAsync(Word, Cancellation);
@@ -220,7 +220,7 @@ public sealed class LocalEndpointTests : IDisposable
         return read;
     }
 
-    /// <summary>Zero, too, when the other side ends without a farewell.</summary>
+    /// <summary>Reads one byte. Returns zero at the end of the stream, also after a reset.</summary>
     private static async Task<int> ReadToEndAsync(Stream stream)
     {
         try

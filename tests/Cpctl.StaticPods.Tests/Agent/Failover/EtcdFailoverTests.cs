@@ -7,7 +7,9 @@ using Microsoft.Extensions.Time.Testing;
 
 namespace Cpctl.StaticPods.Tests.Agent.Failover;
 
-/// <summary>The rule, with the real nft in a network namespace of its own.</summary>
+/// <summary>
+/// Tests the nftables rule that redirects an API server to another etcd member, with the real nft in its own network namespace.
+/// </summary>
 [Trait("Category", "Unit")]
 public sealed class EtcdFailoverTests
 {

@@ -191,7 +191,7 @@ public sealed class EtcdRelayTests : IDisposable
         return buffer;
     }
 
-    /// <summary>0 at the end, however abrupt.</summary>
+    /// <summary>Reads one byte. Returns zero at the end of the stream, also after a reset.</summary>
     private static async Task<int> ReadSomeAsync(Stream stream)
     {
         try

@@ -8,7 +8,7 @@ using Microsoft.Extensions.Time.Testing;
 
 namespace Cpctl.StaticPods.Tests.Agent.LostObjects;
 
-/// <summary>Somebody deletes the definition of ControlPlanes, and the ControlPlane with it: nodes know it.</summary>
+/// <summary>Nodes recreate the ControlPlane after somebody has deleted it together with its CRD.</summary>
 [Trait("Category", "Unit")]
 public sealed class ControlPlaneRestorerTests : IDisposable
 {

@@ -14,7 +14,7 @@ using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Cpctl.StaticPods.Tests.Agent.LostObjects;
 
-/// <summary>Somebody deletes a ControlPlaneNode, alone or with its definition: its node's agent knows it by heart.</summary>
+/// <summary>A node's agent recreates its ControlPlaneNode after somebody has deleted it, alone or with its CRD.</summary>
 [Trait("Category", "Unit")]
 public sealed class OwnNodeRestorerTests : IDisposable
 {

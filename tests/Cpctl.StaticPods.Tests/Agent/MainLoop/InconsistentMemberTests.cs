@@ -6,7 +6,9 @@ using Cpctl.StaticPods.Tests.Agent.Planning;
 
 namespace Cpctl.StaticPods.Tests.Agent.MainLoop;
 
-/// <summary>etcd gave up because a peer holds something else. Its data is put aside only by the word of a majority.</summary>
+/// <summary>
+/// When etcd exits because its data differs from a peer's, the agent archives that data only if a majority confirms that it is wrong.
+/// </summary>
 [Trait("Category", "Unit")]
 public sealed class InconsistentMemberTests
 {

@@ -11,7 +11,7 @@ public sealed class KmsPluginSimulationTests : IDisposable
 {
     private const string Endpoint = "unix:///run/kms/plugin.sock";
 
-    /// <summary>Turns of a second each, after which a revision is given up whose components do not get ready.</summary>
+    /// <summary>The number of one-second turns after which a revision with unready components is abandoned.</summary>
     private const int VerifyTimeout = 330;
 
     private static readonly Revision Rotated = After(

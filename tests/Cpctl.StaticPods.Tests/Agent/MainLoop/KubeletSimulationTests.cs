@@ -8,7 +8,7 @@ using Cpctl.StaticPods.Tests.Agent.Simulated;
 
 namespace Cpctl.StaticPods.Tests.Agent.MainLoop;
 
-/// <summary>A kubelet that is down says nothing of a revision, unless the revision is why.</summary>
+/// <summary>A kubelet that is down does not make a revision fail, unless the revision caused it.</summary>
 [Trait("Category", "Unit")]
 public sealed class KubeletSimulationTests : IDisposable
 {

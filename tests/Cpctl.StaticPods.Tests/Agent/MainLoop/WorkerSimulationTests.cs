@@ -229,7 +229,7 @@ public sealed class WorkerSimulationTests : IDisposable
         _memory.Update(state => state with { Desired = 1 });
     }
 
-    /// <summary>As after its object was replaced from a file.</summary>
+    /// <summary>Builds a ControlPlane whose spec names no image of cpctl, as after it was replaced from a file.</summary>
     private static ControlPlane WithoutImage(string? told)
     {
         var replaced = ControlPlane("v1.20.2", running: "v1.20.2");

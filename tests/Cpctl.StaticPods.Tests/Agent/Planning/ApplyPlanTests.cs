@@ -331,7 +331,7 @@ public sealed class ApplyPlanTests
         Assert.Equal(new ApplyStep.RemoveManifest("etcd-r1"), ApplyPlan.Next(node));
     }
 
-    /// <summary>By a quorum's word: taken out of the cluster, or its data are of no use.</summary>
+    /// <summary>Whether a quorum reports that the node's etcd member was removed, or that its data is unusable.</summary>
     private static bool MemberIsGone(NodeObservation node) =>
         node.Etcd.HasIdentity
         && (

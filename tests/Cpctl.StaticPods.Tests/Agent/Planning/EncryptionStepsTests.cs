@@ -49,7 +49,7 @@ public sealed class EncryptionStepsTests
         Assert.Equal(removed, (ApplyPlan.Next(node) as ApplyStep.RemoveEncryptionConfig)?.Name);
     }
 
-    /// <summary>The target's API server, which runs, mounts these directories.</summary>
+    /// <summary>Returns the observation with the given directories mounted by the running API server of the target revision.</summary>
     private static NodeObservation Mounting(NodeObservation node, string directories)
     {
         var text = $"{Observations.Text(Server, 6445)} {directories}";

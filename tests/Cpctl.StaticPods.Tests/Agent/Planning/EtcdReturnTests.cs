@@ -12,7 +12,7 @@ namespace Cpctl.StaticPods.Tests.Agent.Planning;
 [Trait("Category", "Unit")]
 public sealed class EtcdReturnTests
 {
-    /// <summary>The newer etcd of revision 3 runs, and the target is revision 2 with 3.4.</summary>
+    /// <summary>Builds an observation in which the newer etcd of revision 3 runs, and the target is revision 2 with etcd 3.4.</summary>
     private static NodeObservation GoingBack(string writtenFor, long lastGood = 2) =>
         Observations.Settled with
         {

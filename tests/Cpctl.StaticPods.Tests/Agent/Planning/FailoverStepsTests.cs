@@ -10,7 +10,7 @@ public sealed class FailoverStepsTests
 {
     private static readonly string[] Others = ["https://10.0.0.2:2379", "https://10.0.0.3:2379"];
 
-    /// <summary>The new etcd waits beside the old one: nothing is left but to take the old one away.</summary>
+    /// <summary>An observation in which the new etcd pod waits beside the old one, which only remains to be removed.</summary>
     private static readonly NodeObservation Replacing = Observations.Settled with
     {
         LastGood = 1,

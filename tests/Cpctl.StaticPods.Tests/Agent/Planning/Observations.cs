@@ -9,7 +9,7 @@ using CsCheck;
 
 namespace Cpctl.StaticPods.Tests.Agent.Planning;
 
-/// <summary>Observations for tests of the plan: one where everything is as wanted, and any at all.</summary>
+/// <summary>Builds node observations for tests of the agent's plan: a settled one, and arbitrary ones.</summary>
 internal static class Observations
 {
     private const string KmsEndpoint = "unix:///run/kms/plugin.sock";
@@ -29,7 +29,7 @@ internal static class Observations
             [.. RevisionKeys.Render(new KeysStatus { KmsEndpoints = [KmsEndpoint] })]
         );
 
-    /// <summary>The plugin that the API server needs does not answer.</summary>
+    /// <summary>The plugin statuses of a node whose KMS plugin, which the API server needs, does not answer.</summary>
     public static IReadOnlyList<KmsPluginStatus> SilentKms { get; } =
     [new KmsPluginStatus { Endpoint = KmsEndpoint, Problem = "it does not answer" }];
 

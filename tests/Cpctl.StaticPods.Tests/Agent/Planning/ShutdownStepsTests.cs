@@ -8,7 +8,7 @@ namespace Cpctl.StaticPods.Tests.Agent.Planning;
 [Trait("Category", "Unit")]
 public sealed class ShutdownStepsTests
 {
-    /// <summary>The grace of the API server comes from its manifest.</summary>
+    /// <summary>A target revision whose manifests set a shutdown delay, from which the API server's grace period is derived.</summary>
     private static readonly TargetRevision Target = Observations.Target with
     {
         Pods =

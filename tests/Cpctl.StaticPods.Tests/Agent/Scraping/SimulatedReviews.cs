@@ -3,20 +3,20 @@ using Cpctl.Api.Contract.Resources;
 
 namespace Cpctl.StaticPods.Tests.Agent.Scraping;
 
-/// <summary>An API server that knows some tokens and allows some users.</summary>
+/// <summary>A fake API server for token and access reviews, which knows some tokens and allows some users.</summary>
 internal sealed class SimulatedReviews : IAccessReviews
 {
-    /// <summary>The only ones who may.</summary>
+    /// <summary>The only user who may read metrics.</summary>
     public const string Reader = "system:serviceaccount:monitoring:prometheus";
 
-    /// <summary>Thrown in place of any answer.</summary>
+    /// <summary>An exception that every review throws instead of answering.</summary>
     public Exception? Problem { get; set; }
 
     public int Questions { get; private set; }
 
     public Dictionary<string, string> Tokens { get; } = new(StringComparer.Ordinal) { ["good"] = Reader, ["other"] = "somebody" };
 
-    /// <summary>Who was asked about last.</summary>
+    /// <summary>The user of the most recent access review.</summary>
     public UserInfo? Asked { get; private set; }
 
     public Task<UserInfo?> IdentifyAsync(string token, CancellationToken cancellationToken)

@@ -14,7 +14,7 @@ namespace Cpctl.StaticPods.Tests.Agent.Shutdown;
 [Trait("Category", "Unit")]
 public sealed class PreStopHookTests : IDisposable
 {
-    /// <summary>As the kubelet writes it.</summary>
+    /// <summary>The kubelet's graceful shutdown state file while a shutdown is under way.</summary>
     private const string UnderWay = """{"startTime":"2026-03-01T13:00:00.123456789+01:00","endTime":"0001-01-01T00:00:00Z"}""";
 
     private const string Ended = """{"startTime":"2026-03-01T12:00:00Z","endTime":"2026-03-01T12:00:20Z"}""";

@@ -10,10 +10,10 @@ internal sealed class CrashingTime : FakeTimeProvider
 {
     private int _left = int.MaxValue;
 
-    /// <summary>An agent is at work: others may read the clock unharmed.</summary>
+    /// <summary>Whether the clock may throw. It is set only while the agent runs, so that other code can read the clock safely.</summary>
     public bool IsArmed { get; set; }
 
-    /// <summary>It has thrown since it was last set.</summary>
+    /// <summary>Whether the clock has thrown since the crash was scheduled.</summary>
     public bool HasCrashed { get; private set; }
 
     public void CrashAfter(int readings)

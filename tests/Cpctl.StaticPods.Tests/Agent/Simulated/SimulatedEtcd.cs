@@ -44,10 +44,10 @@ internal sealed class SimulatedEtcd(SimulatedNode node) : INodeEtcd
 
     public string? Owner { get; private set; }
 
-    /// <summary>A voter that runs.</summary>
+    /// <summary>Whether this node's etcd runs as a voter with a quorum.</summary>
     public bool Serves => Owner is not null && Listed == MemberState.Voter && HasQuorum;
 
-    /// <summary>By the word of the others: taken out, or its data are another member's.</summary>
+    /// <summary>Whether a quorum reports that this member was removed, or that its data belongs to another member.</summary>
     public bool IsGone => HasQuorum && (IsForeignData || Listed is MemberState.NotListed or MemberState.Invited);
 
     public bool BootstrapServes => node.Running(ManifestFile.BootstrapEtcd) is not null;

@@ -2,7 +2,9 @@ using Cpctl.Agent.Failover;
 
 namespace Cpctl.StaticPods.Tests.Agent.Simulated;
 
-/// <summary>Rules of the kernel outlive an agent, its relay does not.</summary>
+/// <summary>
+/// Simulates redirecting the API server to another etcd member. The nftables rules outlive the agent, but its relay does not.
+/// </summary>
 internal sealed class SimulatedFailover(SimulatedNode node) : IEtcdFailover
 {
     public EtcdFailoverState State { get; private set; }
@@ -24,7 +26,7 @@ internal sealed class SimulatedFailover(SimulatedNode node) : IEtcdFailover
         return Task.CompletedTask;
     }
 
-    /// <summary>As bootstrap does.</summary>
+    /// <summary>Redirects the API server to the temporary etcd, as bootstrap does.</summary>
     public void LeadToTheTemporaryEtcd() => State = EtcdFailoverState.Temporary;
 
     public void LoseAgent() => State = State == EtcdFailoverState.Open ? EtcdFailoverState.Left : State;

@@ -6,7 +6,7 @@ using Cpctl.Api.Node.Images;
 
 namespace Cpctl.StaticPods.Tests.Agent.Simulated;
 
-/// <summary>Images of one layer, with a kubelet that is the text it answers to --version.</summary>
+/// <summary>Fake single-layer images, whose kubelet file contains just its answer to --version.</summary>
 internal sealed class SimulatedImages : IImageContent
 {
     private readonly Dictionary<string, byte[]> _blobs = new(StringComparer.Ordinal);
@@ -14,7 +14,7 @@ internal sealed class SimulatedImages : IImageContent
     /// <summary>What the kubelet of an image answers; by default what the tag says.</summary>
     public Func<string, string> Answer { get; set; } = image => $"Kubernetes v{ImageTag.Version(image)}";
 
-    /// <summary>Where images have it.</summary>
+    /// <summary>The path of the kubelet in the images.</summary>
     public string Place { get; set; } = "usr/local/bin/kubelet";
 
     public Task<string> TargetAsync(string name, CancellationToken cancellationToken)

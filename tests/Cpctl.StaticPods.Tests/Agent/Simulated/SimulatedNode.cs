@@ -45,7 +45,7 @@ internal sealed class SimulatedNode
 
     public SimulatedImages Images { get; }
 
-    /// <summary>Its unit knows nothing of kubelets from images.</summary>
+    /// <summary>Whether the node has an older kubelet unit, which does not support kubelets from images.</summary>
     public bool HasEarlierUnit { get; set; }
 
     public int Now { get; private set; }
@@ -58,7 +58,7 @@ internal sealed class SimulatedNode
     /// <summary>Pods whose container ends at once, by name.</summary>
     public HashSet<string> Crashing { get; } = new(StringComparer.Ordinal);
 
-    /// <summary>It does nothing and answers nobody.</summary>
+    /// <summary>Whether the kubelet is down, so that it neither acts nor answers.</summary>
     public bool KubeletIsDown { get; set; }
 
     /// <summary>Configurations that the kubelet cannot live with.</summary>
@@ -72,7 +72,7 @@ internal sealed class SimulatedNode
     /// <summary>Host paths that do not exist. A pod that mounts one does not start.</summary>
     public List<string> AbsentPaths { get; } = [];
 
-    /// <summary>What went wrong that must never go wrong.</summary>
+    /// <summary>The invariants that were broken during the simulation.</summary>
     public List<string> Violations { get; } = [];
 
     /// <summary>How often a container was started, by pod name.</summary>
@@ -135,7 +135,7 @@ internal sealed class SimulatedNode
             || pod.Slot is not null && (Failover.State == EtcdFailoverState.Temporary ? Etcd.BootstrapServes : Etcd.Serves)
         );
 
-    /// <summary>As the host's guard does before the kubelet starts.</summary>
+    /// <summary>Records which kubelet program starts, as the host's guard script does before each start.</summary>
     private void NoteStart()
     {
         if (HasEarlierUnit || File.Exists(Paths.KubeletStartedFile) || !File.Exists(Paths.KubeletEnvironmentFile))

@@ -4,7 +4,7 @@ using Cpctl.Api.Contract.Configuration;
 
 namespace Cpctl.StaticPods.Tests.Agent.Simulated;
 
-/// <summary>The redirect, and the watch over it: traffic must never be led to an API server that is not healthy.</summary>
+/// <summary>Simulates the redirect of port 6443, and checks that it never leads to an unhealthy API server.</summary>
 internal sealed class SimulatedSlots(SimulatedNode node) : IApiServerSlots
 {
     private int? _slot;
@@ -39,7 +39,7 @@ internal sealed class SimulatedSlots(SimulatedNode node) : IApiServerSlots
         return Task.CompletedTask;
     }
 
-    /// <summary>The API server that has the port keeps its manifest, for as long as the node has a member.</summary>
+    /// <summary>Checks that the API server behind port 6443 keeps its manifest for as long as the node has an etcd member.</summary>
     public void Check(IReadOnlyList<ManifestFile> manifests)
     {
         if (_slot is not { } slot || manifests.Any(manifest => manifest.Component == ComponentNames.ApiServer && manifest.Slot == slot))

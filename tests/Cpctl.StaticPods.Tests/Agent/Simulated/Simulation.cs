@@ -63,10 +63,10 @@ internal sealed class Simulation : IDisposable
 
     public SimulatedNetwork Network { get; } = new();
 
-    /// <summary>What the API says about the room on the node.</summary>
+    /// <summary>The free resources on the node, as the API reports them.</summary>
     public Func<NodeRoom?> Room { get; set; } = () => null;
 
-    /// <summary>The node has an identity, keys and certificates, and its agent repairs its files.</summary>
+    /// <summary>Whether the node has a real identity, keys and certificates, and its agent repairs its files.</summary>
     public bool HasRealFiles { get; init; }
 
     /// <summary>Why the node's KMS plugins can't be used.</summary>
@@ -75,7 +75,9 @@ internal sealed class Simulation : IDisposable
     /// <summary>Where the agent's Events go, once <see cref="Events"/> runs.</summary>
     public FakeKubernetes Kubernetes { get; } = new();
 
-    /// <summary>By a clock of its own: the agent is to be killed between its steps, not while it talks about them.</summary>
+    /// <summary>
+    /// The agent's Event queue. It has its own clock, so that simulated crashes hit the agent's steps and not its reporting.
+    /// </summary>
     public EventQueue Events =>
         field ??= new EventQueue(
             new EventRecorder(Kubernetes, "cpctl-agent", "cp1", TimeProvider.System, NullLogger.Instance),
@@ -146,14 +148,14 @@ internal sealed class Simulation : IDisposable
         Api.Target(revision.Number, retry);
     }
 
-    /// <summary>A person, or the watch over operators, has the node go back. Null when it does.</summary>
+    /// <summary>Makes the node return to its previous revision. Returns null on success, or else the reason.</summary>
     public string? Undo()
     {
         _loop ??= Start();
         return new RevisionUndo(_memory!, new StagedRevisions(Paths, TestSpecs.Node)).Undo("nobody leads");
     }
 
-    /// <summary>The agent is killed; the next turn is another one's.</summary>
+    /// <summary>Kills the agent; the next turn starts a new one.</summary>
     public void Kill()
     {
         _journal?.Dispose();
@@ -186,7 +188,7 @@ internal sealed class Simulation : IDisposable
         PutKubeletBack();
     }
 
-    /// <summary>What the host's guard does before the kubelet starts.</summary>
+    /// <summary>Restores the kubelet's previous files, as the host's guard script does before the kubelet starts.</summary>
     private void PutKubeletBack()
     {
         if (File.Exists(Paths.KubeletTrialFile) || !Directory.Exists(Paths.KubeletProvedDirectory))
@@ -198,7 +200,7 @@ internal sealed class Simulation : IDisposable
     /// <summary>Kills the agent in the middle of a step: when it reads the clock for the n-th time from now.</summary>
     public void KillAfter(int readings) => _time.CrashAfter(readings);
 
-    /// <summary>Turns until the agent has nothing to do, and for a while longer. Fails after too long.</summary>
+    /// <summary>Runs turns until the agent has nothing to do, and a few more. It fails if that takes too long.</summary>
     public async Task ConvergeAsync(int limit = 3000)
     {
         var quiet = 0;
@@ -212,7 +214,7 @@ internal sealed class Simulation : IDisposable
         Assert.Fail($"not settled after {limit} turns; waiting: {Report?.Waiting}; last steps: {string.Join(" | ", Steps.TakeLast(12))}");
     }
 
-    /// <summary>Turns until <paramref name="condition"/>. Fails after too long.</summary>
+    /// <summary>Runs turns until <paramref name="condition"/> holds. It fails if that takes too long.</summary>
     public async Task UntilAsync(Func<bool> condition, int limit = 3000)
     {
         for (var i = 0; i < limit; i++)
@@ -263,7 +265,7 @@ internal sealed class Simulation : IDisposable
 
     private LocalView? LastView { get; set; }
 
-    /// <summary>An agent pod other than the active one says that it is there, once it runs.</summary>
+    /// <summary>Writes the standby marker for a second agent pod, once that pod runs.</summary>
     private void StandBy()
     {
         var other = Node.Pods.LastOrDefault(pod =>

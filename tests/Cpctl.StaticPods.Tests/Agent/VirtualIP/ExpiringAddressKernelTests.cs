@@ -109,7 +109,7 @@ public sealed class ExpiringAddressKernelTests : IDisposable
     private static ExpiringAddress Address(string address) =>
         new(IPAddress.Parse(address), NetworkLink.All.Single(link => link.Name == "v0"), TimeProvider.System);
 
-    /// <summary>What opens sockets before it waits for anything belongs to the namespace of its thread.</summary>
+    /// <summary>Runs work on a thread in the first network namespace, so that sockets that it opens synchronously belong there.</summary>
     private Task<T> HereAsync<T>(Func<T> work)
     {
         var done = new TaskCompletionSource<T>();

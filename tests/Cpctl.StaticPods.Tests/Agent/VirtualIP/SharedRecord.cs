@@ -3,7 +3,7 @@ using Cpctl.Etcd.Client;
 
 namespace Cpctl.StaticPods.Tests.Agent.VirtualIP;
 
-/// <summary>The record as a quorum of etcd has it.</summary>
+/// <summary>Simulates the etcd record that says which node holds the virtual IP.</summary>
 internal sealed class SharedRecord
 {
     public HolderRecord Record { get; private set; } = new(null, 0);

@@ -7,7 +7,9 @@ using Microsoft.Extensions.Time.Testing;
 
 namespace Cpctl.StaticPods.Tests.Agent.VirtualIP;
 
-/// <summary>A node with a kernel that removes addresses late, and an agent that can stand still in the middle of a renewal.</summary>
+/// <summary>
+/// Simulates a node that may hold the virtual IP. Its kernel removes addresses late, and its agent can freeze in the middle of a renewal.
+/// </summary>
 internal sealed class SimulatedHolder : IVirtualAddress, IHolderLease
 {
     private readonly FakeTimeProvider _time;
@@ -60,12 +62,12 @@ internal sealed class SimulatedHolder : IVirtualAddress, IHolderLease
 
     public bool IsConnected { get; set; } = true;
 
-    /// <summary>What the network answers when this node asks for an owner.</summary>
+    /// <summary>The problem that the network reports when this node probes whether the virtual IP has an owner.</summary>
     public string? Problem { get; set; }
 
     public bool HasAddress => _time.GetUtcNow() < _until;
 
-    /// <summary>SIGSTOP and SIGCONT of the agent.</summary>
+    /// <summary>Whether the agent is frozen, as by SIGSTOP.</summary>
     public bool StandsStill
     {
         get => _standstill is not null;

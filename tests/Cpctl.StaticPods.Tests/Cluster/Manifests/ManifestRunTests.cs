@@ -7,7 +7,7 @@ using Cpctl.StaticPods.Tests.Testing;
 
 namespace Cpctl.StaticPods.Tests.Cluster.Manifests;
 
-/// <summary>Sets, applied again and again to one API server.</summary>
+/// <summary>Tests applying sets of manifests repeatedly to one API server.</summary>
 [Trait("Category", "Unit")]
 public class ManifestRunTests
 {

@@ -5,7 +5,7 @@ using CsCheck;
 
 namespace Cpctl.StaticPods.Tests.Cluster.Status;
 
-/// <summary>Who judges nodes because no operator does comes to what the operator would say of the same facts.</summary>
+/// <summary>When no operator runs, another process that judges the nodes reaches the operator's verdict from the same facts.</summary>
 [Trait("Category", "Unit")]
 public sealed class NodeRulesTests
 {

@@ -205,7 +205,7 @@ public sealed class MachineRolloutTests
         return SettleAsync();
     }
 
-    /// <summary>As its agent does, of the configuration that the node was given.</summary>
+    /// <summary>Reports a phase for the node's assigned machine configuration, as its agent would.</summary>
     private Task ReportAsync(string name, string phase, Action<MachineStatus>? more = null)
     {
         var node = _cluster.Node(name);

@@ -243,7 +243,7 @@ public sealed class NodePoolControllerTests
         );
     }
 
-    /// <summary>As its agent does when it has done what it was given, or has gone back.</summary>
+    /// <summary>Reports, as the node's agent would, that it has applied its pool's kubelet settings or has rolled them back.</summary>
     private void Report(string name, string? failure = null) =>
         _cluster.Kubernetes.Put(
             ResourceTypes.ControlPlaneNodes,

@@ -44,7 +44,7 @@ internal static class Situations
             },
         };
 
-    /// <summary>Right after the release has been chosen.</summary>
+    /// <summary>Returns status.updates right after an update has chosen its release.</summary>
     public static UpdatesStatus Begun(Release release) => UpdateDecision.Next(Of(ControlPlane(Minors), null, null, release));
 
     public static UpdateSituation Of(

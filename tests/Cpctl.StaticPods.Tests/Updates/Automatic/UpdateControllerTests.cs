@@ -210,7 +210,7 @@ public sealed class UpdateControllerTests
         await _cluster.ReconcileStatusAsync();
     }
 
-    /// <summary>Each look is that of a new operator, which knows nothing but the status.</summary>
+    /// <summary>Reconciles once with a new controller, which knows only what the status says.</summary>
     private async Task ReconcileAsync(TestPublisher? publisher = null, int looks = 5)
     {
         var index = (publisher ?? _publisher).Sign(TestPublisher.Index(_cluster.Time.GetUtcNow(), _sequence++, [.. _releases]));

@@ -7,7 +7,7 @@ namespace Cpctl.StaticPods.Tests.Updates.Releases;
 [Trait("Category", "Unit")]
 public sealed class SignedIndexTests
 {
-    /// <summary>Made by minisign 0.11, like both signatures.</summary>
+    /// <summary>A public key made by minisign 0.11, like both test signatures.</summary>
     private const string Key = "RWSknsp4FkvhB3883oWjgvEhztGO1mfQnYXXbIH2vr1WZhqfrEkFkCyC";
     private const string OtherKey = "RWRPVe/ASOcaQ0W4xHzT3J9rj7PMCiNm1dRSsuJljMXO8SJL+4XwAzd1";
 

@@ -15,7 +15,9 @@ internal sealed class TestRegistry : IDisposable
     public const string Anonymous = "anonymous";
     public const string Password = "password";
 
-    /// <summary>As public registries: everybody needs a token, and gets one to pull; one to push takes the password.</summary>
+    /// <summary>
+    /// Token authentication as in public registries: anybody gets a token to pull, and a token to push needs the password.
+    /// </summary>
     public const string Token = "token";
 
     private const string Auth = "amFuZTpzZWNyZXQ=";
@@ -80,7 +82,7 @@ internal sealed class TestRegistry : IDisposable
         AddImage($"{prefix}/etcd", etcd, $"etcd {etcd}");
     }
 
-    /// <summary>Its layers are the content, followed by " for amd64" or " for arm64".</summary>
+    /// <summary>Adds an image whose layers are the given content, followed by " for amd64" or " for arm64".</summary>
     /// <returns>Its digest.</returns>
     public string AddImage(string repository, string tag, string content)
     {

@@ -6,7 +6,7 @@ using Cpctl.Updates.Verification;
 
 namespace Cpctl.StaticPods.Tests.Updates.Verification;
 
-/// <summary>What a run needs, and what it leaves.</summary>
+/// <summary>Tests the permissions that `cpctl verify` needs, and what it leaves behind.</summary>
 [Trait("Category", "Unit")]
 public sealed class ClusterVerificationTests
 {

@@ -7,7 +7,7 @@ using Cpctl.Updates.Verification;
 
 namespace Cpctl.StaticPods.Tests.Updates.Verification;
 
-/// <summary>What pods reach, and what follows from it.</summary>
+/// <summary>Tests how `cpctl verify` judges Services from what its test pods can reach.</summary>
 [Trait("Category", "Unit")]
 public sealed class ServiceChecksTests
 {

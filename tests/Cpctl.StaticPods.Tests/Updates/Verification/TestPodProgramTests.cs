@@ -83,7 +83,7 @@ public sealed class TestPodProgramTests
         Assert.Equal(target, ProbeTarget.Parse(text));
     }
 
-    /// <summary>Stands still while a probe tries: however busy the machine is, no try takes too long.</summary>
+    /// <summary>A clock that stands still during a probe's attempt, so that no attempt times out on a busy machine.</summary>
     private sealed class TimeOfPauses : FakeTimeProvider
     {
         public override ITimer CreateTimer(TimerCallback callback, object? state, TimeSpan dueTime, TimeSpan period)

@@ -4,7 +4,9 @@ using Cpctl.Api.Contract.Resources;
 
 namespace Cpctl.Api.Tests.Contract.Configuration.Rules;
 
-/// <summary>Files of identity providers and authorizers, where the release reads them and nobody is locked out.</summary>
+/// <summary>
+/// Authentication and authorization configuration files are accepted only if the Kubernetes release reads them and they lock nobody out.
+/// </summary>
 [Trait("Category", "Unit")]
 public sealed class AccessConfigurationRulesTests
 {

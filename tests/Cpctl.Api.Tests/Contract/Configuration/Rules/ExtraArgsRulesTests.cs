@@ -3,7 +3,7 @@ using Cpctl.Api.Contract.Resources;
 
 namespace Cpctl.Api.Tests.Contract.Configuration.Rules;
 
-/// <summary>Flags that would lock cpctl or its owner out are known beforehand, in whatever way they are written.</summary>
+/// <summary>Extra flags that would lock out cpctl or the administrator are rejected in advance, however they are spelled.</summary>
 [Trait("Category", "Unit")]
 public sealed class ExtraArgsRulesTests
 {

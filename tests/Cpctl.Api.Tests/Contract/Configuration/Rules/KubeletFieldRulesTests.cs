@@ -4,7 +4,7 @@ using Cpctl.Api.Contract.Resources;
 
 namespace Cpctl.Api.Tests.Contract.Configuration.Rules;
 
-/// <summary>What of the kubelet would let strangers in, or cpctl depends on, is not for spec.kubelet.</summary>
+/// <summary>spec.kubelet rejects fields that would open the kubelet to unauthorized clients, or that cpctl depends on.</summary>
 [Trait("Category", "Unit")]
 public sealed class KubeletFieldRulesTests
 {

@@ -3,7 +3,7 @@ using Cpctl.Api.Contract.Resources;
 
 namespace Cpctl.Api.Tests.Contract.Configuration.Rules;
 
-/// <summary>Flags with which a kubelet would not start, or would be another than cpctl's, are known beforehand.</summary>
+/// <summary>Kubelet flags that would prevent its start or conflict with cpctl's settings are rejected in advance.</summary>
 [Trait("Category", "Unit")]
 public sealed class KubeletFlagRulesTests
 {

@@ -3,7 +3,7 @@ using Cpctl.Api.Contract.Configuration;
 
 namespace Cpctl.Api.Tests.Contract.Configuration.Schema;
 
-/// <summary>Both sides of a limit that cpctl and the API server must agree on.</summary>
+/// <summary>A valid and an invalid value of a spec field, on which cpctl and the API server's CEL rules must agree.</summary>
 /// <param name="Field">Below spec, in a spec with defaults.</param>
 /// <param name="Accepted">A value in YAML.</param>
 /// <param name="Refused">The nearest one that breaks the rule.</param>
@@ -56,14 +56,14 @@ internal sealed record CelRuleCase(string Field, string Accepted, string Refused
         new("archives.maxCount", "2", "1", "less than keep"),
     ];
 
-    /// <summary>Of a NodePool. Both values have the same key in their list: API servers check only edits of an entry.</summary>
+    /// <summary>The cases for NodePools. Both values have the same list key, because API servers check only edits of an entry.</summary>
     public static IReadOnlyList<CelRuleCase> OfPools { get; } =
     [
         new("machine.files", "[{path: /etc/motd, content: a}]", "[{path: /etc/motd}]", "either content or secret"),
         new("machine.units", "[{name: kubelet.service}]", "[{name: kubelet.service, state: Stopped}]", "take no state"),
     ];
 
-    /// <summary>An object whose spec has nothing but this value of the field.</summary>
+    /// <summary>Builds an object whose spec contains only this field, with the given value.</summary>
     public JsonNode With(string value) =>
         Enumerable.Reverse($"spec.{Field}".Split('.')).Aggregate(Yaml.Read(value)!, (inner, name) => new JsonObject { [name] = inner });
 }
