@@ -5,7 +5,7 @@ using Cpctl.Api.Kubernetes.Http;
 using Cpctl.Api.Kubernetes.Runtime;
 using Cpctl.Api.Node;
 using Cpctl.Cli.Services;
-using Cpctl.Cluster.Addons;
+using Cpctl.Cluster.AddOns;
 using Cpctl.Cluster.Dns;
 using Cpctl.Cluster.Endpoint;
 using Cpctl.Cluster.Events;
@@ -152,7 +152,7 @@ internal sealed class LeaderControllers(
         var probe = Owned(new ApiServerProbe(Path.Combine(paths.PkiDirectory, "ca.crt")));
 
         var kubeProxy = new KubeProxySource(client, caches.Nodes, caches.KubeNodes, caches.Revisions, facts, signers.Current);
-        var addons = new AddonRollouts(
+        var addons = new AddOnRollouts(
             client,
             caches.KubeNodes.List,
             kubeProxy.ReadAsync,
@@ -170,10 +170,10 @@ internal sealed class LeaderControllers(
             )
         );
         var outcomes = new OutcomeRule(client, manifests.Resync, time);
-        var addonWaves = Owned(
-            new AddonController(client, caches, addons, progress.Waves, manifests.Resync, time, loggers.CreateLogger<AddonController>())
+        var addOnWaves = Owned(
+            new AddOnController(client, caches, addons, progress.Waves, manifests.Resync, time, loggers.CreateLogger<AddOnController>())
         );
-        manifests.Applied = addonWaves.Refresh;
+        manifests.Applied = addOnWaves.Refresh;
         return
         [
             new OutcomeWatch(outcomes, caches, time),
@@ -214,7 +214,7 @@ internal sealed class LeaderControllers(
                 )
             ),
             manifests,
-            addonWaves,
+            addOnWaves,
             Owned(
                 new UpdateController(
                     client,

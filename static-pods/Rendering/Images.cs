@@ -26,7 +26,7 @@ public static class Images
         spec.Images.CoreDNS ?? CoreDnsReleases.Image(spec.ImageRepository, kubernetes);
 
     /// <summary>The images of kube-proxy and CoreDNS, if cpctl manages them.</summary>
-    public static IEnumerable<string> OfAddons(ControlPlaneSpec spec)
+    public static IEnumerable<string> OfAddOns(ControlPlaneSpec spec)
     {
         if (spec.KubeProxy.Enabled == true)
             yield return KubeProxy(spec, spec.Version);
@@ -57,7 +57,7 @@ public static class Images
     public static IReadOnlyList<string> All(ControlPlaneSpec spec, ClusterFacts facts) =>
         [
             .. new[] { Etcd(spec), ApiServer(spec), ControllerManager(spec), Scheduler(spec) }
-                .Concat(OfAddons(spec))
+                .Concat(OfAddOns(spec))
                 .Concat(spec.Kubelet?.Source is { IsImage: true } source ? [Kubelet(spec, source)] : Array.Empty<string>())
                 .Append(Cpctl(spec, facts))
                 .Distinct(StringComparer.Ordinal),

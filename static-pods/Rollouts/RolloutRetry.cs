@@ -29,8 +29,8 @@ public sealed class RolloutRetry(IKubernetesClient api, TimeProvider time, TextW
             .Where(HasFailed)
             .OrderBy(node => node.Metadata.Name, StringComparer.Ordinal)
             .ToArray();
-        var hasAddons = await RetryAddonsAsync(dryRun, cancellationToken);
-        if (failed.Length == 0 && !hasAddons)
+        var hasAddOns = await RetryAddOnsAsync(dryRun, cancellationToken);
+        if (failed.Length == 0 && !hasAddOns)
             await news.WriteLineAsync("nothing to retry: no node failed to apply its target revision");
 
         foreach (var node in failed)
@@ -45,7 +45,7 @@ public sealed class RolloutRetry(IKubernetesClient api, TimeProvider time, TextW
             );
         }
 
-        if ((failed.Length > 0 || hasAddons) && !dryRun)
+        if ((failed.Length > 0 || hasAddOns) && !dryRun)
             await WaitForBeginAsync([.. failed.Select(node => node.Metadata.Name!)], cancellationToken);
     }
 
@@ -55,7 +55,7 @@ public sealed class RolloutRetry(IKubernetesClient api, TimeProvider time, TextW
         && (node.Spec.Role == NodeRoles.Worker ? status.Phase == AgentPhases.Failed : revision == node.Spec.TargetRevision);
 
     /// <returns>Whether a change of kube-proxy or DNS has failed.</returns>
-    private async Task<bool> RetryAddonsAsync(bool dryRun, CancellationToken cancellationToken)
+    private async Task<bool> RetryAddOnsAsync(bool dryRun, CancellationToken cancellationToken)
     {
         var controlPlane = await api.TryGetAsync(ResourceTypes.ControlPlanes, null, ControlPlane.OnlyName, cancellationToken);
         var failed = (controlPlane?.Status?.Rollouts ?? [])

@@ -61,5 +61,5 @@ public enum WaveSource
     Nodes,
 
     /// <summary>kube-proxy and DNS.</summary>
-    Addons,
+    AddOns,
 }

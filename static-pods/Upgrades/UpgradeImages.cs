@@ -18,7 +18,7 @@ internal static class UpgradeImages
             Images.ControllerManager(facts.Wanted),
             Images.Scheduler(facts.Wanted),
             .. facts.Wanted.Kubelet?.Source is { IsImage: true } source ? [Images.Kubelet(facts.Wanted, source)] : Array.Empty<string>(),
-            .. Images.OfAddons(facts.Wanted),
+            .. Images.OfAddOns(facts.Wanted),
         ];
         return
         [

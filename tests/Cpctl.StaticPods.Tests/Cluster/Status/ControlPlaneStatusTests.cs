@@ -21,7 +21,7 @@ public class ControlPlaneStatusTests
     {
         await _cluster.WellAsync();
         await _cluster.ReconcilePoolsAsync();
-        _cluster.Progress.Waves.Publish(WaveSource.Addons, []);
+        _cluster.Progress.Waves.Publish(WaveSource.AddOns, []);
         await _cluster.ReconcileStatusAsync();
 
         var status = _cluster.ControlPlane.Status!;

@@ -2,7 +2,7 @@ using System.Text.Json.Nodes;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Cluster.KubeProxy;
 
-namespace Cpctl.Cluster.Addons;
+namespace Cpctl.Cluster.AddOns;
 
 /// <summary>A workload that cpctl renders from the spec and rolls out.</summary>
 /// <param name="Name">The name of its line in <c>cpctl rollout status</c>.</param>
@@ -11,14 +11,14 @@ namespace Cpctl.Cluster.Addons;
 /// <param name="Workload">The workload's name.</param>
 /// <param name="ConfigMap">The ConfigMap that shows its configuration. Pods of earlier releases and of kubeadm mount it.</param>
 /// <param name="Selector">Selects its pods.</param>
-internal sealed record Addon(string Name, string Set, string Kind, string Workload, string ConfigMap, string Selector)
+internal sealed record AddOnDefinition(string Name, string Set, string Kind, string Workload, string ConfigMap, string Selector)
 {
     public const string Namespace = KubeProxyManifests.Namespace;
 
-    public static Addon KubeProxy { get; } =
+    public static AddOnDefinition KubeProxy { get; } =
         new(RolloutLine.KubeProxy, ManifestsReference.KubeProxy, "DaemonSet", "kube-proxy", "kube-proxy", "k8s-app=kube-proxy");
 
-    public static Addon Dns { get; } =
+    public static AddOnDefinition Dns { get; } =
         new(RolloutLine.Dns, ManifestsReference.Dns, "Deployment", "coredns", "cpctl-coredns", "k8s-app=kube-dns");
 
     /// <summary>

@@ -3,7 +3,7 @@ using System.Text.Json.Nodes;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Cluster.Manifests;
 
-namespace Cpctl.Cluster.Addons;
+namespace Cpctl.Cluster.AddOns;
 
 /// <summary>
 /// The state of an add-on's rollout. It is stored in annotations of the workload, so it changes together with the pod template, and only
@@ -13,7 +13,7 @@ namespace Cpctl.Cluster.Addons;
 /// <param name="Previous">The template to fall back to; null unless <paramref name="Template"/> is on trial.</param>
 /// <param name="FailedAttempt">Identifies the template and the retry that failed; null if none did.</param>
 /// <param name="Failure">Why that attempt failed.</param>
-internal sealed record AddonState(JsonObject Template, JsonObject? Previous = null, string? FailedAttempt = null, string? Failure = null)
+internal sealed record AddOnState(JsonObject Template, JsonObject? Previous = null, string? FailedAttempt = null, string? Failure = null)
 {
     /// <summary>The pod annotation that identifies the template as cpctl rendered it.</summary>
     public const string IdAnnotation = "cpctl.dev/template";
@@ -34,7 +34,7 @@ internal sealed record AddonState(JsonObject Template, JsonObject? Previous = nu
     public (string?, bool, string?, bool) Key => (Id, Previous is null, FailedAttempt, IsPaused);
 
     /// <summary>The state of a finished rollout: the rendered workload's pod template, with no previous template to fall back to.</summary>
-    public static AddonState Rendered(JsonObject workload)
+    public static AddOnState Rendered(JsonObject workload)
     {
         var template = workload["spec"]!["template"]!.DeepClone().AsObject();
         var id = OwnSets.Hash(template.ToJsonString());
@@ -42,7 +42,7 @@ internal sealed record AddonState(JsonObject Template, JsonObject? Previous = nu
         return new(template);
     }
 
-    public static AddonState Live(JsonObject workload)
+    public static AddOnState Live(JsonObject workload)
     {
         var template = workload["spec"]!["template"]!.DeepClone().AsObject();
         (template["metadata"] as JsonObject)?.Remove("creationTimestamp");
@@ -59,7 +59,7 @@ internal sealed record AddonState(JsonObject Template, JsonObject? Previous = nu
     }
 
     /// <summary>A copy of the rendered workload in this state.</summary>
-    public JsonObject On(Addon addon, JsonObject rendered)
+    public JsonObject On(AddOnDefinition addOn, JsonObject rendered)
     {
         var workload = rendered.DeepClone().AsObject();
         var (spec, notes) = (workload["spec"]!, workload["metadata"]!["annotations"] ??= new JsonObject());
@@ -70,7 +70,7 @@ internal sealed record AddonState(JsonObject Template, JsonObject? Previous = nu
             (notes[AttemptAnnotation], notes[FailureAnnotation]) = (FailedAttempt, Failure);
 
         // Outside a trial the DaemonSet replaces pods itself, which completes a fall-back and lets `kubectl rollout restart` work.
-        if (addon.IsDaemonSet && Previous is not null)
+        if (addOn.IsDaemonSet && Previous is not null)
             spec["updateStrategy"]!["type"] = "OnDelete";
         if (IsPaused)
             spec["paused"] = true;

@@ -5,13 +5,13 @@ using Cpctl.Api.Kubernetes;
 using Cpctl.Cluster.Manifests;
 using Cpctl.StaticPods.Rollouts;
 
-namespace Cpctl.Cluster.Addons;
+namespace Cpctl.Cluster.AddOns;
 
 /// <summary>Observes kube-proxy and DNS, and decides which objects are applied for them. It writes nothing.</summary>
 /// <param name="nodes">Lists all Nodes.</param>
 /// <param name="kubeProxy">Renders kube-proxy; null while it must stay as it is.</param>
 /// <param name="dns">Renders DNS in the same way.</param>
-public sealed class AddonRollouts(
+public sealed class AddOnRollouts(
     IKubernetesClient client,
     Func<IReadOnlyList<KubeNode>> nodes,
     Func<ControlPlane, CancellationToken, Task<ManifestSet?>> kubeProxy,
@@ -28,38 +28,45 @@ public sealed class AddonRollouts(
     public async Task<IReadOnlyList<LoadedManifestSet>> ReadSetsAsync(ControlPlane controlPlane, CancellationToken cancellationToken) =>
         [.. (await DecideAsync(controlPlane, cancellationToken)).SelectMany(decision => decision.Sets)];
 
-    internal async Task<AddonDecision[]> DecideAsync(ControlPlane controlPlane, CancellationToken cancellationToken) =>
+    internal async Task<AddOnDecision[]> DecideAsync(ControlPlane controlPlane, CancellationToken cancellationToken) =>
         [
-            await DecideAsync(Addon.KubeProxy, controlPlane, await kubeProxy(controlPlane, cancellationToken), cancellationToken),
-            await DecideAsync(Addon.Dns, controlPlane, dns(controlPlane.Spec), cancellationToken),
+            await DecideAsync(AddOnDefinition.KubeProxy, controlPlane, await kubeProxy(controlPlane, cancellationToken), cancellationToken),
+            await DecideAsync(AddOnDefinition.Dns, controlPlane, dns(controlPlane.Spec), cancellationToken),
         ];
 
-    private async Task<AddonDecision> DecideAsync(Addon addon, ControlPlane cluster, ManifestSet? set, CancellationToken cancellationToken)
+    private async Task<AddOnDecision> DecideAsync(
+        AddOnDefinition addOn,
+        ControlPlane cluster,
+        ManifestSet? set,
+        CancellationToken cancellationToken
+    )
     {
-        var live = await client.TryGetAsync(addon.Reference, cancellationToken);
+        var live = await client.TryGetAsync(addOn.Reference, cancellationToken);
         if (set is { Objects.Count: 0 })
         {
             // DNS stays until a user deletes its ConfigMap, so only the removal of kube-proxy needs holding.
-            var isOwn = addon == Addon.KubeProxy && (string?)live?["metadata"]?["labels"]?[AppliedObject.Label] == addon.Set;
+            var isOwn = addOn == AddOnDefinition.KubeProxy && (string?)live?["metadata"]?["labels"]?[AppliedObject.Label] == addOn.Set;
             return isOwn && WaveHold.OfSpec(cluster) is { } hold
-                ? new([new(addon.Set, null, $"{addon.Set} is not removed yet: {hold.Reason}")], Line(hold, 0, 0))
+                ? new([new(addOn.Set, null, $"{addOn.Set} is not removed yet: {hold.Reason}")], Line(hold, 0, 0))
                 : new([], null);
         }
 
         if (set is null || WaveHold.Judgement(cluster) == ConditionStatus.False)
-            return new(OwnSets.Loaded(addon.Set, null), Line(new WaveStep.Wait("it waits for a valid spec and its revision"), 0, 0));
+            return new(OwnSets.Loaded(addOn.Set, null), Line(new WaveStep.Wait("it waits for a valid spec and its revision"), 0, 0));
 
-        var wanted = AddonState.Rendered(set.Objects.Single(obj => (string?)obj["kind"] == addon.Kind));
-        var present = live is null ? null : AddonState.Live(live);
+        var wanted = AddOnState.Rendered(set.Objects.Single(obj => (string?)obj["kind"] == addOn.Kind));
+        var present = live is null ? null : AddOnState.Live(live);
         var isOnTrial = present?.Previous is not null && present.Id == wanted.Id;
-        var pods = isOnTrial ? await client.ListAllAsync(ResourceTypes.Pods, Addon.Namespace, addon.Selector, cancellationToken) : [];
+        var pods = isOnTrial
+            ? await client.ListAllAsync(ResourceTypes.Pods, AddOnDefinition.Namespace, addOn.Selector, cancellationToken)
+            : [];
         var limit = GoDuration.Parse(cluster.Spec.Rollout.VerifyTimeout);
         var (all, now) = (nodes(), time.GetUtcNow());
-        var withoutPod = isOnTrial && addon.IsDaemonSet ? AddonMembers.WithoutPod(pods, all, _withoutPod, now) : [];
-        if (addon.IsDaemonSet)
+        var withoutPod = isOnTrial && addOn.IsDaemonSet ? AddOnMembers.WithoutPod(pods, all, _withoutPod, now) : [];
+        if (addOn.IsDaemonSet)
             _withoutPod = withoutPod;
-        var members = isOnTrial ? AddonMembers.Of(wanted.Id!, pods, all, withoutPod, limit, now) : [];
-        var (state, step) = AddonPlan.Next(addon, cluster, wanted, live, members);
+        var members = isOnTrial ? AddOnMembers.Of(wanted.Id!, pods, all, withoutPod, limit, now) : [];
+        var (state, step) = AddOnPlan.Next(addOn, cluster, wanted, live, members);
 
         var total = isOnTrial ? members.Count : (live is null ? null : WorkloadPods.Of(live))?.Desired ?? 0;
         var updated = step is WaveStep.Settled ? total : members.Count(member => member.Has(wanted.Id));
@@ -70,21 +77,21 @@ public sealed class AddonRollouts(
         var kept =
             state == wanted
                 ? null
-                : await client.TryGetAsync(ResourceTypes.ConfigMaps, Addon.Namespace, addon.ConfigMap, cancellationToken);
-        return new(OwnSets.Loaded(addon.Set, set with { Objects = [.. set.Objects.Select(Adapt)] }), Line(step, updated, total))
+                : await client.TryGetAsync(ResourceTypes.ConfigMaps, AddOnDefinition.Namespace, addOn.ConfigMap, cancellationToken);
+        return new(OwnSets.Loaded(addOn.Set, set with { Objects = [.. set.Objects.Select(Adapt)] }), Line(step, updated, total))
         {
-            Unapplied = state.Key == present?.Key ? null : $"{addon.Name} {state.Key}",
+            Unapplied = state.Key == present?.Key ? null : $"{addOn.Name} {state.Key}",
             IsOnTrial = state.Previous is not null,
             Replace =
-                addon.IsDaemonSet && step is WaveStep.Give give && IsObserved(live!)
+                addOn.IsDaemonSet && step is WaveStep.Give give && IsObserved(live!)
                     ? [.. pods.Where(pod => give.Nodes.Contains(pod.Spec?.NodeName, StringComparer.Ordinal))]
                     : [],
         };
 
-        RolloutLine Line(WaveStep of, int done, int count) => WaveBoard.Line(addon.Name, cluster, of, done, count, []);
+        RolloutLine Line(WaveStep of, int done, int count) => WaveBoard.Line(addOn.Name, cluster, of, done, count, []);
 
         JsonObject Adapt(JsonObject obj) =>
-            (string?)obj["kind"] == addon.Kind ? state.On(addon, obj)
+            (string?)obj["kind"] == addOn.Kind ? state.On(addOn, obj)
             : (string?)obj["kind"] == "ConfigMap" && kept?.Data is { } data ? WithData(obj, data)
             : obj;
     }
@@ -104,7 +111,7 @@ public sealed class AddonRollouts(
 /// <summary>What happens next with one add-on.</summary>
 /// <param name="Sets">What the manifests controller applies.</param>
 /// <param name="Line">The add-on's progress; null if cpctl does not run it.</param>
-internal sealed record AddonDecision(IReadOnlyList<LoadedManifestSet> Sets, RolloutLine? Line)
+internal sealed record AddOnDecision(IReadOnlyList<LoadedManifestSet> Sets, RolloutLine? Line)
 {
     /// <summary>Identifies the rollout state that has yet to be applied to the workload; null if the workload already has it.</summary>
     public string? Unapplied { get; init; }

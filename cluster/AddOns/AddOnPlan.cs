@@ -3,26 +3,26 @@ using Cpctl.Api.Contract.Resources;
 using Cpctl.Cluster.Manifests;
 using Cpctl.StaticPods.Rollouts;
 
-namespace Cpctl.Cluster.Addons;
+namespace Cpctl.Cluster.AddOns;
 
 /// <summary>
 /// Turns the steps of <see cref="WavePlan"/> into the state of an add-on's workload. Invariants: the pod template does not change while the
 /// rollout is held back; a template that fails on one node is replaced by the previous one, and is not tried again until a user asks. Pure.
 /// </summary>
-internal static class AddonPlan
+internal static class AddOnPlan
 {
     /// <param name="wanted">The state that is rendered from the spec.</param>
     /// <param name="live">The workload; null if there is none.</param>
     /// <param name="members">The pods; only read while the wanted template is on trial.</param>
-    public static (AddonState State, WaveStep Step) Next(
-        Addon addon,
+    public static (AddOnState State, WaveStep Step) Next(
+        AddOnDefinition addOn,
         ControlPlane cluster,
-        AddonState wanted,
+        AddOnState wanted,
         JsonObject? live,
         IReadOnlyList<WaveMember> members
     )
     {
-        var present = live is null ? wanted : AddonState.Live(live) with { IsPaused = false };
+        var present = live is null ? wanted : AddOnState.Live(live) with { IsPaused = false };
         var attempt = $"{wanted.Id}/{cluster.Metadata.Annotations?.GetValueOrDefault(RolloutLine.RetryAnnotation)}";
         var hold = WaveHold.OfSpec(cluster);
         if (present.Id == wanted.Id && present.Previous is null)
@@ -30,7 +30,7 @@ internal static class AddonPlan
         if (present.FailedAttempt == attempt)
             return (present, Stopped(present.Failure));
 
-        var pauses = !addon.IsDaemonSet && present.Previous is not null && hold is not null;
+        var pauses = !addOn.IsDaemonSet && present.Previous is not null && hold is not null;
         if (present.Id != wanted.Id)
         {
             // If no pod serves, there is nothing to protect and nothing to fall back to.
@@ -40,11 +40,11 @@ internal static class AddonPlan
                 : (wanted with { Previous = present.Previous ?? present.Template }, new WaveStep.Wait("the first pod changes"));
         }
 
-        var batch = addon.IsDaemonSet ? WavePlan.BatchOf(cluster.Spec.Rollout, members.Count) : 1;
+        var batch = addOn.IsDaemonSet ? WavePlan.BatchOf(cluster.Spec.Rollout, members.Count) : 1;
         return WavePlan.Next(wanted.Id, batch, hold, members) switch
         {
             WaveStep.Settled settled => (wanted, settled),
-            WaveStep.Stopped stopped => (new AddonState(present.Previous!, null, attempt, stopped.Reason), Stopped(stopped.Reason)),
+            WaveStep.Stopped stopped => (new AddOnState(present.Previous!, null, attempt, stopped.Reason), Stopped(stopped.Reason)),
             var step => (wanted with { Previous = present.Previous, IsPaused = pauses }, step),
         };
     }

@@ -1,10 +1,10 @@
 using Cpctl.Api.Contract.Resources;
 using Cpctl.StaticPods.Rollouts;
 
-namespace Cpctl.Cluster.Addons;
+namespace Cpctl.Cluster.AddOns;
 
 /// <summary>Describes an add-on's pods as input to <see cref="WavePlan"/>. A pod counts as working when it is ready. Pure.</summary>
-internal static class AddonMembers
+internal static class AddOnMembers
 {
     /// <summary>The number of restarts from which a pod that is not ready counts as failed. One or two can have other causes.</summary>
     private const int MostRestarts = 3;
@@ -45,7 +45,7 @@ internal static class AddonMembers
             .. from pod in pods
             where IsPlaced(pod)
             let node = pod.Spec!.NodeName!
-            let id = pod.Metadata.Annotations?.GetValueOrDefault(AddonState.IdAnnotation)
+            let id = pod.Metadata.Annotations?.GetValueOrDefault(AddOnState.IdAnnotation)
             let isOn = alive.Contains(node)
             where isOn || (id == wanted && pod.Status!.ContainerStatuses.Count > 0)
             let isReady = isOn && Ready(pod)?.Status == ConditionStatus.True

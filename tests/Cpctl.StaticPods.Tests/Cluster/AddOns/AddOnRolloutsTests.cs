@@ -1,16 +1,16 @@
 using System.Text.Json.Nodes;
 using Cpctl.Api.Contract.Resources;
-using Cpctl.Cluster.Addons;
+using Cpctl.Cluster.AddOns;
 using Cpctl.Cluster.Dns;
 using Cpctl.Cluster.KubeProxy;
 using Cpctl.StaticPods.Tests.Rollouts;
 using Microsoft.Extensions.Time.Testing;
 
-namespace Cpctl.StaticPods.Tests.Cluster.Addons;
+namespace Cpctl.StaticPods.Tests.Cluster.AddOns;
 
 /// <summary>kube-proxy and DNS on three nodes. The test applies the sets and creates the pods, as Kubernetes would.</summary>
 [Trait("Category", "Unit")]
-public sealed class AddonRolloutsTests
+public sealed class AddOnRolloutsTests
 {
     private const string Good = "good:v1.30.2";
     private const string Next = "next:v1.30.2";
@@ -18,8 +18,8 @@ public sealed class AddonRolloutsTests
     private readonly FakeKubernetes _kubernetes = new();
     private readonly FakeTimeProvider _time = new(Waves.Now);
     private readonly KubeNode[] _nodes = [Waves.Node("n1"), Waves.Node("n2"), Waves.Node("n3")];
-    private AddonRollouts? _rollouts;
-    private Addon _addon = Addon.KubeProxy;
+    private AddOnRollouts? _rollouts;
+    private AddOnDefinition _addOn = AddOnDefinition.KubeProxy;
     private JsonObject _workload = [];
     private JsonObject _configMap = [];
 
@@ -120,7 +120,7 @@ public sealed class AddonRolloutsTests
     {
         await InstallAsync();
         await StepAsync(Cluster(Next));
-        await _kubernetes.DeleteAsync(ResourceTypes.Pods, Addon.Namespace, "n1", TestContext.Current.CancellationToken);
+        await _kubernetes.DeleteAsync(ResourceTypes.Pods, AddOnDefinition.Namespace, "n1", TestContext.Current.CancellationToken);
         Assert.Equal("rollingOut", await StepAsync(Cluster(Next)));
 
         _time.Advance(TimeSpan.FromMinutes(5));
@@ -132,7 +132,7 @@ public sealed class AddonRolloutsTests
     [Fact]
     public async Task Decide_Dns_PausesItsDeploymentAndFallsBack()
     {
-        _addon = Addon.Dns;
+        _addOn = AddOnDefinition.Dns;
         await InstallAsync();
         await StepAsync(Cluster(Next));
 
@@ -158,16 +158,16 @@ public sealed class AddonRolloutsTests
         Array.ForEach(_nodes, node => PutPod(node.Metadata.Name!));
     }
 
-    private async Task<AddonDecision> DecideAsync(ControlPlane cluster)
+    private async Task<AddOnDecision> DecideAsync(ControlPlane cluster)
     {
-        _rollouts ??= new AddonRollouts(
+        _rollouts ??= new AddOnRollouts(
             _kubernetes,
             () => _nodes,
             (one, _) => Task.FromResult(KubeProxyManifests.Render(one.Spec, new("api:6443", "CA", [Waves.Version], [Waves.Version]))),
             spec => DnsManifests.Render(spec, new("CA", [Waves.Version], _nodes)),
             _time
         );
-        return (await _rollouts.DecideAsync(cluster, TestContext.Current.CancellationToken))[_addon.IsDaemonSet ? 0 : 1];
+        return (await _rollouts.DecideAsync(cluster, TestContext.Current.CancellationToken))[_addOn.IsDaemonSet ? 0 : 1];
     }
 
     /// <returns>The phase, and the nodes whose pods are to be replaced.</returns>
@@ -176,9 +176,9 @@ public sealed class AddonRolloutsTests
         var decision = await DecideAsync(cluster);
         if (decision.Sets[0].Set is { Objects: var objects })
         {
-            _workload = objects.Single(obj => (string?)obj["kind"] == _addon.Kind);
+            _workload = objects.Single(obj => (string?)obj["kind"] == _addOn.Kind);
             _configMap = objects.Single(obj => (string?)obj["kind"] == "ConfigMap");
-            _workload["metadata"]!["labels"]!["cpctl.dev/manifests"] = _addon.Set;
+            _workload["metadata"]!["labels"]!["cpctl.dev/manifests"] = _addOn.Set;
             var stored = _workload.DeepClone().AsObject();
             stored["status"] = new JsonObject
             {
@@ -186,7 +186,7 @@ public sealed class AddonRolloutsTests
                 ["availableReplicas"] = 2,
                 ["observedGeneration"] = 99,
             };
-            _kubernetes.Raw[$"/apis/apps/v1/namespaces/kube-system/{_addon.Kind.ToLowerInvariant()}s/{_addon.Workload}"] =
+            _kubernetes.Raw[$"/apis/apps/v1/namespaces/kube-system/{_addOn.Kind.ToLowerInvariant()}s/{_addOn.Workload}"] =
                 stored.ToJsonString();
             await _kubernetes.ApplyAsync(_configMap.DeepClone().AsObject(), "test", TestContext.Current.CancellationToken);
         }
@@ -204,9 +204,9 @@ public sealed class AddonRolloutsTests
                 Metadata = new()
                 {
                     Name = node,
-                    Namespace = Addon.Namespace,
-                    Labels = new Dictionary<string, string> { ["k8s-app"] = _addon.Selector.Split('=')[1] },
-                    Annotations = new Dictionary<string, string> { [AddonState.IdAnnotation] = AddonState.Live(_workload).Id! },
+                    Namespace = AddOnDefinition.Namespace,
+                    Labels = new Dictionary<string, string> { ["k8s-app"] = _addOn.Selector.Split('=')[1] },
+                    Annotations = new Dictionary<string, string> { [AddOnState.IdAnnotation] = AddOnState.Live(_workload).Id! },
                 },
                 Spec = new() { NodeName = node },
                 Status = new()

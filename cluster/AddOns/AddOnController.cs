@@ -7,13 +7,13 @@ using Cpctl.StaticPods.Caches;
 using Cpctl.StaticPods.Rollouts;
 using Microsoft.Extensions.Logging;
 
-namespace Cpctl.Cluster.Addons;
+namespace Cpctl.Cluster.AddOns;
 
 /// <summary>
 /// Drives the rollouts of kube-proxy and DNS: it replaces kube-proxy's pods in turns, reports the progress, and has the manifests
 /// controller apply each new state. Runs in the leading operator.
 /// </summary>
-public sealed class AddonController : ControlPlaneController
+public sealed class AddOnController : ControlPlaneController
 {
     private static readonly TimeSpan Debounce = TimeSpan.FromMilliseconds(250);
 
@@ -26,21 +26,21 @@ public sealed class AddonController : ControlPlaneController
     private static readonly TimeSpan ResyncInterval = TimeSpan.FromMinutes(5);
 
     private readonly IKubernetesClient _client;
-    private readonly AddonRollouts _rollouts;
+    private readonly AddOnRollouts _rollouts;
     private readonly WaveBoard _board;
     private readonly Action _apply;
     private string _requested = "";
 
     /// <param name="caches">The caller runs these.</param>
     /// <param name="apply">Makes the manifests controller reconcile.</param>
-    public AddonController(
+    public AddOnController(
         IKubernetesClient client,
         ClusterCaches caches,
-        AddonRollouts rollouts,
+        AddOnRollouts rollouts,
         WaveBoard board,
         Action apply,
         TimeProvider time,
-        ILogger<AddonController> logger
+        ILogger<AddOnController> logger
     )
         : base("addons", caches.ControlPlanes, Debounce, time, logger)
     {
@@ -58,7 +58,7 @@ public sealed class AddonController : ControlPlaneController
     {
         var decisions = await _rollouts.DecideAsync(controlPlane, cancellationToken);
         RolloutLine[] lines = [.. decisions.Select(decision => decision.Line).OfType<RolloutLine>()];
-        _board.Publish(WaveSource.Addons, lines);
+        _board.Publish(WaveSource.AddOns, lines);
 
         // Each state is requested once. The manifests controller retries a refused object with its own back-off.
         var request = string.Join('\n', decisions.Select(decision => $"{decision.Unapplied} {decision.Sets is [{ Set: null }]}"));
