@@ -17,7 +17,10 @@ internal sealed record Heartbeat(DateTimeOffset SentAt, DateTimeOffset ReceivedA
     /// </summary>
     public static readonly TimeSpan Tolerance = TimeSpan.FromMinutes(1);
 
-    /// <summary>A heartbeat that is further off counts from its arrival, so that a slow clock does not make it late.</summary>
+    /// <summary>
+    /// The time that a heartbeat may take to arrive. If its timestamp is further off, its arrival counts instead, so that a slow clock does
+    /// not make it late.
+    /// </summary>
     private static readonly TimeSpan Transit = TimeSpan.FromSeconds(5);
 
     /// <param name="before">The previous heartbeat; null if there is none, in which case the age of this one is unknown.</param>

@@ -83,7 +83,7 @@ public sealed record RolloutNode
     /// <summary>Whether the node is already unhealthy. Such a node goes first, because it has the least to lose.</summary>
     public bool IsBroken => !Ready || Failed == Target;
 
-    /// <summary>The claim of the rollout step that brings this node to the revision.</summary>
+    /// <summary>Builds the request for permission to disrupt this node by rolling a revision out to it.</summary>
     public Claim RolloutTo(long revision, bool stopsEtcd) =>
         new(Name, Disruptions.Rollout, revision.ToString(CultureInfo.InvariantCulture), stopsEtcd);
 }

@@ -2,7 +2,10 @@ using Cpctl.Api.Contract.Resources;
 
 namespace Cpctl.StaticPods.Rendering;
 
-/// <summary>Feature gates apply to all four Kubernetes components, because a feature that only some of them enable does not work.</summary>
+/// <summary>
+/// Renders the spec's feature gates. They apply to all four Kubernetes components, because a feature that only some of them enable does not
+/// work.
+/// </summary>
 internal static class FeatureGates
 {
     public static IEnumerable<KeyValuePair<string, bool>> Ordered(ControlPlaneSpec spec) =>

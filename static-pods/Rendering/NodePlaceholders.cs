@@ -79,7 +79,7 @@ public static partial class NodePlaceholders
                     });
     }
 
-    /// <summary>The first placeholder in a text that is not on the list; null when there is none.</summary>
+    /// <summary>Finds the first {{placeholder}} in a text that this version of cpctl does not know; null when there is none.</summary>
     internal static string? Unknown(string text) =>
         Placeholder().Matches(text).Select(match => match.Value).FirstOrDefault(found => !All.Contains(found, StringComparer.Ordinal));
 

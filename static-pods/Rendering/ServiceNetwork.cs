@@ -2,7 +2,7 @@ using Cpctl.Api.Contract.Configuration;
 
 namespace Cpctl.StaticPods.Rendering;
 
-/// <summary>Addresses with a fixed place in the service subnet.</summary>
+/// <summary>Computes well-known addresses in the Service subnet, such as that of the cluster DNS.</summary>
 public static class ServiceNetwork
 {
     /// <summary>The address of the cluster DNS Service: by convention, the tenth of the subnet.</summary>

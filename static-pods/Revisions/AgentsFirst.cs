@@ -10,7 +10,10 @@ namespace Cpctl.StaticPods.Revisions;
 /// </summary>
 internal static class AgentsFirst
 {
-    /// <summary>Whether <paramref name="content"/> has to wait. An edit never does, nor anything after a failure or in a pause.</summary>
+    /// <summary>
+    /// Whether the creation of a revision with <paramref name="content"/> waits for old agents to be replaced. It never waits after an edit
+    /// of the spec, a failed revision or a pause.
+    /// </summary>
     public static bool Holds(
         ControlPlane controlPlane,
         Revision latest,

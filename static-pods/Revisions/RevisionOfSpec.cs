@@ -77,7 +77,7 @@ public sealed class RevisionOfSpec(ClusterFacts facts, Func<IReadOnlyList<Contro
         }
     }
 
-    /// <summary>host:port that the cluster uses; null while there is no revision.</summary>
+    /// <summary>The cluster's API endpoint (host:port) in the newest revision; null while there is no revision.</summary>
     public static string? EndpointOf(Revision? latest) => latest is null ? null : NodeSettings.Of(latest).ControlPlaneEndpoint;
 
     /// <summary>

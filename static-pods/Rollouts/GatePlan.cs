@@ -6,8 +6,9 @@ using Cpctl.StaticPods.NodeObjects;
 namespace Cpctl.StaticPods.Rollouts;
 
 /// <summary>
-/// Manages the grant for the work of agents: renews or releases the holder's, then asks <see cref="DisruptionGate"/> for the next rollout
-/// step, restart, reboot or machine trial. The operator does this for every agent, so agents of earlier releases are covered too. Pure.
+/// Decides which node's agent holds the grant, the cluster's single permission to disrupt a control-plane node. It renews or releases the
+/// current grant, then asks <see cref="DisruptionGate"/> for the next rollout step, restart, reboot or machine configuration. The operator
+/// does this for every agent, so agents of earlier releases are covered too. Pure.
 /// </summary>
 internal static class GatePlan
 {
@@ -47,11 +48,15 @@ internal static class GatePlan
         bool CanWait(RolloutNode node) => CanCarryOut(node) || gate.Record.Holder is not null;
     }
 
-    /// <summary>Whether the next turn could change the record, so that the members must be observed first.</summary>
+    /// <summary>
+    /// Whether a disruption is granted, waiting or due, so that etcd's members must be observed before the next decision.
+    /// </summary>
     public static bool IsNeeded(RolloutState state) =>
         !state.Gate.Record.IsEmpty || state.Outdated.Any() || state.Nodes.Any(node => node.Request is not null || UnderWay(node).Any());
 
-    /// <summary>An agent restarts components and configures its machine only after it has committed its revision.</summary>
+    /// <summary>
+    /// Whether the node can carry out its request now. Only a reboot need not wait until the node has committed its revision.
+    /// </summary>
     private static bool CanCarryOut(RolloutNode node) => !node.IsBusy || node.Request!.Operation == Disruptions.Reboot;
 
     /// <summary>The work that the operator has handed to the node's agent, and that the agent has not finished.</summary>
@@ -64,7 +69,9 @@ internal static class GatePlan
             yield return node.RolloutTo(node.Target, stopsEtcd: false);
     }
 
-    /// <summary>Whether the node can't go on with the work. The state of its etcd member then tells whether it is down.</summary>
+    /// <summary>
+    /// Whether the node can't continue its granted disruption. The state of its etcd member then tells whether it is down.
+    /// </summary>
     private static bool IsStalled(RolloutNode node, Claim claim) =>
         !node.Reachable
         || (node.IsHeldUp && claim.Operation != Disruptions.Reboot)
@@ -76,8 +83,8 @@ internal static class GatePlan
             : node.Finished.Contains((claim.Operation, claim.Id));
 
     /// <summary>
-    /// Renews the grant of work that is under way, and releases that of finished work. A grant for work that was withdrawn is left to
-    /// expire, because the node may have begun just before.
+    /// Renews the permission to disrupt a node while that work is under way, and releases it when the work has finished. The permission for
+    /// withdrawn work is left to expire, because the node may have begun just before.
     /// </summary>
     private static GateRecord Tended(RolloutState state, GateState gate)
     {
@@ -102,8 +109,8 @@ internal static class GatePlan
     }
 
     /// <summary>
-    /// Gives a free grant to work that is under way without it: work that an earlier release of the operator handed out, or that of a node
-    /// that has returned.
+    /// Gives the unused permission to disrupt a node to work that is already under way without it: work that an earlier release of the
+    /// operator handed out, or that of a node that has returned.
     /// </summary>
     private static GateRecord Adopted(RolloutState state, GateState gate)
     {
@@ -117,8 +124,8 @@ internal static class GatePlan
     }
 
     /// <summary>
-    /// The node whose approval is taken back together with its grant. It fell silent before its member went down, and an agent of an
-    /// earlier release would act on the approval whenever it returns.
+    /// The node whose approved restart or reboot must be revoked; null for none. It fell silent before its etcd member went down, and an
+    /// agent of an earlier release would act on the approval whenever it returns.
     /// </summary>
     private static string? Withdrawn(RolloutState state) =>
         state.Gate.Record.Holder?.Claim is { } claim

@@ -28,7 +28,10 @@ public sealed partial class RolloutController : ControlPlaneController
     /// <summary>The pause before a decision that could not be stored is made again.</summary>
     private static readonly TimeSpan RetryInterval = TimeSpan.FromSeconds(1);
 
-    /// <summary>What an agent's work may take beside spec.rollout.verifyTimeout: pulls, packages, a boot and a fall-back.</summary>
+    /// <summary>
+    /// The time that a node's disruption may take in addition to spec.rollout.verifyTimeout, for image pulls, packages, a boot and a
+    /// fallback.
+    /// </summary>
     private static readonly TimeSpan HoldMargin = TimeSpan.FromMinutes(5);
 
     private readonly IKubernetesClient _client;

@@ -4,7 +4,7 @@ using Cpctl.Api.Kubernetes;
 
 namespace Cpctl.StaticPods.Rollouts;
 
-/// <summary><c>cpctl rollout pause</c> and <c>resume</c>.</summary>
+/// <summary>Pauses and resumes rollouts, for <c>cpctl rollout pause</c> and <c>resume</c>.</summary>
 public sealed class RolloutPause(IKubernetesClient api)
 {
     /// <param name="paused">True to pause, false to resume.</param>

@@ -146,7 +146,7 @@ internal static class RolloutPlan
 /// <summary>What a rollout does next; the reason is shown to users.</summary>
 public abstract record RolloutStep(string Reason)
 {
-    /// <summary>The grant that the step takes or waits for; null if it needs none.</summary>
+    /// <summary>The request to disrupt a node that this step makes or waits on; null if it disrupts none.</summary>
     public Claim? Claim { get; init; }
 
     /// <summary>Every node runs the latest revision.</summary>

@@ -6,7 +6,7 @@ public sealed class RolloutProgress
     private readonly List<Action> _subscribers = [];
     private volatile RolloutStep? _step;
 
-    /// <summary>The progress of the changes that are no part of a revision.</summary>
+    /// <summary>The progress of the rollouts to workers, pools, kube-proxy and DNS, which are not part of a revision.</summary>
     public WaveBoard Waves { get; } = new();
 
     /// <summary>The rollout's latest decision; null before the first.</summary>

@@ -33,10 +33,10 @@ internal sealed record RolloutState
     /// <summary>How many nodes have committed the latest revision.</summary>
     public int Done => Nodes.Count(node => node.IsCommitted && node.Target == Latest);
 
-    /// <summary>The gate's record, and the etcd members as they were observed after it was read.</summary>
+    /// <summary>Who holds or awaits the permission to disrupt a node, and the etcd members as observed after that was read.</summary>
     public GateState Gate { get; init; } = new(new GateRecord(), ClusterView.Unknown("etcd has not been checked yet"), default);
 
-    /// <summary>How long an agent's work may keep the grant while other work waits.</summary>
+    /// <summary>How long one node may keep the cluster's permission to disrupt while other work waits for it.</summary>
     public TimeSpan LongestHold { get; init; } = TimeSpan.MaxValue;
 
     /// <summary>Whether the latest revision restarts the node's etcd. Unknown revisions count as different.</summary>

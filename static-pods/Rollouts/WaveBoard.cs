@@ -3,7 +3,7 @@ using Cpctl.Api.Contract.Resources;
 
 namespace Cpctl.StaticPods.Rollouts;
 
-/// <summary>What each wave last decided, for the controller that writes it to status.rollouts.</summary>
+/// <summary>Collects the progress of the waves (batched rollouts to workers, pools, kube-proxy and DNS) for status.rollouts.</summary>
 public sealed class WaveBoard
 {
     private const int MostNodesNamed = 100;
@@ -11,11 +11,13 @@ public sealed class WaveBoard
     private readonly ConcurrentDictionary<WaveSource, IReadOnlyList<RolloutLine>> _lines = new();
     private readonly List<Action> _subscribers = [];
 
-    /// <summary>The lines of all waves; null until every source has reported, because a partial list would look complete.</summary>
+    /// <summary>
+    /// The entries of status.rollouts; null until every controller has reported, because a partial list would look complete.
+    /// </summary>
     public IReadOnlyList<RolloutLine>? Lines =>
         _lines.Count < Enum.GetValues<WaveSource>().Length ? null : [.. _lines.OrderBy(one => one.Key).SelectMany(one => one.Value)];
 
-    /// <summary>Describes one wave.</summary>
+    /// <summary>Builds the entry in status.rollouts for one batched rollout.</summary>
     /// <param name="controlPlane">The object from which the step was decided.</param>
     /// <param name="updated">How many of the <paramref name="total"/> nodes have the change.</param>
     /// <param name="changing">The nodes whose turn it is.</param>
@@ -54,12 +56,12 @@ public sealed class WaveBoard
     public void Subscribe(Action notify) => _subscribers.Add(notify);
 }
 
-/// <summary>The controllers that run waves.</summary>
+/// <summary>The controllers that report batched rollouts.</summary>
 public enum WaveSource
 {
-    /// <summary>The workers' settings, and pools.</summary>
+    /// <summary>The controller that rolls out the settings of workers and node pools.</summary>
     Nodes,
 
-    /// <summary>kube-proxy and DNS.</summary>
+    /// <summary>The controller that rolls out kube-proxy and DNS.</summary>
     AddOns,
 }

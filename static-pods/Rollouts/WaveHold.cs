@@ -3,10 +3,12 @@ using Cpctl.Api.Contract.Status;
 
 namespace Cpctl.StaticPods.Rollouts;
 
-/// <summary>Decides whether the ControlPlane holds back every <see cref="WavePlan"/>. Pure.</summary>
+/// <summary>Decides whether an invalid spec or a pause stops all batched rollouts (<see cref="WavePlan"/>). Pure.</summary>
 public static class WaveHold
 {
-    /// <summary>The hold of a change that comes from the ControlPlane's spec; null if the spec is valid and nothing is paused.</summary>
+    /// <summary>
+    /// The step that stops a rollout of settings from the ControlPlane's spec; null if the spec is valid and nothing is paused.
+    /// </summary>
     public static WaveStep? OfSpec(ControlPlane controlPlane) =>
         Judgement(controlPlane) switch
         {
@@ -15,7 +17,10 @@ public static class WaveHold
             _ => new WaveStep.Wait("the operator has not checked the spec yet"),
         };
 
-    /// <summary>The hold of a change that takes nothing from the spec. Such a change may be what makes a refused spec valid.</summary>
+    /// <summary>
+    /// The step that stops a rollout during a pause; null without one. Changes that take nothing from the spec check only this, because
+    /// they may be what makes a refused spec valid.
+    /// </summary>
     public static WaveStep? OfPause(ControlPlane controlPlane) =>
         PauseAnnotation.IsRolloutPaused(controlPlane) ? new WaveStep.Paused("the rollout is paused") : null;
 

@@ -15,7 +15,7 @@ public sealed record WaveMember(string Name, bool IsControlPlane, string? Given,
     /// <summary>The node is being drained or has been drained.</summary>
     public bool IsCordoned { get; init; }
 
-    /// <summary>The node is applying the change of another wave, and counts as unavailable in this one too.</summary>
+    /// <summary>The node is applying another rollout's change, and counts as unavailable in this rollout too.</summary>
     public bool IsOccupied { get; init; }
 
     /// <summary>Whether the node was assigned these settings and runs them.</summary>

@@ -5,7 +5,7 @@ using Cpctl.Api.Contract.Configuration;
 
 namespace Cpctl.StaticPods.Room;
 
-/// <summary>The three resources by which the kubelet admits cpctl's pods.</summary>
+/// <summary>Quantities of CPU, memory and pods: the three resources by which the kubelet admits cpctl's pods.</summary>
 /// <param name="Cpu">In thousandths of a core.</param>
 /// <param name="Memory">In bytes.</param>
 /// <param name="Pods">A number of pods.</param>

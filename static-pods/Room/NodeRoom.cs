@@ -25,8 +25,8 @@ public sealed record NodeRoom(Amounts Capacity, Amounts Free)
     };
 
     /// <summary>
-    /// Reads the room with the kubelet's identity, which may list this node's pods and no others. A control-plane node also tries its
-    /// operator's identity, so that a revision can correct an API server that refuses kubelets.
+    /// Reads a node's free resources from the API with the kubelet's identity, which may list this node's pods and no others. A
+    /// control-plane node also tries its operator's identity, so that a revision can correct an API server that refuses kubelets.
     /// </summary>
     /// <param name="isIgnored">Selects static pods, by the name in their manifest, that the caller counts itself.</param>
     /// <returns>Null if the node is not registered, and therefore has no pods to lose.</returns>
@@ -58,7 +58,7 @@ public sealed record NodeRoom(Amounts Capacity, Amounts Free)
         throw new IOException(first?.Message ?? $"{paths.KubeletKubeconfig} is missing", first);
     }
 
-    /// <summary>Computes the room from a Node and the list of its pods; null if the kubelet has not reported its resources.</summary>
+    /// <summary>Computes the free resources from a Node and the list of its pods; null if the kubelet has not reported any.</summary>
     internal static NodeRoom? Of(JsonNode node, JsonNode pods, Func<string, bool> isIgnored)
     {
         if (node["status"]?["allocatable"] is not { } allocatable)

@@ -2,7 +2,7 @@ using System.Text.Json.Serialization;
 
 namespace Cpctl.StaticPods.Upgrades;
 
-/// <summary>Something to know before an upgrade.</summary>
+/// <summary>An obstacle, warning or note that the check before an upgrade reports.</summary>
 /// <param name="Level">The effect on the upgrade.</param>
 /// <param name="About">A component, a node or an API.</param>
 /// <param name="Text">The finding and its reason.</param>

@@ -46,7 +46,9 @@ public static class WrittenFields
     /// <summary>The spec after <c>kubectl replace</c>: omitted fields get their defaults.</summary>
     public static ControlPlaneSpec Replaced(ControlPlaneSpec present, JsonObject written) => Complete(Merge(null, written, null), present);
 
-    /// <summary>Fills in the fields whose absence means "as it is" to the operator.</summary>
+    /// <summary>
+    /// Builds a spec from a file's fields. Omitted fields that the operator treats as unchanged keep their present values.
+    /// </summary>
     private static ControlPlaneSpec Complete(JsonObject fields, ControlPlaneSpec present)
     {
         var spec = fields.Deserialize(ApiJson.Default.ControlPlaneSpec)!;

@@ -2,7 +2,7 @@ using Cpctl.Api.Contract.Resources;
 
 namespace Cpctl.StaticPods.Validation;
 
-/// <summary>The kubelet of a node, of workers as well.</summary>
+/// <summary>The version and pool settings of the kubelet on a control-plane node or a worker.</summary>
 /// <param name="Node">The node's name.</param>
 /// <param name="Version">As the kubelet reports it, e.g. v1.20.2.</param>
 public sealed record NodeKubelet(string Node, string Version)

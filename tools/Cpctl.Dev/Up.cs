@@ -11,7 +11,7 @@ internal sealed class Up(Toolchain toolchain, int nodes, int workers, bool withR
 {
     private static readonly TimeSpan NodesReady = TimeSpan.FromMinutes(3);
 
-    /// <summary>The systems of new nodes, in turns: the first for cp1 and w1, the second for cp2 and w2.</summary>
+    /// <summary>The operating systems of new nodes, assigned in turn: the first to cp1 and w1, the second to cp2 and w2.</summary>
     public required IReadOnlyList<NodeSystem> Systems { get; init; }
 
     public async Task<int> RunAsync(CancellationToken cancellationToken)

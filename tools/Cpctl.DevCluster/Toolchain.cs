@@ -25,14 +25,14 @@ public sealed record Toolchain(
     /// <summary>Serializes preparation, because clusters that start at the same time need the same files.</summary>
     private static readonly SemaphoreSlim Preparing = new(1, 1);
 
-    /// <summary>The same machines with the etcd that a cluster is upgraded from.</summary>
+    /// <summary>Returns a copy of this toolchain with the older etcd release from which upgrade tests start.</summary>
     public async Task<Toolchain> WithOlderEtcdAsync(Progress progress, CancellationToken cancellationToken)
     {
         var etcd = await Etcd.OlderAsync(progress, cancellationToken);
         return this with { Etcd = etcd, Images = await new ImageFactory(progress, cancellationToken).ReleaseImagesAsync(Kubernetes, etcd) };
     }
 
-    /// <summary>The same machines with another release of Kubernetes.</summary>
+    /// <summary>Returns a copy of this toolchain with another release of Kubernetes.</summary>
     public async Task<Toolchain> WithKubernetesAsync(
         KubernetesRelease kubernetes,
         Progress progress,
@@ -44,7 +44,7 @@ public sealed record Toolchain(
             Images = await new ImageFactory(progress, cancellationToken).ReleaseImagesAsync(kubernetes, Etcd),
         };
 
-    /// <summary>The same releases on machines with another system.</summary>
+    /// <summary>Returns a copy of this toolchain whose nodes run another operating system.</summary>
     public async Task<Toolchain> OnAsync(NodeSystem system, Progress progress, CancellationToken cancellationToken) =>
         this with
         {

@@ -14,7 +14,7 @@ public sealed record TemporaryEtcdPod
     /// <summary>The program and its flags.</summary>
     public required IReadOnlyList<string> Command { get; init; }
 
-    /// <summary>An absolute path, the same on the node and in the container.</summary>
+    /// <summary>The absolute path of etcd's data directory, the same on the node and in the container.</summary>
     public required string DataDirectory { get; init; }
 
     /// <summary>

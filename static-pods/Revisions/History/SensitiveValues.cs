@@ -55,7 +55,7 @@ internal static partial class SensitiveValues
     )]
     private static partial Regex Harmless();
 
-    /// <summary>An environment variable of a pod: its name and its value are on two lines.</summary>
+    /// <summary>Matches an environment variable in a pod's manifest, whose name and value are on two lines.</summary>
     [GeneratedRegex(
         @"^(?<lead>[ ]*- name: )(?<name>[A-Za-z0-9_]+)(?<sign>\n[ ]+value: )(?<value>\S.*)$",
         RegexOptions.Multiline | RegexOptions.ExplicitCapture,

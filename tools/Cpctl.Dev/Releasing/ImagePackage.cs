@@ -1,6 +1,6 @@
 namespace Cpctl.Dev.Releasing;
 
-/// <summary>A Debian package in the image.</summary>
+/// <summary>A Debian package in cpctl's container image.</summary>
 /// <param name="Name">The name of the binary package.</param>
 /// <param name="Version">The Debian version.</param>
 /// <param name="Architecture">The Debian architecture, or "all".</param>

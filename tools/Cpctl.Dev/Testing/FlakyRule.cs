@@ -54,7 +54,7 @@ internal static class FlakyRule
 
     private static string TextOf(ReportedTest test) => $"failed {test.Name}\n{Cut(test.Reason)}";
 
-    /// <summary>The first lines, indented.</summary>
+    /// <summary>Shortens a test's failure message to its first lines, and indents them.</summary>
     private static string Cut(string reason) =>
         string.Join('\n', reason.Split('\n').Take(LinesOfReason).Select(line => "  " + line.TrimEnd('\r')));
 }

@@ -13,7 +13,7 @@ internal sealed record ReleasePair(string Name, string Kubernetes, string Etcd, 
     /// <summary>The Kubernetes that upgrade tests begin with; null for the packaged minor version before.</summary>
     public string? OlderKubernetes { get; init; }
 
-    /// <summary>Every pair below a folder, by name.</summary>
+    /// <summary>Finds the pairs of Kubernetes and etcd binaries in the subfolders of a folder, ordered by name.</summary>
     /// <exception cref="InvalidOperationException">The folder has no pairs, or a pair lacks a binary.</exception>
     public static IReadOnlyList<ReleasePair> Find(string folder)
     {

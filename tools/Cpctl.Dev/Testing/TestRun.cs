@@ -14,7 +14,9 @@ internal sealed class TestRun(bool quick, bool full, bool soak, Progress progres
 {
     public const string EndToEnd = "Cpctl.EndToEnd.Tests";
 
-    /// <summary>The etcd tests wait for real members with tight timeouts, so they must not run beside the CPU-bound programs.</summary>
+    /// <summary>
+    /// The test program that waits for real etcd members with tight timeouts, and so must not run beside the CPU-bound ones.
+    /// </summary>
     private const string Waiting = "Cpctl.Etcd.Tests";
 
     /// <summary>The number of CPU-bound programs that run in parallel: one for each core of the reference machine.</summary>

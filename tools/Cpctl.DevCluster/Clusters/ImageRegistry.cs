@@ -92,7 +92,7 @@ public sealed class ImageRegistry(ClusterSettings settings)
             ["ca"] = await ShellAsync($"cat {Folder}/tls.crt", cancellationToken),
         };
 
-    /// <summary>Gives a node the credentials.</summary>
+    /// <summary>Writes the registry's credentials to a file on a node.</summary>
     internal static Task IntroduceAsync(Node node, CancellationToken cancellationToken) =>
         node.WriteFileAsync(CredentialsPath, Credentials(Password), cancellationToken);
 

@@ -57,7 +57,7 @@ internal static class ContainerEngine
             cancellationToken
         );
 
-    /// <summary>Null when there is no such container.</summary>
+    /// <summary>Inspects a container; null when it does not exist.</summary>
     public static Task<ContainerInspectResponse?> FindAsync(string container, CancellationToken cancellationToken) =>
         OrNullAsync(() => Client.Containers.InspectContainerAsync(container, cancellationToken));
 

@@ -27,7 +27,9 @@ public sealed class Installer(Cluster cluster, Toolchain toolchain, Progress pro
         await RunBootstrapAsync(first, cancellationToken);
     }
 
-    /// <summary>The first half of <see cref="BootstrapAsync"/>, which a benchmark does not count.</summary>
+    /// <summary>
+    /// Writes the configuration file on the first node. It is the part of <see cref="BootstrapAsync"/> that benchmarks do not time.
+    /// </summary>
     internal async Task ConfigureAsync(Node first, Action<JsonObject>? change, CancellationToken cancellationToken)
     {
         // A resumed installation keeps its original configuration file.

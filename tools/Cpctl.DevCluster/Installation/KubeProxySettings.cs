@@ -3,7 +3,7 @@ using Cpctl.DevCluster.Releases;
 
 namespace Cpctl.DevCluster.Installation;
 
-/// <summary>kube-proxy on nodes that are containers: off when the release came without it.</summary>
+/// <summary>Builds spec.kubeProxy for nodes that are containers. It is off when the Kubernetes binaries lack kube-proxy.</summary>
 public static class KubeProxySettings
 {
     public static JsonObject For(KubernetesRelease release) =>

@@ -13,7 +13,10 @@ public sealed class ClusterLoad : IAsyncDisposable
     /// <summary>How often the clients reload the cluster's CA bundle. A pod's copy is refreshed every minute.</summary>
     private static readonly TimeSpan TrustReloadInterval = TimeSpan.FromSeconds(30);
 
-    /// <summary>A watch that began to connect while its node dropped packets may wait 64 s for the kernel's next attempt.</summary>
+    /// <summary>
+    /// How long the verification waits for watch events. A watch that began to connect while its node dropped packets may wait 64 s for the
+    /// kernel's next attempt.
+    /// </summary>
     private static readonly TimeSpan EventsArriveWithin = TimeSpan.FromSeconds(75);
 
     private readonly CancellationTokenSource _stopRequests = new();

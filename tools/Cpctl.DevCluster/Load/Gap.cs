@@ -1,12 +1,12 @@
 namespace Cpctl.DevCluster.Load;
 
-/// <summary>A stretch of time in which nothing was acknowledged.</summary>
+/// <summary>An interval in which none of a client's requests succeeded.</summary>
 /// <param name="At">When the gap began, relative to the start of the load.</param>
 public sealed record Gap(TimeSpan At, TimeSpan Length)
 {
     /// <summary>
-    /// The longest stretch without one of <paramref name="acknowledged"/>; the edges count, so that a client that got nothing at all has
-    /// one gap.
+    /// Finds the longest interval between the times in <paramref name="acknowledged"/>. The start and the end count too, so a client
+    /// without any success has one gap.
     /// </summary>
     public static Gap Longest(IEnumerable<TimeSpan> acknowledged, TimeSpan from, TimeSpan to)
     {

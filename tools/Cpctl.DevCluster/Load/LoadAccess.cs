@@ -31,7 +31,7 @@ public sealed record LoadAccess(LoadUser User, EtcdCredentials Etcd) : IDisposab
 
     public void Dispose() => Etcd.Dispose();
 
-    /// <summary>A new token for the user.</summary>
+    /// <summary>Requests a new token for the load's service account.</summary>
     public static async Task<string> TokenAsync(Node node, CancellationToken cancellationToken)
     {
         var answer = (

@@ -11,7 +11,7 @@ internal static class LoadNamespace
     public const string CustomResourcePath = $"/apis/{OwnApi.Requested}/controlplanes/cluster";
     public const string ServiceEndpointsPath = "/api/v1/namespaces/default/endpoints/kubernetes";
 
-    /// <summary>Asks for a token of the user, through kubectl create --raw.</summary>
+    /// <summary>The API path that issues a token for the load's service account, for kubectl create --raw.</summary>
     public const string TokenPath = $"/api/v1/namespaces/{Name}/serviceaccounts/load/token";
 
     public const string TokenRequest =

@@ -4,7 +4,7 @@ using Cpctl.Etcd.Client;
 
 namespace Cpctl.DevCluster.Load;
 
-/// <summary>Compares what was acknowledged with what is there.</summary>
+/// <summary>Verifies that the writes which the cluster acknowledged to the load's clients are still stored.</summary>
 internal static class LoadVerification
 {
     private const int Shown = 5;

@@ -22,6 +22,6 @@ public sealed class RouteLog(string name)
             return [.. _attempts];
     }
 
-    /// <summary>What happened between two moments, both counted since the load began.</summary>
+    /// <summary>Summarizes the route's requests between two times, both counted from the start of the load.</summary>
     public RouteSummary Between(TimeSpan from, TimeSpan to) => RouteSummary.Of(Name, Attempts(), from, to);
 }

@@ -23,7 +23,7 @@ public sealed class WriteLedger
             _acknowledged[key] = at;
     }
 
-    /// <summary>What was acknowledged and is not among <paramref name="present"/>, ordered.</summary>
+    /// <summary>Returns the sorted keys of acknowledged writes that are not among <paramref name="present"/>.</summary>
     public IReadOnlyList<string> LostFrom(IReadOnlySet<string> present)
     {
         lock (_gate)

@@ -13,7 +13,7 @@ internal sealed class ContentSeed(string folder)
 {
     private const int Kept = 6;
 
-    /// <summary>Serializes creation, because clusters that start at the same time need the same seed.</summary>
+    /// <summary>Serializes the creation of the prepared containerd folder, which clusters that start at the same time share.</summary>
     private static readonly SemaphoreSlim Making = new(1, 1);
 
     private static string Root => Path.Combine(DevPaths.State, "seeds");

@@ -61,7 +61,7 @@ public sealed class Node(string name, string container, string address, NodeDisk
     /// <summary>Shuts the node down as an administrator would: systemd stops what runs, and after 30 seconds the power goes.</summary>
     public Task StopAsync(CancellationToken cancellationToken = default) => ContainerEngine.StopAsync(Container, cancellationToken);
 
-    /// <summary>Cuts the power.</summary>
+    /// <summary>Kills the node's container at once, like a power cut.</summary>
     public Task KillAsync(CancellationToken cancellationToken = default) => ContainerEngine.KillAsync(Container, cancellationToken);
 
     public Task StartAsync(CancellationToken cancellationToken = default) => ContainerEngine.StartAsync(Container, cancellationToken);

@@ -2,7 +2,7 @@ using Cpctl.DevCluster.Images;
 
 namespace Cpctl.DevCluster.Nodes;
 
-/// <summary>Puts the product onto nodes.</summary>
+/// <summary>Installs cpctl's package and container images on development nodes.</summary>
 internal static class NodeProvisioning
 {
     /// <summary>

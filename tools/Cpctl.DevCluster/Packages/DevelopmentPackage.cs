@@ -8,7 +8,7 @@ internal static class DevelopmentPackage
 {
     private static readonly SourceCommit Source = new("none", DateTimeOffset.UnixEpoch.AddYears(50), "cpctl <development@cpctl.invalid>");
 
-    /// <summary>Each build leaves a package of about 50 MB.</summary>
+    /// <summary>How long cached packages are kept. Each build leaves one of about 50 MB.</summary>
     private static readonly TimeSpan KeptFor = TimeSpan.FromDays(7);
 
     /// <returns>The package in the cache.</returns>

@@ -21,6 +21,8 @@ internal sealed record PackageContent(
     /// <summary>Licences of what is compiled into the program.</summary>
     public string Notices { get; init; } = "";
 
-    /// <summary>False for a .deb that stays on this machine: xz takes half a minute here, and seconds on every node.</summary>
+    /// <summary>
+    /// Whether the .deb is compressed. One that stays on this machine is not: xz takes half a minute here, and seconds on every node.
+    /// </summary>
     public bool IsCompressed { get; init; } = true;
 }

@@ -4,7 +4,9 @@ using Cpctl.DevCluster.Load;
 
 namespace Cpctl.Dev.Benchmarks.Backups;
 
-/// <summary>The results of commands that ran in alternation on a filled cluster, and the writes of a client that ran throughout.</summary>
+/// <summary>
+/// The results of backup commands that ran in alternation on a large etcd, and the writes of a client that ran throughout.
+/// </summary>
 /// <param name="AtRest">The client's write latency before the first command.</param>
 internal sealed record BackupTurns(long SnapshotBytes, IReadOnlyList<BackupTurn> Turns, IReadOnlyList<Attempt> Writes, WriteLatency? AtRest)
 {

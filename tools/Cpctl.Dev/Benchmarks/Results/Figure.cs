@@ -2,7 +2,7 @@ using Cpctl.Dev.Benchmarks.Measuring;
 
 namespace Cpctl.Dev.Benchmarks.Results;
 
-/// <summary>The results of all rounds of one row.</summary>
+/// <summary>One benchmark measurement (a row of the results table) with its values from all rounds.</summary>
 /// <param name="Rounds">One sample per round; empty if the row was not measured.</param>
 /// <param name="WhyNotMeasured">The reason why the row was not measured; null if it was.</param>
 internal sealed record Figure(string Group, Row Row, IReadOnlyList<Sample> Rounds, string? WhyNotMeasured = null)

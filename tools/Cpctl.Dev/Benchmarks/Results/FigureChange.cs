@@ -3,12 +3,12 @@ namespace Cpctl.Dev.Benchmarks.Results;
 /// <summary>One row's figures in an earlier run and in the current one.</summary>
 internal sealed record FigureChange(Figure Before, Figure Now)
 {
-    /// <summary>Runs of the same program differ by about this much.</summary>
+    /// <summary>The relative difference between two benchmark runs that counts as noise.</summary>
     public const double Noise = 0.1;
 
     public bool IsWorse => Now.Ours > Before.Ours;
 
-    /// <summary>Rows that both runs have measured.</summary>
+    /// <summary>Pairs the figures of an earlier benchmark run with the same figures of the current one.</summary>
     public static IReadOnlyList<FigureChange> Pairs(IReadOnlyList<Figure> before, IReadOnlyList<Figure> now) =>
         [
             .. from later in now

@@ -2,7 +2,7 @@ using Cpctl.Dev.Benchmarks.Timelines;
 
 namespace Cpctl.Dev.Benchmarks.Results;
 
-/// <summary>What one group has measured, round by round.</summary>
+/// <summary>Collects the values that one group of benchmarks measures, round by round.</summary>
 internal sealed class Measurements
 {
     private readonly List<(Row Row, Sample Sample)> _samples = [];

@@ -2,7 +2,7 @@ using Cpctl.Dev.Benchmarks.Timelines;
 
 namespace Cpctl.Dev.Benchmarks.Results;
 
-/// <summary>The timelines of a row's rounds.</summary>
+/// <summary>The timelines that were recorded in the rounds of one benchmark, for cpctl and for kubeadm.</summary>
 /// <param name="Id">The prefix of the pictures' file names.</param>
 /// <param name="Kubeadm">kubeadm's timelines; empty if kubeadm has no equivalent operation.</param>
 internal sealed record RecordedWork(string Id, string Work, IReadOnlyList<Timeline> Cpctl, IReadOnlyList<Timeline> Kubeadm)

@@ -1,6 +1,6 @@
 namespace Cpctl.Dev.Benchmarks.Results;
 
-/// <summary>One thing that is measured. Less is better in every row.</summary>
+/// <summary>A row of the benchmark's results table: one measured quantity and its goal. Less is always better.</summary>
 /// <param name="Id">Identifies the row across runs. It includes every parameter that makes figures incomparable, such as a size.</param>
 /// <param name="Work">The label on the results page.</param>
 /// <param name="Goal">Null for a row that only explains another.</param>

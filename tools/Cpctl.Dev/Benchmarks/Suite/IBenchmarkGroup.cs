@@ -2,7 +2,7 @@ using Cpctl.Dev.Benchmarks.Results;
 
 namespace Cpctl.Dev.Benchmarks.Suite;
 
-/// <summary>Rows that are measured together, and fail together.</summary>
+/// <summary>A group of benchmarks that are measured together, and fail together.</summary>
 internal interface IBenchmarkGroup
 {
     /// <summary>The group's name, as --only accepts it.</summary>
