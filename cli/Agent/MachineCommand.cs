@@ -44,12 +44,14 @@ internal static class MachineCommand
     private static async Task<int> RepairAsync(CliServices services, CancellationToken cancellationToken)
     {
         if (!services.Host.IsRoot)
+        {
             throw new CpctlException(
                 ExitCode.Refused,
                 "the node can't be repaired",
                 "its files belong to root",
                 "Run the command as root."
             );
+        }
 
         var problems = await new HostRepair(services, services.Console.Error.WriteLine).RunAsync(cancellationToken);
         foreach (var problem in problems)

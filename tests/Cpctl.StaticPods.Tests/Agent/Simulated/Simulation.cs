@@ -343,11 +343,8 @@ internal sealed class Simulation : IDisposable
         if (LastView is null)
         {
             node.Save(Paths);
-            foreach (
-                var file in NodePlaceholders
-                    .Fill(First, node, 6444)
-                    .Where(file => file is { IsManifest: false, Component: ComponentNames.ApiServer })
-            )
+            var files = NodePlaceholders.Fill(First, node, 6444);
+            foreach (var file in files.Where(file => file is { IsManifest: false, Component: ComponentNames.ApiServer }))
                 Write(Paths.At(file.Path), file.Text);
             SignerSet.Create(PkiSettings.From(TestSpecs.Spec(), node.Endpoint), _time).Save(Paths);
             SealingKey.LoadOrCreate(Paths).Dispose();
