@@ -78,7 +78,8 @@ public sealed class ContainerdContent(string socket, TimeProvider time) : IImage
         }
         catch (RpcException e)
         {
-            throw new CriException($"container runtime at {socket}: {what}: {e.Status.Detail}", e.StatusCode == StatusCode.Unavailable, e);
+            var reason = CriException.Reason(e);
+            throw new CriException($"container runtime at {socket}: {what}: {reason}", e.StatusCode == StatusCode.Unavailable, e);
         }
     }
 }

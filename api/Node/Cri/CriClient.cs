@@ -194,7 +194,7 @@ public sealed class CriClient : ICri, IDisposable
         catch (RpcException e)
         {
             // A timeout does not count as unreachable: a slow runtime is still running, and so are its pods.
-            var said = e.StatusCode == StatusCode.DeadlineExceeded ? "it took too long" : e.Status.Detail;
+            var said = e.StatusCode == StatusCode.DeadlineExceeded ? "it took too long" : CriException.Reason(e);
             throw new CriException($"container runtime at {_socket}: {what}: {said}", e.StatusCode == StatusCode.Unavailable, e);
         }
     }

@@ -1,3 +1,6 @@
+using System.Net.Sockets;
+using Grpc.Core;
+
 namespace Cpctl.Api.Node.Cri;
 
 /// <summary>The container runtime could not be reached, or returned an error.</summary>
@@ -6,4 +9,14 @@ namespace Cpctl.Api.Node.Cri;
 public sealed class CriException(string message, bool isUnreachable, Exception? inner = null) : Exception(message, inner)
 {
     public bool IsUnreachable { get; } = isUnreachable;
+
+    /// <summary>Explains a failed call. For a failed connection, gRPC's text names a placeholder address instead of the socket.</summary>
+    internal static string Reason(RpcException error) =>
+        error.Status.DebugException?.GetBaseException() switch
+        {
+            SocketException { SocketErrorCode: SocketError.AddressNotAvailable } => "it is not running: its socket does not exist",
+            SocketException { SocketErrorCode: SocketError.ConnectionRefused } => "it is not running: its socket refuses connections",
+            SocketException other => $"the connection to its socket failed: {other.Message}",
+            _ => error.Status.Detail,
+        };
 }

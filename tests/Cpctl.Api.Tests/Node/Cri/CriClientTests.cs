@@ -234,6 +234,7 @@ public sealed class CriClientTests : IAsyncLifetime
 
         Assert.True(error.IsUnreachable);
         Assert.Contains("nothing.sock", error.Message);
+        Assert.EndsWith("its socket does not exist", error.Message, StringComparison.Ordinal);
     }
 
     [Fact]
