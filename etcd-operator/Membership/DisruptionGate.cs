@@ -60,14 +60,26 @@ public static class DisruptionGate
     /// <summary>
     /// Whether the running operation's permission to disrupt its node must be left to expire, because more urgent work waits. Agents ask
     /// again before they stop etcd, but a reboot and a machine trial can't be paused, so those give way only to work on a member that is
-    /// down.
+    /// down, unless the gate has refused to let them begin.
     /// </summary>
     public static bool MustGiveWay(GateState state, Claim holder)
     {
         var urgency = UrgencyOf(state, holder);
-        var canPause = holder.Operation is Disruptions.Rollout or Disruptions.Restart;
-        return Ahead(state, holder, urgency == Urgency.Routine && !canPause ? Urgency.Recovery : urgency) is not null;
+        var isRefused = state.Record.Waiting.Any(ticket => holder.Continues(ticket.Claim));
+        var canPause = isRefused || holder.Operation is Disruptions.Rollout or Disruptions.Restart;
+        return BlocksOwnRevision(state, holder)
+            || Ahead(state, holder, urgency == Urgency.Routine && !canPause ? Urgency.Recovery : urgency) is not null;
     }
+
+    /// <summary>
+    /// Whether a revision waits for the node of a requested restart. A restart proceeds only on a healthy node, and the revision may be
+    /// what repairs the node. While the restart proceeds, the agent renews the grant itself.
+    /// </summary>
+    private static bool BlocksOwnRevision(GateState state, Claim holder) =>
+        holder.Operation == Disruptions.Restart
+        && state.Record.Waiting.Any(ticket =>
+            ticket is { IsQueued: true, Claim.Operation: Disruptions.Rollout } && ticket.Claim.Node == holder.Node
+        );
 
     /// <summary>
     /// Whether the operation needs the gate's permission. Removing a member that is down does not: that can only lower the quorum, and

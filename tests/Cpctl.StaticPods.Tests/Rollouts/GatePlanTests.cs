@@ -143,6 +143,44 @@ public sealed class GatePlanTests
         Assert.Equal(renews, turn.Record.Holder!.Renewals == 1);
     }
 
+    [Fact]
+    public void Next_RestartWaitsOnABrokenNode_GivesWayToItsRevision_AndContinuesAfterIt()
+    {
+        var broken = Asks(2, Restart, "r") with { RequestIsAllowed = true, Ready = false };
+        RolloutNode[] nodes = [Node(1, 1), broken, Node(3, 1)];
+        var held = Held(broken.Request!);
+        var queued = Next(2, held, nodes).Record;
+
+        Assert.Equal(held, NextFrom(2, queued with { Holder = held }, nodes).Record.Holder);
+
+        var expired = NextFrom(2, queued with { Holder = null }, nodes);
+        Assert.Equal("cp2", Assert.IsType<RolloutStep.SetTarget>(expired.Step).Node);
+
+        nodes[1] = Node(2, 2) with { Request = broken.Request, RequestIsAllowed = true };
+        Assert.Equal(broken.Request, NextFrom(2, expired.Record, nodes).Record.Holder?.Claim);
+    }
+
+    [Theory]
+    [InlineData(Reboot)]
+    [InlineData(MachineTrial)]
+    public void Next_HolderCannotBeginUntilAMemberIsRepaired_GivesWayToTheRepair(string operation)
+    {
+        RolloutNode[] nodes = [Asks(1, operation, "r") with { RequestIsAllowed = true }, Node(2, 1), Node(3, 1)];
+        var (held, repair) = (Held(nodes[0].Request!), new Claim("cp3", Repair, "3"));
+        var gate = FreeGate(true, true, true) with
+        {
+            Record = new() { Holder = held },
+            Facts = GateFacts.None with { Published = new() { Comparison = new() { Differing = ["cp3"] } } },
+        };
+        gate = gate with { Record = DisruptionGate.Ask(gate, held.Claim).Record };
+        var queued = DisruptionGate.Ask(gate, repair).Record;
+
+        Assert.Equal(held, NextFrom(1, queued, nodes).Record.Holder);
+
+        var expired = NextFrom(1, queued with { Holder = null }, nodes).Record;
+        Assert.True(DisruptionGate.Decide(gate with { Record = expired }, repair).IsAllowed);
+    }
+
     private static Ticket Held(Claim claim) => Ticket.Of(claim, default) with { Age = Ticket.RenewalInterval };
 
     private static RolloutNode Asks(int number, string operation, string id, bool stopsEtcd = true) =>
