@@ -1,6 +1,7 @@
 using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Text;
 using Cpctl.Etcd.Membership;
+using Cpctl.Etcd.Observation;
 
 namespace Cpctl.Recovery.Repair;
 
@@ -21,6 +22,26 @@ internal sealed class GrantedWork(IGateStore store, IReadOnlyCollection<string> 
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(12);
 
     private readonly GateClient _gate = new(store, time);
+
+    /// <summary>
+    /// Runs a step only if the leader and the members are still those that it was planned for. The operation that held the grant before
+    /// may have changed both.
+    /// </summary>
+    /// <returns>False if the step must be planned again.</returns>
+    public async Task<bool> TryRunAsync(Claim claim, ClusterView planned, Func<Task> step, CancellationToken cancellationToken)
+    {
+        var isCurrent = false;
+        await RunAsync(claim, RunIfCurrentAsync, cancellationToken);
+        return isCurrent;
+
+        async Task RunIfCurrentAsync()
+        {
+            var view = await store.ObserveAsync(endpoints, cancellationToken);
+            isCurrent = view.Leader?.Id == planned.Leader?.Id && planned.Members.All(member => view.Find(member.Id) is not null);
+            if (isCurrent)
+                await step();
+        }
+    }
 
     /// <exception cref="CpctlException">Refused (3): etcd can't spare the member, or another operation keeps the grant.</exception>
     public async Task RunAsync(Claim claim, Func<Task> work, CancellationToken cancellationToken)

@@ -37,12 +37,13 @@ public sealed class MemberMaintenance(NodeServices services, Func<string, Task> 
             var step = Defragmentation.Next(view, [.. view.Voters.Where(member => left.Contains(member.Id))], Holes);
             if (step is null)
                 break;
-            await new GrantedWork(new EtcdGateStore(etcd.Pool), view.ClientUrls, services.Time, tell).RunAsync(
+            var hasRun = await new GrantedWork(new EtcdGateStore(etcd.Pool), view.ClientUrls, services.Time, tell).TryRunAsync(
                 Defragmentation.ClaimOf(step, view, claimant)!,
+                view,
                 () => DoAsync(etcd, view, step, cancellationToken),
                 cancellationToken
             );
-            if (step is MaintenanceStep.Defragment done)
+            if (hasRun && step is MaintenanceStep.Defragment done)
                 left.Remove(done.MemberId);
         }
     }

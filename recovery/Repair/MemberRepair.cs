@@ -73,7 +73,7 @@ public sealed class MemberRepair(NodeServices services, Func<string, Task> tell)
         var observer = new ClusterObserver(etcd.Pool);
         List<MemberInfo> removed = [];
         var view = first;
-        var since = services.Time.GetTimestamp();
+        long? failingSince = null;
         while (true)
         {
             try
@@ -85,18 +85,17 @@ public sealed class MemberRepair(NodeServices services, Func<string, Task> tell)
                     return removed;
                 }
 
-                journal.Append(Phase, step.Text, JournalState.Started);
-                await DoAsync(etcd, view, step, cancellationToken);
-                journal.Append(Phase, step.Text, JournalState.Done);
-                await tell($"done: {step.Text}");
-                if (step is RepairStep.Remove remove)
-                    removed.Add(view.Find(remove.MemberId)!.Info);
-                since = services.Time.GetTimestamp();
+                await WithGrantAsync(etcd, view, step, () => ExecuteAsync(step), cancellationToken);
+                failingSince = null;
             }
             catch (Exception e)
-                when (e is EtcdException or CpctlException && IsTransient(removed, e) && services.Time.GetElapsedTime(since) < Settling)
+                when (e is EtcdException or CpctlException
+                    && IsTransient(removed, e)
+                    && (failingSince is not { } since || services.Time.GetElapsedTime(since) < Settling)
+                )
             {
                 // Retry: an election is under way, or the removal of the member has not settled yet.
+                failingSince ??= services.Time.GetTimestamp();
             }
             catch (EtcdException e)
             {
@@ -108,24 +107,37 @@ public sealed class MemberRepair(NodeServices services, Func<string, Task> tell)
             // Query all members of the first view, because this node's own member may be the removed one.
             view = await observer.ObserveAsync(first.ClientUrls, cancellationToken);
         }
+
+        async Task ExecuteAsync(RepairStep step)
+        {
+            journal.Append(Phase, step.Text, JournalState.Started);
+            await repair.DoAsync(view, step, cancellationToken);
+            journal.Append(Phase, step.Text, JournalState.Done);
+            await tell($"done: {step.Text}");
+            if (step is RepairStep.Remove remove)
+                removed.Add(view.Find(remove.MemberId)!.Info);
+        }
     }
 
     /// <summary>
     /// Executes one repair step. The removal of an etcd member runs under the cluster-wide disruption lock, which is read from the members
-    /// that stay.
+    /// that stay. A removal that has become outdated during the wait is skipped.
     /// </summary>
-    private Task DoAsync(NodeEtcdAccess etcd, ClusterView view, RepairStep step, CancellationToken cancellationToken)
-    {
-        Task ExecuteAsync() => new ContentRepair(etcd.Pool).DoAsync(view, step, cancellationToken);
-        return step is RepairStep.Remove remove && view.Find(remove.MemberId) is { } wrong
+    private Task WithGrantAsync(
+        NodeEtcdAccess etcd,
+        ClusterView view,
+        RepairStep step,
+        Func<Task> execute,
+        CancellationToken cancellationToken
+    ) =>
+        step is RepairStep.Remove remove && view.Find(remove.MemberId) is { } wrong
             ? new GrantedWork(
                 new EtcdGateStore(etcd.Pool),
                 [.. view.ClientUrls.Except(wrong.Info.ClientUrls)],
                 services.Time,
                 tell
-            ).RunAsync(Claim.Of(wrong, Disruptions.Repair), ExecuteAsync, cancellationToken)
-            : ExecuteAsync();
-    }
+            ).TryRunAsync(Claim.Of(wrong, Disruptions.Repair), view, execute, cancellationToken)
+            : execute();
 
     /// <summary>
     /// Whether the error may be transient. A refusal is final before any removal; after one it may be a side effect of it.
