@@ -152,8 +152,12 @@ internal sealed class MachineKeeper(
         if (spec.PoolMachine is { } given && (given.SealedTo is null || given.SealedTo == key.PublicKey.Urn))
         {
             var isKnown = given.Id == request.Configuration.Id;
+
+            // The service never reports an unreadable configuration as done, and its approval stays in the spec.
+            var isStillUnreadable = given.Id == _unreadable && MachineConfiguration.Open(given, key, identity) is null;
             if (
                 given.Id != done?.Id
+                && !isStillUnreadable
                 && MachineApproval.MayConfigure(spec, node)
                 && await ApprovalAsync(Disruptions.MachineTrial, given.Id, isKnown ? request.ConfigurationApprovedAt : null) is { } at
             )

@@ -173,6 +173,23 @@ public sealed class MachineKeeperTests : IDisposable
         Assert.Equal((Applied, "own"), (await RunAsync(turns: 5), _machine.Read("/etc/motd")));
     }
 
+    [Fact]
+    public async Task Configuration_ThatCannotBeRead_DoesNotTakeTheGrantAgain_UntilItCan()
+    {
+        Give(MachineSpecs.ConfigurationOf(Plain));
+        var readable = Spec.PoolMachine!;
+        (Spec.Role, Spec.AllowedRestart) = (NodeRoles.ControlPlane, readable.Id);
+        Spec.PoolMachine = readable with { Configuration = "{ torn" };
+        Assert.Equal(Failed, await RunAsync(turns: 1));
+
+        // The operator releases the grant of a trial that has failed.
+        _etcd.Record = new();
+        Assert.Equal((Failed, true), (await RunAsync(turns: 3), _etcd.Record.IsEmpty));
+
+        Spec.PoolMachine = readable;
+        Assert.Equal((Applied, "pool"), (await RunAsync(), _machine.Read("/etc/motd")));
+    }
+
     private async Task ApproveRebootWithoutServiceAsync()
     {
         _serviceRuns = false;
