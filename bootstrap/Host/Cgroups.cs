@@ -1,6 +1,8 @@
 namespace Cpctl.Bootstrap.Host;
 
-/// <summary>Which cgroup controllers the machine offers, version 1 (one mount each) or 2 (one file lists them).</summary>
+/// <summary>
+/// Reads which cgroup controllers the machine offers. Cgroup v1 has one mount for each controller; v2 lists them in one file.
+/// </summary>
 internal static class Cgroups
 {
     public static IReadOnlySet<string> Read(string mountPoint, string mounts)

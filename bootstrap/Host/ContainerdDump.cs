@@ -4,8 +4,8 @@ using Cpctl.Api.Node.Cri;
 namespace Cpctl.Bootstrap.Host;
 
 /// <summary>
-/// The output of `containerd config dump`: every setting, with defaults and imports, in the newest format. The CRI status of containerd 2
-/// leaves out the settings for images, so only this names them.
+/// Reads settings from the output of `containerd config dump`, which includes defaults and imports and is in the newest format. The dump is
+/// needed because containerd 2 leaves its image settings out of the CRI status.
 /// </summary>
 internal sealed class ContainerdDump(string text)
 {

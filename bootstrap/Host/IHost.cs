@@ -67,7 +67,7 @@ public interface IHost
     /// <summary>All that a program writes to stdout when run with these arguments; null when it could not be run or failed.</summary>
     Task<string?> OutputAsync(string program, IReadOnlyList<string> arguments, CancellationToken cancellationToken);
 
-    /// <summary>Why a program fails when run with these arguments; null when it succeeds.</summary>
+    /// <summary>Runs a program and returns the reason why it failed; null when it succeeds.</summary>
     Task<string?> ErrorAsync(string program, IReadOnlyList<string> arguments, CancellationToken cancellationToken);
 }
 

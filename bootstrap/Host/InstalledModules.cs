@@ -2,12 +2,14 @@ using Cpctl.Api.Node;
 
 namespace Cpctl.Bootstrap.Host;
 
-/// <summary>The modules that the running kernel has or can load. Cloud images leave some out, RHEL 10's most of iptables.</summary>
+/// <summary>
+/// Finds the modules that the running kernel has or can load. Cloud images omit some: RHEL 10's image lacks most iptables modules.
+/// </summary>
 internal sealed class InstalledModules(NodePaths paths)
 {
     private string? Release => MachineFile.TryRead(paths.At("proc/sys/kernel/osrelease"));
 
-    /// <summary>How to install further modules on this machine's distribution.</summary>
+    /// <summary>The advice to the user on how to install missing kernel modules on this machine's distribution.</summary>
     public string Remedy =>
         Family switch
         {

@@ -7,8 +7,8 @@ public sealed record BootstrapArguments(string? Config, string? NodeName, string
     public string? Image { get; init; }
 
     /// <summary>
-    /// Whether only the preflight checks run. A missing cpctl image is then reported with the other findings, and the files given to an
-    /// unfinished installation need not be given again.
+    /// Whether only the preflight checks run, without an installation. A missing cpctl image is then a finding and not an immediate error.
+    /// The user also need not repeat the file arguments of an unfinished installation.
     /// </summary>
     public bool ChecksOnly { get; init; }
 

@@ -42,7 +42,8 @@ public sealed record BootstrapRecord(
     public FileObjects Objects { get; init; } = FileObjects.None;
 
     /// <summary>
-    /// The user gave credentials for registries. They are not part of the record, so that a wrong password can be corrected.
+    /// Whether the user gave credentials for image registries. The credentials are not saved with these settings, so that a rerun can
+    /// correct a wrong password.
     /// </summary>
     public bool HasRegistryCredentials { get; init; }
 
@@ -96,7 +97,9 @@ public sealed record BootstrapRecord(
         AtomicFile.Write(PathOf(paths), json.ToJsonString(), FileModes.Secret);
     }
 
-    /// <summary>Moves the file with the installation's settings into the node's archive, once the cluster stores all of them.</summary>
+    /// <summary>
+    /// Moves the file with the installation's settings to the node's archive directory. Called once the settings are stored in the API.
+    /// </summary>
     public static void Retire(NodePaths paths, TimeProvider time) => new Archive(paths, time).Move(PathOf(paths));
 
     /// <summary>Returns the record without the provided CAs, registry credentials, manifests and objects.</summary>

@@ -11,7 +11,9 @@ using Cpctl.Pki.Signers;
 
 namespace Cpctl.Bootstrap.Install;
 
-/// <summary>Combines the user's arguments, the machine's defaults and an earlier run's record into one installation request.</summary>
+/// <summary>
+/// Combines the user's arguments, the machine's defaults and the saved settings of an interrupted run into one installation request.
+/// </summary>
 public sealed class BootstrapRequest(IHost host, ICri cri, NodePaths paths, TimeProvider time)
 {
     /// <param name="Record">The settings to install with.</param>

@@ -14,8 +14,8 @@ using Cpctl.StaticPods.RevisionStorage;
 namespace Cpctl.Bootstrap.Install;
 
 /// <summary>
-/// Creates the initial API objects of a new cluster. Objects that a user or the operator may have changed (the ControlPlane, a node's
-/// target revision) are never overwritten; CRDs and roles are.
+/// Creates the initial API objects of a new cluster. A rerun overwrites CRDs and roles. It never overwrites what a user or the operator may
+/// have changed: the ControlPlane and a node's target revision.
 /// </summary>
 internal sealed class ClusterObjects(Installation installation, ApiStartupRetry persistence)
 {
@@ -152,8 +152,8 @@ internal sealed class ClusterObjects(Installation installation, ApiStartupRetry 
         persistence.TryAsync(() => Api.ApplyAsync(manifest, OwnManifests.FieldManager, cancellationToken), cancellationToken);
 
     /// <summary>
-    /// Creates a cpctl custom resource unless it exists. Uses apply, because the API server delays a create by two seconds when the CRD is
-    /// new, for the sake of other API servers that do not exist here yet.
+    /// Creates a cpctl custom resource unless it exists. It uses server-side apply, because the API server delays a create request by two
+    /// seconds while the CRD is new. That delay lets other API servers catch up, and a new cluster has none.
     /// </summary>
     private Task<bool> EnsureOwnAsync<T>(ResourceType<T> type, T own, CancellationToken cancellationToken)
         where T : class, IKubeObject =>
@@ -172,8 +172,8 @@ internal sealed class ClusterObjects(Installation installation, ApiStartupRetry 
         );
 
     /// <summary>
-    /// Creates the namespace unless it exists. Applying an object that sets no fields would rewrite it every time, and a restored namespace
-    /// must stay unchanged.
+    /// Creates the namespace unless it exists. Server-side apply is avoided because it would rewrite the namespace on every run, and a
+    /// namespace restored from a backup must stay unchanged.
     /// </summary>
     private Task<bool> EnsureNamespaceAsync(string name, CancellationToken cancellationToken) =>
         persistence.TryAsync(

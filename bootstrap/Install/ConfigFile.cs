@@ -42,7 +42,9 @@ public static class ConfigFile
     public static async Task<ControlPlane> ReadForeignClusterAsync(string file, CancellationToken cancellationToken) =>
         (await ReadAsync(file, spec => [.. RunProblems(spec), .. ForeignClusterProblems(spec)], cancellationToken)).ControlPlane;
 
-    /// <summary>Reads objects as written, without defaults, so that they can be merged over those of a running cluster.</summary>
+    /// <summary>
+    /// Reads the objects in a configuration file without filling in defaults, so that they can be merged over a running cluster's objects.
+    /// </summary>
     /// <exception cref="CpctlException">Bad input (2), as from <see cref="ReadAsync(string, CancellationToken)"/>.</exception>
     public static async Task<ChangeFile> ReadChangesAsync(string file, CancellationToken cancellationToken)
     {
@@ -110,7 +112,8 @@ public static class ConfigFile
             ];
 
     /// <summary>
-    /// Rejects extraFilesFrom: a taken-over cluster's first components start before an API can serve Secrets and ConfigMaps.
+    /// Rejects extraFilesFrom in the configuration for a cluster imported from another tool. That field names Secrets and ConfigMaps, which
+    /// no API serves yet when the first components start.
     /// </summary>
     internal static IReadOnlyList<ConfigProblem> ForeignClusterProblems(ControlPlaneSpec spec) =>
         [

@@ -8,8 +8,8 @@ using Cpctl.StaticPods.Rendering;
 namespace Cpctl.Bootstrap.Install;
 
 /// <summary>
-/// The files that bootstrap writes on the first node besides certificates: the configuration, API server, agent and operator of the first
-/// revision, and the temporary etcd. The agent applies the rest of that revision.
+/// The files, other than certificates, that bootstrap writes on the first node: component configuration, and the static pod manifests of
+/// the temporary etcd, API server, agent and operator. The agent writes the other components' manifests later.
 /// </summary>
 public sealed class FirstNodeFiles
 {
@@ -88,14 +88,14 @@ public sealed class FirstNodeFiles
     }
 
     /// <summary>
-    /// Starts the operator of a restored cluster. This is deferred until the restored cluster's first revision exists; otherwise the
-    /// operator would create revisions from the old settings.
+    /// Starts the operator of a restored cluster by writing its static pod manifest. Call it only after the restored cluster's first
+    /// revision (its rendered manifests) is stored. Otherwise the operator would render revisions from the old cluster's settings.
     /// </summary>
     public void WriteOperator(NodePaths paths) =>
         RevisionFileWriter.Write([.. _files.Where(file => file.IsManifest && file.Component == ComponentNames.Operator)], paths);
 
     /// <summary>
-    /// Writes all files of revision 1 for <c>cpctl render</c>, including those that the agent would otherwise write later.
+    /// Writes all initial manifests and configuration files for <c>cpctl render</c>, including those that bootstrap leaves to the agent.
     /// </summary>
     public void WriteAll(NodePaths paths)
     {

@@ -4,8 +4,8 @@ using Cpctl.Bootstrap.Nodes;
 namespace Cpctl.Bootstrap.Install;
 
 /// <summary>
-/// Records on disk whether the cluster still uses the temporary etcd. The endpoint file is written before that etcd starts, and is removed
-/// as the first step after its member has left.
+/// Tracks whether a new cluster has moved from bootstrap's temporary etcd to the node's permanent member. A file with the temporary etcd's
+/// URL is written before that etcd starts. It is the first thing removed after the temporary member has left.
 /// </summary>
 internal static class HandOver
 {

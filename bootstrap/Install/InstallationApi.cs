@@ -3,7 +3,10 @@ using Cpctl.Api.Kubernetes;
 
 namespace Cpctl.Bootstrap.Install;
 
-/// <summary>API reads for phases that poll. They tolerate errors, because the API may be down briefly during the hand-over.</summary>
+/// <summary>
+/// API reads for bootstrap phases that poll. They tolerate errors, because the API may be down briefly while it switches from the temporary
+/// etcd to the permanent one.
+/// </summary>
 internal static class InstallationApi
 {
     /// <summary>This node's ControlPlaneNode; null when it does not exist or nothing answers right now.</summary>

@@ -7,15 +7,16 @@ using Cpctl.Pki.Joining;
 namespace Cpctl.Bootstrap.Install;
 
 /// <summary>
-/// Manifests that a new cluster needs from its first minute, such as a network plugin: each file becomes a ConfigMap and a set of
-/// spec.manifests.
+/// Reads the manifest files given to bootstrap, such as a network plugin. Each file becomes a ConfigMap and an entry of spec.manifests.
 /// </summary>
 internal static class ManifestFiles
 {
     /// <summary>The API server's limit for all data of a ConfigMap.</summary>
     private const int MaxBytes = 1024 * 1024;
 
-    /// <summary>The limit of a label value, because a set's name is used as one.</summary>
+    /// <summary>
+    /// The maximum length of the name of a spec.manifests entry. The name is used as a label value, so that limit applies.
+    /// </summary>
     private const int LongestName = 63;
 
     private const string Prefix = "manifests-";
@@ -47,7 +48,9 @@ internal static class ManifestFiles
         return problems.Count == 0 ? maps : throw Bad(problems);
     }
 
-    /// <summary>Appends one manifest set per file to the configuration's spec.manifests, unless it has that very entry.</summary>
+    /// <summary>
+    /// Returns the configuration with a spec.manifests entry added for each ConfigMap. An identical existing entry is not repeated.
+    /// </summary>
     /// <exception cref="CpctlException">Bad input (2): the configuration has a set of the same name with another ConfigMap.</exception>
     public static ControlPlane AddTo(ControlPlane controlPlane, IReadOnlyList<ConfigMap> maps)
     {

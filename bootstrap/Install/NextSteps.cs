@@ -47,7 +47,10 @@ public static class NextSteps
     /// <summary>Joins paragraphs as indented text, because the line breaks of a plain string would be printed as escapes.</summary>
     internal static IndentedText Paragraphs(IEnumerable<string> texts) => new(string.Concat(texts.Select(text => $"\n\n{text}")), 0);
 
-    /// <summary>One paragraph for each thing that the cluster lacks. A restored cluster has the add-ons of its backup.</summary>
+    /// <summary>
+    /// Returns a paragraph of advice for each thing that the new cluster lacks: a network plugin, DNS or scheduled backups. A restored
+    /// cluster is assumed to have its network plugin and DNS from the backup.
+    /// </summary>
     internal static IEnumerable<string> Missing(ControlPlaneSpec spec, IReadOnlyList<ConfigMap> manifests, NodePaths paths, bool isRestored)
     {
         var objects = manifests

@@ -6,14 +6,14 @@ using Cpctl.Bootstrap.Sequence;
 namespace Cpctl.Bootstrap.Install;
 
 /// <summary>
-/// The first phase of a bootstrap or restore. Nothing is changed before its checks pass; once they do, it saves the record of the
-/// installation.
+/// The first phase of a bootstrap or restore. Nothing is changed before its checks pass; once they do, it saves the installation's
+/// settings, so that an interrupted run can resume.
 /// </summary>
 public static class PreflightGate
 {
     /// <summary>
-    /// The name that earlier builds gave their temporary API server pod. This build can't resume such an installation, because it would
-    /// neither redirect port 6443 to that pod nor stop it.
+    /// The name that earlier builds gave their temporary API server pod. This build can't resume an unfinished installation that has this
+    /// pod, because it would neither redirect port 6443 to that pod nor stop it.
     /// </summary>
     private const string EarlierApiServer = "bootstrap-kube-apiserver";
 

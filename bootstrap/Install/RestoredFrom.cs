@@ -15,7 +15,10 @@ public sealed record RestoredFrom(string Backup, long LastRevision, long Epoch)
     /// <summary>What --patch changes in the backup's spec, as a JSON merge patch; null without one.</summary>
     public string? Patch { get; init; }
 
-    /// <summary>The restored cluster's first revision. Every component counts as changed, because none is running yet.</summary>
+    /// <summary>
+    /// Creates the restored cluster's first static pod revision, numbered after the backup's last. Every component is marked as changed,
+    /// because none is running yet.
+    /// </summary>
     public Revision Next(RevisionContent content)
     {
         var number = LastRevision + 1;

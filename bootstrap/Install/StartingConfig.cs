@@ -76,7 +76,7 @@ public sealed record StartingConfig(string? Version, IReadOnlyList<string> Recip
             );
     }
 
-    /// <summary>The initial spec; a null value omits the field.</summary>
+    /// <summary>The spec fields that the generated configuration file sets. A field with a null value is left out.</summary>
     private JsonObject Fields()
     {
         var networking = new NetworkingSpec();

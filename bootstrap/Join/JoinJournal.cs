@@ -6,9 +6,12 @@ namespace Cpctl.Bootstrap.Join;
 /// <summary>Reads the results of past runs from the join journal.</summary>
 public static class JoinJournal
 {
-    /// <summary>The finished join's entry; null when there was none or the node has been reset since.</summary>
+    /// <summary>Returns the journal entry that marks the join as finished; null if it never finished or the node was reset since.</summary>
     public static JournalEntry? Finished(NodePaths paths) => PastRuns.Finished(paths.JoinJournal, JoinPhaseNames.Done);
 
-    /// <summary>True when the cluster has admitted this node and the join has not finished: its files are expected then.</summary>
+    /// <summary>
+    /// Whether a join was interrupted after the cluster admitted this node. Files of that join on the node are then not treated as
+    /// leftovers.
+    /// </summary>
     public static bool IsUnfinished(NodePaths paths) => PastRuns.Read(paths.JoinJournal).Count > 0 && Finished(paths) is null;
 }

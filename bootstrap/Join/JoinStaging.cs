@@ -27,7 +27,9 @@ public sealed class JoinStaging(NodePaths node)
         AtomicFile.Write(RecordFile, ToJson(input).ToJsonString(), FileModes.Secret);
     }
 
-    /// <summary>True when the unfinished join was begun for the same cluster, name, address and role. The token may be another.</summary>
+    /// <summary>
+    /// Whether the unfinished join was started for the same cluster, node name, address and role. The join token may differ.
+    /// </summary>
     public bool IsFor(JoinInput input)
     {
         try

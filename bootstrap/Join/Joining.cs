@@ -59,7 +59,7 @@ public sealed class Joining(JoinInput input, NodePaths paths, IHost host, ICri c
         }
     }
 
-    /// <summary>The cluster's ControlPlane object. Set by the signers phase.</summary>
+    /// <summary>The cluster's ControlPlane object. Set by the join phase that fetches the cluster's settings and keys.</summary>
     public ControlPlane ControlPlane
     {
         get => _controlPlane ?? throw NotYet("signers");
@@ -69,7 +69,7 @@ public sealed class Joining(JoinInput input, NodePaths paths, IHost host, ICri c
     /// <summary>The cluster's CAs, service-account keys and encryption keys; null on a worker. Set by the signers phase.</summary>
     public SignerSet? Signers { get; set; }
 
-    /// <summary>This node's identity in the cluster. Set by the signers phase.</summary>
+    /// <summary>This node's identity in the cluster. Set by the join phase that fetches the cluster's settings and keys.</summary>
     public NodeIdentity Identity
     {
         get => _identity ?? throw NotYet("signers");

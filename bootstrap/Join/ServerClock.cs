@@ -3,7 +3,7 @@ using Cpctl.Api.Kubernetes.Access;
 
 namespace Cpctl.Bootstrap.Join;
 
-/// <summary>The time according to an API server: the Date header of any answer, even of a refusal.</summary>
+/// <summary>Reads an API server's time from the Date header of an HTTP response. An error response has that header too.</summary>
 internal static class ServerClock
 {
     private static readonly TimeSpan Limit = TimeSpan.FromSeconds(4);

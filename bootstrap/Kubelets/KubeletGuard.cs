@@ -4,8 +4,8 @@ using Cpctl.Api.Node;
 namespace Cpctl.Bootstrap.Kubelets;
 
 /// <summary>
-/// The host script that rolls back a kubelet configuration under which no pod starts, since no agent runs then to do it. It is a shell
-/// script so that starting the kubelet depends on nothing else.
+/// Generates the host script that rolls back a kubelet configuration under which no pod starts. The agent can't do that, because it is a
+/// pod itself. A shell script is used so that starting the kubelet depends on nothing else.
 /// </summary>
 internal static class KubeletGuard
 {

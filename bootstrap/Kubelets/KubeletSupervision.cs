@@ -34,8 +34,9 @@ internal sealed partial class KubeletSupervision(IHost host, NodePaths paths)
         (arguments, token) => ProgramRun.RunAsync("systemctl", arguments, token);
 
     /// <summary>
-    /// Stops the kubelet of a package before our files are written. With kubeadm's drop-in it restarts until our configuration file
-    /// appears, and would then start our pods without our arguments. Without the drop-in it has run with default policies.
+    /// Stops a kubelet that a distribution package has started, and deletes its CPU and memory manager state. Call it before cpctl's files
+    /// are written. Under kubeadm's drop-in, that kubelet restarts until a configuration file appears, and would then run cpctl's pods with
+    /// the wrong arguments. Without the drop-in, it has saved state for default policies, which may conflict with cpctl's.
     /// </summary>
     /// <exception cref="CpctlException">systemd refused.</exception>
     public async Task StopPackagedAsync(CancellationToken cancellationToken)
@@ -72,7 +73,8 @@ internal sealed partial class KubeletSupervision(IHost host, NodePaths paths)
 
     /// <summary>
     /// Restores the kubelet's rollback script and cpctl's systemd units, and enables and starts the units. It never waits for a unit,
-    /// because it also runs inside the kubelet's start. A kubelet that an administrator has stopped stays stopped until the next boot.
+    /// because systemd also runs this repair while it starts the kubelet. A kubelet that an administrator has stopped stays stopped until
+    /// the next boot.
     /// </summary>
     /// <exception cref="CpctlException">systemd refused.</exception>
     public async Task RepairAsync(FileRepair repair, CancellationToken cancellationToken)
@@ -150,7 +152,8 @@ internal sealed partial class KubeletSupervision(IHost host, NodePaths paths)
         new FileInfo(KubeletUnits.FileOf(paths, $"multi-user.target.wants/{unit}")).LinkTarget is not null;
 
     /// <summary>
-    /// The kubelet path recorded in cpctl's drop-in or rollback script. A systemd unit's PATH may not contain that program.
+    /// Returns the kubelet's path as recorded in cpctl's systemd drop-in or rollback script. PATH is only the fallback, because it may lack
+    /// the kubelet's directory when cpctl runs in a systemd unit.
     /// </summary>
     private string InstalledProgram() =>
         new[] { paths.KubeletDropInFile, paths.KubeletGuardFile }

@@ -4,9 +4,9 @@ using Cpctl.Api.Node;
 namespace Cpctl.Bootstrap.Kubelets;
 
 /// <summary>
-/// The kubelet's systemd units: a drop-in that points the service at cpctl's files (and the service itself, if the kubelet came without
-/// one), a path unit that restarts it when the agent creates a request file, and a path unit that supervises a new configuration until it
-/// is known to work. The agent uses files because it can't reach systemd from its container.
+/// Generates the kubelet's systemd units. A drop-in points kubelet.service at cpctl's files; the service itself is added if it is missing.
+/// One path unit restarts the kubelet when the agent creates a request file. Another supervises a new kubelet configuration until it is
+/// known to work. The agent signals through files because it can't reach systemd from its container.
 /// </summary>
 internal static class KubeletUnits
 {

@@ -47,8 +47,9 @@ internal static class MachineUnits
     }
 
     /// <summary>
-    /// The text of the systemd unit that restores a lost agent. It runs a loop, because a timer would write three lines to the journal each
-    /// time. The kubelet starts no agent without the state directory, and the host's copy of cpctl is lost with that directory.
+    /// The text of the systemd unit that periodically repairs what the agent's pod needs to start. It runs a loop, because a timer would
+    /// write three journal lines each time. The loop recreates the state directory with mkdir, because the agent needs it to start. cpctl
+    /// could not do that, because the host keeps its copy of cpctl in that directory.
     /// </summary>
     private static string Repairing(NodePaths paths, string bin) =>
         $"""
@@ -101,8 +102,8 @@ internal static class MachineUnits
             """;
 
     /// <summary>
-    /// The text of the unit that hands the node's work to other nodes before a shutdown. Units stop in reverse order: this one after the
-    /// kubelet, while containerd and the network still work.
+    /// The text of the unit that hands the node's work to other nodes before a shutdown. systemd stops units in reverse start order, so
+    /// this unit stops after the kubelet, while containerd and the network still work.
     /// </summary>
     private static string HandOver(NodePaths paths, string machine) =>
         $"""

@@ -9,11 +9,12 @@ public sealed class StaticPodState(ICri cri, NodePaths paths, string nodeName)
 {
     private const int LogLines = 10;
 
-    /// <summary>Errors of the pulls made before the kubelet started, by image name.</summary>
+    /// <summary>The errors from pulling images before the kubelet started, by image name.</summary>
     public IReadOnlyDictionary<string, string> PullFailures { get; init; } = new Dictionary<string, string>();
 
     /// <summary>
-    /// One clause about the pod, as in "bootstrap-etcd: its container runs"; quotes the last log lines of a container that ended.
+    /// Describes a static pod's state for a progress message, as in "bootstrap-etcd: its container runs". If the container has exited, the
+    /// text includes its last log lines.
     /// </summary>
     public async Task<string> DescribeAsync(string podName, CancellationToken cancellationToken)
     {

@@ -28,7 +28,7 @@ internal sealed class MemberLookup(NodePaths paths, NodeIdentity node, EtcdMembe
     }
 
     /// <summary>
-    /// Collects addresses from the slower sources: a full read of the local database, and the API at the cluster's endpoint.
+    /// Collects etcd member addresses from the two slow sources: this node's etcd database file, and the API at the cluster's endpoint.
     /// </summary>
     private static async Task<IEnumerable<string>> FartherAsync(
         NodePaths paths,

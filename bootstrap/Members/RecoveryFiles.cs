@@ -25,7 +25,9 @@ public sealed class RecoveryFiles(NodePaths paths)
     /// <summary>The marker file that shows that the recovery is being aborted.</summary>
     public string GivenUp => In("given-up");
 
-    /// <summary>The name that the recovery directory is given once it is no longer in effect.</summary>
+    /// <summary>
+    /// The path to which the recovery's working directory is renamed when the recovery ends, before the directory is deleted.
+    /// </summary>
     public string Finished => paths.RecoveryDirectory + ".finished";
 
     /// <summary>The file with the settings that an in-place restore started with.</summary>
@@ -37,7 +39,8 @@ public sealed class RecoveryFiles(NodePaths paths)
     public string Present => In("present.json");
 
     /// <summary>
-    /// The marker file that shows that an in-place restore has written the kept keys to the new etcd, where they may change since.
+    /// The marker file that shows that an in-place restore has copied the keys that it does not roll back into the new etcd. A resumed
+    /// restore must not copy them again, because they may have changed there since.
     /// </summary>
     public string Filled => In("filled");
 

@@ -26,7 +26,8 @@ public sealed record SnapshotFacts(ControlPlane ControlPlane, IReadOnlyList<Cont
     public ReadOnlyMemory<byte>? RegistryCredentials { get; init; }
 
     /// <summary>
-    /// The ControlPlane's spec as its user wrote it: without an automatic update's versions and images, and with the requested endpoint.
+    /// The ControlPlane's spec as its user wrote it. It lacks the versions and images that an automatic update has applied. Its API
+    /// endpoint is the one that the user requested, which may not be in use yet.
     /// </summary>
     public ControlPlaneSpec WrittenSpec { get; init; } = ControlPlane.Spec;
 
@@ -35,7 +36,9 @@ public sealed record SnapshotFacts(ControlPlane ControlPlane, IReadOnlyList<Cont
     /// </summary>
     public long Epoch => ControlPlane.Status?.Etcd?.Epoch ?? 1;
 
-    /// <summary>The nodes that a restore removes, because their etcd members and control-plane components are lost.</summary>
+    /// <summary>
+    /// The control-plane nodes in the snapshot. A restore removes them, because their etcd members and components are lost.
+    /// </summary>
     public IReadOnlyList<ControlPlaneNode> ControlPlaneNodes => [.. Nodes.Where(node => node.Spec.Role == NodeRoles.ControlPlane)];
 
     public IReadOnlyList<ControlPlaneNode> Workers => [.. Nodes.Where(node => node.Spec.Role != NodeRoles.ControlPlane)];

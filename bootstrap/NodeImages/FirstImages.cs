@@ -8,8 +8,8 @@ using Cpctl.Bootstrap.Sequence;
 namespace Cpctl.Bootstrap.NodeImages;
 
 /// <summary>
-/// Pulls the images that a node needs when its kubelet starts. containerd pulls the sandbox image without the kubelet's credentials, so
-/// from a private registry only this pull can get it. For other images, it reveals pull errors early.
+/// Pulls the images that a node needs before its kubelet starts, which reveals pull errors early. A sandbox image in a private registry can
+/// be pulled only this way, because containerd's own pull of that image has no credentials from the kubelet.
 /// </summary>
 internal sealed class FirstImages(IHost host, ICri cri, NodePaths paths)
 {

@@ -6,7 +6,7 @@ using Cpctl.Api.Node.Images;
 namespace Cpctl.Bootstrap.NodeImages;
 
 /// <summary>
-/// An image that holds a kubelet and nothing else, for spec.kubelet.source: Kubernetes publishes the program, but no image of it.
+/// Builds a container image that holds only a kubelet binary, for spec.kubelet.source. Kubernetes publishes no such image.
 /// </summary>
 public static class KubeletImage
 {

@@ -9,7 +9,7 @@ using Cpctl.StaticPods.Rendering;
 
 namespace Cpctl.Bootstrap.NodeImages;
 
-/// <summary>Which images a control-plane node needs, and which of them this one has.</summary>
+/// <summary>Lists the images that a control-plane node needs, and checks which of them this machine has.</summary>
 public sealed class NeededImages(IHost host, ICri cri, NodePaths paths)
 {
     /// <param name="configuration">The cluster's configuration. A missing cpctl image is determined as in bootstrap.</param>

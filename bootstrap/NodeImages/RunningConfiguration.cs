@@ -6,7 +6,10 @@ using Cpctl.StaticPods.Rollouts;
 
 namespace Cpctl.Bootstrap.NodeImages;
 
-/// <summary>Reads a running cluster's configuration to list its images. If the spec omits kube-proxy, the deployed state decides.</summary>
+/// <summary>
+/// Reads a running cluster's configuration, so that its images can be listed. If the spec does not say whether cpctl manages kube-proxy,
+/// that setting is derived from the kube-proxy deployed in the cluster.
+/// </summary>
 public static class RunningConfiguration
 {
     public static async Task<ControlPlane> ReadAsync(IKubernetesClient api, CancellationToken cancellationToken)

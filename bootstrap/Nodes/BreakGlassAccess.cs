@@ -17,7 +17,7 @@ using Microsoft.Extensions.Logging.Abstractions;
 namespace Cpctl.Bootstrap.Nodes;
 
 /// <summary>
-/// <c>cpctl certs break-glass</c>: a kubeconfig of group system:masters, from the authority on this node's disk. Needs no API server.
+/// <c>cpctl certs break-glass</c>: issues a kubeconfig of group system:masters, signed by the CA on this node's disk. Needs no API server.
 /// </summary>
 /// <param name="output">Receives the kubeconfig when no file is named.</param>
 public sealed class BreakGlassAccess(NodeServices services, TextWriter output)
@@ -99,8 +99,8 @@ public sealed class BreakGlassAccess(NodeServices services, TextWriter output)
             );
 
     /// <summary>
-    /// Records an Event about the certificate. Uses a separate short-lived identity, so that only the user ever acts as the break-glass
-    /// identity.
+    /// Records a warning Event that an emergency (break-glass) certificate was issued, and returns whether that worked. The request uses
+    /// another short-lived certificate, so that every request with the emergency certificate is the user's own.
     /// </summary>
     private async Task<bool> TryRecordEventAsync(NodeIdentity node, SignerSet signers, string detail, CancellationToken cancellationToken)
     {

@@ -11,10 +11,13 @@ namespace Cpctl.Bootstrap.Nodes;
 /// </summary>
 public sealed class ConfigCompletion(ICri cri)
 {
-    /// <summary>When false, the image stays unset if none is found, instead of causing an error.</summary>
+    /// <summary>Whether it is an error that no image for the agent and the operator is found. When false, the image stays unset.</summary>
     public bool RequiresImage { get; init; } = true;
 
-    /// <summary>Reads an environment variable of the installing process. The default finds none, which suits an existing cluster.</summary>
+    /// <summary>
+    /// Reads an environment variable of the installing process. The default returns null, so an existing cluster gets no proxy settings
+    /// from it.
+    /// </summary>
     public Func<string, string?> Environment { get; init; } = _ => null;
 
     public async Task<ControlPlane> CompleteAsync(ControlPlane given, NodeNaming node, CancellationToken cancellationToken)

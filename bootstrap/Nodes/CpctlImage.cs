@@ -17,7 +17,8 @@ public static class CpctlImage
         FindOtherAsync(cri, version, released, unwanted: null, cancellationToken);
 
     /// <summary>
-    /// Like <see cref="FindAsync"/>, but excludes <paramref name="unwanted"/>, an earlier build that may have the same version.
+    /// Finds the cpctl image like <see cref="FindAsync"/>, but skips the image <paramref name="unwanted"/>, which is an earlier build that
+    /// may have the same version.
     /// </summary>
     public static async Task<string> FindOtherAsync(
         ICri cri,
@@ -32,8 +33,8 @@ public static class CpctlImage
     }
 
     /// <summary>
-    /// The image for a joining node's agent: the one that the cluster runs. If the cluster does not report it, as for some seconds after
-    /// its ControlPlane was recreated, a worker falls back to <see cref="FindAsync"/>.
+    /// Returns the cpctl image that the cluster runs, for a joining node's agent. A cluster reports no image for some seconds after its
+    /// ControlPlane was recreated. A worker then chooses an image itself with <see cref="FindAsync"/>.
     /// </summary>
     /// <param name="cluster">The cluster that the node joins.</param>
     /// <param name="isWorker">True for a worker, which may not read revisions.</param>

@@ -4,7 +4,7 @@ using Cpctl.Api.Contract.Configuration;
 
 namespace Cpctl.Bootstrap.Nodes;
 
-/// <summary>Reads how people write the address of the API: HOST, HOST:PORT or a URL with https.</summary>
+/// <summary>Parses an API address that a user entered: HOST, HOST:PORT or an https URL.</summary>
 public static class EndpointText
 {
     /// <summary>Normalizes the text to host:port, the format of the spec.</summary>

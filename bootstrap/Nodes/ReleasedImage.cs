@@ -11,7 +11,7 @@ public static class ReleasedImage
     /// </summary>
     internal const string DigestFile = "share/cpctl/image-digest";
 
-    /// <summary>The image of the program that runs; null when it is no release.</summary>
+    /// <summary>The released container image of the running cpctl; null in a build that is not a release.</summary>
     public static string? OfThisProgram => Of(BuildInfo.ImageRepository, BuildInfo.Version, Environment.ProcessPath);
 
     /// <summary>Returns a name like registry.example.org/cpctl:0.1.0@sha256:…, without the digest if there is no digest file.</summary>

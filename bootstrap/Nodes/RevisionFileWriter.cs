@@ -4,8 +4,8 @@ using Cpctl.StaticPods.Rendering;
 namespace Cpctl.Bootstrap.Nodes;
 
 /// <summary>
-/// Puts files of a revision in place on a node that runs none yet: configuration first, then manifests, and last the file that makes a
-/// supervisor start the kubelet, so that it finds everything.
+/// Writes the first configuration files and static pod manifests on a new node, in that order. The kubelet's environment file is written
+/// last, because the kubelet's supervisor starts the kubelet as soon as that file exists.
 /// </summary>
 internal static class RevisionFileWriter
 {

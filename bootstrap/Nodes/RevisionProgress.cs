@@ -3,10 +3,14 @@ using Cpctl.Api.Contract.Resources;
 
 namespace Cpctl.Bootstrap.Nodes;
 
-/// <summary>Describes how far a new node's agent has come with its first revision.</summary>
+/// <summary>
+/// Describes how far a new node's agent has come in applying its first revision (static pod manifests and configuration).
+/// </summary>
 internal static class RevisionProgress
 {
-    /// <summary>Describes what a new node still lacks before it runs its first revision; null once it runs one.</summary>
+    /// <summary>
+    /// Describes what a new node still waits for before it runs its first static pod revision; null once a revision is applied.
+    /// </summary>
     /// <exception cref="CpctlException">The agent reports that the revision failed.</exception>
     public static string? Missing(ControlPlaneNode? node)
     {

@@ -7,7 +7,7 @@ using Cpctl.Api.Node;
 namespace Cpctl.Bootstrap.Nodes;
 
 /// <summary>
-/// Which container runtime a machine works with. Chosen by its socket when the machine becomes a node, and kept in the node's identity.
+/// Chooses the machine's container runtime socket. The choice is made when the machine becomes a node, and is saved in its identity file.
 /// </summary>
 public static partial class RuntimeChoice
 {

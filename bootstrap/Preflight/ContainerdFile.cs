@@ -3,7 +3,7 @@ using Cpctl.Bootstrap.Host;
 
 namespace Cpctl.Bootstrap.Preflight;
 
-/// <summary>Adapts remedies when containerd's unit names a configuration file other than the default.</summary>
+/// <summary>Adapts the advice of preflight findings when containerd's unit names a configuration file other than the default.</summary>
 internal static class ContainerdFile
 {
     /// <summary>Extends a preflight remedy that edits containerd's default configuration file, if containerd reads another file.</summary>

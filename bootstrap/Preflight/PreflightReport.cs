@@ -9,7 +9,9 @@ public sealed record PreflightReport(IReadOnlyList<Finding> Findings)
 
     public IReadOnlyList<Finding> Blocking => [.. Findings.Where(finding => finding.Level != FindingLevel.Warning)];
 
-    /// <summary>Done (0) when no finding blocks, refused (3) when one has the level Harm, failed (1) otherwise.</summary>
+    /// <summary>
+    /// The exit code for the findings: 0 when none blocks the command, 3 when the command would harm existing data, and 1 otherwise.
+    /// </summary>
     public ExitCode Code =>
         Blocking.Count == 0 ? ExitCode.Done
         : Blocking.Any(finding => finding.Level == FindingLevel.Harm) ? ExitCode.Refused
@@ -23,7 +25,9 @@ public sealed record PreflightReport(IReadOnlyList<Finding> Findings)
                 .Select(check => check.Name),
         ];
 
-    /// <summary>Downgrades the problems of the named checks to warnings. Findings of the level Harm are never downgraded.</summary>
+    /// <summary>
+    /// Downgrades the problems of the named checks to warnings. Findings that existing data would be harmed are never downgraded.
+    /// </summary>
     internal PreflightReport Ignoring(IReadOnlyList<string> names) =>
         new([
             .. Findings.Select(finding =>

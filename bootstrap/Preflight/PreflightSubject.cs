@@ -20,22 +20,24 @@ public sealed record PreflightSubject
     /// <summary>Whether the machine will be a worker, which runs no control plane and needs fewer ports and images.</summary>
     public bool IsWorker { get; init; }
 
-    /// <summary>True when an interrupted run continues: its own files and pods are expected then.</summary>
+    /// <summary>
+    /// Whether an interrupted command is being resumed. The checks then accept the files and pods that it has already created.
+    /// </summary>
     public bool IsResumed { get; init; }
 
     /// <summary>Whether the cluster is restored from a backup, which decides its minor version and address ranges.</summary>
     public bool IsRestore { get; init; }
 
-    /// <summary>The Kubernetes version to install, like v1.20.2; null when only the cluster knows (join).</summary>
+    /// <summary>The Kubernetes version to install, like v1.20.2; null in a join, where it is not known yet.</summary>
     public string? KubernetesVersion { get; init; }
 
-    /// <summary>The cluster to install; null when only the cluster knows (join).</summary>
+    /// <summary>The spec of the cluster to install; null in a join, where it is not known yet.</summary>
     public ControlPlaneSpec? Spec { get; init; }
 
     /// <summary>Images the node is going to need, as far as known.</summary>
     public IReadOnlyList<string> Images { get; init; } = [];
 
-    /// <summary>False when the kubelet is configured to run on a machine with swap; null when only the cluster knows (join).</summary>
+    /// <summary>False when the kubelet is configured to run on a machine with swap; null in a join, where it is not known yet.</summary>
     public bool? KubeletFailsOnSwap { get; init; } = true;
 
     /// <summary>The HOST:PORT of the cluster to join; null when the endpoint is not to be probed.</summary>

@@ -3,9 +3,9 @@ using Cpctl.Api.Node;
 namespace Cpctl.Bootstrap.Reset;
 
 /// <summary>
-/// Records that no cluster needs this node's etcd member, so that a reset need not query etcd. It is set in two cases. The members have
-/// confirmed the node's removal, after which the node could hardly query them. Or the node's bootstrap yielded to an older cluster at the
-/// same endpoint, so its etcd is stopped and never had other nodes.
+/// A marker file that tells a reset that no cluster needs this node's etcd member, so the reset need not query etcd. It is written when the
+/// other members have confirmed the node's removal, because a removed node can hardly query them again. It is also written when bootstrap
+/// stops because an older cluster uses the endpoint: this node's etcd is then stopped and never had other nodes.
 /// </summary>
 internal static class LeftClusterMarker
 {

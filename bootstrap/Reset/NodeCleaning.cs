@@ -9,8 +9,8 @@ using Cpctl.Machines.Service;
 namespace Cpctl.Bootstrap.Reset;
 
 /// <summary>
-/// Stops everything on the node and moves its files into the archive. Nothing is deleted but keys that the cluster has elsewhere; safe to
-/// repeat.
+/// Stops the kubelet and all pods, and moves the node's files to its archive directory. Only private keys are deleted, and only if another
+/// node holds the cluster's keys. Safe to repeat.
 /// </summary>
 internal sealed class NodeCleaning(
     NodePaths paths,
@@ -23,7 +23,7 @@ internal sealed class NodeCleaning(
 {
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(2);
 
-    /// <param name="destroyKeys">Destroys the node's keys instead of archiving them, because another node holds the signers.</param>
+    /// <param name="destroyKeys">Destroys the node's keys instead of archiving them, because another node has the CA keys.</param>
     /// <param name="say">Receives progress messages.</param>
     /// <returns>What the user should know about the machine, as a sentence; null when there is nothing to say.</returns>
     public async Task<string?> RunAsync(bool destroyKeys, Action<string> say, CancellationToken cancellationToken)

@@ -30,7 +30,8 @@ internal sealed class ResetObserver(NodePaths paths, TimeProvider time)
     }
 
     /// <summary>
-    /// Derives the facts for a reset from etcd's member list, if a quorum confirms it. A node without etcd data needs no quorum.
+    /// Derives from etcd's member list whether this node is a member, and how many other voters are healthy. Without a quorum the result
+    /// reports a problem, unless this node is the only voter or has no etcd data.
     /// </summary>
     internal ResetSituation FromView(NodeIdentity identity, bool traces, ClusterView view)
     {
@@ -54,7 +55,8 @@ internal sealed class ResetObserver(NodePaths paths, TimeProvider time)
     }
 
     /// <summary>
-    /// Whether this is a cluster's first node and has not applied a revision yet. Its etcd member then has no peer but the temporary one.
+    /// Whether this is a cluster's first node and its bootstrap is unfinished. Its etcd member's only peer is then bootstrap's temporary
+    /// etcd.
     /// </summary>
     private bool IsBeingInstalled() => File.Exists(paths.BootstrapEtcdEndpointFile) && AppliedRevision.Of(paths) is null;
 

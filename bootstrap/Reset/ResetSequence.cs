@@ -122,8 +122,8 @@ internal sealed class ResetSequence(NodeServices services, KubernetesClientOptio
     }
 
     /// <summary>
-    /// A client for the other nodes' API servers. This node's own loses its etcd during the reset, and a load balancer may still route to
-    /// it.
+    /// Creates a client for the other nodes' API servers, bypassing the load balancer. The load balancer may still route to this node's API
+    /// server, which loses its etcd during the reset.
     /// </summary>
     private async Task<KubernetesClient> PeersAsync(NodeIdentity identity, CancellationToken cancellationToken)
     {

@@ -4,7 +4,7 @@ using Cpctl.Pki.Signers;
 namespace Cpctl.Bootstrap.Reset;
 
 /// <summary>
-/// Decides whether another node holds the cluster's CA and signing keys (the signers), so that this node's copy may go. Pure.
+/// Decides whether another node holds the cluster's CA and signing keys (the signers), so that this node's copy can be deleted. Pure.
 /// </summary>
 internal static class SignerHolders
 {
@@ -12,10 +12,10 @@ internal static class SignerHolders
     private static readonly TimeSpan MaxHeartbeatAge = TimeSpan.FromMinutes(2);
 
     /// <summary>
-    /// Returns another node that reports signers of the same or a newer generation, is a healthy etcd voter and has a recent heartbeat;
-    /// null when there is none.
+    /// Returns the name of another node that holds the cluster's CAs and keys, in this node's version or a newer one; null if there is
+    /// none. That node must also be a healthy etcd voter with a recent heartbeat.
     /// </summary>
-    /// <param name="own">This node's signers.</param>
+    /// <param name="own">This node's copy of the cluster's CAs and keys.</param>
     /// <param name="name">This node's name.</param>
     /// <param name="nodes">Every ControlPlaneNode.</param>
     /// <param name="members">The etcd members as the operator reports them.</param>
@@ -40,8 +40,8 @@ internal static class SignerHolders
             .FirstOrDefault();
 
     /// <summary>
-    /// Whether a node's agent reports keys of a newer generation than this node's, or the same keys. A node that reports nothing may have
-    /// lost them.
+    /// Whether another node reports that it holds the same CAs and keys as this node, or newer ones. False if it reports nothing, because
+    /// it may have lost them.
     /// </summary>
     private static bool Holds(NodeSignersStatus? there, SignerSet own) =>
         there is { Problem: null, Generation: { } generation }

@@ -3,7 +3,8 @@ using Cpctl.Api.Node;
 namespace Cpctl.Bootstrap.Sequence;
 
 /// <summary>
-/// Reads earlier runs from a journal. A user who may not read it sees no runs, and preflight then reports that root is needed.
+/// Reads a command's earlier runs from its journal file. An unreadable journal counts as empty, so that a user who is not root gets
+/// preflight's error that root is needed.
 /// </summary>
 internal static class PastRuns
 {

@@ -29,11 +29,12 @@ internal sealed class ClusterCollector(KubernetesClient api)
     ];
 
     /// <summary>
-    /// The limit on a node's compressed data in MiB, unless the log size is larger. The data is kept in memory and is untrusted.
+    /// The size limit in MiB of the compressed support data from one node, which is untrusted and kept in memory. A larger requested log
+    /// size raises the limit.
     /// </summary>
     private const int MaxNodeMiB = 64;
 
-    /// <summary>The limit on one file from a node in MiB, unless the log size is larger.</summary>
+    /// <summary>The size limit in MiB of one file in a node's support data. A larger requested log size raises the limit.</summary>
     private const int MaxFileMiB = 16;
 
     /// <summary>The timeout for collecting from one node, so that a node that hangs does not hold up the rest.</summary>

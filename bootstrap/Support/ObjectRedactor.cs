@@ -15,8 +15,8 @@ internal static class ObjectRedactor
     private const string Machine = "poolMachine";
 
     /// <summary>
-    /// The names of the JSON fields whose values are redacted: those of <see cref="ComponentSpec"/> for extra files and variables, and a
-    /// node's <see cref="MachineAssignment"/>.
+    /// The names of the JSON fields whose values are redacted: a component's extra files and environment variables, and a node's machine
+    /// configuration.
     /// </summary>
     private static readonly string[] Extras = ["extraEnv", "extraFiles", Machine];
 

@@ -59,7 +59,7 @@ internal static partial class SecretShapes
     )]
     private static partial Regex Flag();
 
-    /// <summary>A flag and its value as two items of a list.</summary>
+    /// <summary>Matches a credential flag and its value as two items of a list, as in ["--password", "VALUE"].</summary>
     [GeneratedRegex(
         @"(?<kept>[""']--?[\w-]*(password|passwd|passphrase|token|secret|api-?key|access-?key)[""']\s*,\s*[""'])[^""']+",
         AnyCase,
@@ -67,7 +67,9 @@ internal static partial class SecretShapes
     )]
     private static partial Regex ListedFlag();
 
-    /// <summary>The label "token" alone is ambiguous, so only values of at least 16 characters match.</summary>
+    /// <summary>
+    /// Matches a secret after the label "token". That label is ambiguous, so only values of at least 16 characters match.
+    /// </summary>
     [GeneratedRegex(@"(?<kept>\btoken\\?[""']?\s*[:=]\s*\\?[""']?)[\w.~+/=-]{16,}", AnyCase, Limit)]
     private static partial Regex Token();
 

@@ -37,7 +37,9 @@ internal sealed class SupportArchive : IAsyncDisposable
 
     public bool IsEmpty => _contents.Count == 0;
 
-    /// <summary>Adds the redacted result of <paramref name="make"/>; on any error, records the item as missing.</summary>
+    /// <summary>
+    /// Adds the text from <paramref name="make"/> to the support archive, redacted. On any error, lists the file as missing instead.
+    /// </summary>
     public async Task TryAddAsync(string path, Func<Task<string>> make, CancellationToken cancellationToken)
     {
         string text;
@@ -58,7 +60,8 @@ internal sealed class SupportArchive : IAsyncDisposable
     public void RecordMissing(string path, Exception error) => _missing.Add($"{path}: {error.Message.ReplaceLineEndings(" ")}");
 
     /// <summary>
-    /// Copies another node's archive into this one. Its entries must be below <paramref name="folder"/>, where its index goes too.
+    /// Copies the files of another node's support archive into this archive. They must be below <paramref name="folder"/>, except for that
+    /// archive's index file, which is moved there.
     /// </summary>
     /// <param name="archive">The archive that the node sent.</param>
     /// <param name="folder">The node's folder in this archive.</param>
@@ -93,7 +96,7 @@ internal sealed class SupportArchive : IAsyncDisposable
         }
     }
 
-    /// <summary>Writes the index; nothing may be added afterwards.</summary>
+    /// <summary>Writes the support archive's index file. Nothing may be added afterwards.</summary>
     public async Task FinishAsync(string heading, CancellationToken cancellationToken)
     {
         string[] missing = _missing.Count == 0 ? ["Nothing is missing."] : ["Missing:", .. _missing.Select(line => $"  {line}")];

@@ -15,7 +15,7 @@ namespace Cpctl.Bootstrap.Support;
 /// <param name="tell">Prints one progress line.</param>
 public sealed class SupportCollection(NodeServices services, Func<KubernetesClient> open, SupportTexts texts, Func<string, Task> tell)
 {
-    /// <summary>Writes a file that only its owner can read.</summary>
+    /// <summary>Collects the diagnostic data and saves it as a .tar.gz file that only its owner can read.</summary>
     /// <param name="file">The archive's path; null generates a name in the current directory.</param>
     /// <param name="thisNode">Collects only from this node, without contacting the API or other nodes.</param>
     /// <param name="logMegabytes">How much of the end of each file to keep, in MiB.</param>

@@ -101,8 +101,8 @@ internal static class SupportFiles
         Directory.Exists(directory) ? Directory.EnumerateFiles(directory, "*", SearchOption.AllDirectories) : [];
 
     /// <summary>
-    /// Lists the rendered files of each revision stored on this node. The copy of a revision in one file is left out, because its parts
-    /// could not be redacted by file name.
+    /// Lists the manifests and configuration files of each revision stored on this node. The document that combines all files of a revision
+    /// is left out, because files with secrets are recognized by their names.
     /// </summary>
     private static IEnumerable<string> Staged(NodePaths paths) =>
         Directory.Exists(paths.RevisionsDirectory)

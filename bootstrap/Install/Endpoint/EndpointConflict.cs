@@ -6,7 +6,10 @@ namespace Cpctl.Bootstrap.Install.Endpoint;
 /// <summary>Decides which of two clusters that claim one endpoint keeps it. Both reach the same result without communicating.</summary>
 internal static class EndpointConflict
 {
-    /// <summary>The cluster with the older CA wins. If both CAs date from the same second, the smaller pin wins.</summary>
+    /// <summary>
+    /// Whether this cluster keeps the API endpoint that another cluster also claims. The cluster with the older CA wins. If both CAs date
+    /// from the same second, the smaller public key hash wins.
+    /// </summary>
     public static bool HasPrecedence(X509Certificate2 ours, X509Certificate2 theirs)
     {
         var age = ours.NotBefore.CompareTo(theirs.NotBefore);

@@ -10,11 +10,14 @@ namespace Cpctl.Bootstrap.Install.Endpoint;
 
 /// <summary>
 /// Prevents two clusters behind one endpoint, whose traffic a load balancer would mix. Bootstrap stops if it finds another cluster there;
-/// of two concurrent bootstraps, the younger one stops.
+/// of two concurrent bootstraps, the one with the newer CA stops.
 /// </summary>
 public sealed class EndpointGuard(Installation installation, IApiServerSlots slots)
 {
-    /// <summary>How many probes to send. A load balancer spreads connections, so one probe would reach only one backend.</summary>
+    /// <summary>
+    /// How many connections are made to the API endpoint to detect another cluster. A load balancer spreads connections, so one probe would
+    /// reach only one backend.
+    /// </summary>
     private const int Probes = 4;
 
     /// <summary>Checks, before anything is created, that no API server answers at the endpoint.</summary>

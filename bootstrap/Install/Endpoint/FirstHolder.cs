@@ -4,8 +4,8 @@ using Cpctl.Api.Contract;
 namespace Cpctl.Bootstrap.Install.Endpoint;
 
 /// <summary>
-/// Holds the virtual address on the first node until the agent takes over. Agents elect the holder through etcd, which the node does not
-/// have yet. If this process dies, the kernel removes the address.
+/// Holds the API's virtual IP on the first node during bootstrap, until the node's agent takes it over. Agents elect the holder through
+/// etcd, which does not run yet. If this process dies, the kernel removes the address.
 /// </summary>
 public sealed class FirstHolder : IAsyncDisposable
 {
@@ -20,7 +20,7 @@ public sealed class FirstHolder : IAsyncDisposable
             ? HoldAsync(address, installation, warn, _stop.Token)
             : Task.CompletedTask;
 
-    /// <summary>Starts holding the address at once. Does nothing if the spec has no virtual address.</summary>
+    /// <summary>Starts holding the API's virtual IP on this machine. Does nothing if the spec has no virtual IP.</summary>
     /// <param name="warn">Receives the reason when the node can't take the address.</param>
     public static FirstHolder Begin(Installation installation, Action<string> warn) => new(installation, warn);
 

@@ -7,8 +7,8 @@ using Cpctl.Bootstrap.Reset;
 namespace Cpctl.Bootstrap.Install.Endpoint;
 
 /// <summary>
-/// Stops this node's installation because an older cluster owns the endpoint. The API server is removed first, since the load balancer
-/// mixes both clusters while it answers. The files remain for a reset to archive.
+/// Stops this node's bootstrap because an older cluster already uses the same API endpoint. The API server is cut off first, because the
+/// load balancer sends requests to both clusters while it answers. The node's files remain until <c>cpctl reset</c> archives them.
 /// </summary>
 internal sealed class InstallRollback(NodePaths paths, IApiServerSlots slots, PodStop stop, Archive archive)
 {

@@ -7,7 +7,7 @@ using Cpctl.Pki.Signers;
 
 namespace Cpctl.Bootstrap.Install.Phases;
 
-/// <summary>Makes the cluster's authorities and keys, this node's identity and every certificate and kubeconfig on it.</summary>
+/// <summary>Creates the cluster's CAs and keys, this node's identity, and all of the node's certificates and kubeconfigs.</summary>
 public sealed class CertificatesPhase(Installation installation) : IPhase
 {
     public string Name => PhaseNames.Certificates;

@@ -5,7 +5,9 @@ using Cpctl.Etcd.Client;
 
 namespace Cpctl.Bootstrap.Install.Phases;
 
-/// <summary>Waits until etcd serves: the temporary member or, after the hand-over, the node's own.</summary>
+/// <summary>
+/// Waits until etcd serves: either bootstrap's temporary member or, in a resumed run, the permanent member that has replaced it.
+/// </summary>
 public sealed class EtcdPhase(Installation installation) : IPhase
 {
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(5);
@@ -42,7 +44,8 @@ public sealed class EtcdPhase(Installation installation) : IPhase
     }
 
     /// <summary>
-    /// Adds the node's own member as a learner early, so that it starts alongside the API server and is ready for promotion.
+    /// Adds the node's permanent etcd member to bootstrap's temporary etcd as a learner. This is done early, so that the member starts
+    /// alongside the API server and can be promoted sooner.
     /// </summary>
     private async Task AddOwnMemberAsync(EtcdMember temporary, CancellationToken cancellationToken)
     {

@@ -6,8 +6,8 @@ using Cpctl.Bootstrap.Sequence;
 namespace Cpctl.Bootstrap.Install.Phases;
 
 /// <summary>
-/// Waits until the operator has verified that etcd accepts writes without the temporary member and has removed it, then removes that
-/// member's leftovers from the node. The agent does the same if this process dies.
+/// Waits until the operator has removed bootstrap's temporary etcd member, then clears that member's leftovers from the node. The operator
+/// first verifies that etcd accepts writes without the member. If this process dies, the agent cleans up instead.
 /// </summary>
 public sealed class HandOverPhase(Installation installation) : IPhase
 {

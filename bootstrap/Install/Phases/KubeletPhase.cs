@@ -86,9 +86,7 @@ public sealed class KubeletPhase(Installation installation) : IPhase
         return await EtcdConnection.FaultAsync(own.Member, cancellationToken) is null;
     }
 
-    /// <summary>
-    /// The KMS keys of a restored cluster, which its first revision must configure for the API server. Null without a KMS.
-    /// </summary>
+    /// <summary>The KMS keys of a restored cluster, which its first API server needs to decrypt Secrets. Null without a KMS.</summary>
     private static KeysStatus? KmsKeys(SignerSet signers) =>
         signers.Encryption.KmsEndpoints.Count == 0 ? null : SignerRotation.Describe(signers, [RotationName.Encryption]);
 }

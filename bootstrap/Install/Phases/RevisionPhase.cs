@@ -5,8 +5,8 @@ using Cpctl.Bootstrap.Sequence;
 namespace Cpctl.Bootstrap.Install.Phases;
 
 /// <summary>
-/// Waits until the agent has applied revision 1, the same way as any later revision. The node's etcd member joins the temporary one, and
-/// the running API server switches to it.
+/// Waits until the agent has applied the cluster's first revision (its static pod manifests and configuration). Meanwhile the node's
+/// permanent etcd member joins bootstrap's temporary member, and the API server switches to the permanent one.
 /// </summary>
 public sealed class RevisionPhase(Installation installation) : IPhase
 {

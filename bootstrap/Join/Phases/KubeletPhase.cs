@@ -16,14 +16,14 @@ using Cpctl.StaticPods.RevisionStorage;
 
 namespace Cpctl.Bootstrap.Join.Phases;
 
-/// <summary>
-/// Writes the kubelet's configuration and the agent's manifest from the joining node's revision, then starts the kubelet.
-/// </summary>
+/// <summary>Writes the kubelet's configuration and the agent's static pod manifest on the joining node, then starts the kubelet.</summary>
 internal sealed class KubeletPhase(Joining joining, Journal journal) : IPhase
 {
     private const string FilesStep = "files";
 
-    /// <summary>An arbitrary one of the API server's two ports; none of the files written here refers to it.</summary>
+    /// <summary>
+    /// A placeholder for the API server port that rendering requires. None of the files that this phase writes contains the port.
+    /// </summary>
     private const int AnySlot = ComponentPorts.ApiServerFirstSlot;
 
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(2);
@@ -92,7 +92,7 @@ internal sealed class KubeletPhase(Joining joining, Journal journal) : IPhase
         }
     }
 
-    /// <summary>Writes the registry settings of the cluster and of the pool that the token assigned the node to.</summary>
+    /// <summary>Configures the container runtime's image registries from the settings of the cluster and of this node's NodePool.</summary>
     private async Task PutRegistriesInPlaceAsync(IPhaseProgress progress, CancellationToken cancellationToken)
     {
         var registries = new NodeRegistries(joining.ControlPlane.Spec.Registries, await PoolsRegistriesAsync(cancellationToken)).Merge();
@@ -109,7 +109,8 @@ internal sealed class KubeletPhase(Joining joining, Journal journal) : IPhase
     }
 
     /// <summary>
-    /// Reads the pool's registries from the response to an empty status patch, because a worker may not get its own object.
+    /// Fetches the image registry settings of this node's NodePool from its ControlPlaneNode. A worker has no permission to get that
+    /// object, so this sends an empty status patch, whose response contains the object.
     /// </summary>
     /// <returns>Also null when the request fails; the agent applies the settings later.</returns>
     private async Task<string?> PoolsRegistriesAsync(CancellationToken cancellationToken)
@@ -127,7 +128,10 @@ internal sealed class KubeletPhase(Joining joining, Journal journal) : IPhase
         }
     }
 
-    /// <summary>Renders a worker's few configuration files locally, because a worker may not read the cluster's revisions.</summary>
+    /// <summary>
+    /// Renders a worker's few configuration files locally, because a worker may not read the revisions (rendered files) that the operator
+    /// publishes.
+    /// </summary>
     private Revision WorkerRevision(string cpctlImage)
     {
         var facts = new ClusterFacts(joining.Identity.ClusterId, joining.Identity.Endpoint, cpctlImage);

@@ -6,7 +6,9 @@ using Cpctl.Bootstrap.Sequence;
 
 namespace Cpctl.Bootstrap.Join.Phases;
 
-/// <summary>Waits while the agent applies the node's revision: its etcd member joins and gets its vote, its components start.</summary>
+/// <summary>
+/// Waits until the joining node's agent has started the control-plane static pods, and the node's etcd member has become a voter.
+/// </summary>
 internal sealed class RevisionPhase(Joining joining) : IPhase
 {
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(15);
@@ -46,8 +48,8 @@ internal sealed class RevisionPhase(Joining joining) : IPhase
     }
 
     /// <summary>
-    /// Fetches what the operator's pending etcd membership change is waiting for. Only the other nodes can see that this node is
-    /// unreachable, for example behind its firewall.
+    /// Fetches, for a progress message, the reason why an etcd membership change is pending; empty if none is. The reason comes from the
+    /// operator, because only other nodes can see that this node is unreachable, for example behind its firewall.
     /// </summary>
     private async Task<string> MembershipAsync(CancellationToken cancellationToken) =>
         await joining.Api.TryGetAsync(ResourceTypes.ControlPlanes, null, ControlPlane.OnlyName, cancellationToken)

@@ -3,8 +3,8 @@ using Cpctl.Bootstrap.Host;
 namespace Cpctl.Bootstrap.Preflight.Checks;
 
 /// <summary>
-/// Checks that the folder of etcd's launcher is not mounted with noexec, as /var is on hardened machines. The launcher is stored on the
-/// host because etcd's image lacks it.
+/// Checks that the directory of the program that launches etcd is not mounted with noexec, as /var is on hardened machines. That program is
+/// part of cpctl and not of etcd's image, so it runs from the host's disk.
 /// </summary>
 internal sealed class MountOptionsCheck : IPreflightCheck
 {

@@ -41,7 +41,8 @@ internal sealed class NetworkLeftoversCheck : IPreflightCheck
         );
 
     /// <summary>
-    /// Returns the leftover files. On a machine that is already a node there are none, because its current plugin wrote them.
+    /// Returns the CNI configuration files left by an earlier cluster. Empty on a machine that is already a node, where the files belong to
+    /// the current network plugin.
     /// </summary>
     public static IReadOnlyList<string> Find(PreflightSubject subject) =>
         subject.IsResumed || NodeIdentity.TryLoad(subject.Paths) is not null

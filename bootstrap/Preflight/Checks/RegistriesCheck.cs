@@ -6,8 +6,8 @@ using Cpctl.Bootstrap.Host;
 namespace Cpctl.Bootstrap.Preflight.Checks;
 
 /// <summary>
-/// Checks that containerd's config_path names the folder with registry mirrors and certificates. Since 2.2 the default lists two folders,
-/// but since 2.1 containerd treats the list as the name of one.
+/// Checks that containerd's config_path names the folder with registry mirrors and certificates. containerd 2.2's default does not work: it
+/// lists two folders, and since 2.1 containerd reads the whole list as a single folder name.
 /// </summary>
 internal sealed class RegistriesCheck(ICri cri, IHost host) : IPreflightCheck
 {
@@ -28,7 +28,10 @@ internal sealed class RegistriesCheck(ICri cri, IHost host) : IPreflightCheck
         }
     }
 
-    /// <summary>Reads the setting from containerd's config dump, because containerd 2 omits it from its CRI status.</summary>
+    /// <summary>
+    /// Whether containerd's config_path names the folder with cpctl's registry settings; also true if it can't be read. The value comes
+    /// from the config dump, because containerd 2 omits it from its CRI status.
+    /// </summary>
     private async Task<bool> IsConfiguredAsync(PreflightSubject subject, CancellationToken cancellationToken) =>
         await ContainerdDump.ReadAsync(host, subject.Paths, cancellationToken)
             is null

@@ -5,8 +5,8 @@ using Cpctl.Bootstrap.Kubelets;
 namespace Cpctl.Bootstrap.Preflight.Checks;
 
 /// <summary>
-/// Checks a kubelet that is already running. cpctl can reconfigure an idle one that kubelet.service runs. One that serves another cluster,
-/// runs pods or has another supervisor would act as the node and start none of cpctl's pods.
+/// Checks that a kubelet that is already running can be taken over. cpctl can reconfigure an idle kubelet under kubelet.service. A kubelet
+/// that serves another cluster, runs pods or has another supervisor is reported, because it would start none of cpctl's pods.
 /// </summary>
 internal sealed class RunningKubeletCheck(IHost host, ICri cri) : IPreflightCheck
 {

@@ -4,7 +4,7 @@ using Cpctl.Bootstrap.Host;
 
 namespace Cpctl.Bootstrap.Preflight.Fixes;
 
-/// <summary>What pods and the kubelet need of the kernel, and where it is configured for every boot.</summary>
+/// <summary>The kernel settings that pods and the kubelet need, and the files that apply them at every boot.</summary>
 internal static class KernelSettings
 {
     public const string BridgeFilter = "br_netfilter";

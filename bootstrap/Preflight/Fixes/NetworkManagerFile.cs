@@ -30,7 +30,9 @@ internal static class NetworkManagerFile
 
     private static readonly string[] Folders = ["usr/lib/NetworkManager/conf.d", "run/NetworkManager/conf.d", "etc/NetworkManager/conf.d"];
 
-    /// <summary>The file's lines. They add to the existing list of unmanaged devices.</summary>
+    /// <summary>
+    /// The lines of the NetworkManager configuration file, which add pod interfaces to the existing list of unmanaged devices.
+    /// </summary>
     public static IReadOnlyList<string> Lines { get; } =
     ["[keyfile]", $"{Key}+={string.Join(';', Interfaces.Select(name => $"interface-name:{name}"))}"];
 
