@@ -76,11 +76,11 @@ internal sealed class NodeBackup(NodePaths paths, NodeIdentity node, EtcdMemberP
     }
 
     /// <summary>
-    /// Deletes the old backups of this etcd cluster that the retention rules no longer keep. A cluster restored from one of them has the
-    /// same cluster id but another etcd cluster id, and may share the destination.
+    /// Deletes this cluster's old backups that the retention rules no longer keep. Backups are matched by etcd cluster id too, because a
+    /// restored copy of this cluster has the same cpctl cluster id and may share the destination.
     /// </summary>
     /// <param name="made">The record of the bundle that was just created.</param>
-    /// <param name="signers">This node's signers. A bundle that their CA did not sign never displaces a signed one.</param>
+    /// <param name="signers">The cluster's CAs and keys. A backup that the CA did not sign never makes a signed backup expire.</param>
     /// <returns>The names of the expired bundles, grouped by the outcome of their deletion.</returns>
     /// <exception cref="IOException">The destination can't be read or written.</exception>
     public static async Task<ILookup<Deletion, string>> PruneAsync(
@@ -99,8 +99,8 @@ internal sealed class NodeBackup(NodePaths paths, NodeIdentity node, EtcdMemberP
     }
 
     /// <summary>
-    /// Picks a file name for the backup that is unused at the destination. A node of another cluster may have the same name, and an
-    /// interrupted attempt has the same timestamp.
+    /// Picks a file name for the backup that is unused at the destination. The name consists of the start time and the node's name, so an
+    /// interrupted attempt or an equally named node of another cluster may already have used it.
     /// </summary>
     private async Task<string> FreeNameAsync(BundleStore store, DateTimeOffset began, bool isEncrypted, CancellationToken cancellationToken)
     {

@@ -21,15 +21,15 @@ public sealed class BundleOrigin
     /// <summary>The pin (fingerprint) of the cluster CA that signs certificates in a cluster restored from this backup.</summary>
     public AuthorityPin Pin => _held.Active.Pin;
 
-    /// <summary>Whether the backup is signed by the CA of the cluster that it holds.</summary>
+    /// <summary>Whether the backup's signature was made by the cluster CA that is stored in the backup itself.</summary>
     internal bool IsSignedByItsOwn => IsSignedBy(_held);
 
     /// <summary>Whether the backup is signed by one of the given trusted CAs.</summary>
     public bool IsSignedBy(AuthorityKeyRing authorities) => IsSignedBy(authorities.Trusted.Select(authority => authority.Certificate));
 
     /// <summary>
-    /// Whether the bundle contains the key of the pinned CA and, if it is signed, is signed by that key. An unsigned bundle is accepted
-    /// because its creator must have held the key too.
+    /// Whether the backup comes from the CA with this pin (public key hash). The backup must contain that CA's private key, and a signed
+    /// backup must be signed by it. An unsigned backup passes, because only a holder of the key could have included it.
     /// </summary>
     public bool IsOf(AuthorityPin pin) =>
         _held.Trusted.Any(authority => authority.Pin == pin && (!IsSigned || IsSignedBy([authority.Certificate])));

@@ -94,7 +94,9 @@ public sealed record StoredBundle(string Name, long SizeBytes, BundleRecord? Rec
     /// <summary>The content of the backup's metadata file as stored, with its signatures.</summary>
     internal byte[]? RecordJson { get; init; }
 
-    /// <summary>Whether a trusted CA of the given cluster signed the bundle's record. Records of earlier releases are unsigned.</summary>
+    /// <summary>
+    /// Whether a trusted CA of the given cluster signed the backup's metadata file. Metadata files of earlier releases are unsigned.
+    /// </summary>
     public bool IsSignedBy(SignerSet own) =>
         RecordJson is { } json
         && Record?.Cluster == own.ClusterId

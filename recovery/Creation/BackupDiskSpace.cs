@@ -48,7 +48,8 @@ internal static class BackupDiskSpace
     }
 
     /// <summary>
-    /// Checks during a write that the disks still have their reserve of free space, which etcd and other writers use up meanwhile.
+    /// Checks, while a backup is being written, that the disk still has the free space reserved for etcd. Other writers may have used up
+    /// space since the backup began.
     /// </summary>
     /// <param name="directory">The directory being written to.</param>
     /// <param name="node">The directories of etcd's data and cpctl's state.</param>
@@ -68,8 +69,8 @@ internal static class BackupDiskSpace
     }
 
     /// <summary>
-    /// Creates an observer for one <see cref="ObservedStream"/> that checks the reserve of free space at the first bytes, and then at
-    /// intervals.
+    /// Creates a callback for one <see cref="ObservedStream"/> that stops a backup when the disk runs short of the space reserved for etcd.
+    /// The callback checks at the first write, and then at intervals.
     /// </summary>
     /// <returns>An observer that throws <see cref="CpctlException"/>, refused (3), when the reserve is gone.</returns>
     public static Action<ReadOnlySpan<byte>> Watch(string directory, NodePaths paths, Func<string, FileSystemSpace> spaceOf)

@@ -14,9 +14,9 @@ using Cpctl.Recovery.Destinations;
 namespace Cpctl.Recovery.Creation;
 
 /// <summary>
-/// Creates a bundle on a control-plane node: fetches and checks a snapshot, adds the node's files, encrypts, reads the result back, and
-/// only then renames it into place. A killed run leaves no file under the final name. The next run deletes its snapshot, and its unfinished
-/// bundle (.NAME.*.tmp) can't be opened because the last chunk is missing.
+/// Creates a backup bundle on a control-plane node from an etcd snapshot and the node's files. The bundle is encrypted, read back, and only
+/// then renamed into place, so a killed run leaves no file under the final name. The next run deletes a killed run's snapshot. An
+/// unfinished bundle (.NAME.*.tmp) can't be opened, because its last chunk is missing.
 /// </summary>
 internal sealed class BackupMaker(NodePaths paths, TimeProvider time, string cpctlVersion)
 {
@@ -259,7 +259,7 @@ internal sealed record BackupRequest(
     /// <summary>The local directory that the bundle is copied to next; null if there is no copy or it is remote.</summary>
     public string? CopiedTo { get; init; }
 
-    /// <summary>The start time by the clock that schedules backups; null to use this node's clock.</summary>
+    /// <summary>The backup's start time by the clock of the operator that scheduled it; null to use this node's clock.</summary>
     public DateTimeOffset? Began { get; init; }
 
     /// <summary>The age file key, which is wrapped for each recipient. It lets the bundle's creator read the bundle back.</summary>

@@ -20,8 +20,8 @@ public sealed class BundlePlaces(BackupAccess access)
     }
 
     /// <summary>
-    /// Opens the backup store in a directory or bucket. The cluster's settings apply to the bucket that its spec names, unless
-    /// AWS_ACCESS_KEY_ID is set. Any other bucket is reached as AWS' own tools reach it.
+    /// Opens the backup store in a directory or S3 bucket. The bucket in the cluster's spec.backup is opened with the cluster's
+    /// credentials, unless AWS_ACCESS_KEY_ID is set. Any other bucket is opened with this machine's AWS settings.
     /// </summary>
     /// <exception cref="CpctlException">Bad input (2): there are no settings for the bucket.</exception>
     public async Task<BundleStore> OpenAsync(string place, CancellationToken cancellationToken)

@@ -6,8 +6,8 @@ public static class HostMounts
     private const int MountPointField = 4;
 
     /// <summary>
-    /// Whether writes to a directory reach the host, that is, its parent is mounted here. A pod started before the destination was
-    /// configured would write into its own container and lose the bundle with it.
+    /// Whether files written to the directory end up on the host, which requires that its parent is mounted in this container. A pod that
+    /// started before the backup directory was configured lacks that mount, and its backups would vanish with the container.
     /// </summary>
     /// <exception cref="IOException">The mount table can't be read.</exception>
     public static bool Reach(string directory) => IsMounted(Path.GetDirectoryName(directory), File.ReadLines("/proc/self/mountinfo"));

@@ -6,8 +6,9 @@ using Cpctl.Recovery.Bundles;
 namespace Cpctl.Recovery.Destinations;
 
 /// <summary>
-/// Decides which bundles of one cluster to remove. Pure. The rules count existing bundles, so a pause in backups expires none; the clock
-/// only detects future dates. Bundles are ordered by etcd revision, which grows regardless of clocks.
+/// Decides which backups of one cluster to delete. Pure. The retention rules count existing backups and ignore their age, so nothing
+/// expires while backups are paused. The clock is used only to detect future dates. Backups are ordered by etcd revision, which grows even
+/// if clocks are wrong.
 /// </summary>
 internal static class RetentionPlan
 {
@@ -15,9 +16,9 @@ internal static class RetentionPlan
     private static readonly TimeSpan Tolerance = TimeSpan.FromMinutes(1);
 
     /// <summary>
-    /// Selects the backups to delete. A verified backup stays while a retention rule selects it and the size limit allows it, and the
-    /// newest always stays. One dated in the future displaces no other, and only the size limit removes it. An unverified backup counts for
-    /// no rule, but stays until a newer verified one exists, because it may be the only one.
+    /// Selects the backups to delete. A verified backup is kept if a retention rule selects it and it fits the size limit; the newest is
+    /// always kept. A backup dated in the future does not count towards the rules, and only the size limit deletes it. An unverified backup
+    /// does not count either. It is kept until a newer verified backup exists, because it may be the only usable backup.
     /// </summary>
     /// <param name="bundles">All bundles of one etcd cluster.</param>
     /// <returns>The bundles to remove, oldest first.</returns>
@@ -46,13 +47,13 @@ internal static class RetentionPlan
     }
 
     /// <summary>
-    /// Selects the backups to delete at a destination where others may have forged metadata files. Only a backup signed by the cluster CA
-    /// can displace a signed one. The rest predate signing or a CA rotation, or are forged; the rules apply to them up to the etcd revision
-    /// of the oldest signed backup. One that claims a newer revision was not made by this cluster: it displaces nothing and is kept for an
-    /// administrator to examine.
+    /// Selects the backups to delete, in such a way that forged metadata files can't cause the deletion of a genuine backup. The retention
+    /// rules are applied separately to the backups signed by the cluster CA. Any other backup predates signing or a CA rotation, or is
+    /// forged. Such a backup can expire only if its etcd revision is at most that of the oldest signed backup. With a higher revision, it
+    /// was not made by this cluster, so it is ignored and kept for an administrator to examine.
     /// </summary>
     /// <param name="bundles">All bundles of one etcd cluster.</param>
-    /// <param name="own">The cluster's signers.</param>
+    /// <param name="own">The cluster's CAs and keys.</param>
     /// <returns>The bundles to remove, oldest first; empty unless a signed and verified bundle exists.</returns>
     public static IReadOnlyList<StoredBundle> Remove(
         IEnumerable<StoredBundle> bundles,

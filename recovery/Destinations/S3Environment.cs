@@ -30,7 +30,8 @@ internal static partial class S3Environment
     private static partial Regex QuotedLine { get; }
 
     /// <summary>
-    /// Matches the problem with an existing profile in the SDK's error, which gives a reason for every credential source that failed.
+    /// Matches the part of an AWS SDK error that says what is wrong with a profile. The full error lists every credential source that
+    /// failed.
     /// </summary>
     [GeneratedRegex("(?:The profile|Error reading|Credential source).*", RegexOptions.NonBacktracking)]
     private static partial Regex ProfileProblem { get; }
@@ -53,7 +54,10 @@ internal static partial class S3Environment
             return new S3Destination(location, credentials, authorities, time);
         });
 
-    /// <summary>Opens the S3 store that the spec describes. The SDK reads this machine's files even if it is given credentials.</summary>
+    /// <summary>
+    /// Opens the S3 store that the spec describes. Broken AWS configuration files on this machine can make it fail even if credentials are
+    /// given, because the SDK always reads those files.
+    /// </summary>
     /// <param name="credentials">Null for those of this machine.</param>
     /// <param name="authorities">PEM that verifies the store; null for those of this system.</param>
     /// <exception cref="CpctlException">Bad input (2): there are no credentials, or they are refused. Unreachable (4).</exception>

@@ -7,7 +7,9 @@ internal sealed class DrillFiles(NodePaths paths)
 {
     public string Directory => paths.DrillDirectory;
 
-    /// <summary>The files of a simulated node: the bundle's keys and the certificates issued from them.</summary>
+    /// <summary>
+    /// The paths of the simulated node in a test restore, which holds the backup's keys and the certificates issued from them.
+    /// </summary>
     public NodePaths Node { get; } = new(Path.Combine(paths.DrillDirectory, "node"));
 
     /// <summary>The data directory of the test restore's etcd.</summary>

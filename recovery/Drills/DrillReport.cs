@@ -20,7 +20,7 @@ internal sealed record DrillReport(
     int ReadSecrets
 )
 {
-    /// <summary>A one-sentence summary.</summary>
+    /// <summary>A one-sentence summary of what the test restore verified.</summary>
     public string Text =>
         string.Create(
             CultureInfo.InvariantCulture,

@@ -179,7 +179,8 @@ internal sealed class DrillRun(
     }
 
     /// <summary>
-    /// Deletes the APIService objects, which would send the API server to the running cluster. Runs after the comparison.
+    /// Deletes the APIService objects from the test restore's etcd, because they would make its API server call the running cluster. Call
+    /// it only after the restored data has been compared with the backup.
     /// </summary>
     private static async Task IsolateAsync(EtcdMember member, CancellationToken cancellationToken)
     {

@@ -101,8 +101,8 @@ public sealed class RequestedDrill(BackupAccess access, TextWriter results, Text
     }
 
     /// <summary>
-    /// Records the result in the file's EtcdBackup and reports whether that worked. Without such an object or an API, the result is only
-    /// printed.
+    /// Records a test restore's result in the backup file's EtcdBackup object, and tells the user whether that worked. A missing object or
+    /// an unreachable API is not an error.
     /// </summary>
     private async Task NoteAsync(string file, string node, bool passed, string message, CancellationToken cancellationToken)
     {

@@ -4,8 +4,8 @@ using Cpctl.Api.Contract.Resources;
 namespace Cpctl.Recovery.InPlace;
 
 /// <summary>
-/// Checks where the endpoint leads during an in-place restore. The other nodes use the endpoint until they rejoin etcd, so it must not be
-/// one of their own addresses: that API server goes down when its member is removed. Pure.
+/// Refuses an in-place restore if the cluster's API endpoint is the address of another control-plane node. The restore removes that node's
+/// etcd member, which takes its API server down, and the other nodes need the endpoint to rejoin. Pure.
 /// </summary>
 internal static class EndpointTarget
 {

@@ -92,8 +92,8 @@ public sealed class InPlaceRestore(BackupAccess access, IUserDialog dialog)
     }
 
     /// <summary>
-    /// Reads the backup's content and checks which CA signed it. The check runs even when resuming, because a forged bundle can match the
-    /// description that the interrupted restore recorded.
+    /// Reads the backup's content and checks which CA signed it. The check runs even when resuming, because the file may have been replaced
+    /// by a forgery with the same description.
     /// </summary>
     private static Task<BackupContent> ContentAsync(
         InPlaceReader reader,

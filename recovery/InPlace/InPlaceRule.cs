@@ -75,8 +75,8 @@ internal static class InPlaceRule
         ];
 
     /// <summary>
-    /// Refuses a backup from a newer version than the running one. The running versions are kept, and may not understand what a newer one
-    /// stored.
+    /// Refuses a backup from a newer minor version of etcd or Kubernetes than the cluster runs. An in-place restore keeps the running
+    /// versions, which may not understand the newer data.
     /// </summary>
     private static CpctlException? Newer(InPlaceSituation situation)
     {

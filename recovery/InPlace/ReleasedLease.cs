@@ -7,9 +7,9 @@ using Cpctl.Etcd.Database;
 namespace Cpctl.Recovery.InPlace;
 
 /// <summary>
-/// A component's leader-election Lease after an in-place restore, held by an identity that does not exist. The current leader loses it and
-/// restarts with empty caches; then any instance can acquire it. The restart is needed because the garbage collector caches owners as
-/// absent. Source: client-go's leaderelection.go.
+/// Builds the leader-election Lease that forces the controller manager or scheduler to restart after an in-place restore. The Lease names a
+/// holder that does not exist, so the current leader exits; any instance can acquire it once it expires. The restart clears caches: the
+/// garbage collector would otherwise remember restored owners as deleted. Source: client-go's leaderelection.go.
 /// </summary>
 internal static class ReleasedLease
 {

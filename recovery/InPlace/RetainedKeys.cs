@@ -3,9 +3,9 @@ using Cpctl.Etcd.Database;
 namespace Cpctl.Recovery.InPlace;
 
 /// <summary>
-/// The keys that keep their current values in an in-place restore: the nodes, what they run, their permissions, and issued keys and tokens.
-/// The nodes are not rolled back, so older values would be wrong or dangerous: an agent whose node is missing from the API leaves the
-/// cluster.
+/// The etcd keys that an in-place restore does not roll back: node objects, static pod revisions, cpctl's RBAC, and issued keys and tokens.
+/// The machines themselves are not rolled back, so older values would be wrong or dangerous. For example, an agent whose node is missing
+/// from the API leaves the cluster.
 /// </summary>
 internal static class RetainedKeys
 {

@@ -28,7 +28,9 @@ internal static class ReturnedData
             cancellationToken
         );
 
-    /// <summary>The amount to add to the snapshot's etcd revision, so that it exceeds both its own and the running cluster's.</summary>
+    /// <summary>
+    /// The amount to add to the snapshot's etcd revision, so that the restored etcd starts above both the snapshot and the running cluster.
+    /// </summary>
     internal static long BumpOf(long snapshotRevision, long presentRevision) =>
         checked(Math.Max(snapshotRevision, presentRevision) - snapshotRevision + RestoredDirectory.Bump);
 }

@@ -5,7 +5,8 @@ using Cpctl.Etcd.Restoration;
 namespace Cpctl.Recovery.InPlace;
 
 /// <summary>
-/// Decides which keys of a backup an in-place restore drops. Retained keys are written later, with their latest values. Pure.
+/// Decides which etcd keys of a backup an in-place restore drops: leases, API server addresses, and the keys that are not rolled back. A
+/// later phase copies that last group from the running cluster. Pure.
 /// </summary>
 internal static class ReturnedObjects
 {

@@ -5,8 +5,8 @@ using Cpctl.Bootstrap.Members;
 namespace Cpctl.Recovery.Quorum;
 
 /// <summary>
-/// Records on disk that an abort has started, before anything is undone. From then on only the abort may continue: resuming the half-undone
-/// work would replace a member that serves again with a stale copy, or with no data at all.
+/// A marker file that records that a recovery or in-place restore is being aborted. It is written before anything is undone, and forbids
+/// resuming the operation. Resuming could replace the data of an etcd member that serves again with a stale copy, or with nothing.
 /// </summary>
 internal static class AbortMarker
 {

@@ -29,9 +29,9 @@ internal sealed record QuorumSituation(IReadOnlyList<VoterObservation> Voters, s
     public int Majority => (Voters.Count / 2) + 1;
 
     /// <summary>
-    /// A survivor with data that this node may lack; null if this node has the newest available. Logs compare as in a Raft election
-    /// (section 5.4.1 of the paper): the higher term wins, regardless of length. Other members only report their current term and commit
-    /// index, which never exceeds their log.
+    /// Another surviving etcd voter whose Raft log is ahead of this node's; null if none is known. Logs compare as in a Raft election
+    /// (section 5.4.1 of the paper): by term, then by index. Other members do not report their last log entry, so their current term and
+    /// commit index stand in for it. A commit index never exceeds the log's last index.
     /// </summary>
     public VoterObservation? Newer =>
         OtherSurvivors
@@ -62,6 +62,6 @@ internal sealed record VoterObservation(string Name, bool IsThisNode, bool Answe
 
     public IReadOnlyList<string> PeerUrls { get; init; } = [];
 
-    /// <summary>Whether the voter may take part in a quorum, or its data is available.</summary>
+    /// <summary>Whether the etcd voter may still be alive: it is this node, it responds, or one of its ports accepts connections.</summary>
     public bool IsPresent => IsThisNode || Answers || QueryProblem is not null;
 }

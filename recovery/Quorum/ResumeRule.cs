@@ -5,8 +5,8 @@ using Cpctl.Etcd.Observation;
 namespace Cpctl.Recovery.Quorum;
 
 /// <summary>
-/// Decides whether an interrupted quorum recovery may resume. The other members may have come back, and the recovered cluster would force
-/// them to give up theirs. Pure.
+/// Decides whether an interrupted quorum recovery may resume. The other etcd members may have come back meanwhile, and finishing the
+/// recovery would discard the writes that they have accepted. Pure.
 /// </summary>
 internal static class ResumeRule
 {

@@ -11,7 +11,9 @@ namespace Cpctl.Recovery.Quorum;
 /// </summary>
 internal sealed class StoppedManifests(NodePaths paths, RecoveryFiles files)
 {
-    /// <summary>The stop order. Components that would restore the removed manifests come first.</summary>
+    /// <summary>
+    /// The order in which a recovery stops components. The operator and agent come first, because they would restore the removed manifests.
+    /// </summary>
     public static IReadOnlyList<string> Order { get; } =
     [ComponentNames.Agent, ComponentNames.Operator, ComponentNames.ApiServer, ComponentNames.Etcd];
 

@@ -140,7 +140,8 @@ public sealed class MemberRepair(NodeServices services, Func<string, Task> tell)
             : execute();
 
     /// <summary>
-    /// Whether the error may be transient. A refusal is final before any removal; after one it may be a side effect of it.
+    /// Whether a failed repair step should be retried. An etcd error always is. A safety refusal is retried only after the repair has
+    /// removed a member, because the removal can leave the cluster unhealthy for a moment.
     /// </summary>
     private static bool IsTransient(List<MemberInfo> removed, Exception e) => e is EtcdException || removed.Count > 0;
 

@@ -23,7 +23,7 @@ internal interface IRestoredCluster : IDisposable
     /// <summary>The endpoints of the KMS plugins that the cluster's keys need.</summary>
     IReadOnlyList<string> KmsEndpoints { get; }
 
-    /// <summary>Saves the cluster's keys on this machine. A repeated call leaves the result of the first.</summary>
+    /// <summary>Saves the cluster's CAs and keys on this machine. Calling it again does not change the saved keys.</summary>
     void SaveSigners(NodePaths paths);
 
     /// <summary>The credentials with which the cluster's nodes pulled images; null if unknown.</summary>

@@ -59,7 +59,8 @@ public sealed class MachineRestore(BackupAccess access, IUserDialog dialog)
     }
 
     /// <summary>
-    /// The warning for --yes without --authority-pin: the user never sees the plan, and this machine has no CA to compare with.
+    /// The warning that nothing has verified which cluster the backup comes from. It is shown for --yes without --authority-pin, where the
+    /// user does not review the backup's CA and this machine has no CA to compare it with.
     /// </summary>
     private static string Unverified(BundleOrigin origin) =>
         $"nothing shows that this backup is of your cluster: its authority is {origin.Pin}. "

@@ -94,8 +94,9 @@ internal sealed record OpenedBackup(OpenedBundle Bundle, SnapshotFacts Facts) : 
             : [];
 
     /// <summary>
-    /// The newest control-plane revision in the backup. If a KMS encrypts Secrets, the stored revision is unreadable, so the bundle's copy
-    /// of its node's revision is used.
+    /// Returns the backup's newest revision (static pod manifests and configuration), read from its Secret in the etcd snapshot. A Secret
+    /// that a KMS has encrypted can't be read here. In that case the result is the revision that ran on the node that made the backup,
+    /// which the backup holds as a separate file.
     /// </summary>
     private Revision? NewestRevision(CancellationToken cancellationToken) =>
         Bundle.Signers.Encryption.KmsEndpoints.Count == 0

@@ -4,7 +4,9 @@ using Cpctl.Etcd.Observation;
 
 namespace Cpctl.Recovery.Restore;
 
-/// <summary>Waits until the other control-plane nodes are voters of the restored etcd. A node that is off joins at boot.</summary>
+/// <summary>
+/// Waits until the other control-plane nodes are voters of the restored etcd. A node that is powered off joins when it next boots.
+/// </summary>
 /// <param name="ip">This node's address.</param>
 /// <param name="others">The names of the nodes that must become voters again.</param>
 internal sealed class RejoinPhase(EtcdMemberPool pool, string ip, IReadOnlyList<string> others, TimeProvider time) : IPhase

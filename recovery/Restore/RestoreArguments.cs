@@ -14,7 +14,9 @@ public sealed record RestoreArguments(
     ForeignArguments? Plain = null
 )
 {
-    /// <summary>Makes the nodes of the still-running cluster yield to the restored one.</summary>
+    /// <summary>
+    /// Whether the nodes of the original cluster, which is still running, are told to leave it and join the restored cluster.
+    /// </summary>
     public bool TakeOver { get; init; }
 
     /// <summary>The pin of the CA that the backup must come from; null leaves the check to the user who reads the plan.</summary>

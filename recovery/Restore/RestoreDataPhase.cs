@@ -10,8 +10,8 @@ using Cpctl.Etcd.Restoration;
 namespace Cpctl.Recovery.Restore;
 
 /// <summary>
-/// Puts the cluster's keys and its data on this machine, before anything starts: the temporary etcd finds them and serves the old cluster's
-/// objects.
+/// The phase of a restore that writes the backup's keys and etcd data to this machine before anything starts. Bootstrap's temporary etcd
+/// then starts on that data and serves the old cluster's objects.
 /// </summary>
 internal sealed class RestoreDataPhase(Installation installation, IRestoredCluster cluster) : IPhase
 {

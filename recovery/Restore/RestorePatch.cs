@@ -14,7 +14,10 @@ internal static class RestorePatch
 {
     private const string Afterwards = "Remove it from the patch, and change it with kubectl when the cluster runs.";
 
-    /// <summary>The spec that nodes run after the patch. Its endpoint is the one in use, unless the patch names another.</summary>
+    /// <summary>
+    /// Returns the backup's spec with the user's patch applied. It keeps the API endpoint that the cluster was using, unless the patch sets
+    /// one.
+    /// </summary>
     /// <exception cref="CpctlException">Bad input (2), with every problem.</exception>
     public static ControlPlaneSpec Apply(SpecPatch patch, SnapshotFacts facts)
     {

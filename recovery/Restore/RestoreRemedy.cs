@@ -8,7 +8,10 @@ namespace Cpctl.Recovery.Restore;
 /// </summary>
 internal static class RestoreRemedy
 {
-    /// <summary>Whether following the error's advice may mean changing the spec. Preflight lists its remedies in Why.</summary>
+    /// <summary>
+    /// Whether the error's advice may require a change of the spec. Also searches the error's Why text, where preflight errors list their
+    /// advice.
+    /// </summary>
     public static bool NamesSpec(CpctlException error) =>
         Mentions(error.Remedy) || (error.Code != ExitCode.BadInput && Mentions(error.Why));
 

@@ -14,7 +14,7 @@ using Cpctl.Recovery.Restore.TakeOver;
 
 namespace Cpctl.Recovery.Restore;
 
-/// <summary>Resolves the restore request from the backup, this machine and the record of an earlier run.</summary>
+/// <summary>Resolves the restore request from the backup, this machine and the saved settings of an interrupted run.</summary>
 internal sealed class RestoreRequest(IHost host, ICri cri, NodePaths paths, SpecPatch? patch = null)
 {
     /// <param name="old">The running cluster to take over; null if there is none.</param>
@@ -108,7 +108,7 @@ internal sealed class RestoreRequest(IHost host, ICri cri, NodePaths paths, Spec
     private bool IsPatched(string field) => patch?.Names(field) == true;
 
     /// <summary>
-    /// Refuses a --patch that differs from the one that the unfinished restore began with. Omitting --patch keeps that one.
+    /// Refuses to resume an unfinished restore with a different --patch. If the option is omitted, the original patch applies.
     /// </summary>
     private void RefuseOtherPatch(string? begun)
     {

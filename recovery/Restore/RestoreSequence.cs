@@ -12,7 +12,8 @@ using Cpctl.Recovery.Restore.TakeOver;
 namespace Cpctl.Recovery.Restore;
 
 /// <summary>
-/// The phases that restore a backup on a bare machine as a single node: bootstrap's, with the old cluster's keys and data.
+/// Runs the phases that restore a backup on a bare machine as a single-node cluster. They are the phases of bootstrap, run with the
+/// backup's keys and data.
 /// </summary>
 internal sealed class RestoreSequence(NodeServices services, ICri cri)
 {

@@ -4,8 +4,8 @@ namespace Cpctl.Recovery.Restore;
 internal static class RestoredEndpoint
 {
     /// <summary>
-    /// Keeps a DNS name or a load balancer's address, because clients use it. An old node's own address can't reach this machine, so it is
-    /// replaced by this node's.
+    /// Returns the restored cluster's API endpoint. A DNS name or load balancer address from the backup is kept, because clients use it.
+    /// The address of an old control-plane node does not lead to this machine, so this node's address replaces it.
     /// </summary>
     /// <param name="old">host:port.</param>
     /// <param name="oldAddresses">The addresses of the control-plane nodes in the backup.</param>

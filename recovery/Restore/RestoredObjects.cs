@@ -31,8 +31,8 @@ internal sealed class RestoredObjects(SnapshotFacts facts, RestoredSpec spec)
     }
 
     /// <summary>
-    /// Returns the ControlPlane for the restored cluster, with the adapted spec and a reset status. The old status describes the old
-    /// machines, where an agent would look for etcd.
+    /// Returns the ControlPlane for the restored cluster, with the adapted spec and a reset status. The old status would make agents look
+    /// for etcd on the old machines.
     /// </summary>
     private byte[] ControlPlane(ReadOnlySpan<byte> value)
     {
@@ -80,9 +80,10 @@ internal sealed class RestoredObjects(SnapshotFacts facts, RestoredSpec spec)
     }
 
     /// <summary>
-    /// Returns a worker's ControlPlaneNode without pending requests and status.endpoints, so that this cluster does not announce itself to
-    /// a worker of the original. The worker keeps the settings that it runs until its turn: the backup's may be older, and all workers
-    /// would take them at once.
+    /// Returns a worker's stored ControlPlaneNode, edited for the restored cluster. Pending requests, such as a restart, are removed. So is
+    /// status.endpoints, so that the restored cluster does not contact a worker that still serves the original cluster. The worker's
+    /// assigned settings are removed too, because they may be outdated and all workers would apply them at once. Each worker keeps its
+    /// current settings until a rollout reaches it.
     /// </summary>
     private static byte[] Worker(ReadOnlySpan<byte> value)
     {

@@ -4,8 +4,8 @@ using Cpctl.Etcd.Database;
 namespace Cpctl.Recovery.Restore;
 
 /// <summary>
-/// The keys that a restore drops: state of the old machines, and requests to them. A restored request would run again (a node would leave a
-/// second time), and clients would connect to restored addresses.
+/// The etcd keys that a restore drops, because they describe the old machines or hold requests to them. A restored request, such as for a
+/// node to leave, would run again. Restored API server addresses would send clients to the old machines.
 /// </summary>
 internal static class ScrubRules
 {

@@ -23,7 +23,7 @@ internal sealed partial class BackupAssignments(
     /// </summary>
     private static readonly TimeSpan TakeUpWithin = TimeSpan.FromMinutes(5);
 
-    /// <summary>The backup that waits for a node, and the timestamp since which it does.</summary>
+    /// <summary>The name of the backup that no node can run yet, and the timestamp at which it began to wait.</summary>
     private (string? Name, long Since) _unplaced;
 
     public async Task AssignAsync(
@@ -91,8 +91,8 @@ internal sealed partial class BackupAssignments(
     }
 
     /// <summary>
-    /// Whether a backup that no node can take may still wait for one. No node qualifies for a while during a bootstrap, a restore or an
-    /// outage.
+    /// Whether a backup that no node can run is still within its time limit for waiting. The wait covers a bootstrap, a restore or a short
+    /// outage, during which no node is eligible.
     /// </summary>
     private bool MayWaitForNode(EtcdBackup backup)
     {
@@ -101,7 +101,10 @@ internal sealed partial class BackupAssignments(
         return time.GetElapsedTime(_unplaced.Since) < TakeUpWithin;
     }
 
-    /// <summary>Ends a backup as failed. One that is being test-restored is already complete, so only its test restore fails.</summary>
+    /// <summary>
+    /// Marks an abandoned backup as failed. If the backup is already stored and being test-restored, only the test restore is marked as
+    /// failed.
+    /// </summary>
     private Task EndAsync(EtcdBackup backup, string why, CancellationToken cancellationToken)
     {
         if (backup.Status!.Phase != BackupPhases.Drilling)
@@ -110,8 +113,8 @@ internal sealed partial class BackupAssignments(
     }
 
     /// <summary>
-    /// Marks a backup as failed. Sets startedAt even on an unassigned backup, so that the retry delay counts by this clock and not by the
-    /// API server's.
+    /// Marks a backup as failed. It sets startedAt even if the backup never started. Otherwise the retry delay would count from the
+    /// creation time, which comes from the API server's clock and not the operator's.
     /// </summary>
     private async Task FailAsync(EtcdBackup backup, string why, CancellationToken cancellationToken)
     {

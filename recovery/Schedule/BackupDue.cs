@@ -39,13 +39,13 @@ internal static class BackupDue
         return retryAt <= now ? new BackupTiming(due, failures + 1, next) : new BackupTiming(null, 0, Earlier(retryAt, next));
     }
 
-    /// <summary>When a backup becomes stale: at the second schedule time after it.</summary>
+    /// <summary>When a backup counts as too old: at the second scheduled backup time after it was made.</summary>
     /// <param name="lastVerified">The start time of the newest verified backup, or the time since which one could have been made.</param>
     public static DateTimeOffset? StaleAt(CronSchedule schedule, DateTimeOffset lastVerified) =>
         schedule.Next(lastVerified) is { } first ? schedule.Next(first) : null;
 
     /// <summary>
-    /// When the cluster's backups count as stale if it has no backup yet, counted from when the operator first saw the schedule.
+    /// The deadline for a cluster's first backup: the second scheduled backup time after the operator first saw the schedule.
     /// </summary>
     /// <param name="before">The previously reported time. It is capped at the one computed now, in case that clock was ahead.</param>
     public static DateTimeOffset? FirstStaleAt(CronSchedule schedule, DateTimeOffset? before, DateTimeOffset now) =>

@@ -66,8 +66,8 @@ internal sealed class BackupHistory
         _newestFirst.FirstOrDefault(backup => backup.Status?.Node == node) is { } used ? Began(used) : null;
 
     /// <summary>
-    /// The scheduled EtcdBackups to delete: pruned ones, and all but the newest failed ones. Those that record the last passed drill, or
-    /// failed drills since, are kept even without their bundles.
+    /// The scheduled EtcdBackup objects to delete: those whose backup file was pruned, and failed ones except the newest few. An object is
+    /// kept without its file if it records the last passed test restore, or a recent failed test restore.
     /// </summary>
     public IEnumerable<EtcdBackup> Deletable(int keepFailed) =>
         [

@@ -7,8 +7,9 @@ namespace Cpctl.Recovery.Schedule;
 internal static class BackupPlacement
 {
     /// <summary>
-    /// Chooses among nodes with a live agent and a healthy voter. Prefers, in order: a node that has not failed since the last success; a
-    /// follower, to keep load off the leader; the least recently used, to spread bundles over machines.
+    /// Chooses the node that makes the next backup, among nodes with a live agent and a healthy etcd voter. It prefers a node on which no
+    /// backup has failed since the last success. Next it prefers a follower, to keep load off the leader. Last it prefers the least
+    /// recently used node, to spread backups over machines.
     /// </summary>
     /// <returns>Null when there is none.</returns>
     public static string? Choose(IEnumerable<ControlPlaneNode> nodes, EtcdClusterStatus? etcd, BackupHistory history, DateTimeOffset now)

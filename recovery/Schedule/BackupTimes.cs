@@ -4,14 +4,14 @@ using Cpctl.Api.Contract.Text;
 namespace Cpctl.Recovery.Schedule;
 
 /// <summary>
-/// Corrects the timestamps of an EtcdBackup by the current leader's clock. An earlier leader's or an agent's clock may have been ahead, and
-/// a future timestamp would stall the schedule and make the backup look newer than it is. As with heartbeats, the correction is written
-/// once, when it is first observed. Pure.
+/// Corrects timestamps of an EtcdBackup that lie in the future by the leading operator's clock. They come from an agent or earlier leader
+/// whose clock was ahead. They would stall the schedule and make the backup look newer than it is. The caller stores the correction once,
+/// when it first sees the timestamp. Pure.
 /// </summary>
 internal static class BackupTimes
 {
     /// <summary>
-    /// How far in the future a timestamp may be before it is corrected. As for heartbeats, it is longer than a report takes to arrive.
+    /// How far in the future a timestamp may be before it is corrected. It is longer than an agent's report takes to arrive.
     /// </summary>
     public static readonly TimeSpan Tolerance = TimeSpan.FromMinutes(1);
 
@@ -39,8 +39,8 @@ internal static class BackupTimes
     }
 
     /// <summary>
-    /// The backup's creation time, or now if that is missing or in the future. A backup never starts before its object is created, so this
-    /// errs towards too old rather than too new.
+    /// Returns the EtcdBackup's creation time, as a substitute for an invalid start time. If the creation time is missing or in the future,
+    /// returns the current time. Creation precedes the start, so the substitute tends to make the backup look older, which is safe.
     /// </summary>
     private static DateTimeOffset Created(EtcdBackup backup, DateTimeOffset now) =>
         backup.Metadata.CreationTimestamp is { } created && !IsInFuture(created, now) ? created : Rfc3339.WholeSecond(now);

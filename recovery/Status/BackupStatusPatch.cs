@@ -38,7 +38,9 @@ internal static class BackupStatusPatch
             ["completedAt"] = Rfc3339.Seconds(now),
         };
 
-    /// <summary>The status patch for a finished test restore. The backup succeeds even if its test restore failed.</summary>
+    /// <summary>
+    /// The status patch for a finished test restore. The backup itself is marked as successful even if its test restore failed.
+    /// </summary>
     public static JsonObject Drilled(string? node, bool passed, string message, DateTimeOffset now) =>
         new() { ["phase"] = BackupPhases.Succeeded, ["drill"] = Drill(node, passed, message, now) };
 

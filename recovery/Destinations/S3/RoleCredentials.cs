@@ -5,8 +5,8 @@ using Amazon.SecurityToken;
 namespace Cpctl.Recovery.Destinations.S3;
 
 /// <summary>
-/// Assumes a role through STS. The SDK's own classes create their client by reflection, which Native AOT lacks, and its hook for that case
-/// is not given the source credentials.
+/// AWS credentials obtained by assuming a role through STS. The SDK's own classes create their STS client by reflection, which Native AOT
+/// lacks. The SDK's hook for supplying a client is no alternative, because it does not receive the source credentials.
 /// </summary>
 /// <param name="source">Signs the request to STS.</param>
 /// <param name="region">The region of STS, unless an endpoint is configured.</param>

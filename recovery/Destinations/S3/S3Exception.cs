@@ -15,7 +15,7 @@ internal sealed class S3Exception : IOException
     /// <summary>True if the store did not respond, false if it responded with an error.</summary>
     public bool IsUnreachable { get; internal init; }
 
-    /// <summary>The store names Object Lock as its reason.</summary>
+    /// <summary>Whether the S3 store refused the operation because Object Lock protects the object.</summary>
     internal bool IsLocked { get; init; }
 
     /// <summary>The store's error code; empty if it sent none.</summary>

@@ -13,7 +13,9 @@ internal sealed record S3Location(Uri Endpoint, string Bucket, string Prefix, st
     /// <summary>Formats the location as an s3:// URL.</summary>
     public override string ToString() => $"s3://{Bucket}{(Prefix.Length == 0 ? "" : "/")}{Prefix}";
 
-    /// <summary>Returns the object key of a file. The name is validated because it may come from an untrusted record.</summary>
+    /// <summary>
+    /// Returns the object key of a file. The name is validated because it may come from a backup's untrusted metadata file.
+    /// </summary>
     /// <exception cref="IOException">The name is not a plain file name.</exception>
     internal string KeyOf(string name) =>
         name.Length > 0 && !name.Contains('/', StringComparison.Ordinal) && name is not ("." or "..")

@@ -5,9 +5,9 @@ using Cpctl.Api.Kubernetes;
 namespace Cpctl.Recovery.Destinations.S3;
 
 /// <summary>
-/// Puts a stream of any size into a bucket with the memory of one part. Every part is signed with its SHA-256, so the store refuses one
-/// that was changed on its way; nothing of the name is seen before all parts are there. Every part also has a Content-MD5, which a
-/// bucket with Object Lock requires. The SDK's comparison of that MD5 with the ETag is off, because an ETag need not be one.
+/// Uploads a stream of any size to S3, holding one part in memory at a time. The object is not visible until all parts are stored. Each
+/// part is signed with its SHA-256, so the store refuses a part that changed in transit. Each part also has a Content-MD5, which Object
+/// Lock requires. The SDK's comparison of that MD5 with the ETag is off, because an ETag is not always an MD5.
 /// </summary>
 internal sealed class S3Upload(S3Connection connection, TimeProvider time)
 {
@@ -159,7 +159,7 @@ internal sealed class S3Upload(S3Connection connection, TimeProvider time)
     }
 
     /// <summary>
-    /// Aborts an upload, whose invisible parts would use up space. Errors are ignored so that the original failure surfaces.
+    /// Aborts a failed multipart upload, so that the store frees its parts. Errors are ignored so that the original failure surfaces.
     /// </summary>
     private async Task AbortAsync(string name, string upload)
     {

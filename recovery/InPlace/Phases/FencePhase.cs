@@ -12,8 +12,8 @@ using Cpctl.Recovery.Repair;
 namespace Cpctl.Recovery.InPlace.Phases;
 
 /// <summary>
-/// Shuts the old etcd cluster down so that this node's data holds every acknowledged write: removes the other members, reads the retained
-/// keys, then stops this member.
+/// The phase of an in-place restore that shuts the old etcd cluster down. It first removes the other members, so that this node's data
+/// holds every acknowledged write. It then saves the keys that the restore does not roll back, and stops this node's member.
 /// </summary>
 internal sealed class FencePhase(RecoveryWork recovery, EtcdMemberPool pool) : IPhase
 {

@@ -11,8 +11,8 @@ using Cpctl.Recovery.Quorum;
 namespace Cpctl.Recovery.InPlace.Phases;
 
 /// <summary>
-/// The phase of an in-place restore that starts the new etcd and writes the keys that keep their current values, before any API server
-/// reads it. The ControlPlane object is written last, because other nodes recognize the cluster by it.
+/// The phase of an in-place restore that starts the new etcd and copies in the saved keys that are not rolled back, such as Nodes. No API
+/// server runs yet. The ControlPlane object is written last, because other nodes recognize the cluster by it.
 /// </summary>
 internal sealed class FillPhase(RecoveryWork recovery, InPlaceOrder order) : IPhase
 {

@@ -3,7 +3,9 @@ using Cpctl.Bootstrap.Sequence;
 
 namespace Cpctl.Recovery.Quorum.Phases;
 
-/// <summary>The only phase of an abort: restarts what was stopped on the node. Safe to repeat.</summary>
+/// <summary>
+/// The only phase in aborting a recovery or in-place restore: restarts the static pods that were stopped. Safe to repeat.
+/// </summary>
 internal static class AbortPhase
 {
     public const string Name = "give up";

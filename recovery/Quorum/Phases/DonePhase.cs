@@ -2,7 +2,9 @@ using Cpctl.Bootstrap.Sequence;
 
 namespace Cpctl.Recovery.Quorum.Phases;
 
-/// <summary>Deletes the recovery's working files. The node's previous data is in the archive; the rest was a copy of it.</summary>
+/// <summary>
+/// The last phase of a recovery: deletes its working directory. The etcd data in there is only a copy, and the original is archived.
+/// </summary>
 internal sealed class DonePhase(RecoveryWork recovery) : IPhase
 {
     public string Name => RecoverPhaseNames.Done;

@@ -5,7 +5,9 @@ using Cpctl.Bootstrap.Sequence;
 
 namespace Cpctl.Recovery.Quorum.Phases;
 
-/// <summary>Restores the stopped manifests and waits until the API serves.</summary>
+/// <summary>
+/// The phase of a recovery that moves the static pod manifests back into the kubelet's directory and waits until the API serves.
+/// </summary>
 internal sealed class StartPhase(RecoveryWork recovery) : IPhase
 {
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(10);

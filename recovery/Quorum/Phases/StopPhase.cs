@@ -3,7 +3,9 @@ using Cpctl.Bootstrap.Sequence;
 
 namespace Cpctl.Recovery.Quorum.Phases;
 
-/// <summary>Stops etcd, the API server, and the operator and agent, which would start them again.</summary>
+/// <summary>
+/// The phase of a recovery that stops etcd and the API server. It also stops the operator and agent, which would restart those two.
+/// </summary>
 internal sealed class StopPhase(RecoveryWork recovery) : IPhase
 {
     public string Name => RecoverPhaseNames.Stop;

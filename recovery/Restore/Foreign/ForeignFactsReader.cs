@@ -110,7 +110,9 @@ internal sealed record ForeignFacts(
 {
     private static readonly string[] ControlPlaneLabels = ["node-role.kubernetes.io/control-plane", "node-role.kubernetes.io/master"];
 
-    /// <summary>The nodes that a restore removes, because their etcd and control plane are lost.</summary>
+    /// <summary>
+    /// The control-plane nodes in the snapshot. A restore removes them, because their etcd members and components are lost.
+    /// </summary>
     public IEnumerable<ForeignNode> ControlPlaneNodes => Nodes.Where(node => node.IsControlPlane);
 
     public IEnumerable<ForeignNode> Workers => Nodes.Where(node => !node.IsControlPlane);
@@ -139,7 +141,7 @@ internal sealed record ForeignFacts(
 /// <param name="KubeletVersion">The last reported version; null if the kubelet never reported.</param>
 internal sealed record ForeignNode(string Name, bool IsControlPlane, string? KubeletVersion);
 
-/// <summary>How many values of a snapshot one encryption key wrote.</summary>
+/// <summary>How many values in an etcd snapshot are encrypted with one encryption key, and whether they can be decrypted.</summary>
 /// <param name="Prefix">The prefix of each value, "k8s:enc:PROVIDER:v1:KEY:".</param>
 /// <param name="Values">The number of values.</param>
 /// <param name="IsKeyKnown">A key of that provider and name was given.</param>

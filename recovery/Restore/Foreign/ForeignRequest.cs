@@ -9,11 +9,14 @@ using Cpctl.Bootstrap.Nodes;
 
 namespace Cpctl.Recovery.Restore.Foreign;
 
-/// <summary>Resolves the restore request from the snapshot, the configuration, this machine and the record of an earlier run.</summary>
+/// <summary>
+/// Resolves the restore request from the snapshot, the configuration, this machine and the saved settings of an interrupted run.
+/// </summary>
 internal sealed class ForeignRequest(IHost host, ICri cri, NodePaths paths)
 {
     /// <summary>
-    /// The first value of the epoch, which counts a cluster's bootstraps, restores and recoveries. The snapshot's cluster had none.
+    /// The first value of the epoch, which counts a cluster's bootstraps, restores and recoveries. A cluster that cpctl did not create has
+    /// no earlier epoch.
     /// </summary>
     private const long FirstEpoch = 1;
 

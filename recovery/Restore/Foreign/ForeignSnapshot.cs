@@ -57,7 +57,8 @@ internal sealed class ForeignSnapshot : IRestoredCluster
     public IReadOnlyList<string> KmsEndpoints => [];
 
     /// <summary>
-    /// Saves the cluster's CAs and keys unless an earlier run did, because every run generates a new cluster id and encryption key.
+    /// Saves the cluster's CAs and keys on this node, unless an interrupted run already did. Overwriting them would change the cluster id
+    /// and the encryption key, which every run generates anew.
     /// </summary>
     public void SaveSigners(NodePaths paths)
     {

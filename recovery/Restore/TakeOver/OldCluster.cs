@@ -8,7 +8,9 @@ using Cpctl.Pki.Signers;
 
 namespace Cpctl.Recovery.Restore.TakeOver;
 
-/// <summary>The state of a backup's cluster that is still running, read from its etcd with the backup's keys. Nothing is changed.</summary>
+/// <summary>
+/// The state of the still-running cluster that a backup was made of. It is read from that cluster's etcd with the backup's credentials.
+/// </summary>
 /// <param name="Members">Where its etcd answers, https://host:port.</param>
 /// <param name="Living">Addresses at which voters answer.</param>
 /// <param name="Facts">Its settings and nodes.</param>

@@ -16,8 +16,8 @@ using Cpctl.Pki.Sealing;
 namespace Cpctl.Recovery.Restore.TakeOver;
 
 /// <summary>
-/// The phase of a restore that moves the nodes of the still-running old cluster to the restored one: it copies their objects, then signals
-/// them. Until the signal the old cluster keeps serving, and an interrupted restore does not harm it.
+/// The phase of a restore that moves the nodes of the still-running old cluster to the restored cluster. It copies the nodes' API objects,
+/// then signals the nodes to switch. The old cluster serves until that signal, so an earlier interruption does not harm it.
 /// </summary>
 internal sealed class TakeOverPhase(Installation installation, TakenOver old, EtcdMemberPool pool) : IPhase
 {
@@ -107,7 +107,8 @@ internal sealed class TakeOverPhase(Installation installation, TakenOver old, Et
         (await member.StatusAsync(cancellationToken)).ClusterId != (await pool.At(Own).StatusAsync(cancellationToken)).ClusterId;
 
     /// <summary>
-    /// Copies the old cluster's node objects. Existing keys are not overwritten, so workers stay as they are in the backup.
+    /// Copies the node objects from the old cluster's etcd to the restored etcd. Objects that exist there, such as the backup's workers,
+    /// are kept.
     /// </summary>
     private async Task<bool> TakeNodesAsync(EtcdMember from, CancellationToken cancellationToken)
     {

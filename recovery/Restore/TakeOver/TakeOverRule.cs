@@ -5,7 +5,7 @@ using Cpctl.Bootstrap.Members;
 
 namespace Cpctl.Recovery.Restore.TakeOver;
 
-/// <summary>Whether a restored cluster may take over the nodes of the one that still runs. Pure.</summary>
+/// <summary>Decides whether a restored cluster may take over the nodes of the original cluster, which is still running. Pure.</summary>
 internal static class TakeOverRule
 {
     /// <param name="generation">The generation of the backup's signers.</param>
@@ -42,7 +42,8 @@ internal static class TakeOverRule
             );
 
     /// <summary>
-    /// Refuses nodes that run newer versions than the backup. They keep their kubelets, which must not be newer than the API server.
+    /// Refuses to take over nodes that run a newer minor version of Kubernetes or etcd than the backup. The nodes keep their kubelets,
+    /// which must not be newer than the restored API server.
     /// </summary>
     private static CpctlException? Newer(ControlPlaneSpec backup, ControlPlaneSpec running)
     {

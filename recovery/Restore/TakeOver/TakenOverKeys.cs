@@ -9,8 +9,8 @@ namespace Cpctl.Recovery.Restore.TakeOver;
 internal static class TakenOverKeys
 {
     /// <summary>
-    /// The etcd key prefixes that are copied from the running cluster, in write order: a ControlPlaneNode without its Node counts as
-    /// removed, and an object without its owner is garbage-collected.
+    /// The etcd key prefixes that are copied from the running cluster, in write order. The order matters, because a ControlPlaneNode
+    /// without its Node counts as removed, and an object without its owner is garbage-collected.
     /// </summary>
     public static IReadOnlyList<string> Folders { get; } =
     [
