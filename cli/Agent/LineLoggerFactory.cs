@@ -3,8 +3,8 @@ using Microsoft.Extensions.Logging;
 namespace Cpctl.Cli.Agent;
 
 /// <summary>
-/// Loggers for a process whose stderr is its log. Written here because the console package costs a queue, a thread and several megabytes in
-/// each of the two processes on every node. CPCTL_LOG_LEVEL sets the lowest level shown (Debug, Information, Warning, Error).
+/// Creates loggers that write lines to stderr. Microsoft's console logger is avoided because it would cost a queue, a thread and several
+/// megabytes in every agent and operator. CPCTL_LOG_LEVEL sets the lowest level shown (Debug, Information, Warning, Error).
 /// </summary>
 internal sealed class LineLoggerFactory(TextWriter output, TimeProvider time) : ILoggerFactory
 {

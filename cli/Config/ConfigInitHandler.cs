@@ -9,13 +9,16 @@ using Cpctl.Recovery.Age;
 
 namespace Cpctl.Cli.Config;
 
-/// <summary><c>cpctl config init</c>: creates the configuration and its recovery key, or neither.</summary>
+/// <summary>
+/// <c>cpctl config init</c>: creates a configuration file and the key that encrypts backups. A failure leaves neither file.
+/// </summary>
 internal sealed class ConfigInitHandler(CliServices services)
 {
     private const string StandardOutput = "-";
 
     /// <summary>
-    /// The text that stands for the recovery key's public half in a dry run. Nobody has that key, so the output must not be a valid file.
+    /// The text that a dry run prints in place of the public key for backups. It is invalid on purpose: a dry run saves no private key, so
+    /// backups made with its configuration could never be decrypted.
     /// </summary>
     private const string Placeholder = "RECIPIENT-OF-THE-NEW-KEY";
 

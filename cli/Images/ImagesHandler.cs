@@ -68,7 +68,10 @@ internal sealed class ImagesHandler(CliServices services)
         return (int)ExitCode.Done;
     }
 
-    /// <summary>Writes the runtime's registry configuration, as bootstrap does. On an installed node, the agent owns those files.</summary>
+    /// <summary>
+    /// Writes the container runtime's registry settings from a configuration file, as bootstrap does. Meant for a machine that is not a
+    /// node yet; on a node the agent writes these settings.
+    /// </summary>
     private async Task PutRegistriesInPlaceAsync(string file, CancellationToken cancellationToken)
     {
         var registries = (await ConfigFile.ReadAsync(file, cancellationToken)).Spec.Registries;

@@ -8,8 +8,8 @@ namespace Cpctl.Cli.Operator;
 internal static class OperatorAccess
 {
     /// <summary>
-    /// Tries this node's API server, then any ready server through the local endpoint, then the shared endpoint, so that the operator keeps
-    /// working when one API server is down.
+    /// Returns the operator's API credentials with the addresses to try, in order: this node's API server, the node-local proxy to any
+    /// ready API server, and the cluster's endpoint. The operator thus keeps working when one API server is down.
     /// </summary>
     public static ClusterAccess Of(NodePaths paths, NodeIdentity identity)
     {

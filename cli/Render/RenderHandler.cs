@@ -12,7 +12,7 @@ using Cpctl.Pki.Signers;
 
 namespace Cpctl.Cli.Render;
 
-/// <summary><c>cpctl render</c>: everything bootstrap would write, under a directory instead of "/".</summary>
+/// <summary><c>cpctl render</c>: writes the files that bootstrap would write, under a given directory instead of "/".</summary>
 internal sealed class RenderHandler(CliServices services)
 {
     private const string Notice = """
@@ -55,7 +55,10 @@ internal sealed class RenderHandler(CliServices services)
         return (int)ExitCode.Done;
     }
 
-    /// <summary>Hides the "..data" links and versioned directories behind a key pair, which would list each file three times.</summary>
+    /// <summary>
+    /// Whether a rendered file is listed in the output. The "..data" links and versioned directories behind a key pair are not, because
+    /// each file would appear three times.
+    /// </summary>
     private static bool IsListed(string file) => !file.Contains("/..", StringComparison.Ordinal);
 
     private static void RequireEmpty(string output)

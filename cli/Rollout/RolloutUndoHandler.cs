@@ -6,7 +6,7 @@ using Cpctl.Cli.Terminal;
 namespace Cpctl.Cli.Rollout;
 
 /// <summary>
-/// <c>cpctl rollout undo</c>: sends the request to this node's agent, because a request through the API needs a working operator.
+/// <c>cpctl rollout undo</c>: asks this node's agent for the rollback directly, because a request through the API needs a working operator.
 /// </summary>
 internal sealed class RolloutUndoHandler(NodePaths paths, CliConsole console)
 {

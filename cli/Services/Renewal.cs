@@ -11,7 +11,7 @@ namespace Cpctl.Cli.Services;
 /// <param name="By">The operator's node.</param>
 internal sealed record Renewal(string Subject, DateTimeOffset? At, string? By)
 {
-    /// <summary>The age, by the local clock, up to which an operator's status update proves it alive without waiting for another.</summary>
+    /// <summary>The maximum age, by the local clock, at which the operator's last status update shows that the operator is alive.</summary>
     private static readonly TimeSpan Fresh = TimeSpan.FromSeconds(17);
 
     public string Text =>

@@ -17,12 +17,13 @@ internal sealed class RenewalCheck(IKubernetesClient api, CliConsole console, Ti
     private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(1);
 
     /// <summary>
-    /// How long to wait for the operator's next status update. With the age at which an update becomes stale, this makes about 30 s.
+    /// How long to wait for a new status update from the operator when the last one is stale. An operator thus counts as stopped about 30 s
+    /// after its last update.
     /// </summary>
     private static readonly TimeSpan Limit = TimeSpan.FromSeconds(12);
 
     /// <summary>
-    /// Returns why the status of <paramref name="seen"/> is stale, as the start of a sentence; null when an operator renews it.
+    /// Checks that an operator still updates the ControlPlane's status. Returns null if so, or else the reason as the start of a sentence.
     /// </summary>
     public async Task<string?> ProblemAsync(ControlPlane seen, CancellationToken cancellationToken)
     {
@@ -43,8 +44,8 @@ internal sealed class RenewalCheck(IKubernetesClient api, CliConsole console, Ti
     }
 
     /// <summary>
-    /// Returns the latest renewal of the ControlPlane status, or of the operators' Lease if an operator of an earlier release
-    /// (<see cref="EarlierOperator"/>) renews only that.
+    /// Returns when the operator last updated the ControlPlane's status. An operator of an earlier release (<see cref="EarlierOperator"/>)
+    /// does not update it periodically, so the renewal time of its leader Lease is returned instead.
     /// </summary>
     public async Task<Renewal> RenewalAsync(ControlPlane seen, CancellationToken cancellationToken)
     {
@@ -67,7 +68,10 @@ internal sealed class RenewalCheck(IKubernetesClient api, CliConsole console, Ti
         }
     }
 
-    /// <summary>Explains why no operator is working. The caller has already established that renewals have stopped.</summary>
+    /// <summary>
+    /// Returns a message that explains why no operator is working. Call it only once the operator's status updates are known to have
+    /// stopped.
+    /// </summary>
     public async Task<string> ExplainAsync(Renewal last, CancellationToken cancellationToken)
     {
         var told = SilentOperator.Why(await api.ListAllAsync(ResourceTypes.ControlPlaneNodes, null, null, cancellationToken));
@@ -76,8 +80,8 @@ internal sealed class RenewalCheck(IKubernetesClient api, CliConsole console, Ti
     }
 
     /// <summary>
-    /// Sends an empty status patch, which passes admission like a real write, to learn whether the API rejects writes. Whatever rejects the
-    /// operators' writes rejects the agents' too, so neither can report it in a status.
+    /// Finds out why the API rejects writes, if it does, by sending an empty status patch, which passes admission like a real write. The
+    /// command must test this itself, because operators and agents whose writes are rejected can't report that in a status.
     /// </summary>
     /// <returns>The reason; null when the patch succeeds or fails for a reason specific to this user, such as missing
     /// permissions.</returns>
