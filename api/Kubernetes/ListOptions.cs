@@ -1,6 +1,6 @@
 namespace Cpctl.Api.Kubernetes;
 
-/// <summary>Which objects to list, and one page of them.</summary>
+/// <summary>The selectors and paging options of a list request.</summary>
 public sealed record ListOptions
 {
     public string? LabelSelector { get; init; }

@@ -34,7 +34,10 @@ public static partial class RefusalClassifier
             _ => null,
         };
 
-    /// <summary>Finds a cause quoted in free text, such as a log line. Only causes that can block a lease renewal are detected.</summary>
+    /// <summary>
+    /// Searches free text, such as a log line, for the cause of a refused API request; null if there is none. It detects only webhooks,
+    /// admission policies and flow control, which are the causes that can block a lease renewal.
+    /// </summary>
     public static RefusalCause? InText(string text)
     {
         var unescaped = text.Replace("\\\"", "\"", StringComparison.Ordinal);

@@ -4,9 +4,9 @@ using System.Net.Sockets;
 namespace Cpctl.Api.Kubernetes;
 
 /// <summary>
-/// Connects as <see cref="SocketsHttpHandler"/> does by itself, but fails sooner. The awaitable methods of <see cref="Socket"/> put a stack
-/// trace into their exception as text, and for the first such text Native AOT builds a table of all methods: a quarter of the time that
-/// <c>cpctl status</c> takes without an API.
+/// Opens TCP connections for <see cref="SocketsHttpHandler"/>, with cheaper failures than the default. The awaitable <see cref="Socket"/>
+/// methods format a stack trace on failure, for which Native AOT first builds a table of all methods. That would take a quarter of the run
+/// time of <c>cpctl status</c> when the API is down.
 /// </summary>
 internal static class TcpConnector
 {

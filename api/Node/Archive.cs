@@ -12,7 +12,9 @@ public sealed class Archive(string directory, TimeProvider time)
     /// <summary>The name suffix of an incomplete copy in the archive, whose source is still intact.</summary>
     internal const string PartialSuffix = ".partial";
 
-    /// <summary>The name suffix of an archive directory that entries are being renamed into; it holds their only copy.</summary>
+    /// <summary>
+    /// The name suffix of an archive directory into which files are still being moved. It holds the only copy of the files moved so far.
+    /// </summary>
     internal const string MovingSuffix = ".moving";
 
     /// <summary>The bytes that must remain free on the archive's file system after a copy.</summary>
@@ -25,9 +27,9 @@ public sealed class Archive(string directory, TimeProvider time)
     internal Func<string, long> Free { get; init; } = path => new DriveInfo(path).AvailableFreeSpace;
 
     /// <summary>
-    /// Moves <paramref name="source"/> (file or directory) into the archive by a rename. A directory that is on another file system, or is
-    /// a mount point (which stays, empty), is renamed into <paramref name="beside"/> if that is given. Otherwise the source is copied if
-    /// there is space, verified, and only then removed.
+    /// Moves a file or directory into the archive, by a rename if possible. A directory that is on another file system, or is a mount
+    /// point, goes to the alternative archive <paramref name="beside"/> if that is given; a mount point stays behind, empty. As a last
+    /// resort, if there is space, the source is copied, verified and then removed.
     /// </summary>
     /// <param name="name">The name in the archive; the source's own name when null.</param>
     /// <param name="beside">An archive on the source's own file system. It may be inside the source, and then stays there.</param>
@@ -110,7 +112,10 @@ public sealed class Archive(string directory, TimeProvider time)
         return target;
     }
 
-    /// <summary>Renames each entry into an archive inside the source. A killed move resumes into the directory that it started.</summary>
+    /// <summary>
+    /// Moves a directory's content into an archive that is inside that directory, and returns the new path; null if there was nothing to
+    /// move. An interrupted move resumes with the same target.
+    /// </summary>
     private string? MoveContent(string source, string beside, string name)
     {
         // Move files first: data that has lost its identity stamp is archived again, whereas a stamp left without its data would go
@@ -158,7 +163,7 @@ public sealed class Archive(string directory, TimeProvider time)
 
     private static bool IsIn(string beside, string source) => Path.GetDirectoryName(beside) == source;
 
-    /// <summary>Removes copies left by killed runs; their sources are intact.</summary>
+    /// <summary>Deletes incomplete copies that interrupted runs left in the archive. Their originals are still intact.</summary>
     private void ClearPartial(string name)
     {
         foreach (var left in Directory.EnumerateFileSystemEntries(directory, $"*-{name}{PartialSuffix}"))

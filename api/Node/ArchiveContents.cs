@@ -46,7 +46,7 @@ public sealed class ArchiveContents(NodePaths paths)
     /// <summary>Whether a killed removal left files behind.</summary>
     public bool HasUnfinishedRemovals => Paths().Any(path => path.EndsWith(RemovingSuffix, StringComparison.Ordinal));
 
-    /// <summary>Removes what a removal that was killed left behind.</summary>
+    /// <summary>Finishes deleting the archived entries whose removal was interrupted.</summary>
     /// <exception cref="IOException">Some files could not be removed.</exception>
     public void FinishRemovals()
     {

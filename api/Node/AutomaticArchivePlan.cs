@@ -9,9 +9,9 @@ public static class AutomaticArchivePlan
     private static readonly TimeSpan Tolerance = TimeSpan.FromMinutes(1);
 
     /// <summary>
-    /// Selects the archived entries to remove. It keeps the newest entries of each kind, recent ones, and those dated in the future by a
-    /// wrong clock. etcd data is removed only if its cluster and epoch are known, and either the node's member serves them or a newer copy
-    /// of them is kept.
+    /// Selects the archived entries to remove. It keeps the newest entries of each kind, recent entries, and entries dated in the future by
+    /// a wrong clock. Archived etcd data is removed only if the running member or a newer archive has data of the same cluster and epoch
+    /// (the period between two restores or recoveries). Data of unknown origin is kept.
     /// </summary>
     /// <param name="entries">All entries on the node.</param>
     /// <param name="serving">

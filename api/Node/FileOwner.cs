@@ -10,7 +10,7 @@ public static class FileOwner
     /// <exception cref="IOException">The file system refused.</exception>
     public static void Give(string path, int user) => LibC.GiveTo(path, user);
 
-    /// <summary>Like <see cref="Give"/>, but touches the path only if it exists and has another owner.</summary>
+    /// <summary>Changes a path's owner like <see cref="Give"/>, but only if the path exists and has another owner.</summary>
     /// <inheritdoc cref="Give"/>
     public static void Keep(string path, int user)
     {

@@ -35,7 +35,10 @@ public sealed class FileRepair(NodePaths paths, TimeProvider time, Action<string
         }
     }
 
-    /// <summary>Updates the backup copy of an intact file. A failure must not keep the caller from using the original.</summary>
+    /// <summary>
+    /// Updates the spare copy from which a file can be restored. Errors are returned instead of thrown, so that the caller can still use
+    /// the original.
+    /// </summary>
     /// <returns>Why the copy could not be written; null if it was.</returns>
     public static string? UpdateSpare(NodePaths paths, Func<NodePaths, string> file)
     {
@@ -57,7 +60,7 @@ public sealed class FileRepair(NodePaths paths, TimeProvider time, Action<string
     /// stays.
     /// </summary>
     /// <param name="file">Selects the file, in the node's paths and in those of the spare copies.</param>
-    /// <param name="load">Reads the file in the same way.</param>
+    /// <param name="load">Reads the file from either set of paths.</param>
     /// <param name="mayFollow">Whether the file's value (first) can be a later version of the spare's (second); null if any can.</param>
     public FileCondition Keep<T>(
         Func<NodePaths, string> file,
@@ -91,7 +94,7 @@ public sealed class FileRepair(NodePaths paths, TimeProvider time, Action<string
     public bool Restore(string path, string text, UnixFileMode mode = FileModes.Secret, int user = 0) =>
         Restore(path, Encoding.UTF8.GetBytes(text), mode, user);
 
-    /// <summary>Gives a file its content, mode and owner.</summary>
+    /// <summary>Makes a file have the given content, mode and owner. Different existing content is archived first.</summary>
     /// <returns>Whether the content had to be written.</returns>
     public bool Restore(string path, byte[] content, UnixFileMode mode = FileModes.Secret, int user = 0)
     {
@@ -130,7 +133,9 @@ public sealed class FileRepair(NodePaths paths, TimeProvider time, Action<string
         return true;
     }
 
-    /// <summary>Copies a file that is about to be replaced to the archive, so that its readers never find it missing.</summary>
+    /// <summary>
+    /// Archives a file that is about to be replaced. The file is copied instead of moved, so that readers never find it missing.
+    /// </summary>
     public void ArchiveCopy(string path)
     {
         if (File.Exists(path))

@@ -7,8 +7,8 @@ namespace Cpctl.Api.Node;
 public static class HostOpenSslConfiguration
 {
     /// <summary>
-    /// Makes OpenSSL ignore the host's configuration, for a process that runs on the host with the libraries of cpctl's image. Programs
-    /// that it starts still read the configuration. Call it first in a process, as <see cref="DefaultTrustStore.Disable"/>.
+    /// Makes OpenSSL ignore the host's openssl.cnf, for a process that runs on the host with the libraries of cpctl's image. Child
+    /// processes are not affected. Like <see cref="DefaultTrustStore.Disable"/>, it must be called at the very start of the process.
     /// </summary>
     public static void Ignore() => LibC.SetVariableForLibraries("OPENSSL_CONF", "/dev/null");
 }

@@ -85,7 +85,9 @@ public sealed class Journal : IDisposable
         }
     }
 
-    /// <summary>The latest entry of a phase (step null) or a step; null if it never started.</summary>
+    /// <summary>
+    /// Returns the latest journal entry of a step, or of the phase itself if no step is given; null if there is no entry.
+    /// </summary>
     public JournalEntry? Last(string phase, string? step = null) =>
         Entries.LastOrDefault(entry => entry.Phase == phase && entry.Step == step);
 
@@ -153,7 +155,7 @@ public sealed class Journal : IDisposable
         }
     }
 
-    /// <summary>Starts a new file after someone has removed the one that a long-running process writes.</summary>
+    /// <summary>Recreates the journal file after it was deleted while this process had it open.</summary>
     private void Reopen()
     {
         NodeDirectory.Ensure(Path.GetDirectoryName(Path.GetFullPath(_path))!);

@@ -23,7 +23,10 @@ public static class KmsPlugin
     public static Task<KmsPluginStatus> ProbeAsync(string endpoint, TimeProvider time, CancellationToken cancellationToken) =>
         ProbeAsync(endpoint, timeout: null, triedKey: null, time, cancellationToken);
 
-    /// <summary>Throws only on cancellation. A plugin that does not respond is reported as a problem in the result.</summary>
+    /// <summary>
+    /// Checks a KMS plugin's health, socket permissions and key, and returns its status. A plugin that does not respond is reported as a
+    /// problem in the result; only cancellation throws.
+    /// </summary>
     /// <param name="endpoint">As in <see cref="KmsEndpoint"/>.</param>
     /// <param name="timeout">How long API servers wait for an answer; null when that is not known.</param>
     /// <param name="triedKey">
@@ -78,7 +81,10 @@ public static class KmsPlugin
         : keyId.Length == 0 ? "it names no key"
         : null;
 
-    /// <summary>Tests a round trip, because some plugins report healthy without having permission to use their key.</summary>
+    /// <summary>
+    /// Has the KMS plugin encrypt and decrypt random bytes; returns the problem, or null on success. Some plugins report healthy without
+    /// having permission to use their key.
+    /// </summary>
     private static async Task<string?> TryAsync(KeyManagementService.KeyManagementServiceClient client, Func<CallOptions> options)
     {
         var text = ByteString.CopyFrom(RandomNumberGenerator.GetBytes(32));

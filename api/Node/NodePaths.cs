@@ -10,10 +10,12 @@ namespace Cpctl.Api.Node;
 /// </summary>
 public sealed class NodePaths
 {
-    /// <summary>The path of <see cref="RegistryHostsDirectory"/> on a node.</summary>
+    /// <summary>The absolute path, on a real node, of containerd's registry settings (<see cref="RegistryHostsDirectory"/>).</summary>
     public const string RegistryHostsFolder = "/etc/containerd/certs.d";
 
-    /// <summary>The name prefix of the directories that <see cref="EncryptionConfigs"/> returns for KMS plugins.</summary>
+    /// <summary>
+    /// The name prefix of the directories with encryption configurations that use KMS plugins; see <see cref="EncryptionConfigs"/>.
+    /// </summary>
     public const string KmsEncryptionConfigPrefix = "kms-";
 
     private readonly string _runtime;
@@ -35,7 +37,10 @@ public sealed class NodePaths
     public string SchedulerKubeconfig => At("etc/kubernetes/scheduler.conf");
     public string KubeletKubeconfig => At("etc/kubernetes/kubelet.conf");
 
-    /// <summary>The kubelet's kubeconfig for the node's local endpoint; kubelet.conf uses spec.controlPlaneEndpoint.</summary>
+    /// <summary>
+    /// The kubelet's kubeconfig that points to the node's loopback proxy for API servers. kubelet.conf points to spec.controlPlaneEndpoint
+    /// instead.
+    /// </summary>
     public string LocalKubeletKubeconfig => At("etc/kubernetes/kubelet-local.conf");
     public string AgentKubeconfig => At("etc/kubernetes/agent.conf");
     public string OperatorKubeconfig => At("etc/kubernetes/operator.conf");
@@ -44,7 +49,8 @@ public sealed class NodePaths
     public string StateDirectory => At("var/lib/cpctl");
 
     /// <summary>
-    /// A file that exists while another machine, such as the original of a disk clone, works as this node. It holds that machine's address.
+    /// A file that marks this machine as a duplicate, such as a disk clone, of another machine that already runs as this node. It holds the
+    /// other machine's address.
     /// </summary>
     public string FirstMachineFile => At("var/lib/cpctl/first-machine");
     public string SignersDirectory => At("var/lib/cpctl/signers");
@@ -82,7 +88,9 @@ public sealed class NodePaths
     /// <summary>A marker file that exists once the administrators' group is bound to its role in this node's cluster.</summary>
     public string AdministratorsMarker => At("var/lib/cpctl/administrators-bound");
 
-    /// <summary>A marker file that exists once no cluster needs this node's etcd member; only a reset removes it.</summary>
+    /// <summary>
+    /// A marker file which records that no cluster needs this node's etcd member, as after the node has left. Only a reset removes it.
+    /// </summary>
     public string LeftMarker => At("var/lib/cpctl/left");
 
     public string ArchiveDirectory => At("var/lib/cpctl/archive");
@@ -135,7 +143,8 @@ public sealed class NodePaths
     public string KubeletShutdownFile => At("var/lib/kubelet/graceful_node_shutdown_state");
 
     /// <summary>
-    /// Credentials for registries, in the format of Docker's config.json: the kubelet's for static pods, and cpctl's own.
+    /// The file with registry credentials, in the format of Docker's config.json. The kubelet uses it for static pods, and cpctl for its
+    /// own pulls.
     /// </summary>
     public string RegistryCredentialsFile => At("var/lib/kubelet/config.json");
 
@@ -174,8 +183,8 @@ public sealed class NodePaths
     public string KubeletTrialFile => At("run/cpctl/kubelet.trial");
 
     /// <summary>
-    /// A file that shows that new kubelet files missed their verification deadline and the host restored the known good ones. It is the
-    /// trial file, renamed.
+    /// A marker file which shows that the host rolled the kubelet back to its last known good files, because new files were not verified in
+    /// time. The host creates it by renaming <c>KubeletTrialFile</c>.
     /// </summary>
     public string KubeletPutBackFile => At("run/cpctl/kubelet.put-back");
 
@@ -205,7 +214,7 @@ public sealed class NodePaths
     /// </summary>
     public string MachineRunFile => At("run/cpctl/machine.run");
 
-    /// <summary>A marker file that exists when systemd has the units of the machine service.</summary>
+    /// <summary>A marker file that exists when systemd has the units of cpctl's service that configures and reboots the machine.</summary>
     public string MachineUnitsMarker => At("run/cpctl/machine.units");
 
     /// <summary>
@@ -223,9 +232,9 @@ public sealed class NodePaths
     public NodePaths WithRuntime(string? socket) => new(Root, socket ?? RuntimeSockets.Containerd);
 
     /// <summary>
-    /// The paths under which the backup copy of <paramref name="path"/> is kept. The copy of a file in the state directory is below the PKI
-    /// directory, and any other below the credentials directory. The reset of every release archives both, so no copy outlives the node's
-    /// membership.
+    /// Returns the directory layout that holds the spare copy of <paramref name="path"/>, from which a damaged file is restored. Spares of
+    /// files in the state directory are below the PKI directory; all others are below the credentials directory. <c>cpctl reset</c>
+    /// archives both directories in every release, so no spare survives a reset.
     /// </summary>
     public NodePaths SparesOf(string path) =>
         new(Path.Combine(path.StartsWith(StateDirectory, StringComparison.Ordinal) ? PkiDirectory : CredentialsDirectory, "spare"));
@@ -237,8 +246,9 @@ public sealed class NodePaths
     public string Credentials(string component) => Path.Combine(CredentialsDirectory, component);
 
     /// <summary>
-    /// The directory mounted as <see cref="EncryptionConfigDirectory"/> in an API server that has the sockets of these KMS plugins. Each
-    /// set has its own directory, because a server must never read a configuration that names a socket it lacks.
+    /// Returns the directory with the encryption configuration for an API server that uses these KMS plugins; its pod mounts it as
+    /// <see cref="EncryptionConfigDirectory"/>. Each combination of plugins has its own directory, so that no server reads a configuration
+    /// naming a socket that it has not mounted.
     /// </summary>
     /// <param name="kmsEndpoints">Sorted; empty for the base directory.</param>
     public string EncryptionConfigs(IReadOnlyList<string> kmsEndpoints) =>

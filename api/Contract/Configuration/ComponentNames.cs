@@ -1,6 +1,9 @@
 namespace Cpctl.Api.Contract.Configuration;
 
-/// <summary>The names of a node's components: the parts of a revision that change and are applied independently.</summary>
+/// <summary>
+/// The names of a node's components, such as etcd or the kubelet. Each is a part of a revision (a numbered set of the node's manifests and
+/// configuration files) that is applied independently.
+/// </summary>
 public static class ComponentNames
 {
     public const string Etcd = "etcd";
@@ -17,13 +20,14 @@ public static class ComponentNames
     public const string Kubelet = "kubelet";
 
     /// <summary>
-    /// The name of the pseudo-component for the settings that the node's agent applies itself. It is one file and restarts nothing.
+    /// The component name of the file with the settings that the node's agent applies itself. This component has no process, so a change
+    /// restarts nothing.
     /// </summary>
     public const string Settings = "settings";
 
     /// <summary>
-    /// The name of the pseudo-component for the fingerprints of the CA, signing and encryption keys that a revision was rendered for. It is
-    /// one file, restarts nothing, and is absent until a key is rotated.
+    /// The component name of the file that lists, by fingerprint, the CAs and keys that a control-plane revision was rendered for. This
+    /// component has no process, so a change restarts nothing. The file is absent until a key is rotated.
     /// </summary>
     public const string Keys = "keys";
 

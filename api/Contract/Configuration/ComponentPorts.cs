@@ -32,7 +32,7 @@ public static class ComponentPorts
     /// <summary>The port on which every node's agent proxies connections to a ready API server.</summary>
     public const int LocalEndpoint = 7443;
 
-    /// <summary>The UDP port on which a worker that reaches no API server receives the operator's announcement of one.</summary>
+    /// <summary>The UDP port on which a worker that can't reach any API server is sent an API server's address by the operator.</summary>
     public const int ServerAnnouncements = 7443;
 
     /// <summary>The port of the health and metrics endpoints of cpctl's agent.</summary>

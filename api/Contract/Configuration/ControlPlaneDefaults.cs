@@ -10,7 +10,7 @@ internal static class ControlPlaneDefaults
     /// <summary>Fills in the defaults of everything that is absent.</summary>
     public static void Apply(JsonObject controlPlane) => SchemaDefaults.Apply(controlPlane, new SchemaNode(CrdCatalog.ControlPlaneSchema));
 
-    /// <summary>A copy with the defaults of everything that is null or empty text.</summary>
+    /// <summary>Returns a copy of the spec in which null and empty string fields have the CRD's defaults.</summary>
     public static ControlPlaneSpec Apply(ControlPlaneSpec spec)
     {
         var root = new JsonObject { ["spec"] = JsonSerializer.SerializeToNode(spec, ApiJson.Default.ControlPlaneSpec) };

@@ -14,7 +14,8 @@ public static class DnsAddresses
     public const int ServiceIndex = 10;
 
     /// <summary>
-    /// The DNS Service's address in each service subnet: the first of spec.kubelet.clusterDNS in that subnet, or else its tenth address.
+    /// Returns the DNS Service's address in each service subnet: the first <c>spec.kubelet.clusterDNS</c> entry within the subnet, or else
+    /// the subnet's tenth address.
     /// </summary>
     public static IEnumerable<IPAddress> OfService(ControlPlaneSpec spec)
     {

@@ -3,8 +3,8 @@ using Cpctl.Api.Contract.Resources;
 namespace Cpctl.Api.Contract.Configuration;
 
 /// <summary>
-/// Defaults spec.kubeProxy.enabled: a new cluster gets kube-proxy, and an existing one keeps what it has. An existing cluster may run a
-/// kube-proxy that cpctl does not manage, or a network plugin that replaces it; a second one would do harm.
+/// Chooses the default of <c>spec.kubeProxy.enabled</c>: true for a new cluster, unchanged for an existing cluster. An existing cluster may
+/// already run its own kube-proxy or a replacement, and deploying a second proxy would do harm.
 /// </summary>
 public static class KubeProxyDefault
 {

@@ -24,8 +24,8 @@ public static class KubectlText
     public static IReadOnlyList<JsonNode> Documents(string text) => KubectlReader.ReadAll(text.EndsWith('\n') ? text : $"{text}\n");
 
     /// <summary>
-    /// Returns the API objects of a document: the items of a list, or else the document itself. An item of a ConfigMapList is a ConfigMap
-    /// by default.
+    /// Returns the API objects of a document: the items of a list, or else the document itself. Items without a kind get it from the list,
+    /// such as ConfigMap from ConfigMapList.
     /// </summary>
     public static IEnumerable<JsonNode?> Objects(JsonNode? document)
     {
@@ -44,8 +44,8 @@ public static class KubectlText
     }
 
     /// <summary>
-    /// Whether the document is a list. kubectl checks only for an items field; here, a named custom resource whose items are not API
-    /// objects is not split.
+    /// Whether the document is a list of API objects. kubectl checks only for an <c>items</c> field. This check is stricter, so that a
+    /// custom resource with an <c>items</c> field of its own is not mistaken for a list.
     /// </summary>
     private static bool IsList(JsonObject document) =>
         document.TryGetPropertyValue("items", out var items)

@@ -62,7 +62,9 @@ public sealed class SpecPatch
     /// <summary>Whether the patch sets or removes a field, as in images.cpctl.</summary>
     public bool Names(string field) => ConfigurationTree.TryFind(Fields, field, out _);
 
-    /// <summary>The patched spec, checked as a configuration file is. Problems point into the patch.</summary>
+    /// <summary>
+    /// Applies the patch to a spec and validates the result like a configuration file. Problems carry their position in the patch file.
+    /// </summary>
     public ConfigResult ApplyTo(ControlPlaneSpec spec)
     {
         var patched = new JsonObject

@@ -4,9 +4,9 @@ using System.Text.Json.Serialization;
 namespace Cpctl.Api.Contract.Resources;
 
 /// <summary>
-/// Source-generated JSON of every record. The records' properties have setters and not <c>init</c> on purpose: generated
-/// code sets every init property, absent ones to null, which would undo the initial values that mirror the schema's defaults.
-/// Treat objects from a cache as read-only all the same; copy with <c>with</c>.
+/// The source-generated JSON serializers of all API records. The records use setters instead of <c>init</c>: generated code sets absent
+/// <c>init</c> properties to null, which would overwrite their defaults. Still treat cached objects as read-only, and copy them with a
+/// <c>with</c> expression.
 /// </summary>
 [JsonSourceGenerationOptions(
     PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,

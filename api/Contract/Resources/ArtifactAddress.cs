@@ -19,7 +19,8 @@ public sealed partial record ArtifactAddress(string Registry, string Repository,
             : null;
 
     /// <summary>
-    /// Whether the host names a registry. In an image name, any other word is a Docker Hub user and would get Docker Hub's credentials.
+    /// Whether the host is a valid registry host: localhost, or a name with a dot or a port. Any other name would be read as a Docker Hub
+    /// user, and would be sent Docker Hub's credentials.
     /// </summary>
     private static bool IsRegistry(string host) =>
         (host.AsSpan().ContainsAny('.', ':') || host == "localhost") && Uri.TryCreate($"https://{host}", UriKind.Absolute, out _);

@@ -18,7 +18,8 @@ public sealed record CapabilitiesStatus
     public IReadOnlyList<string> Names { get; set; } = [];
 
     /// <summary>
-    /// The version of the agent that reported the capabilities. An agent that reports none leaves the previous ones in the status.
+    /// The version of the agent that reported these capabilities. They may be stale, because an older agent that does not report
+    /// capabilities leaves them in the status.
     /// </summary>
     public string? AgentVersion { get; set; }
 }

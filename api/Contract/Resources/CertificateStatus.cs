@@ -45,9 +45,9 @@ public sealed record CertificateStatus
 /// <summary>The components that renew certificates, as the status and <c>cpctl certs list</c> name them.</summary>
 public static class CertificateRenewers
 {
-    /// <summary>The node's agent, which signs with the CA keys on its disk.</summary>
+    /// <summary>The node's agent renews the certificate, signing it with the CA keys on its disk.</summary>
     public const string Agent = "agent";
 
-    /// <summary>The leading operator, at the request of a worker's agent.</summary>
+    /// <summary>The leading operator renews the certificate, at the request of a worker's agent.</summary>
     public const string Operator = "operator";
 }

@@ -69,7 +69,7 @@ public sealed record ControlPlaneSpec
     public DnsSpec? Dns { get; set; }
 
     /// <summary>
-    /// The mirrors and CAs through which nodes reach image registries. An entry of a node's pool replaces the one with the same host.
+    /// The mirrors and CAs through which nodes reach image registries. A NodePool can override the entry for a registry host.
     /// </summary>
     public IReadOnlyList<RegistrySpec> Registries { get; set; } = [];
 
@@ -93,8 +93,8 @@ public sealed record ControlPlaneSpec
     public UpdatesSpec? Updates { get; set; }
 
     /// <summary>
-    /// The version, with an optional @digest, of the kubelets that follow the API servers; null means <see cref="Version"/>. Only
-    /// <see cref="EffectiveSpec"/> sets it. It is a method because every property is a field of the API.
+    /// Returns the version, with an optional <c>@digest</c>, that an automatic update has chosen for cpctl-managed kubelets; null means
+    /// <see cref="Version"/>. Only <see cref="EffectiveSpec"/> sets it. It is a method because a property would become an API field.
     /// </summary>
     public string? KubeletTag() => _kubeletTag;
 
@@ -143,8 +143,8 @@ public sealed record ImagesSpec
 public sealed record KubeletSpec
 {
     /// <summary>
-    /// Maps flag names, without leading dashes, to values; null for none. It has no default, because agents of earlier releases treat every
-    /// field here as a KubeletConfiguration field.
+    /// Extra kubelet flags, by name without leading dashes; null for none. The field must stay absent by default, because agents of earlier
+    /// cpctl releases would mistake it for a KubeletConfiguration field.
     /// </summary>
     public IReadOnlyDictionary<string, string>? ExtraArgs { get; set; }
 
@@ -192,7 +192,9 @@ public sealed record RolloutSpec
     /// <summary>Whether a rollout may restart etcd in a cluster of two voters, although that causes an outage.</summary>
     public bool AllowOutage { get; set; }
 
-    /// <summary>How many workers without a pool, and how many kube-proxy pods, change at a time; null for the defaults.</summary>
+    /// <summary>
+    /// How many workers outside any NodePool, and how many kube-proxy pods, a rollout may update at the same time; null for the defaults.
+    /// </summary>
     public int? MaxUnavailable { get; set; }
 }
 
@@ -203,8 +205,8 @@ public sealed record ManifestsReference
     public const string KubeProxy = "kube-proxy";
 
     /// <summary>
-    /// The name of the manifest set that cpctl generates from spec.dns. Users' sets have no dot in their names, so "dns" and "coredns" stay
-    /// free.
+    /// The name of the set of CoreDNS manifests that cpctl generates from spec.dns. It has a dot, which users' set names can't have, so
+    /// users may still call their own sets "dns" or "coredns".
     /// </summary>
     public const string Dns = "spec.dns";
 

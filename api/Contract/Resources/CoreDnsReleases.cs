@@ -5,7 +5,10 @@ public static class CoreDnsReleases
 {
     public const string Component = "coredns";
 
-    /// <summary>The tag for a Kubernetes minor and all after it. Source: kubeadm's CoreDNSVersion in the minor's first release.</summary>
+    /// <summary>
+    /// The CoreDNS image tags, each with the first Kubernetes minor version that uses it. Source: kubeadm's <c>CoreDNSVersion</c> in that
+    /// version's first release.
+    /// </summary>
     private static readonly (int SinceKubernetesMinor, string Tag)[] Tags =
     [
         (20, "1.7.0"),

@@ -51,8 +51,9 @@ public sealed class CronSchedule
     }
 
     /// <summary>
-    /// Cronos requires both day fields to match. Vixie cron and cronie require that only if one of them begins with a star, as */2 does;
-    /// otherwise either field is enough.
+    /// Parses a cron schedule, splitting it into two expressions if it restricts both the day of the month and the weekday. Vixie cron and
+    /// cronie then fire when either field matches, but the Cronos library requires both. A field that begins with a star, such as */2, does
+    /// not count as restricted.
     /// </summary>
     private static CronExpression[] Alternatives(string fields)
     {

@@ -16,8 +16,8 @@ public static class EffectiveSpec
             };
 
     /// <summary>
-    /// Returns the effective spec without an update that has not yet reached every control-plane node. Workers, new nodes and restores use
-    /// it.
+    /// Returns the ControlPlane with the versions of the last automatic update that reached every control-plane node, ignoring an update
+    /// that is still rolling out to them. Workers, new nodes and restores use these versions.
     /// </summary>
     public static ControlPlane Proven(ControlPlane controlPlane) =>
         Of(

@@ -8,7 +8,9 @@ public static class EndpointInUse
 {
     extension(ControlPlane controlPlane)
     {
-        /// <summary>host:port that the cluster uses; the spec's until an operator has reported one, and null without either.</summary>
+        /// <summary>
+        /// The API endpoint (host:port) that the cluster uses: the status's endpoint, or else the spec's; null if neither is set.
+        /// </summary>
         public string? Endpoint => controlPlane.Status?.Endpoint ?? controlPlane.Spec.ControlPlaneEndpoint;
 
         /// <summary>A copy whose spec names the endpoint that the cluster uses.</summary>

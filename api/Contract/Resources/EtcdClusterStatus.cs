@@ -18,7 +18,7 @@ public sealed record EtcdClusterStatus
     public string? Pending { get; set; }
 
     /// <summary>
-    /// Settings that were made in etcd by hand and that cpctl does not use. They block restarts of healthy voters until they are undone.
+    /// Describes manual changes to etcd's settings that cpctl does not support. cpctl restarts no healthy voter until they are undone.
     /// </summary>
     public IReadOnlyList<string> SetByHand { get; set; } = [];
 
@@ -100,10 +100,10 @@ public sealed record EtcdComparisonStatus
     public long? Revision { get; set; }
 
     /// <summary>
-    /// Names of the members that differ from the majority, or that are not known to hold what it holds; empty when all are equal.
+    /// The names of the etcd members whose data differs from the majority's, or could not be confirmed to match; empty when all match.
     /// </summary>
     public IReadOnlyList<string> Differing { get; set; } = [];
 
-    /// <summary>Names of the voters that answered and were compared; nothing is said about the others.</summary>
+    /// <summary>The names of the etcd voters that responded and were compared. The comparison says nothing about other members.</summary>
     public IReadOnlyList<string> Compared { get; set; } = [];
 }

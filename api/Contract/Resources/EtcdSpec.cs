@@ -29,8 +29,8 @@ public sealed record EtcdSpec : ComponentSpec
     public DefragmentationSpec Defragmentation { get; set; } = new();
 
     /// <summary>
-    /// Whether the user has set a version, which an update may have raised since. It is a method because every property is a field of the
-    /// API.
+    /// Whether the user set the etcd version in the spec, even if an automatic update has raised it since. It is a method because a
+    /// property would become an API field.
     /// </summary>
     internal bool IsVersionWritten() => !string.IsNullOrEmpty(Version) && !_isVersionOfUpdate;
 

@@ -47,8 +47,8 @@ public sealed record KeyRotationStatus
     public string Name { get; set; } = "";
 
     /// <summary>
-    /// The generation of the cluster's keys when the rotation began; null if an earlier release began it, or if the object was recreated
-    /// since.
+    /// The generation (change counter) of the cluster's keys when the rotation began. Null if an earlier cpctl release began the rotation,
+    /// or the ControlPlane was recreated since.
     /// </summary>
     public long? Generation { get; set; }
 

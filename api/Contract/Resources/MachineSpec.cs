@@ -62,7 +62,10 @@ public sealed record SystemdUnitSpec
 
     public string? State { get; set; }
 
-    /// <summary><see cref="State"/>, or its default: a unit with <see cref="Content"/> runs.</summary>
+    /// <summary>
+    /// Returns the unit's desired <see cref="State"/>. If that is unset, a unit with <see cref="Content"/> is to run, and any other unit's
+    /// state is left unmanaged.
+    /// </summary>
     public string WantedState() => State ?? (Content is null ? Unmanaged : Running);
 }
 
@@ -95,7 +98,7 @@ public sealed record MachineAssignment
     /// <summary>The files from Secrets, encrypted to the node; null for none.</summary>
     public string? Secrets { get; set; }
 
-    /// <summary>The <see cref="MachineStatus.SealingKey"/> that the files are encrypted to.</summary>
+    /// <summary>The node's public key (<see cref="MachineStatus.SealingKey"/>) with which the files from Secrets were encrypted.</summary>
     public string? SealedTo { get; set; }
 }
 

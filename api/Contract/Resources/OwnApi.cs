@@ -14,8 +14,8 @@ public static class OwnApi
     public const string Earlier = Group + "/v1alpha1";
 
     /// <summary>
-    /// The version that agents, operators and commands request: the newest one that the API server also serves while it still has the
-    /// previous release's CRDs.
+    /// The API version that cpctl's agents, operators and commands use in requests. It is the newest version that the previous release's
+    /// CRDs also serve, so requests work before the CRDs are upgraded.
     /// </summary>
     public const string Requested = Earlier;
 

@@ -22,7 +22,8 @@ public static class PauseAnnotation
         controlPlane.Spec.Backup is { Paused: true } || IsSet(controlPlane, Backup);
 
     /// <summary>
-    /// Returns the patch of <c>cpctl rollout pause</c> or <c>resume</c>. An <see cref="EarlierOperator"/> reads only the spec.
+    /// Returns the ControlPlane patch for <c>cpctl rollout pause</c> or <c>resume</c>. If an <see cref="EarlierOperator"/> manages the
+    /// cluster, the patch pauses through the spec, because that operator ignores the annotation.
     /// </summary>
     public static JsonObject OfRollout(ControlPlane controlPlane, bool paused) =>
         paused && EarlierOperator.Manages(controlPlane)

@@ -40,7 +40,8 @@ public sealed record Release
     public IReadOnlyList<string> Images { get; set; } = [];
 
     /// <summary>
-    /// The pinned CoreDNS image, in the format of <see cref="Images"/>. Earlier operators reject an index that lists CoreDNS in that field.
+    /// The pinned CoreDNS image, in the format of <see cref="Images"/>. It has its own field because operators of earlier cpctl releases
+    /// reject an index that lists CoreDNS among the other images.
     /// </summary>
     public IReadOnlyList<string>? AddonImages { get; set; }
 

@@ -1,8 +1,8 @@
 namespace Cpctl.Api.Contract.Resources;
 
 /// <summary>
-/// Which releases of Kubernetes and etcd this cpctl knows. Older ones are refused; newer ones run with the settings of the newest known.
-/// Nothing else names the ranges, except texts that tests compare with them.
+/// The Kubernetes and etcd versions that this cpctl supports. Older versions are refused; newer versions run with the settings of the
+/// newest known. The ranges are defined only here, and tests check the texts that repeat them.
 /// </summary>
 public static class SupportedReleases
 {
@@ -18,10 +18,10 @@ public static class SupportedReleases
     public const int DowngradesSinceEtcdMinor = 6;
 
     /// <summary>
-    /// The etcd that runs with a Kubernetes minor and all after it, as the image's tag names it. Source: kubeadm's SupportedEtcdVersion,
-    /// except before 1.34: its choices have known faults, or can't be upgraded to 3.6.
-    /// A released row never changes: a new value would restart etcd in running clusters, with an image that their nodes may be unable to
-    /// pull, and would contradict a pinned spec.images.etcd. Newer patch releases belong in EtcdVersionTable.
+    /// The default etcd image tags, each with the first Kubernetes minor version that uses it. From 1.34 on they follow kubeadm's
+    /// <c>SupportedEtcdVersion</c>; kubeadm's earlier choices have known faults, or can't be upgraded to 3.6. Never change a released row:
+    /// running clusters would restart etcd with an image that they may be unable to pull, or that contradicts a pinned
+    /// <c>spec.images.etcd</c>. Newer patch releases belong in <c>EtcdVersionTable</c>.
     /// </summary>
     private static readonly (int SinceKubernetesMinor, string Etcd)[] EtcdReleases =
     [

@@ -21,7 +21,10 @@ public sealed record UpdatesStatus
     /// <summary>The vulnerabilities that later patch releases of the running versions fix, according to the release index.</summary>
     public IReadOnlyList<string> MissingSecurityFixes { get; set; } = [];
 
-    /// <summary>The release that the spec's versions are raised to; null for none. See <see cref="EffectiveSpec"/>.</summary>
+    /// <summary>
+    /// The release that the operator has chosen as an automatic update; null for none. Its versions override lower versions in the spec;
+    /// see <see cref="EffectiveSpec"/>.
+    /// </summary>
     public UpdateTarget? Target { get; set; }
 
     /// <summary>The release that ran before the current update. The cluster returns to it if the update fails.</summary>
@@ -76,19 +79,23 @@ public sealed record UpdateTarget
     public string? CpctlImage { get; set; }
 
     /// <summary>
-    /// The version, with an optional @digest, that kubelets keep because the release's kubelet failed; null if they follow the release.
+    /// The version, with an optional <c>@digest</c>, at which kubelets are held because this release's kubelet failed; null if kubelets are
+    /// updated with the release.
     /// </summary>
     public string? KubeletTag { get; set; }
 
     public DateTimeOffset? SetAt { get; set; }
 
     /// <summary>
-    /// How many nodes had been updated when the cluster last passed its verification: control-plane nodes, and from
-    /// <see cref="CompletedAt"/> on kubelets. Null until the verification that precedes the update.
+    /// How many nodes had been updated when the cluster last passed the update's health checks. It counts control-plane nodes until
+    /// <see cref="CompletedAt"/> is set, and kubelets afterwards. Null until the checks have run once, before the first node is updated.
     /// </summary>
     public int? Verified { get; set; }
 
-    /// <summary>Checks that failed before any node had changed, as CHECK or CHECK/NODE. They do not count against the release.</summary>
+    /// <summary>
+    /// The health checks that already failed before the update began, as <c>CHECK</c> or <c>CHECK/NODE</c>. Their failures do not fail the
+    /// update.
+    /// </summary>
     public IReadOnlyList<string> KnownProblems { get; set; } = [];
 
     /// <summary>When every control-plane node ran the release; null until then.</summary>

@@ -27,7 +27,7 @@ public static class AgentPhases
     /// <summary>The machine is shutting down, and the node is handing its work over to the other control-plane nodes.</summary>
     public const string ShuttingDown = "ShuttingDown";
 
-    /// <summary>The node has handed its work over, and the machine goes down.</summary>
+    /// <summary>The node has handed its work over to the other control-plane nodes, and the machine can finish shutting down.</summary>
     public const string ShutDown = "ShutDown";
 
     /// <summary>The node leaves the cluster and waits for the operator to take its etcd member out.</summary>
@@ -36,6 +36,6 @@ public static class AgentPhases
     /// <summary>The node's etcd member has been removed, and the node may be reset.</summary>
     public const string Left = "Left";
 
-    /// <summary>Whether the machine goes down, before or after the node has handed its work over.</summary>
+    /// <summary>Whether the phase is one of the two that a node reports while its machine shuts down.</summary>
     public static bool IsShuttingDown(string? phase) => phase is ShuttingDown or ShutDown;
 }

@@ -1,6 +1,6 @@
 namespace Cpctl.Api.Contract.Status;
 
-/// <summary>The conditions of a ControlPlane, beside those that other features add (<c>IConditionRule</c>).</summary>
+/// <summary>The condition types in a ControlPlane's status. Features can add further types through <c>IConditionRule</c>.</summary>
 public static class ConditionTypes
 {
     /// <summary>Clients can use the API and etcd accepts writes.</summary>
@@ -27,17 +27,21 @@ public static class ConditionTypes
     /// </summary>
     public const string DataPlaneReady = "DataPlaneReady";
 
-    /// <summary>Every manifest of spec.manifests is applied; only with manifests. The control plane does not depend on it.</summary>
+    /// <summary>
+    /// The condition that every manifest of <c>spec.manifests</c> is applied; absent if there are none. The control plane does not depend
+    /// on it.
+    /// </summary>
     public const string ManifestsApplied = "ManifestsApplied";
 
     /// <summary>
-    /// Every node pool can be applied, and every node's pool exists; only with pools. The control plane does not depend on it.
+    /// The condition that every NodePool can be applied, and that each pool named by a node exists; absent if no pools are used. The
+    /// control plane does not depend on it.
     /// </summary>
     public const string NodePoolsApplied = "NodePoolsApplied";
 
     /// <summary>
-    /// The condition that workers, node pools, kube-proxy and DNS run their current settings. Its presence also makes workers wait for
-    /// their turn, because operators of earlier releases do not write it.
+    /// The condition that workers, node pools, kube-proxy and DNS run their current settings. Operators of earlier releases do not write
+    /// it, so its presence also tells workers to wait for the operator before applying new settings.
     /// </summary>
     public const string RolloutsComplete = "RolloutsComplete";
 

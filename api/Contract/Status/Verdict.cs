@@ -3,7 +3,9 @@ using Cpctl.Api.Contract.Text;
 
 namespace Cpctl.Api.Contract.Status;
 
-/// <summary>A condition without its transition time and generation, which <c>After</c> adds.</summary>
+/// <summary>
+/// The result of evaluating a status condition. <c>After</c> turns it into a full condition by adding the transition time and generation.
+/// </summary>
 /// <param name="Type">One of <see cref="ConditionTypes"/>, or another feature's.</param>
 /// <param name="Status">One of <see cref="ConditionStatus"/>.</param>
 /// <param name="Reason">One word for programs.</param>

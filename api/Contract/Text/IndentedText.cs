@@ -1,6 +1,8 @@
 namespace Cpctl.Api.Contract.Text;
 
-/// <summary>A text of several lines, all but its first indented, so that none of them passes for a line of cpctl's own.</summary>
+/// <summary>
+/// Multi-line text for terminal output. Lines after the first are indented, so that they can't be mistaken for cpctl's own messages.
+/// </summary>
 public readonly struct IndentedText(string text, int indent)
 {
     public string Text { get; } =

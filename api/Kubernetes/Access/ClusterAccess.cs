@@ -33,7 +33,9 @@ public sealed record ClusterAccess
 
     internal bool DisableCompression { get; init; }
 
-    /// <summary>"user:password" for basic authentication, which proxies in front of API servers use. It goes before the token.</summary>
+    /// <summary>
+    /// "user:password" for basic authentication, which proxies in front of API servers use. It takes precedence over the bearer token.
+    /// </summary>
     internal string? BasicLogin { get; init; }
 
     internal ICredentialSource? CredentialSource { get; init; }
@@ -56,7 +58,9 @@ public sealed record ClusterAccess
     public static ClusterAccess FromKubeconfigs(IReadOnlyList<string> paths, string? context = null) =>
         KubeconfigReader.Read(paths, context);
 
-    /// <summary>The same identity and trust at other addresses, also after a reload.</summary>
+    /// <summary>
+    /// Returns a copy with the same credentials and CAs but other API server addresses. The addresses survive a reload of the credentials.
+    /// </summary>
     public ClusterAccess WithEndpoints(IReadOnlyList<Uri> endpoints) =>
         this with
         {

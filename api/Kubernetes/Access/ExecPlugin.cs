@@ -152,7 +152,7 @@ internal sealed record ExecPlugin : ICredentialSource
     }
 }
 
-/// <summary>What a credential plugin printed, or an OpenID Connect provider issued.</summary>
+/// <summary>A token or client certificate obtained from a credential plugin or an OpenID Connect provider.</summary>
 internal sealed record ExecCredential(string? Token, string? CertificatePem, string? KeyPem, DateTimeOffset? Expires)
 {
     /// <param name="output">JSON or YAML. An empty field counts as a missing one.</param>

@@ -1,6 +1,6 @@
 namespace Cpctl.Api.Kubernetes.Access;
 
-/// <summary>Obtains credentials that a kubeconfig does not simply contain: a plugin, or an OpenID Connect provider.</summary>
+/// <summary>Obtains API credentials at run time, from a kubeconfig's exec plugin or OpenID Connect provider.</summary>
 internal interface ICredentialSource
 {
     /// <exception cref="KubernetesTransportException">No credentials could be obtained.</exception>

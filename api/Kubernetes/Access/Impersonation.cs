@@ -44,9 +44,9 @@ internal sealed record Impersonation(IReadOnlyList<(string Name, string Value)> 
     }
 
     /// <summary>
-    /// Adds the impersonation headers to a request. The API server needs a header line for each value, and .NET would join them with
-    /// commas. So the further lines are written into the first value, which only HTTP/1.1 can carry. No value can add a line of its own:
-    /// control characters are refused.
+    /// Adds the impersonation headers to a request. The API server needs one header line for each value, but .NET joins values with commas.
+    /// As a workaround, the extra lines are embedded in the first value, which requires HTTP/1.1. Values can't inject headers, because
+    /// control characters in them are rejected.
     /// </summary>
     public void AddTo(HttpRequestMessage request)
     {

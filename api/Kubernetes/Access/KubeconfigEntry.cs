@@ -3,7 +3,10 @@ using System.Text.Json.Nodes;
 
 namespace Cpctl.Api.Kubernetes.Access;
 
-/// <summary>A mapping in a kubeconfig. A field of the wrong type is a <see cref="FormatException"/> without its value.</summary>
+/// <summary>
+/// A YAML mapping in a kubeconfig, such as a user or cluster. Reading a field of the wrong type throws a <see cref="FormatException"/> that
+/// does not reveal the field's value.
+/// </summary>
 /// <param name="Fields">The mapping.</param>
 /// <param name="File">The full path of the kubeconfig that contains it.</param>
 /// <param name="Title">How errors name it, such as <c>user "jane"</c>.</param>

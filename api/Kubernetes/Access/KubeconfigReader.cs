@@ -119,7 +119,8 @@ internal sealed class KubeconfigReader
     }
 
     /// <summary>
-    /// Adds a user's credentials. A token or a password goes before an auth-provider; these and a client certificate go before a plugin.
+    /// Returns the access with a kubeconfig user's credentials added. A token or password takes precedence over an auth-provider. An exec
+    /// plugin is used only if the user has no other credentials.
     /// </summary>
     private ClusterAccess WithUser(ClusterAccess access, KubeconfigEntry user, string? name, KubeconfigEntry cluster)
     {

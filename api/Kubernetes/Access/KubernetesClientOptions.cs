@@ -17,8 +17,9 @@ public sealed record KubernetesClientOptions
     public TimeSpan WatchIdleTimeout { get; init; } = TimeSpan.FromMinutes(2);
 
     /// <summary>
-    /// How long a connection with requests on it may be silent before the server is pinged. <see cref="Timeout.InfiniteTimeSpan"/> sends
-    /// no pings, and saves a timer that wakes the process about once a second: for clients of this machine's servers that do not watch.
+    /// How long a connection with open requests may be silent before the client pings the server. <see cref="Timeout.InfiniteTimeSpan"/>
+    /// disables pings and their timer, which wakes the process about once a second. Use that for clients that call only local servers and
+    /// open no watches.
     /// </summary>
     public TimeSpan PingAfter { get; init; } = TimeSpan.FromSeconds(10);
 

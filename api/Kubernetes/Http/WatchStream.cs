@@ -116,7 +116,9 @@ internal sealed class WatchStream<T>
         }
     }
 
-    /// <summary>Keeps only a bookmark's metadata. The rest is an empty object of the kind, with null in non-nullable fields.</summary>
+    /// <summary>
+    /// Parses only the metadata of a watch bookmark. The server sends the other fields empty, with nulls that would fail deserialization.
+    /// </summary>
     private T Bookmark(JsonElement body) =>
         JsonSerializer.Deserialize($"{{\"metadata\":{body.GetProperty("metadata").GetRawText()}}}", _type.Json)!;
 

@@ -79,6 +79,6 @@ public sealed class ProxyRules : IWebProxy, ICredentials
         : destination.Scheme is "https" or "wss" ? _https
         : _http;
 
-    /// <summary>The proxy that tunnels to https servers.</summary>
+    /// <summary>The proxy for requests to https servers; null if there is none.</summary>
     internal ProxyServer? Tunnel => ProxyServer.TryParse(_https);
 }

@@ -8,8 +8,8 @@ namespace Cpctl.Api.Kubernetes.Resilience;
 public sealed class Polling(TimeProvider time, TimeSpan? interval = null)
 {
     /// <summary>
-    /// The time between two checks. It is short because checks are cheap (a local socket or file) and every phase waits, so the delays add
-    /// up.
+    /// The default time between two checks. It is short because checks are cheap (a local socket or file), and the many waits of one
+    /// command add up.
     /// </summary>
     public static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(100);
 

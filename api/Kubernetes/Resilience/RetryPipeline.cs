@@ -25,8 +25,8 @@ public sealed record RetryPipeline
         new("join-trust") { Delay = TimeSpan.FromMilliseconds(500), Limit = TimeSpan.FromSeconds(10) };
 
     /// <summary>
-    /// Retries a joining node's request for its identity, with the same keys while API servers are replaced. The caller sets the limit,
-    /// because the user may be waiting for the first node.
+    /// Retries a joining node's certificate request, with the same keys, while API servers are being replaced. The caller sets the time
+    /// limit, because a join may have to wait for the cluster's first node to come up.
     /// </summary>
     public static RetryPipeline JoinIdentity { get; } = new("join-identity") { Delay = TimeSpan.FromMilliseconds(500) };
 
@@ -37,7 +37,8 @@ public sealed record RetryPipeline
     public static RetryPipeline SignersChange { get; } = new("signers-change") { Attempts = 5 };
 
     /// <summary>
-    /// Retries an addition to a list in the ControlPlane's spec at once, because it conflicts with frequent status writes.
+    /// Retries, without delay, an update that adds an item to a list in the ControlPlane's spec. Such updates often conflict with the
+    /// operator's status writes.
     /// </summary>
     public static RetryPipeline SpecChange { get; } = new("spec-change") { Attempts = 10 };
 
@@ -48,7 +49,8 @@ public sealed record RetryPipeline
     public static RetryPipeline LocalApiListens { get; } = new("local-api-listens") { Delay = TimeSpan.FromMilliseconds(500) };
 
     /// <summary>
-    /// Retries one request for a release index or an image blob. A copy makes hundreds, and one lost connection must not abort it.
+    /// Retries one request for a release index or an image blob. Copying a release takes hundreds of requests, and one lost connection must
+    /// not abort the copy.
     /// </summary>
     public static RetryPipeline ReleaseTransfer { get; } = new("release-transfer") { Delay = TimeSpan.FromMilliseconds(500), Attempts = 3 };
 

@@ -21,18 +21,23 @@ public sealed class Attempt(string activity, TimeSpan limit, TimeProvider time)
     private readonly FailureTracker? _failures = FailureTracker.Current;
     private FailureStatus? _failure;
 
-    /// <summary>Names the part of the activity that this attempt performs; it precedes the error's text.</summary>
+    /// <summary>
+    /// The name of the step that this attempt performs within its activity, used as a prefix of reported errors; null for none.
+    /// </summary>
     public string? Step { get; init; }
 
     internal bool HasFailed => _failure is not null;
 
-    /// <summary>Marks the surrounding attempt as failed, for a caller that handles the error. The first error counts.</summary>
+    /// <summary>
+    /// Marks the attempt in which the calling code runs as failed, for code that catches an error instead of throwing it. Only the
+    /// attempt's first error is recorded.
+    /// </summary>
     public static void Fail(Exception error) => Running.Value?.Note(FailureTracker.Describe(error));
 
     /// <inheritdoc cref="Fail(Exception)"/>
     public static void Fail(string text, string? remedy = null) => Running.Value?.Note(new FailureStatus { Error = text, Remedy = remedy });
 
-    /// <summary>Runs the work and passes its exceptions on.</summary>
+    /// <summary>Runs the work with a deadline and records whether it failed. Exceptions are rethrown.</summary>
     /// <exception cref="TimeoutException">The work was cancelled at its deadline.</exception>
     public async Task<T> RunAsync<T>(Func<CancellationToken, Task<T>> work, CancellationToken cancellationToken)
     {

@@ -234,14 +234,14 @@ public sealed record LeaderElectorOptions
     public required string Identity { get; init; }
 
     /// <summary>
-    /// This program's release, which the leader records in the lease; null if releases do not matter. After a newer release has led, an
-    /// older one waits an extra <see cref="NewerGoesFirst"/>, because it may not understand what the newer one wrote.
+    /// This process's cpctl version, which it records in the lease as leader; null to ignore versions. If a newer version led last, this
+    /// process waits an extra <see cref="NewerGoesFirst"/> before taking over, because it may not understand that version's data.
     /// </summary>
     public string? Release { get; init; }
 
     /// <summary>
-    /// How long a free lease is reserved for newer releases. A running one takes it within seconds, or within half a minute if it is
-    /// restarting. If none runs, as after a downgrade, the older release leads after this time.
+    /// How long an older cpctl version leaves a free lease to candidates of the newer version that led last. They take it within seconds,
+    /// or within half a minute if restarting. If none is left, as after a downgrade, the older version leads after this time.
     /// </summary>
     public TimeSpan NewerGoesFirst { get; init; } = TimeSpan.FromSeconds(60);
 

@@ -18,7 +18,10 @@ public sealed class PeriodicLoop(string name, TimeProvider time)
 
     public TimeSpan FirstPause { get; init; }
 
-    /// <summary>Waits between rounds. A controller that reacts to changes supplies a wait that they end early.</summary>
+    /// <summary>
+    /// The function that waits between rounds; a plain delay by default. A controller can supply a wait that ends early when its inputs
+    /// change.
+    /// </summary>
     public Func<TimeSpan, CancellationToken, Task> Pause { get; init; } = (pause, token) => Task.Delay(pause, time, token);
 
     public Task RunAsync(Action<CancellationToken> round, TimeSpan interval, CancellationToken cancellationToken) =>

@@ -15,7 +15,7 @@ public static class StatusRenewal
     public static readonly TimeSpan Every = TimeSpan.FromSeconds(10);
 
     /// <summary>
-    /// The age at which the ControlPlane's status counts as stale: two renewals were missed, and it is still under half a minute.
+    /// The age at which the ControlPlane's status counts as stale. It means two missed renewals, and is kept below half a minute.
     /// </summary>
     public static readonly TimeSpan Limit = TimeSpan.FromSeconds(25);
 

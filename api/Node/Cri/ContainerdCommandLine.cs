@@ -18,7 +18,9 @@ public static class ContainerdCommandLine
         return file == DefaultConfig ? null : file;
     }
 
-    /// <summary>The advice for switching containerd to the default file, as a clause without a full stop.</summary>
+    /// <summary>
+    /// Returns advice for an error message on switching containerd to its default configuration file, without a final full stop.
+    /// </summary>
     public static string HowToLeave(string other) =>
         $"copy {other} to {DefaultConfig}, and name that file in a drop-in of containerd.service "
         + $"(on Flatcar: Environment=CONTAINERD_CONFIG={DefaultConfig})";

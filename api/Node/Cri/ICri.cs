@@ -13,7 +13,9 @@ public interface ICri
 
     Task<CriSandbox?> TryGetSandboxAsync(string id, CancellationToken cancellationToken);
 
-    /// <summary>Containers (running and ended) of one sandbox, or of all when null, filtered by labels as above.</summary>
+    /// <summary>
+    /// Lists the running and exited containers that have all the given labels, in one sandbox or, if the id is null, in all sandboxes.
+    /// </summary>
     Task<IReadOnlyList<CriContainer>> ListContainersAsync(
         string? sandboxId,
         IReadOnlyDictionary<string, string>? labels,

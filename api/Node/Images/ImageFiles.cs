@@ -18,7 +18,9 @@ public sealed class ImageFiles(IImageContent content, string architecture)
     /// <summary>The limit on nested image indexes. An index may point to another index, but real images nest no deeper.</summary>
     private const int MostIndexes = 3;
 
-    /// <summary>Copies the first candidate that the image contains to <paramref name="target"/>, with mode 0755.</summary>
+    /// <summary>
+    /// Extracts a file from an image to <paramref name="target"/>, with mode 0755. It takes the first of the candidate paths that it finds.
+    /// </summary>
     /// <param name="image">As <see cref="IImageContent.TargetAsync"/> takes it.</param>
     /// <param name="candidates">Absolute paths in the image, the preferred one first.</param>
     /// <param name="target">Created atomically. Its directory holds temporary layer files in the meantime.</param>

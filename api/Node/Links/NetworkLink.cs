@@ -54,6 +54,6 @@ public sealed record NetworkLink(string Name, int Index, PhysicalAddress Mac, IR
             .Select(own => IpRange.TryParse($"{own.Address}/{own.Prefix}", out var range) ? range : null)
             .OfType<IpRange>();
 
-    /// <summary>Whether the address is a /32 or /128, as cpctl adds it.</summary>
+    /// <summary>Whether the address has a /32 or /128 prefix, which is how cpctl adds a virtual IP to an interface.</summary>
     private static bool IsHostAddress((IPAddress Address, int Prefix) own) => own.Prefix == own.Address.GetAddressBytes().Length * 8;
 }

@@ -128,7 +128,9 @@ public sealed class CredentialsFile
         return Normalised(name);
     }
 
-    /// <summary>Gives every spelling of a registry one name, and ends the path with a slash.</summary>
+    /// <summary>
+    /// Normalizes a registry name for comparison: lower-case host, no port 443, one name for Docker Hub, and a trailing slash.
+    /// </summary>
     private static string Normalised(string name)
     {
         var (host, path) = Split(name + "/");

@@ -40,8 +40,8 @@ internal static class HostsFile
     }
 
     /// <summary>
-    /// Puts a mirror's project path after /v2, where it belongs; containerd would append /v2 instead. A path that already contains /v2 is
-    /// used unchanged.
+    /// Returns a mirror's URL path for hosts.toml, and the setting that stops containerd from appending /v2 to it. /project becomes
+    /// /v2/project; a path that already contains /v2 is unchanged.
     /// </summary>
     private static (string Path, string Overrides) Path(string path) =>
         path.Length == 0 ? ("", "")

@@ -24,8 +24,9 @@ internal sealed record HostsPlan(IReadOnlyList<RegistrySpec> Write, IReadOnlyLis
     }
 
     /// <summary>
-    /// The folders that containerd checks for a registry, in order: HOST_PORT_ (if there is a port), the host, then _default. Creating a
-    /// folder for a registry without mirrors would hide the mirrors in _default.
+    /// Returns the folders in which existing settings for a registry may be, in containerd's lookup order: HOST_PORT_ (if there is a port),
+    /// the host, then _default. _default counts only for a registry without mirrors, because a new folder for that registry would hide the
+    /// default mirrors.
     /// </summary>
     private static string[] Folders(RegistrySpec registry) =>
         [

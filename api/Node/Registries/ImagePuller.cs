@@ -27,7 +27,9 @@ public sealed class ImagePuller(ICri cri, string credentials)
         }
     }
 
-    /// <summary>Retries without credentials, because registries reject expired ones even for public images.</summary>
+    /// <summary>
+    /// Pulls the image anonymously and returns whether that worked. Registries reject expired credentials even for public images.
+    /// </summary>
     private async Task<bool> TryPublicAsync(string image, CancellationToken cancellationToken)
     {
         try

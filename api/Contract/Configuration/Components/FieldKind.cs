@@ -18,7 +18,9 @@ internal sealed class FieldKind
 
     private FieldKind(JsonObject schema) => Schema = new(schema);
 
-    /// <summary>The schema of the value itself. The contents of a list, map or object have their own kind.</summary>
+    /// <summary>
+    /// The schema that validates the field's value, without looking inside a list, map or object. Nested values have their own kind.
+    /// </summary>
     public SchemaNode Schema { get; }
 
     /// <summary>The kind of a list's or map's items; null for others.</summary>
@@ -28,7 +30,8 @@ internal sealed class FieldKind
     public string? Type { get; private init; }
 
     /// <summary>
-    /// For an object whose type varies, the sibling field whose value selects the type by prefixing its name; null if the type is fixed.
+    /// The name of a sibling field that selects this object's type, as a plugin's name selects the type of its arguments. The sibling's
+    /// value is the prefix of the type's name. Null if the type is fixed.
     /// </summary>
     public string? NamedBy { get; private init; }
 

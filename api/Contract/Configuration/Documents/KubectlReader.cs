@@ -20,7 +20,7 @@ internal sealed class KubectlReader
 
     private readonly List<ParsingEvent> _events;
 
-    /// <summary>For the index of each alias, the index at which its anchor's node begins.</summary>
+    /// <summary>Maps the parser event index of each YAML alias to the index at which the anchored node begins.</summary>
     private readonly Dictionary<int, int> _targets = [];
 
     private int _budget;
@@ -163,8 +163,8 @@ internal sealed class KubectlReader
     }
 
     /// <summary>
-    /// Reads one key and its value. A later field replaces an earlier one, also when merged with &lt;&lt;, contrary to the YAML
-    /// specification. Only within one list of merged mappings does the first win.
+    /// Reads one key and its value into a mapping. A later key overwrites an earlier one, even if it comes from a <c>&lt;&lt;</c> merge,
+    /// contrary to the YAML specification. If one merge lists several mappings, the first mapping wins.
     /// </summary>
     private void ReadField(JsonObject fields, ref int index, int depth)
     {

@@ -5,8 +5,8 @@ using Modern = YamlDotNet.Core;
 namespace Cpctl.Api.Contract.Configuration;
 
 /// <summary>
-/// Parses YAML with the grammar of kubectl. SharpYaml's parser descends from libyaml, as kubectl's does, and takes what YamlDotNet refuses,
-/// such as a quoted text that continues without indentation.
+/// Parses YAML into parser events, accepting the same syntax as kubectl. It uses SharpYaml, which descends from libyaml like kubectl's
+/// parser. YamlDotNet rejects some of that syntax, such as a quoted string that continues without indentation.
 /// </summary>
 internal static class YamlEvents
 {

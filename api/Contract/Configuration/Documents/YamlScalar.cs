@@ -25,7 +25,9 @@ internal static partial class YamlScalar
         return Resolve(text);
     }
 
-    /// <summary>Whether a text must be quoted to be read back as this very text, by this reader and by YAML 1.1 readers.</summary>
+    /// <summary>
+    /// Whether a string must be quoted because cpctl or a YAML 1.1 reader would otherwise read it as another type, such as a number.
+    /// </summary>
     public static bool NeedsQuotes(string text) =>
         text.Length == 0 || Resolve(text) is not { } value || !value.TryGetValue(out string? _) || Yaml11Value().IsMatch(text);
 

@@ -11,7 +11,8 @@ internal static class AddressFamilyRules
     private const int DualStackSince = 21;
 
     /// <summary>
-    /// First minor release of 1.x whose kubelet takes two addresses beside a cloud provider (feature gate CloudDualStackNodeIPs).
+    /// The first Kubernetes minor version whose kubelet accepts dual-stack node addresses together with a cloud provider (feature gate
+    /// CloudDualStackNodeIPs).
     /// </summary>
     private const int CloudProviderSince = 29;
 

@@ -8,8 +8,8 @@ internal static class BackupRules
     private const string Path = "spec.backup";
 
     /// <summary>
-    /// Directories that can't hold backups. Those of cpctl, etcd and the kubelet have files that would be moved, archived or mistaken for a
-    /// backup; the others do not survive a reboot.
+    /// Directories that can't be a backup destination. In the directories of cpctl, etcd and the kubelet, backups could be moved, archived
+    /// or confused with other files. The other listed directories do not survive a reboot.
     /// </summary>
     private static readonly string[] TakenDirectories =
     [

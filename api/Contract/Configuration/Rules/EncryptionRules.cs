@@ -32,7 +32,9 @@ internal static class EncryptionRules
     /// <summary>API groups that backup, restore and recovery access directly in etcd, so they must stay unencrypted.</summary>
     private static readonly string[] ReadInEtcd = ["apiextensions.k8s.io", "apiregistration.k8s.io", "cpctl.dev"];
 
-    /// <summary>The built-in API groups of the releases that can't encrypt custom resources.</summary>
+    /// <summary>
+    /// The built-in API groups. On Kubernetes releases that can't encrypt custom resources, resources of other named groups are rejected.
+    /// </summary>
     private static readonly string[] BuiltIn =
     [
         "admissionregistration.k8s.io",

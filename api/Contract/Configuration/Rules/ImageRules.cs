@@ -3,8 +3,8 @@ using Cpctl.Api.Contract.Resources;
 namespace Cpctl.Api.Contract.Configuration;
 
 /// <summary>
-/// Checks that each explicitly named image matches the version whose flags cpctl renders. Otherwise, after an upgrade of only the version,
-/// an image pinned by digest would silently keep running the old release.
+/// Checks that each image override in the spec matches the spec's version of that component, for which cpctl renders the flags. Otherwise a
+/// user could raise the version while an image pinned by digest silently keeps running the old release.
 /// </summary>
 internal static class ImageRules
 {

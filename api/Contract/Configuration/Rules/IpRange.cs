@@ -68,7 +68,7 @@ public sealed class IpRange
     /// <summary>The range without host bits.</summary>
     public string Normalised() => $"{AddressAt(0)}/{Prefix}";
 
-    /// <summary>The address <paramref name="index"/> places after the first. The count wraps around in a small range.</summary>
+    /// <summary>Returns the address at an offset from the range's first address. An offset beyond the range's end wraps around.</summary>
     public IPAddress AddressAt(int index)
     {
         var bytes = (First + (index % (Last - First + 1))).ToByteArray(isUnsigned: true, isBigEndian: true);

@@ -13,7 +13,8 @@ internal static class KubeletFieldRules
     private const string Watched = "the node's agent uses it to check the kubelet after a configuration change";
 
     /// <summary>
-    /// The only accepted containerRuntimeEndpoint. The socket is a per-node setting, but existing specs may contain this value.
+    /// The only value accepted for <c>spec.kubelet.containerRuntimeEndpoint</c>: containerd's default socket. The socket is configured for
+    /// each node instead, but existing specs with this value must stay valid.
     /// </summary>
     private const string UsualRuntime = "unix://" + RuntimeSockets.Containerd;
 

@@ -56,8 +56,8 @@ internal static class LifetimeRules
     }
 
     /// <summary>
-    /// Checks the rotation intervals. A rotation invalidates the tokens of the previously retired key, even unexpired ones, so the service
-    /// account interval must be at least tokenRetirement.
+    /// Checks the intervals of automatic key rotation. The service-account key's interval must be at least <c>tokenRetirement</c>, because
+    /// each rotation invalidates even unexpired tokens of the key that the previous rotation retired.
     /// </summary>
     private static IEnumerable<ConfigProblem> CheckRotations(CertificatesSpec certificates)
     {

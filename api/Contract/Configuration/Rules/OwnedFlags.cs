@@ -1,8 +1,8 @@
 namespace Cpctl.Api.Contract.Configuration;
 
 /// <summary>
-/// Flags that cpctl sets itself, because another value would break replacement, rotation or security. Each maps to the spec field that
-/// controls it, or to an empty string.
+/// The component flags that users must not override, because that would break API server replacement, key rotation or security. Each flag
+/// maps to the spec field to use instead, or to an empty string if there is none.
 /// </summary>
 internal static class OwnedFlags
 {

@@ -7,7 +7,10 @@ namespace Cpctl.Api.Contract.Configuration;
 /// </summary>
 internal static class SocketRules
 {
-    /// <summary>Directories that cpctl's pods mount from the node or have in their image. Another volume there would hide them.</summary>
+    /// <summary>
+    /// Directories in which the socket must not be. cpctl's pods already use these paths, and mounting the socket's directory there would
+    /// hide their content.
+    /// </summary>
     private static readonly string[] Taken =
     [
         "/bin",

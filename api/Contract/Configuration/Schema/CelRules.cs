@@ -12,8 +12,8 @@ internal static class CelRules
     private const string Key = "x-kubernetes-validations";
 
     /// <summary>
-    /// The first Kubernetes minor version for which CRDs keep their CEL validation rules. The rules are stable in 1.29, whose API servers
-    /// still run during an upgrade to 1.30.
+    /// The first Kubernetes minor version on which cpctl installs its CRDs with CEL validation rules. CEL is stable in 1.29; cpctl waits
+    /// one more version because the previous version's API servers still run during an upgrade.
     /// </summary>
     private const int Since = 30;
 
@@ -32,8 +32,8 @@ internal static class CelRules
     }
 
     /// <summary>
-    /// Rewrites a rule to apply only to edits; API servers skip a rule that uses oldSelf on create. The equality test covers stored values
-    /// that make the rule fail with an error, such as a duration of 1,000 years.
+    /// Rewrites a CEL rule so that it rejects only an update from a valid value to an invalid one. API servers skip the result on create,
+    /// because it uses oldSelf. An unchanged value always passes, even if evaluating it is an error, as for a duration of 1,000 years.
     /// </summary>
     private static string ForEdits(string rule) =>
         rule.Contains("oldSelf", StringComparison.Ordinal)
