@@ -52,7 +52,8 @@ internal sealed class ComponentDirectory(string directory, int user)
     private static UnixFileMode ModeOf(string name) => Path.GetExtension(name) is ".crt" or ".pub" ? FileModes.Public : FileModes.Secret;
 
     /// <summary>
-    /// Whether the published files match. An extra file counts as a difference: a component must not see what it no longer needs.
+    /// Whether the directory has exactly the wanted files. An extra file is a difference, because a component must not keep credentials
+    /// that it no longer needs.
     /// </summary>
     private bool IsSame(Dictionary<string, byte[]> wanted)
     {
@@ -66,7 +67,7 @@ internal sealed class ComponentDirectory(string directory, int user)
     private static bool IsSame(string path, byte[] content, UnixFileMode mode) =>
         File.Exists(path) && File.GetUnixFileMode(path) == mode && content.AsSpan().SequenceEqual(File.ReadAllBytes(path));
 
-    /// <summary>Corrects owners, and the modes of directories, without which the component could not read its files.</summary>
+    /// <summary>Recursively corrects file owners and directory modes, so that the component can read its credentials.</summary>
     private void KeepAccess(string path)
     {
         FileOwner.Keep(path, user);

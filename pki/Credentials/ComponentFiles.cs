@@ -8,7 +8,9 @@ namespace Cpctl.Pki.Credentials;
 /// <param name="Files">Paths below /etc/kubernetes as the component sees them, each with the file that it is a copy of.</param>
 internal sealed record ComponentFiles(string Component, int User, IReadOnlyDictionary<string, string> Files)
 {
-    /// <summary>The files of every component except the agent, which installs them and reads the originals.</summary>
+    /// <summary>
+    /// Lists the keys and certificates that are copied for each component. The agent is not listed, because it reads the originals.
+    /// </summary>
     public static IReadOnlyList<ComponentFiles> All(NodePaths paths) =>
         [
             Of(paths, "etcd", ComponentUsers.Root, ["pki/etcd/ca.crt", .. Pair("pki/etcd/server"), .. Pair("pki/etcd/peer")]),

@@ -12,7 +12,8 @@ internal static class KubeconfigCatalog
     private static string LocalServer { get; } = $"https://127.0.0.1:{ComponentPorts.ApiServer}";
 
     /// <summary>
-    /// The local endpoint, which forwards to any ready API server. A kubelet that reaches none has its node considered dead.
+    /// The URL of the node's loopback proxy, which forwards to any ready API server. The kubelet uses it, because a node whose kubelet
+    /// reaches no API server is considered dead.
     /// </summary>
     private static string LocalEndpoint { get; } = $"https://127.0.0.1:{ComponentPorts.LocalEndpoint}";
 

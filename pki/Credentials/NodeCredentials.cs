@@ -6,8 +6,8 @@ using Cpctl.Pki.Signers;
 namespace Cpctl.Pki.Credentials;
 
 /// <summary>
-/// Writes all files under /etc/kubernetes, /var/lib/kubelet/pki and /var/lib/cpctl that derive from the signers, the settings and the
-/// node's name. Idempotent: runs at bootstrap, at join, and periodically in the agent.
+/// Writes a node's certificates, keys and kubeconfigs under /etc/kubernetes, /var/lib/kubelet/pki and /var/lib/cpctl. They derive from the
+/// cluster's CAs and keys, the settings and the node's name. Idempotent: runs at bootstrap, at join, and periodically in the agent.
 /// </summary>
 public static class NodeCredentials
 {
@@ -82,8 +82,9 @@ public static class NodeCredentials
     }
 
     /// <summary>
-    /// Writes the encryption configuration into every directory that an API server may mount. Only the directory for these plugins gets a
-    /// next KMS key: an API server of an earlier revision mounts another one, and must not wait for an unreachable plugin if it restarts.
+    /// Writes the EncryptionConfiguration into every directory that an API server may mount; there is one for each combination of KMS
+    /// plugins. A KMS key that is not active yet goes only into the directory for the given plugins. An API server with an older manifest
+    /// may lack that plugin's socket, and would wait for it after a restart.
     /// </summary>
     private static void WriteEncryption(EncryptionKeys keys, IReadOnlyList<string> kmsEndpoints, NodePaths paths, List<string> written)
     {

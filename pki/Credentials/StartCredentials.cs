@@ -7,12 +7,15 @@ using Cpctl.Pki.Signers;
 namespace Cpctl.Pki.Credentials;
 
 /// <summary>
-/// Repairs the credentials without which the kubelet or the agent does not start. It needs neither the signers nor the API, because a
-/// worker has no signers and reaches the API only with these files.
+/// Repairs the credentials that the kubelet and the agent need to start. It uses neither CA keys nor the API, because a worker has no CA
+/// keys and can't reach the API without these files.
 /// </summary>
 public sealed class StartCredentials(NodeIdentity node, NodePaths paths, FileRepair repair)
 {
-    /// <summary>Restores the CA bundle and the certificates of kubelet and agent from their spare copies, and the kubeconfigs.</summary>
+    /// <summary>
+    /// Restores the CA bundle and the kubelet's and agent's certificates from their spare copies where needed, and regenerates the
+    /// kubeconfigs.
+    /// </summary>
     /// <param name="lost">Receives the path of each file that has no usable spare copy either.</param>
     /// <returns>Whether a kubeconfig of the kubelet had other content, with which the kubelet may be running.</returns>
     public bool Repair(PkiSettings settings, Action<string> lost)

@@ -34,7 +34,9 @@ public sealed class BootstrapTokens(IKubernetesClient client, TimeProvider time)
         }
     }
 
-    /// <summary>Creates a token that was chosen before, so that an interrupted caller can repeat it.</summary>
+    /// <summary>
+    /// Stores a bootstrap token that the caller has generated, unless it exists. An interrupted caller can thus retry with the same token.
+    /// </summary>
     /// <returns>False when a token with that id already exists.</returns>
     public Task<bool> EnsureAsync(
         BootstrapToken token,

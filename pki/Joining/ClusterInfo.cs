@@ -6,8 +6,8 @@ using Cpctl.Api.Contract.Resources;
 namespace Cpctl.Pki.Joining;
 
 /// <summary>
-/// ConfigMap kube-public/cluster-info: a kubeconfig without a user, as in kubeadm's clusters. Joining nodes and workers, which have no
-/// signers, read from it which CAs to trust.
+/// ConfigMap kube-public/cluster-info: a kubeconfig without a user, as in kubeadm's clusters. Joining nodes and workers, which do not hold
+/// the CAs themselves, read from it which CAs to trust.
 /// </summary>
 public static class ClusterInfo
 {
@@ -49,7 +49,9 @@ public static class ClusterInfo
     /// <summary>The URL of the API; null when the ConfigMap names none.</summary>
     public static string? ServerOf(ConfigMap? info) => (string?)ClusterOf(info)?["server"];
 
-    /// <summary>A patch that sets the trusted CAs; null when they already match, or the ConfigMap names none.</summary>
+    /// <summary>
+    /// Returns a patch that sets the trusted CAs in cluster-info; null if they already match, or the ConfigMap lists no CA.
+    /// </summary>
     internal static JsonObject? Patch(ConfigMap? info, string authorities)
     {
         if (AuthoritiesOf(info) is not { } named || named == authorities)
@@ -61,11 +63,11 @@ public static class ClusterInfo
     }
 
     /// <summary>
-    /// A patch that reverts manual changes but keeps additions: other keys of the ConfigMap, and other fields and clusters of the
-    /// kubeconfig. An unreadable kubeconfig is replaced.
+    /// Returns a patch that reverts manual changes to cpctl's fields in cluster-info. Keys, kubeconfig fields and clusters that users added
+    /// are kept. An unreadable kubeconfig is replaced.
     /// </summary>
-    /// <param name="info">As stored.</param>
-    /// <param name="wanted">As <see cref="Of"/> makes it.</param>
+    /// <param name="info">The ConfigMap as stored in the API.</param>
+    /// <param name="wanted">The desired ConfigMap, built by <see cref="Of"/>.</param>
     /// <param name="ownAuthorities">
     /// Whether <paramref name="wanted"/> has the newest CAs. If not, the stored CAs are kept unless they are unreadable.
     /// </param>

@@ -26,7 +26,10 @@ public static class ClusterNames
 
     public const string WorkerBootstrappers = "system:bootstrappers:cpctl:worker";
 
-    /// <summary>The annotation on the signers Secret with the cluster id to which its encrypted entries are bound.</summary>
+    /// <summary>
+    /// The annotation with the cluster id on the Secret that holds the cluster's CAs and keys. Decrypting the Secret's entries needs this
+    /// id.
+    /// </summary>
     public const string ClusterIdAnnotation = "cpctl.dev/cluster-id";
 
     /// <summary>
@@ -35,7 +38,8 @@ public static class ClusterNames
     public const string GenerationAnnotation = "cpctl.dev/generation";
 
     /// <summary>
-    /// The annotation on the signers Secret with the signed hashes of its encrypted entries; see <see cref="SignedBoxes"/>.
+    /// The annotation that authenticates the Secret with the cluster's CAs and keys: the signed hashes of its entries. See
+    /// <see cref="SignedBoxes"/>.
     /// </summary>
     internal const string SignedBoxesAnnotation = "cpctl.dev/signed-boxes";
 
@@ -44,15 +48,18 @@ public static class ClusterNames
     /// </summary>
     public const string RotateAnnotation = "cpctl.dev/rotate";
 
-    /// <summary>On a single-use token: fingerprint of the one key it admits.</summary>
+    /// <summary>
+    /// The annotation on a single-use bootstrap token with the key fingerprint of the node that used it. No other key may use the token.
+    /// </summary>
     public const string UsedByAnnotation = "cpctl.dev/used-by";
 
     /// <summary>
-    /// On a token: the NodePool of nodes that join with it. It is on the token because a machine must not choose its own settings.
+    /// The annotation on a bootstrap token that names the NodePool of nodes joining with it. It is on the token because a machine must not
+    /// choose its own settings.
     /// </summary>
     internal const string PoolAnnotation = "cpctl.dev/node-pool";
 
-    /// <summary>On a worker's ControlPlaneNode: fingerprint of the key that was admitted under its name.</summary>
+    /// <summary>The annotation on a worker's ControlPlaneNode with the fingerprint of the key with which the worker joined.</summary>
     public const string IdentityAnnotation = "cpctl.dev/identity";
 
     /// <summary>

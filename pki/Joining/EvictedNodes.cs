@@ -75,9 +75,9 @@ public sealed record EvictedNode
     public required DateTimeOffset EvictedAt { get; init; }
 
     /// <summary>
-    /// The generation of the cluster's CAs and keys when the node lost access to them. A rotation that began at or after it gave the node
-    /// no keys. Generations are compared instead of times because operators' clocks may differ. Null for a node that an earlier cpctl
-    /// evicted.
+    /// The generation (change counter) of the cluster's CAs and keys when the node lost access to them. The node does not know the keys of
+    /// rotations that began at this generation or later. Times are not used, because operators' clocks may differ. Null for a node that an
+    /// earlier cpctl evicted.
     /// </summary>
     public long? Generation { get; init; }
 

@@ -3,7 +3,9 @@ using Cpctl.Api.Node;
 
 namespace Cpctl.Pki.Joining;
 
-/// <summary>A control-plane node's copy of <see cref="EvictedNodes"/>.</summary>
+/// <summary>
+/// A control-plane node's on-disk copy of the list of nodes that were shut out as compromised (<see cref="EvictedNodes"/>).
+/// </summary>
 public sealed class EvictedNodesFile(NodePaths paths)
 {
     /// <summary>Reads the evicted nodes from disk; empty when this node has never seen an eviction.</summary>

@@ -97,20 +97,21 @@ internal sealed record JoinFacts
     /// <summary>The Secret of the token the requester authenticated with; null when it is gone or no token was used.</summary>
     public Secret? Token { get; init; }
 
-    /// <summary>The ControlPlaneNode of the requested name, or of the worker whose kubelet asks.</summary>
+    /// <summary>The ControlPlaneNode of the node that the certificate request is for; null if it does not exist.</summary>
     public ControlPlaneNode? ControlPlaneNode { get; init; }
 
-    /// <summary>The Node of the requested name.</summary>
+    /// <summary>The Kubernetes Node with the name that the certificate request asks for; null if it does not exist.</summary>
     public KubeNode? KubeNode { get; init; }
 
-    /// <summary>Nodes that were evicted.</summary>
+    /// <summary>The nodes that were shut out of the cluster as compromised.</summary>
     public IReadOnlyList<EvictedNode> Evicted { get; init; } = [];
 
     /// <summary>The cluster's spec, used to reject node addresses within the service and pod subnets.</summary>
     public ControlPlaneSpec? Spec { get; init; }
 
     /// <summary>
-    /// Fingerprint of the node key to which the cluster's CAs and keys are already encrypted under the requested node name.
+    /// The fingerprint of the public key with which a node of the requested name has already been given the cluster's CAs and keys; null if
+    /// no such node has.
     /// </summary>
     public string? SealedTo { get; init; }
 

@@ -14,8 +14,9 @@ namespace Cpctl.Pki.Joining;
 internal static class JoinRequest
 {
     /// <summary>
-    /// A joining node's request for its identity: CN=cpctl:agent:&lt;node&gt;, O by role; its name, address and, for a control-plane node,
-    /// its sealing key as alternative names. PEM.
+    /// Builds a joining node's PEM certificate request, with <c>CN=cpctl:agent:&lt;node&gt;</c> and its role's group as organization. The
+    /// alternative names carry the node's name and address. A control-plane node adds its sealing key, the public key to which the
+    /// cluster's CA keys will be encrypted.
     /// </summary>
     public static string Create(string node, string ip, NodeRole role, PrivateKey key, SealingPublicKey? sealing)
     {

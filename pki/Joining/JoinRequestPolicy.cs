@@ -44,8 +44,9 @@ internal static class JoinRequestPolicy
     }
 
     /// <summary>
-    /// Rechecks a request that was already approved, by an operator that then died or by a user; null when the approval still holds. Two
-    /// machines with one name may both be approved while no revision exists; the first one admitted gets the name.
+    /// Rechecks an approved certificate request before it is signed; returns a denial, or null if the approval still holds. The approval
+    /// may come from a user, or from an operator that then died. Also, two machines with the same name can both be approved while joins
+    /// wait for the first control-plane revision; only the first to be admitted gets the name.
     /// </summary>
     internal static JoinDecision? ChangeSinceApproval(JoinFacts facts, JoinTerms terms) =>
         EvictedProblem(facts, terms)
@@ -82,7 +83,10 @@ internal static class JoinRequestPolicy
             ? JoinDecision.Deny("NodeEvicted", "the request uses the key of an evicted node")
             : null;
 
-    /// <summary>Denies a renewal for another address. A worker cannot change its own address; that takes a new join token.</summary>
+    /// <summary>
+    /// Denies a worker's certificate renewal if it names an address other than the one that the worker joined with. Changing the address
+    /// takes a new join token.
+    /// </summary>
     private static JoinDecision? MovedProblem(JoinFacts facts, JoinTerms terms) =>
         WorkerIdentityRule.IsSameAddress(terms.Ip, facts.ControlPlaneNode!.Spec.Ip)
             ? null

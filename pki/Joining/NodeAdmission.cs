@@ -8,15 +8,16 @@ using Cpctl.Pki.Signers;
 namespace Cpctl.Pki.Joining;
 
 /// <summary>
-/// Admits the node of an approved request in repeatable steps. The certificate is signed last, because the node starts with it.
+/// Creates the API objects that a joining node needs once its certificate request is approved. Every step is idempotent. The certificate is
+/// signed last, because the node starts as soon as it has it.
 /// </summary>
 internal sealed class NodeAdmission(IKubernetesClient client)
 {
     private const string FieldManager = "cpctl-operator";
 
     /// <summary>
-    /// Binds a single-use token to the one key that it admits. No other key can use it afterwards, but the node can still fetch its
-    /// certificate with it.
+    /// Binds a single-use bootstrap token to the joining node's key, so that no other node can join with it. The token stays valid for that
+    /// node to fetch its certificate.
     /// </summary>
     /// <returns>False when another request claimed the token first.</returns>
     internal async Task<bool> ClaimTokenAsync(Secret token, JoinTerms terms, CancellationToken cancellationToken)
@@ -74,7 +75,10 @@ internal sealed class NodeAdmission(IKubernetesClient client)
         return true;
     }
 
-    /// <summary>Creates a worker's ControlPlaneNode, where its agent reports status. A worker numbers its own revisions.</summary>
+    /// <summary>
+    /// Creates a worker's ControlPlaneNode, where its agent reports status. It gets no target revision, because workers number their
+    /// configurations themselves.
+    /// </summary>
     /// <returns>The stored object, to whose uid the worker's identity is bound; null when it is gone and may not be created.</returns>
     internal Task<ControlPlaneNode?> PrepareWorkerAsync(
         JoinTerms terms,

@@ -6,7 +6,7 @@ using Cpctl.Pki.Signers;
 
 namespace Cpctl.Pki.Joining;
 
-/// <summary>Verifies a server's certificate chain against a CA pin and a host name. Pure.</summary>
+/// <summary>Verifies a server's certificate chain against a host name and a pin (the hash of the expected CA's public key). Pure.</summary>
 internal static class PinnedChain
 {
     /// <param name="presented">The server's own certificate first.</param>

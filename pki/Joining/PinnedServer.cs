@@ -7,10 +7,13 @@ using Cpctl.Pki.Signers;
 
 namespace Cpctl.Pki.Joining;
 
-/// <summary>Fetches a cluster's CA from its API server, trusting only a pin. Sends nothing but the TLS handshake.</summary>
+/// <summary>
+/// Fetches a cluster's CA from its API server, and verifies it against a pin (the hash of the CA's public key). Sends nothing but the TLS
+/// handshake.
+/// </summary>
 public static class PinnedServer
 {
-    /// <summary>Connects and returns the authority that the pin names, out of the chain the server presents.</summary>
+    /// <summary>Connects to an API server, and returns the CA in its TLS chain whose public key has the pinned hash.</summary>
     /// <param name="host">Name or address; the server's certificate must be for it.</param>
     /// <param name="port">TCP port.</param>
     /// <param name="pin">The authority's pin, from a place the user trusts.</param>

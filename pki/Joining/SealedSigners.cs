@@ -12,13 +12,15 @@ using Cpctl.Pki.Signers;
 namespace Cpctl.Pki.Joining;
 
 /// <summary>
-/// The Secret cpctl-system/signers, which holds the signers encrypted (a sealed box) for each control-plane node. All boxes always hold the
-/// same generation: a change replaces all of them in one write, and a box is added only to boxes of its own generation.
-/// <see cref="SignedBoxes"/> authenticates the writer.
+/// Reads and writes the Secret <c>cpctl-system/signers</c>, which holds the cluster's CAs and keys (the signers). Each control-plane node
+/// has its own encrypted copy, called a sealed box. All copies always have the same generation of the keys: a change replaces them in one
+/// write, and a copy of another generation is never added. <see cref="SignedBoxes"/> authenticates the writer.
 /// </summary>
 public sealed class SealedSigners(IKubernetesClient client)
 {
-    /// <summary>The reason of the Event which reports that the published signers were not written by an operator.</summary>
+    /// <summary>
+    /// The reason of the Event which reports that the Secret with the cluster's CAs and keys was not written by a cpctl operator.
+    /// </summary>
     public const string RefusedReason = "SignersRefused";
 
     /// <summary>
@@ -68,8 +70,10 @@ public sealed class SealedSigners(IKubernetesClient client)
         return await TryPatchAsync(read, boxes, next, cancellationToken);
     }
 
-    /// <summary>Signs a signers Secret that an older cpctl left unsigned, so that later tampering is detected.</summary>
-    /// <param name="own">This node's signers, which the boxes also contain.</param>
+    /// <summary>
+    /// Signs the Secret with the cluster's CAs and keys if an older cpctl left it unsigned, so that later tampering is detected.
+    /// </summary>
+    /// <param name="own">The CAs and keys on this node's disk, which must equal those in the Secret.</param>
     internal Task<bool> SignAsync(Secret read, SignersVerdict.Unsigned unsigned, SignerSet own, CancellationToken cancellationToken) =>
         TryPatchAsync(read, unsigned.Boxes, own, cancellationToken);
 
@@ -97,8 +101,8 @@ public sealed class SealedSigners(IKubernetesClient client)
         await GetAsync(cancellationToken) is { } secret ? Open(secret, node, key) : null;
 
     /// <summary>
-    /// Decrypts this node's copy of the cluster's CAs and keys, after verifying the Secret against those on the node's disk; null when the
-    /// node has no entry.
+    /// Decrypts this node's copy of the cluster's CAs and keys from the Secret; null if it has no copy. The Secret's signature is first
+    /// verified with the CAs on the node's disk.
     /// </summary>
     /// <param name="own">The signers on this node's disk.</param>
     /// <exception cref="CryptographicException">
@@ -218,7 +222,9 @@ public sealed class SealedSigners(IKubernetesClient client)
     internal static Guid? ClusterIdOf(Secret secret) =>
         Guid.TryParse(secret.Metadata.Annotations?.GetValueOrDefault(ClusterNames.ClusterIdAnnotation), out var id) ? id : null;
 
-    /// <summary>Returns the per-node encrypted entries of the signers Secret that pass verification.</summary>
+    /// <summary>
+    /// Returns each node's encrypted copy of the cluster's CAs and keys from the Secret, omitting copies that fail signature verification.
+    /// </summary>
     /// <exception cref="CpctlException">Refused (3): the Secret was not written by an operator.</exception>
     internal static IReadOnlyDictionary<string, byte[]> VerifiedBoxes(Secret secret, SignerSet own) =>
         SignersVerdict.Of(secret, own) switch
@@ -261,7 +267,9 @@ public sealed class SealedSigners(IKubernetesClient client)
 
     private static string Text(long generation) => generation.ToString(CultureInfo.InvariantCulture);
 
-    /// <summary>Replaces all per-node entries of the signers Secret. Returns false when the Secret has changed since it was read.</summary>
+    /// <summary>
+    /// Replaces every node's encrypted copy of the cluster's CAs and keys. Returns false if the Secret has changed since it was read.
+    /// </summary>
     private async Task<bool> TryPatchAsync(
         Secret read,
         IReadOnlyDictionary<string, byte[]> boxes,

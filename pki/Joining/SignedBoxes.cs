@@ -9,9 +9,9 @@ using Cpctl.Pki.Signers;
 namespace Cpctl.Pki.Joining;
 
 /// <summary>
-/// The signed list of the sealed boxes (each node's encrypted copy of the cluster's CAs and keys) in the signers Secret, stored in an
-/// annotation. Every trusted key of the cluster CA signs it, and consecutive generations always share such a key. A node can therefore
-/// verify that the writer of the next generation holds the current one; write access to the Secret is not enough to forge it.
+/// A signed list of hashes that authenticates the Secret with the cluster's CAs and keys, stored in an annotation. It has one hash for each
+/// node's encrypted copy (sealed box). Every trusted key of the cluster CA signs the list, so a node that is one rotation step behind can
+/// still verify it. Forging it takes a CA key; write access to the Secret is not enough.
 /// </summary>
 internal sealed record SignedBoxes
 {
@@ -19,7 +19,8 @@ internal sealed record SignedBoxes
     public required long Generation { get; init; }
 
     /// <summary>
-    /// Maps each node to the SHA-256, in hexadecimal, of its encrypted entry in the signers Secret. An entry names its key.
+    /// Maps each node to the hexadecimal SHA-256 of its encrypted copy of the cluster's CAs and keys. The hash also covers the node's
+    /// public key, which the copy names.
     /// </summary>
     public required IReadOnlyDictionary<string, string> Boxes { get; init; }
 

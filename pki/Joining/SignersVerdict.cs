@@ -10,11 +10,15 @@ internal abstract record SignersVerdict
 {
     private SignersVerdict() { }
 
-    /// <summary>A CA that this node trusts signed the Secret, and its generation is not older than this node's.</summary>
+    /// <summary>
+    /// The Secret is authentic: a CA that this node trusts signed it, and its keys are not older than the keys on this node's disk.
+    /// </summary>
     /// <param name="Boxes">The boxes that the signature covers; any others are ignored.</param>
     internal sealed record Genuine(IReadOnlyDictionary<string, byte[]> Boxes) : SignersVerdict;
 
-    /// <summary>The Secret is unsigned, as an older cpctl wrote it, and this node has never seen a signed one.</summary>
+    /// <summary>
+    /// The Secret has no signature because an older cpctl wrote it. That is accepted only while this node has never seen it signed.
+    /// </summary>
     internal sealed record Unsigned(IReadOnlyDictionary<string, byte[]> Boxes) : SignersVerdict;
 
     /// <summary>The Secret failed verification.</summary>

@@ -9,7 +9,7 @@ namespace Cpctl.Pki.Joining;
 
 /// <summary>
 /// Maintains a worker's leaf certificates. They are checked like a control-plane node's, but the operator signs them because a worker has
-/// no signers.
+/// no CA keys.
 /// </summary>
 public sealed class WorkerCertificates(IKubernetesClient client, NodePaths paths, TimeProvider time)
 {

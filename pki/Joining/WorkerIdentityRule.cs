@@ -5,8 +5,8 @@ using Cpctl.Pki.Leaves;
 namespace Cpctl.Pki.Joining;
 
 /// <summary>
-/// Checks that a worker's identity still belongs to the current node of that name. Uses the ControlPlaneNode, which only operators create,
-/// and not the Node, which a kubelet can recreate. Pure.
+/// Checks that a worker's certificate belongs to the current node of that name, and not to a removed predecessor. It compares with the
+/// ControlPlaneNode, which only operators create, because a kubelet can recreate its Node. Pure.
 /// </summary>
 internal static class WorkerIdentityRule
 {
@@ -27,11 +27,11 @@ internal static class WorkerIdentityRule
             : JoinDecision.Deny("NodeRemoved", $"this worker {worker} was removed from the cluster; another machine now has the name");
     }
 
-    /// <summary>Fingerprint of the key last admitted under this name; null for a node that joined before keys were recorded.</summary>
+    /// <summary>The fingerprint of the key with which the worker last joined; null if it joined before cpctl recorded keys.</summary>
     internal static string? JoinedKey(ControlPlaneNode node) =>
         node.Metadata.Annotations?.GetValueOrDefault(ClusterNames.IdentityAnnotation);
 
-    /// <summary>Whether both texts are addresses, and the same.</summary>
+    /// <summary>Whether both strings are valid IP addresses and denote the same address.</summary>
     internal static bool IsSameAddress(string one, string other) =>
         IpAddressRules.Normal(one) is { } normal && normal == IpAddressRules.Normal(other);
 }

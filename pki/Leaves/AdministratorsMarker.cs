@@ -10,6 +10,6 @@ public static class AdministratorsMarker
 {
     public static bool IsSet(NodePaths paths) => File.Exists(paths.AdministratorsMarker);
 
-    /// <summary>Sets the marker. Call it after the binding has been observed.</summary>
+    /// <summary>Creates the marker file. Call it only after the administrators' ClusterRoleBinding has been seen in the API.</summary>
     public static void Set(NodePaths paths) => AtomicFile.Write(paths.AdministratorsMarker, "", FileModes.Secret);
 }

@@ -50,7 +50,7 @@ public sealed record CertificateFacts
 /// <param name="Certificate">Its certificate.</param>
 public sealed record TrustedAuthority(string Name, string Path, CertificateFacts Certificate)
 {
-    /// <summary>The CAs of one key ring, the signing one first.</summary>
+    /// <summary>Lists the active, next and retired certificates of one CA, in that order.</summary>
     internal static IEnumerable<TrustedAuthority> Of(AuthorityKeyRing ring, string name, string path)
     {
         yield return One(name, path, ring.Active.Certificate);
@@ -62,7 +62,7 @@ public sealed record TrustedAuthority(string Name, string Path, CertificateFacts
             yield return One(Retired(name, generation++), path, retired.Certificate);
     }
 
-    /// <summary>The CAs of a bundle, for a node without signers. The first one is taken as the signing CA.</summary>
+    /// <summary>Lists the CAs in a trust bundle, for a node that has no CA keys. The first certificate is taken as the active CA.</summary>
     public static IEnumerable<TrustedAuthority> OfBundle(X509Certificate2Collection bundle, string name, string path) =>
         bundle.Select((authority, index) => One(index == 0 ? name : Other(name, index), path, authority));
 

@@ -6,7 +6,10 @@ namespace Cpctl.Pki.Leaves;
 /// <summary>Derives a reported certificate's state from the current time. Warns long before the certificate expires.</summary>
 public static class CertificateStateRule
 {
-    /// <summary>Automatic renewal takes minutes, so a delay of one day is a fault however much validity is left.</summary>
+    /// <summary>
+    /// The longest time that a certificate's renewal may be late before it counts as overdue. Automatic renewal takes minutes, so a day's
+    /// delay is a fault however much validity is left.
+    /// </summary>
     private static readonly TimeSpan LongestDelay = TimeSpan.FromDays(1);
 
     public static CertificateState Of(CertificateStatus certificate, DateTimeOffset now)

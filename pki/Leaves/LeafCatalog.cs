@@ -11,7 +11,7 @@ public static class LeafCatalog
     public const string WorkersGroup = "cpctl:workers";
     public const string OperatorsGroup = "cpctl:operators";
 
-    /// <summary>Bound to cluster-admin (Rbac/administrators.yaml).</summary>
+    /// <summary>The administrators' Kubernetes group, which Rbac/administrators.yaml binds to cluster-admin.</summary>
     public const string AdministratorsGroup = "cpctl:cluster-admins";
     internal const string MastersGroup = "system:masters";
     internal const string ControllerManagerUser = "system:kube-controller-manager";
@@ -76,8 +76,9 @@ public static class LeafCatalog
         ];
 
     /// <summary>
-    /// The agent's identity. A worker's lasts as long as the CA, because it is the only credential with which a long-offline worker can
-    /// request new certificates. It has few permissions, and the operator signs nothing for a removed worker.
+    /// Defines the client certificate of a node's agent. On a worker it lasts as long as the CA, because a long-offline worker has no other
+    /// credential with which to request new certificates. The risk is small: it has few permissions, and the operator signs nothing for a
+    /// removed worker.
     /// </summary>
     internal static LeafSpec Agent(NodeIdentity node, NodePaths paths) =>
         node.Role == NodeRole.ControlPlane
@@ -194,10 +195,13 @@ public sealed record LeafSpec
     /// <summary>The Kubernetes group.</summary>
     public string? Organization { get; init; }
 
-    /// <summary>A second group that the signer adds to the requested one. It is not known in advance when the leaf is inspected.</summary>
+    /// <summary>
+    /// A second organization (Kubernetes group) that the operator adds when signing, to carry a worker's uid. It is not known when a stored
+    /// certificate is checked.
+    /// </summary>
     internal string? FurtherOrganization { get; init; }
 
-    /// <summary>Whether the leaf may carry the uid of its ControlPlaneNode as a second group.</summary>
+    /// <summary>Whether the certificate's subject may have a second group with the uid of the node's ControlPlaneNode.</summary>
     internal bool MayCarryUid { get; init; }
 
     public required LeafUse Use { get; init; }
@@ -206,11 +210,11 @@ public sealed record LeafSpec
     public IReadOnlyList<string> Names { get; init; } = [];
 
     /// <summary>
-    /// The directory of its .crt and .key on this machine; null when it lives in a kubeconfig (<see cref="Kubeconfig"/>).
+    /// The directory of the certificate's .crt and .key files; null if they are embedded in a kubeconfig (<see cref="Kubeconfig"/>).
     /// </summary>
     public string? Directory { get; init; }
 
-    /// <summary>The kubeconfig that holds it, when it has no files of its own.</summary>
+    /// <summary>The path of the kubeconfig in which the certificate and key are embedded; null if they have their own files.</summary>
     public string? Kubeconfig { get; init; }
 
     /// <summary>

@@ -46,8 +46,8 @@ internal static class LeafCertificate
         );
 
     /// <summary>
-    /// The certificates that follow a leaf in its file: an intermediate CA's chain without the root, or a root CA only if requested for
-    /// joining nodes.
+    /// Returns the CA certificates to append to a leaf certificate's file. For an intermediate CA, that is its chain without the root. A
+    /// root CA is appended only on request, so that joining nodes can verify it.
     /// </summary>
     internal static IReadOnlyList<X509Certificate2> Followers(Authority authority, bool includeAuthority) =>
         authority.Path is [_, ..] path ? path

@@ -10,7 +10,8 @@ namespace Cpctl.Pki.Leaves;
 internal static class LeafInspector
 {
     /// <summary>
-    /// The tolerance within which a leaf starts or ends together with its CA. Reissuing such a leaf would not improve its validity.
+    /// The tolerance within which a certificate's validity counts as starting or ending with its CA's. Reissuing such a certificate could
+    /// not extend its validity.
     /// </summary>
     private static readonly TimeSpan SameMoment = TimeSpan.FromSeconds(2);
 

@@ -110,7 +110,7 @@ public enum LeafDefect
     NotYetValid,
     Expired,
 
-    /// <summary>Past 80 % of its life, or nearer to its end than renewBefore.</summary>
+    /// <summary>The certificate is past 80 % of its lifetime, or expires within renewBefore.</summary>
     DueForRenewal,
 
     /// <summary>The leaf is valid, but a user requested its renewal.</summary>

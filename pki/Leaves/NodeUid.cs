@@ -17,7 +17,7 @@ internal static class NodeUid
     internal static string? Of(IEnumerable<string>? groups) =>
         groups?.FirstOrDefault(group => group.StartsWith(Prefix, StringComparison.Ordinal)) is { } found ? found[Prefix.Length..] : null;
 
-    /// <summary>The group that a certificate carries, or null.</summary>
+    /// <summary>Returns the group (organization) in a certificate's subject that holds the node's uid; null if there is none.</summary>
     internal static string? GroupIn(X509Certificate2 certificate) =>
         certificate
             .SubjectName.EnumerateRelativeDistinguishedNames()

@@ -6,7 +6,8 @@ using Cpctl.Pki.Signers;
 namespace Cpctl.Pki.Leaves;
 
 /// <summary>
-/// Stores the key of a leaf while the operator signs it, so that an interrupted requester retries with the same key and is recognized.
+/// Stores a new private key while its certificate request is pending. After an interruption the node retries with the same key, by which
+/// the operator recognizes it.
 /// </summary>
 internal static class PendingKey
 {

@@ -54,7 +54,9 @@ internal static class RenewalSelection
         return [.. asked.Select(other => (other.Metadata.Name ?? "", Renewed(other, name)))];
     }
 
-    /// <summary>The certificates of a node that the request covers.</summary>
+    /// <summary>
+    /// Returns the node's certificates that <c>cpctl certs renew</c> would renew: the named certificate, or all that cpctl can renew.
+    /// </summary>
     public static IReadOnlyList<CertificateStatus> Renewed(ControlPlaneNode node, string? name) =>
         [
             .. (node.Status?.Certificates ?? []).Where(certificate =>

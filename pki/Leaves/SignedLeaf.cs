@@ -7,7 +7,10 @@ namespace Cpctl.Pki.Leaves;
 /// <summary>Installs a leaf that the operator signed.</summary>
 internal static class SignedLeaf
 {
-    /// <summary>The certificates that must follow a leaf, as far as the CA alone shows: the CA itself if it is an intermediate.</summary>
+    /// <summary>
+    /// Returns the certificates that must follow a leaf certificate in its file: the signing CA if it is an intermediate, otherwise none.
+    /// The CA's own issuers are not known here.
+    /// </summary>
     internal static IReadOnlyList<X509Certificate2> Followers(X509Certificate2 authority) =>
         AuthorityBundle.IsSelfSigned(authority) ? [] : [authority];
 

@@ -15,14 +15,14 @@ public static class EvictionRotations
     [RotationName.Cluster, RotationName.Etcd, RotationName.FrontProxy, RotationName.ServiceAccount, RotationName.Encryption];
 
     /// <summary>
-    /// The key rotations that the eviction of a node with this role requires. A control-plane node holds every key. A worker holds only
-    /// certificates of the cluster CA, which only its rotation revokes.
+    /// Returns the key rotations needed after evicting a compromised node of this role. A control-plane node knew every key, so all are
+    /// rotated. For a worker only the cluster CA is rotated, which is the only way to revoke its certificates.
     /// </summary>
     public static IReadOnlyList<string> Of(string role) => role == NodeRoles.Worker ? [RotationName.Cluster] : Order;
 
     /// <summary>
-    /// The key rotations that a node's eviction still requires, given the last completed rotation. A rotation that began before the
-    /// eviction does not count: the node got its key.
+    /// Returns the key rotations still needed after a node's eviction, without the rotation that has just completed. A rotation that began
+    /// before the eviction must be repeated, because the node received its new key.
     /// </summary>
     internal static IReadOnlyList<string> Left(EvictedNode node, KeyRotationStatus? last) =>
         last is { Step: RotationSteps.Complete, CompletedAt: not null } && BeganAfter(node, last)
@@ -33,7 +33,8 @@ public static class EvictionRotations
         node.Generation is { } generation ? rotation.Generation >= generation : rotation.StartedAt >= node.EvictedAt;
 
     /// <summary>
-    /// The rotations that evictions require, in order. Skips nodes whose removal is unfinished, because they would get the new keys.
+    /// Returns the key rotations that evicted nodes still make necessary, most urgent first. Nodes whose removal is unfinished are skipped,
+    /// because they would receive the new keys.
     /// </summary>
     /// <param name="evicted">The eviction records, from which completed rotations are removed.</param>
     /// <param name="nodes">Every ControlPlaneNode.</param>

@@ -14,11 +14,13 @@ internal sealed record KeyRing(string Active, string? Next = null, string? Retir
         : Retired is not null ? RotationPhase.Replacing
         : RotationPhase.Stable;
 
-    /// <summary>The keys that a node accepts once it has loaded this ring.</summary>
+    /// <summary>The keys that nodes must trust or decrypt with: the active key, and the next and retired keys if there are any.</summary>
     internal IEnumerable<string> Accepted =>
         [Active, .. Next is null ? Array.Empty<string>() : [Next], .. Retired is null ? Array.Empty<string>() : [Retired]];
 
-    /// <summary>Begins a rotation: every node must accept the next key before anything is produced with it.</summary>
+    /// <summary>
+    /// Begins a rotation by adding the next key. Every node must accept that key before anything is signed or encrypted with it.
+    /// </summary>
     /// <exception cref="InvalidOperationException">A rotation is already in progress.</exception>
     internal KeyRing Publish(string next) =>
         Phase == RotationPhase.Stable && next != Active

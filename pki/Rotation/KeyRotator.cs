@@ -109,7 +109,10 @@ internal sealed partial class KeyRotator(
         return step == RotationSteps.Complete ? ReconcileResult.Done : ReconcileResult.After(RequeueDelay(next, remaining));
     }
 
-    /// <summary>The delay before the next reconcile. It is longer while waiting for an expiry, which may take days.</summary>
+    /// <summary>
+    /// Returns the delay before the rotation's next reconcile. It is longer while the rotation waits for uses of the old key, such as
+    /// tokens, to expire, which may take days.
+    /// </summary>
     private TimeSpan RequeueDelay(RotationStep next, IReadOnlyCollection<RemainingUse> remaining) =>
         next is RotationStep.Wait
         && remaining.Min(use => use.Until) is { } until

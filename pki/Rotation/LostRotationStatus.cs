@@ -5,8 +5,9 @@ using Cpctl.Pki.Signers;
 namespace Cpctl.Pki.Rotation;
 
 /// <summary>
-/// Reconstructs the rotation status after the ControlPlane was deleted and recreated. The new object may carry the last request's
-/// annotation without the status that marks it done. The signers record the request, and revisions record which keys were published.
+/// Reconstructs the key rotation status after the ControlPlane was deleted and recreated. The new object may have the annotation that
+/// requested a rotation, but not the status that marked it done. The stored key set records which requests have run, and the control-plane
+/// revisions record which keys were published.
 /// </summary>
 internal static class LostRotationStatus
 {
@@ -15,8 +16,8 @@ internal static class LostRotationStatus
         controlPlane.Status?.Keys is null && nodes.Any(node => node.Status?.Keys is not null);
 
     /// <summary>
-    /// Returns the completed rotation to restore in a recreated ControlPlane's status; it has no name when only the keys need reporting.
-    /// Null when no status was lost, or a rotation must continue.
+    /// Returns the completed key rotation to write back into the status of a recreated ControlPlane. The result may be empty if only
+    /// <c>status.keys</c> must be restored. Null if no status was lost, or a rotation still has to run.
     /// </summary>
     public static KeyRotationStatus? Of(
         ControlPlane controlPlane,
@@ -50,7 +51,8 @@ internal static class LostRotationStatus
     }
 
     /// <summary>
-    /// The names of the keys listed in the nodes' revisions, which are those ever rotated. Agents' reports list all keys instead.
+    /// Returns the names of the keys that were ever rotated. They are read from the nodes' current and target revisions, which list only
+    /// rotated keys; the nodes' status lists all keys.
     /// </summary>
     /// <param name="nodes">Every ControlPlaneNode.</param>
     /// <param name="keysOf">The keys that a revision was made for.</param>

@@ -60,8 +60,8 @@ internal sealed class NextSigners(IKubernetesClient client, Informer<ControlPlan
     }
 
     /// <summary>
-    /// The spec's settings for a new key. Changed resources or a changed KMS apply only when every API server can work with them: agents
-    /// load keys without a revision, so nothing else would reject an invalid spec.
+    /// Returns the settings with which a rotation generates its new key. A change to the spec's encrypted resources or KMS is left out
+    /// until every API server can work with it. This is the only check, because agents load new keys directly, without a validated rollout.
     /// </summary>
     private PkiSettings Settings(RotationContext context)
     {
@@ -77,8 +77,8 @@ internal sealed class NextSigners(IKubernetesClient client, Informer<ControlPlan
     }
 
     /// <summary>
-    /// Returns the pending rotation request if it has a user-supplied CA, until the status reports the rotation. It must be pending,
-    /// because a scheduled rotation may reuse a completed request's id.
+    /// Returns the user's request for this rotation if it supplies its own CA and the status does not show the rotation yet; otherwise
+    /// null. Matching the id is not enough, because a scheduled rotation may reuse a completed request's id.
     /// </summary>
     private static RotationRequest? ProvidedFor(RotationContext context) =>
         RotationQueue.Running(context.ControlPlane) is null
@@ -89,7 +89,8 @@ internal sealed class NextSigners(IKubernetesClient client, Informer<ControlPlan
             : null;
 
     /// <summary>
-    /// Publishes the provided CA after validating it again: the requester could not see all CAs, and time may have passed.
+    /// Returns the cluster's keys with the user-supplied CA added as the next CA, or the reason why that CA is unusable. The CA is
+    /// validated again, because the CLI could not see all of the cluster's CAs and time may have passed.
     /// </summary>
     private async Task<(SignerSet? Moved, string? Problem)> WithProvidedAsync(
         RotationContext context,

@@ -12,9 +12,9 @@ namespace Cpctl.Pki.Rotation;
 internal sealed class RotationObserver(IKubernetesClient client, Func<long, KeysStatus?> keysOf)
 {
     /// <summary>
-    /// Returns which keys each node accepts and uses. The nodes are listed without a cache after the signers Secret was read, so a node
-    /// admitted later changes that Secret and makes the rotation step's write fail. A joining node that has an entry in the Secret but no
-    /// object yet is included.
+    /// Returns which keys each node accepts and uses, including joining nodes that have received the keys but have no ControlPlaneNode yet.
+    /// No node can be missed: nodes are listed uncached after the Secret with the keys was read. A later join changes that Secret, so the
+    /// rotation's next write to it fails with a conflict.
     /// </summary>
     internal async Task<IReadOnlyCollection<NodeTrustState>> NodesAsync(
         RotationContext context,

@@ -3,9 +3,9 @@ using Cpctl.Api.Contract.Text;
 namespace Cpctl.Pki.Rotation;
 
 /// <summary>
-/// Decides a rotation's next step. Two invariants: nothing is produced with a key that a node does not accept, and no key is dropped while
-/// something that it produced is in use. Both hold for nodes that lag, are down or join meanwhile, because every admitted node counts until
-/// it is removed, whether or not it reports.
+/// Decides a key rotation's next step. It keeps two invariants: no key signs or encrypts before every node accepts it, and no key is
+/// dropped while anything in use depends on it. They also hold for nodes that lag, are down or join meanwhile, because every admitted node
+/// counts until it is removed, even if it does not report.
 /// </summary>
 internal static class RotationPlan
 {

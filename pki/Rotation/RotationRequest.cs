@@ -43,7 +43,8 @@ public sealed record RotationRequest(string Name, string Id, string? Fingerprint
         || (Of(controlPlane) is { } request && request.Id != controlPlane.Status?.Rotation?.Id);
 
     /// <summary>
-    /// Whether the rotation could never finish: neither of two etcd members may restart, and the wait would block all rotations.
+    /// Whether this is a rotation of the etcd CA in a two-member cluster that does not allow an outage. Neither member could restart
+    /// without losing quorum, so the rotation would wait forever and block all other rotations.
     /// </summary>
     public static bool WouldNeverEnd(string name, ControlPlane controlPlane, int members) =>
         name == RotationName.Etcd && members == 2 && !controlPlane.Spec.Rollout.AllowOutage;

@@ -1,6 +1,9 @@
 namespace Cpctl.Pki.Rotation;
 
-/// <summary>What a rotation does next. Each step applies at most one transition to the published ring.</summary>
+/// <summary>
+/// What a key rotation does next, such as activating the new key or dropping the old key. Each step changes the published keys at most
+/// once.
+/// </summary>
 internal abstract record RotationStep
 {
     private RotationStep() { }
@@ -14,7 +17,7 @@ internal abstract record RotationStep
     /// <summary>Starts signing or encrypting with the next key; see <see cref="KeyRing.Activate"/>.</summary>
     internal sealed record Activate : RotationStep;
 
-    /// <summary>Rewrites stored data that was produced with the retired key, such as encrypted values.</summary>
+    /// <summary>Rewrites stored data that was signed or encrypted with the retired key, such as encrypted values.</summary>
     internal sealed record Replace(string What) : RotationStep;
 
     /// <summary>Stops accepting the retired key, which ends the rotation; see <see cref="KeyRing.Drop"/>.</summary>

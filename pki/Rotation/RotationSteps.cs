@@ -6,7 +6,7 @@ public static class RotationSteps
     /// <summary>Every node receives the next CA or key to accept. Components that cannot reload it restart, one node at a time.</summary>
     public const string Trusting = "Trusting";
 
-    /// <summary>The new key signs or encrypts; whatever the old key produced is replaced or expires.</summary>
+    /// <summary>The new key signs or encrypts; whatever the old key signed or encrypted is replaced or expires.</summary>
     public const string Reissuing = "Reissuing";
 
     /// <summary>Nothing uses the old CA or key any more, and every node stops accepting it.</summary>

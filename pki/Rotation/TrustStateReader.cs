@@ -3,12 +3,15 @@ using Cpctl.Api.Contract.Resources;
 namespace Cpctl.Pki.Rotation;
 
 /// <summary>
-/// Derives a node's trust state for one key ring from its report. The accepted keys come from the node's committed revision, which shows
-/// the bundle that its components were started with, not the files on disk.
+/// Derives from a node's status which keys of a rotation it accepts and uses. The accepted keys come from the last revision that the node
+/// applied successfully, because its components were started with those keys, whatever is on disk now.
 /// </summary>
 internal static class TrustStateReader
 {
-    /// <summary>The trust state for a CA, whose certificates are reissued without a revision.</summary>
+    /// <summary>
+    /// Returns which generations of a CA a control-plane node trusts and uses. Trust comes from the node's applied revision. Use comes from
+    /// its reported certificates, because they are reissued without a rollout.
+    /// </summary>
     /// <param name="node">The node, with its agent's report.</param>
     /// <param name="name">One of <see cref="RotationName"/>.</param>
     /// <param name="ring">The published ring.</param>
@@ -23,7 +26,10 @@ internal static class TrustStateReader
         return new NodeTrustState(nodeName, accepts, status.Keys?.KeyRing(name)?.Active ?? "", Uses(status, ring));
     }
 
-    /// <summary>The trust state for a key that components load only at startup, so the committed revision alone determines it.</summary>
+    /// <summary>
+    /// Returns which keys a control-plane node accepts and uses, for a kind of key that components load only at startup. Both follow from
+    /// the last revision that the node applied successfully.
+    /// </summary>
     internal static NodeTrustState OfComponents(ControlPlaneNode node, string name, Func<long, KeysStatus?> keysOf)
     {
         var nodeName = node.Metadata.Name ?? "";
@@ -39,7 +45,10 @@ internal static class TrustStateReader
         );
     }
 
-    /// <summary>The trust state of a worker, which numbers its own revisions and reports the keys of the committed one.</summary>
+    /// <summary>
+    /// Returns which generations of a CA a worker trusts and uses. Both come directly from its status, because a worker's revision numbers
+    /// are its own and can't be looked up.
+    /// </summary>
     internal static NodeTrustState OfWorker(ControlPlaneNode node, string name, KeyRing ring) =>
         node.Status is { LastHeartbeat: not null, Keys: { } keys } status && keys.KeyRing(name) is { } taken
             ? new NodeTrustState(

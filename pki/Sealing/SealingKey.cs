@@ -38,7 +38,10 @@ public sealed class SealingKey : IDisposable
     /// <summary>Loads this node's key, or creates and saves one if there is none.</summary>
     public static SealingKey LoadOrCreate(NodePaths paths) => LoadOrCreate(paths.SealingKeyFile);
 
-    /// <summary>Loads or creates a key in the given file, for purposes other than the signers.</summary>
+    /// <summary>
+    /// Loads the key from the given file, or creates it there. Used for a node's other keys, such as the key for its machine
+    /// configuration's Secrets.
+    /// </summary>
     public static SealingKey LoadOrCreate(string file)
     {
         if (File.Exists(file))

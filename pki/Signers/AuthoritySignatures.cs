@@ -4,8 +4,8 @@ using System.Security.Cryptography.X509Certificates;
 namespace Cpctl.Pki.Signers;
 
 /// <summary>
-/// Signs and verifies data with every trusted key of the cluster CA, as a map from CA fingerprint to signature. Consecutive generations of
-/// the signers always share such a key, so a holder of one can verify data from a holder of the next.
+/// Signs data with every trusted key of the cluster CA, and verifies such signatures. Signatures are a map by CA fingerprint. Consecutive
+/// rotation steps always share a trusted key, so a node that is one step behind can still verify the data.
 /// </summary>
 public static class AuthoritySignatures
 {

@@ -36,7 +36,10 @@ public static class EncryptionConfiguration
     public static string ValuePrefix(EncryptionKey key) =>
         key.Kms is null ? $"{EncryptedPrefix}{ProviderName(key)}:v1:{key.Name}:" : $"{EncryptedPrefix}kms:v2:{key.Name}.";
 
-    /// <summary>Writes one provider entry per key, which preserves the key order even when spec changes have mixed providers.</summary>
+    /// <summary>
+    /// Renders a resource's list of providers as YAML. Each key gets its own entry, so that keys keep their order even if they use
+    /// different providers.
+    /// </summary>
     private static string Providers(EncryptionKeys keys, string resource)
     {
         var encrypting = string.Concat(keys.All.Where(key => key.Encrypts(resource)).Select(key => Provider(key, resource)));
@@ -44,8 +47,8 @@ public static class EncryptionConfiguration
     }
 
     /// <summary>
-    /// A KMS provider's name includes the resource: API servers reject duplicate KMS names, and resources with different providers are in
-    /// separate lists.
+    /// Renders one key's provider entry as YAML. A KMS provider's name includes the resource, because the same key can appear in several
+    /// resources' lists and API servers reject duplicate KMS names.
     /// </summary>
     private static string Provider(EncryptionKey key, string resource) =>
         key.Kms is { } kms

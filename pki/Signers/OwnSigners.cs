@@ -5,7 +5,8 @@ using Cpctl.Api.Node;
 namespace Cpctl.Pki.Signers;
 
 /// <summary>
-/// Caches the cluster's CAs and keys from this node's disk, which every revision check needs, and reloads them when the file changes.
+/// Caches the cluster's CAs and keys from this node's disk, and reloads them when the file changes. They are needed each time a
+/// control-plane revision is checked.
 /// </summary>
 public sealed class OwnSigners(NodePaths paths)
 {

@@ -6,7 +6,7 @@ namespace Cpctl.Pki.Signers;
 
 /// <summary>
 /// All of a cluster's CAs and keys, whose holder has full control of the cluster. Stored with mode 0600 on control-plane nodes, and in the
-/// API only sealed to their keys.
+/// API only encrypted to those nodes' keys.
 /// </summary>
 public sealed class SignerSet
 {
@@ -23,8 +23,8 @@ public sealed class SignerSet
     public long Generation { get; init; }
 
     /// <summary>
-    /// The id of the last rotation that began; null before the first. A recreated ControlPlane may carry a completed request without its
-    /// status, and this id keeps the request from running again.
+    /// The id of the last key rotation that began; null before the first. It keeps a completed rotation from running again when the
+    /// ControlPlane is recreated with the request's annotation but without its status.
     /// </summary>
     public string? RotationId { get; init; }
 
@@ -35,15 +35,15 @@ public sealed class SignerSet
     public IReadOnlyList<string> EarlierRotationIds { get; init; } = [];
 
     /// <summary>
-    /// Whether the cluster's signers Secret is known to be signed, so that a node with this set rejects an unsigned one. False in a set
-    /// that predates signing.
+    /// Whether the Secret that distributes these CAs and keys is known to be signed. If so, the node rejects an unsigned Secret. False for
+    /// keys stored before cpctl signed that Secret.
     /// </summary>
     public bool IsAuthenticated { get; init; }
 
     /// <summary>Generates all CAs and keys of a new cluster, with a new cluster id.</summary>
     public static SignerSet Create(PkiSettings settings, TimeProvider time) => Create(settings, AuthorityImport.None, time);
 
-    /// <summary>Creates a new cluster's signers with a new cluster id, using any user-supplied CAs.</summary>
+    /// <summary>Creates a new cluster's CAs and keys with a new cluster id, using any user-supplied CAs.</summary>
     public static SignerSet Create(PkiSettings settings, AuthorityImport brought, TimeProvider time)
     {
         AuthorityKeyRing Ring(AuthorityKind kind) =>
@@ -74,7 +74,7 @@ public sealed class SignerSet
             _ => throw new ArgumentOutOfRangeException(nameof(kind)),
         };
 
-    /// <summary>The next generation of this set, with another key ring of one authority.</summary>
+    /// <summary>Returns the next generation of this set, with one CA's active, next and retired keys replaced.</summary>
     public SignerSet With(AuthorityKind kind, AuthorityKeyRing ring) =>
         Next(
             cluster: kind == AuthorityKind.Cluster ? ring : null,
@@ -88,7 +88,9 @@ public sealed class SignerSet
     /// <summary>The next generation of this set, with other keys of encryption at rest.</summary>
     internal SignerSet With(EncryptionKeys keys) => Next(encryption: keys);
 
-    /// <summary>Returns the same keys and generation, marked as published with a signature.</summary>
+    /// <summary>
+    /// Returns the same keys and generation, with the flag that makes a node reject unsigned versions of the Secret that distributes them.
+    /// </summary>
     internal SignerSet AsAuthenticated() => IsAuthenticated ? this : Copy(Generation);
 
     /// <summary>Reads signers.json, or null when this node has none.</summary>

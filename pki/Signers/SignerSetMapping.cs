@@ -2,18 +2,20 @@ using System.Security.Cryptography;
 
 namespace Cpctl.Pki.Signers;
 
-/// <summary>Converts between the signers and the document in signers.json.</summary>
+/// <summary>Converts the cluster's CAs and keys to and from the JSON document in signers.json.</summary>
 internal static class SignerSetMapping
 {
     private const int Version = 1;
 
     /// <summary>
-    /// The format with keys that encrypt more than Secrets. The version makes an earlier cpctl reject the file; it would otherwise drop the
-    /// resources on saving, and its API server could not read those objects.
+    /// The format version of signers.json when keys encrypt other resources besides Secrets. An earlier cpctl rejects this version. It
+    /// would otherwise drop the list of resources on saving, and its API server could not decrypt those objects.
     /// </summary>
     private const int VersionWithResources = 2;
 
-    /// <summary>The format with KMS keys, which an earlier cpctl would mistake for damaged local keys.</summary>
+    /// <summary>
+    /// The format version of signers.json when it has KMS keys, which an earlier cpctl would mistake for damaged local keys.
+    /// </summary>
     private const int VersionWithKms = 3;
 
     internal static SignerSetDocument ToDocument(SignerSet signers) =>

@@ -82,7 +82,10 @@ internal sealed class UserCertificates(IKubernetesClient client, TimeProvider ti
     private static bool IsPassing(Exception exception) =>
         TemporaryFailure.Is(exception) || exception is KubernetesApiException { Status: HttpStatusCode.Conflict };
 
-    /// <summary>Reads the request again. Returns it unchanged on a temporary error, so that the next iteration retries.</summary>
+    /// <summary>
+    /// Fetches the CertificateSigningRequest's current state. On a temporary error it returns the given object, so that the caller keeps
+    /// polling.
+    /// </summary>
     private async Task<CertificateSigningRequest> ReadAsync(
         CertificateSigningRequest request,
         long started,

@@ -11,9 +11,9 @@ using Microsoft.Extensions.Logging;
 namespace Cpctl.Pki.Rotation.Hooks;
 
 /// <summary>
-/// Rotation hooks for encryption at rest. The key that a value needs is read from its prefix in etcd, never inferred from earlier writes.
-/// An empty patch re-encrypts a value: the API server sees that another provider than its first wrote it, and stores it again unless
-/// another write came first. The content is unchanged, so immutable objects stay valid.
+/// Finds and re-encrypts the objects that still use the old key during a rotation of the encryption-at-rest key. An object's key is read
+/// from its value's prefix in etcd, never inferred from earlier writes. An empty patch makes the API server store the object again with the
+/// active key, unless another write already did. The content is unchanged, so this also works for immutable objects.
 /// </summary>
 /// <param name="storage">Reads the raw values in etcd and provides the client that rewrites them.</param>
 /// <param name="logger">Logs the counts.</param>
@@ -33,10 +33,15 @@ internal sealed partial class EncryptedObjects(EncryptedStorage storage, TimePro
 
     private const int MaxNamesListed = 3;
 
-    /// <summary>The API server's errors for objects that were not rewritten, which the next check reports.</summary>
+    /// <summary>
+    /// The API server's error for each object that could not be re-encrypted, kept for the rotation's next status report.
+    /// </summary>
     private readonly ConcurrentDictionary<EncryptedObject, string> _refusals = new();
 
-    /// <summary>A retired key that no object used while the old API servers were still shutting down.</summary>
+    /// <summary>
+    /// The retired encryption key for which a scan found no objects. It is remembered to skip further scans until the old API servers,
+    /// which could still write with that key, have exited.
+    /// </summary>
     private string? _unused;
 
     public async Task<IReadOnlyList<RemainingUse>> RemainingAsync(RotationContext context, CancellationToken cancellationToken)
@@ -185,8 +190,9 @@ internal sealed partial class EncryptedObjects(EncryptedStorage storage, TimePro
     }
 
     /// <summary>
-    /// Finds a value that needs a retired key outside the expected paths, because this Kubernetes release stores its resource elsewhere.
-    /// Dropping the key would lose the value, so all of etcd is scanned first, unless only Secrets were encrypted.
+    /// Scans all Kubernetes data in etcd for a value still encrypted with a retired key, and returns its etcd key; null if there is none. A
+    /// Kubernetes release may store a resource under an unexpected path, and dropping the key would make such values unreadable. The scan
+    /// is skipped if only Secrets are encrypted.
     /// </summary>
     private async Task<string?> StrayAsync(RotationContext context, CancellationToken cancellationToken)
     {

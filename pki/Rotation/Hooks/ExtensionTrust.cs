@@ -21,14 +21,17 @@ internal sealed class ExtensionTrust(IKubernetesClient client, AuthorityKind kin
     private const string Name = "extension-apiserver-authentication";
 
     /// <summary>
-    /// Reports which CAs the ConfigMap trusts, as if it were one more node that must accept the next CA before the rotation goes on.
+    /// Reports which CAs the extension API servers' authentication ConfigMap lists. The rotation treats the ConfigMap like a node, and
+    /// waits until it has the new CA.
     /// </summary>
     public async Task<IReadOnlyList<NodeTrustState>> OthersAsync(RotationContext context, CancellationToken cancellationToken) =>
         context.KeyRing.Phase == RotationPhase.Publishing && await ReadAsync(cancellationToken) is { } fingerprints
             ? [new NodeTrustState($"ConfigMap {Namespace}/{Name}", fingerprints, ProducesWith: null, Uses: new HashSet<string>())]
             : [];
 
-    /// <summary>Removes the CAs that are no longer trusted, once no API server adds them any more.</summary>
+    /// <summary>
+    /// Removes the rotated-out CAs from the extension API servers' authentication ConfigMap, once API servers no longer add them back.
+    /// </summary>
     public async Task FinishAsync(RotationContext context, CancellationToken cancellationToken)
     {
         var ring = context.Signers[kind];

@@ -1,7 +1,8 @@
 namespace Cpctl.Pki.Rotation.Hooks;
 
 /// <summary>
-/// Checks and actions that one key's rotation needs beyond the control-plane nodes and the signers. The defaults do nothing.
+/// The extra checks and actions that rotating one kind of key needs outside the control-plane nodes, such as waiting for workers or
+/// re-encrypting Secrets. The defaults do nothing.
 /// </summary>
 internal interface IRotationHooks
 {
@@ -22,11 +23,17 @@ internal interface IRotationHooks
     /// </summary>
     TimeSpan Settling => TimeSpan.Zero;
 
-    /// <summary>The remaining uses of the retired key. Called once every node signs or encrypts with the active key.</summary>
+    /// <summary>
+    /// Lists what still depends on the retired key, such as tokens or encrypted objects. Called once every node signs or encrypts with the
+    /// new key.
+    /// </summary>
     Task<IReadOnlyList<RemainingUse>> RemainingAsync(RotationContext context, CancellationToken cancellationToken) =>
         Task.FromResult<IReadOnlyList<RemainingUse>>([]);
 
-    /// <summary>Replaces the remaining uses that can be replaced. Must be idempotent, because it can be interrupted at any point.</summary>
+    /// <summary>
+    /// Re-signs or re-encrypts, where possible, the data that still depends on the retired key. Must be idempotent, because it can be
+    /// interrupted at any point.
+    /// </summary>
     /// <param name="context">The context of the preceding call to <see cref="RemainingAsync"/>.</param>
     /// <param name="progress">Receives occasional progress messages for the status.</param>
     /// <param name="cancellationToken">Interrupts the work; the next reconcile resumes it.</param>

@@ -10,9 +10,9 @@ using Microsoft.Extensions.Logging;
 namespace Cpctl.Pki.Rotation.Hooks;
 
 /// <summary>
-/// Rotation hooks for service-account tokens signed by the old key. Pod tokens are waited out: the kubelet replaces them at 80 % of their
-/// lifetime, and after a day at the latest. Tokens in Secrets never expire, so after the wait their claims are re-signed in one write, and
-/// no Secret is ever without a token. The old token then stops working, because the API server accepts only the one in the Secret.
+/// Handles tokens signed by the old key during a rotation of the service-account key. The rotation first waits for kubelets to replace pod
+/// tokens, which they do at 80 % of a token's lifetime or after a day. Tokens in Secrets never expire, so they are then re-signed, each in
+/// one write so that its Secret is never empty. The old token stops working, because the API server accepts only the token in the Secret.
 /// </summary>
 /// <param name="client">A client that may list and patch Secrets.</param>
 /// <param name="logger">Logs how many tokens were re-signed.</param>
@@ -21,7 +21,8 @@ internal sealed partial class IssuedTokens(IKubernetesClient client, TimeProvide
     private const int Page = 200;
 
     /// <summary>
-    /// Secrets whose update the API server rejected, which the next check reports. An immutable Secret must be deleted by its owner.
+    /// The token Secrets whose update the API server rejected, kept for the rotation's next status report. An immutable Secret must be
+    /// deleted by its owner.
     /// </summary>
     private readonly List<string> _refused = [];
 
@@ -91,7 +92,8 @@ internal sealed partial class IssuedTokens(IKubernetesClient client, TimeProvide
     }
 
     /// <summary>
-    /// Lists only tokens with a valid signature by the retired key, so that writing a Secret cannot get other claims signed.
+    /// Lists the Secrets whose service-account token was signed by the retired key and must be re-signed. Signatures are verified, so that
+    /// nobody can get forged claims signed by writing them to a Secret.
     /// </summary>
     private async IAsyncEnumerable<(Secret Secret, SecretToken Token)> OldAsync(
         RotationContext context,

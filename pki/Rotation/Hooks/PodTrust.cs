@@ -6,8 +6,9 @@ using Cpctl.Pki.Signers;
 namespace Cpctl.Pki.Rotation.Hooks;
 
 /// <summary>
-/// The <c>ca.crt</c> that pods find beside their service account's token. The controller manager writes it, after it was started with the
-/// bundle: into ConfigMap kube-root-ca.crt of each namespace, and into every token Secret, which is what pods read before Kubernetes 1.21.
+/// Checks which CAs pods trust, by the <c>ca.crt</c> mounted beside their service-account token. The controller manager copies the CA
+/// bundle that it started with into each namespace's ConfigMap <c>kube-root-ca.crt</c> and into every token Secret. Before Kubernetes 1.21,
+/// pods read the Secret.
 /// </summary>
 internal sealed class PodTrust(IKubernetesClient client)
 {
@@ -16,7 +17,8 @@ internal sealed class PodTrust(IKubernetesClient client)
     private const string Bundle = "ca.crt";
 
     /// <summary>
-    /// Reports the ConfigMaps and the token Secrets whose ca.crt is outdated, as one trust state each; empty when none is.
+    /// Reports where pods would still read an outdated ca.crt: one entry for such ConfigMaps, and one for such token Secrets. Empty if all
+    /// are current.
     /// </summary>
     internal async Task<IReadOnlyList<NodeTrustState>> ReadAsync(KeyRing ring, CancellationToken cancellationToken)
     {

@@ -8,8 +8,8 @@ namespace Cpctl.Pki.Rotation.Hooks;
 internal sealed class WorkerTrustStates(IKubernetesClient client)
 {
     /// <summary>
-    /// Covers every worker that has a ControlPlaneNode or a Node, even if its agent reports nothing. Ignores an evicted worker that has
-    /// registered its Node again.
+    /// Returns which cluster CAs each worker trusts and uses. Every worker with a ControlPlaneNode or a Node is included, even if its agent
+    /// reports nothing. An evicted worker that has registered its Node again is ignored.
     /// </summary>
     internal async Task<IReadOnlyList<NodeTrustState>> ReadAsync(RotationContext context, CancellationToken cancellationToken)
     {

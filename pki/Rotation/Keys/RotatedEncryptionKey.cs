@@ -19,7 +19,10 @@ internal sealed class RotatedEncryptionKey() : RotatedKey(RotationName.Encryptio
         return signers.With(new EncryptionKeys { Active = signers.Encryption.Active, Next = next });
     }
 
-    /// <summary>Replaces the next key, which has encrypted nothing yet, with a new one.</summary>
+    /// <summary>
+    /// Returns the cluster's keys with the rotation's pending encryption key replaced by a fresh key. The pending key has encrypted nothing
+    /// yet.
+    /// </summary>
     internal static SignerSet PublishAnother(SignerSet signers, PkiSettings settings, TimeProvider time) =>
         signers.With(new EncryptionKeys { Active = signers.Encryption.Active, Next = EncryptionKey.CreateNext(settings, time) });
 

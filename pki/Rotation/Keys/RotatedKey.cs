@@ -4,8 +4,8 @@ using Cpctl.Pki.Signers;
 namespace Cpctl.Pki.Rotation.Keys;
 
 /// <summary>
-/// One kind of rotatable key: finds its <see cref="KeyRing"/> in the signers, applies the ring's transitions, and interprets a node's
-/// report. Pure: each transition returns the next generation of the signers.
+/// The rotation logic for one kind of key, such as the etcd CA. It finds the kind's <see cref="KeyRing"/> among the cluster's CAs and keys,
+/// applies rotation steps, and reads a node's progress from its status. Pure: each step returns a new generation of the keys.
 /// </summary>
 /// <param name="name">One of <see cref="RotationName"/>.</param>
 /// <param name="title">The key's name in messages, without an article, such as "etcd CA".</param>
@@ -27,13 +27,13 @@ internal abstract class RotatedKey(string name, string title)
     /// <exception cref="InvalidOperationException">There is no key to drop.</exception>
     internal abstract SignerSet Drop(SignerSet signers);
 
-    /// <summary>Which keys of the ring a control-plane node accepts and uses.</summary>
+    /// <summary>Returns which of the rotation's old and new keys a control-plane node accepts and uses, according to its status.</summary>
     /// <param name="node">The node, with its agent's report.</param>
     /// <param name="ring">The published ring.</param>
     /// <param name="keysOf">The keys that a revision was made for; null for one from before any rotation, or unknown.</param>
     internal abstract NodeTrustState TrustOf(ControlPlaneNode node, KeyRing ring, Func<long, KeysStatus?> keysOf);
 
-    /// <summary>The message of the Event for a step.</summary>
+    /// <summary>Returns the message of the Kubernetes Event that announces a rotation step.</summary>
     /// <param name="step">One of <see cref="RotationSteps"/>.</param>
     internal abstract string Sentence(string step);
 }

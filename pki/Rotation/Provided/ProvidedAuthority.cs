@@ -10,14 +10,16 @@ using Cpctl.Pki.Signers;
 namespace Cpctl.Pki.Rotation.Provided;
 
 /// <summary>
-/// The Secret cpctl-system/brought-authority: a user-supplied CA for a rotation, sealed to every control-plane node like the signers. It
+/// The Secret cpctl-system/brought-authority: a user-supplied CA for a rotation, encrypted separately for each control-plane node. It
 /// exists from the request until an operator has published or rejected the CA.
 /// </summary>
 internal sealed class ProvidedAuthority(IKubernetesClient client)
 {
     internal const string SecretName = "brought-authority";
 
-    /// <summary>Stores the CA, replacing any left by an earlier request.</summary>
+    /// <summary>
+    /// Stores the user-supplied CA in the Secret, encrypted for each control-plane node. It replaces a CA left by an earlier request.
+    /// </summary>
     /// <exception cref="CpctlException">
     /// Refused (3): the signers Secret is missing or unverified, or a node's box does not name its key.
     /// </exception>
@@ -97,8 +99,8 @@ internal sealed class ProvidedAuthority(IKubernetesClient client)
         client.DeleteAsync(ResourceTypes.Secrets, ClusterNames.SystemNamespace, SecretName, cancellationToken);
 
     /// <summary>
-    /// Returns the signers Secret's per-node entries that a CA in cluster-info has signed, so that write access to that Secret is not
-    /// enough to receive the user-supplied CA.
+    /// Returns the authentic per-node entries of the Secret with the cluster's keys; they determine which nodes receive the user-supplied
+    /// CA. A CA in cluster-info must have signed them, so that nobody can become a recipient just by writing to that Secret.
     /// </summary>
     private async Task<IReadOnlyDictionary<string, byte[]>> GenuineAsync(
         Secret signers,

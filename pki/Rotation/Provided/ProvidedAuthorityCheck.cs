@@ -42,7 +42,10 @@ internal static class ProvidedAuthorityCheck
         ];
     }
 
-    /// <summary>Runs the checks for a new cluster's CA, and compares the CA with all that the cluster trusts.</summary>
+    /// <summary>
+    /// Returns the reasons why a user-supplied CA can't be used. It is validated as for a new cluster, and checked for conflicts with every
+    /// CA that the cluster already trusts.
+    /// </summary>
     internal static IReadOnlyList<string> Problems(Authority brought, AuthorityKind kind, SignerSet signers, DateTimeOffset now) =>
         [
             .. AuthorityValidator.Problems([brought.Certificate, .. brought.Issuers], brought.Certificate.Subject, now),

@@ -29,8 +29,8 @@ internal static class ChangedEncryption
     }
 
     /// <summary>
-    /// Whether the next key belongs to a KMS that the spec no longer names. Its plugin may be gone, and API servers would wait for it
-    /// forever. The key is then replaced, which is possible until an API server encrypts with it.
+    /// Whether a rotation's pending encryption key must be replaced because the spec no longer names its KMS. That KMS's plugin may be
+    /// gone, and API servers would wait for it forever. Replacing the key is safe until an API server encrypts with it.
     /// </summary>
     /// <param name="context">The rotation.</param>
     /// <param name="settings">

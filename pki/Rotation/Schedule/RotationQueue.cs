@@ -4,7 +4,10 @@ using Cpctl.Pki.Signers;
 
 namespace Cpctl.Pki.Rotation.Schedule;
 
-/// <summary>Selects the next rotation, in this order: the running one, a requested one, a required one, a scheduled one.</summary>
+/// <summary>
+/// Selects the key rotation to work on. A running rotation comes first, then a user's request, then rotations required by a node's eviction
+/// or changed encryption settings, then scheduled rotations.
+/// </summary>
 /// <param name="nodes">Every ControlPlaneNode.</param>
 /// <param name="due">
 /// The rotations that evictions (<see cref="EvictionRotations.DueAsync"/>) and <see cref="ChangedEncryption"/> require.
@@ -34,7 +37,9 @@ internal sealed class RotationQueue(
         || LostRotationStatus.HasForgotten(controlPlane, nodes)
         || NextByItself(controlPlane) is { } next && next.At <= now;
 
-    /// <summary>How long to sleep unless a request arrives; null when nothing is scheduled.</summary>
+    /// <summary>
+    /// Returns the time until the next automatic key rotation is due, capped at <c>MaxSleep</c>; null if none is scheduled.
+    /// </summary>
     public TimeSpan? UntilNext(ControlPlane controlPlane) =>
         NextByItself(controlPlane) is { } next
             ? next.At - now is var left && left < MaxSleep
@@ -43,8 +48,8 @@ internal sealed class RotationQueue(
             : null;
 
     /// <summary>
-    /// Returns the running rotation or the next one. A rotation that was published but never reported, because the operator died, is
-    /// finished before any requested or due one.
+    /// Returns the running key rotation, or else the rotation to start. If an operator changed the keys and died before writing the status,
+    /// that unfinished rotation comes first.
     /// </summary>
     /// <param name="controlPlane">A ControlPlane with pending rotation work.</param>
     /// <param name="signers">The published signers.</param>
@@ -79,8 +84,8 @@ internal sealed class RotationQueue(
     }
 
     /// <summary>
-    /// The generation of the cluster's CAs and keys at which a rotation began. Each transition adds one generation, and only one rotation
-    /// runs at a time.
+    /// Computes the generation (change counter) that the cluster's keys had when the running rotation began. Each phase so far has added
+    /// one generation, and only one rotation runs at a time.
     /// </summary>
     private static long BeganAt(SignerSet signers, RotationPhase phase) => signers.Generation - (phase == RotationPhase.Publishing ? 1 : 2);
 
