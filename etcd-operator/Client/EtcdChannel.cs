@@ -34,7 +34,7 @@ internal static class EtcdChannel
         // A long call must not fail because of a slow handshake on a busy machine.
         var connect = forLongCall ? timeouts.Lost : timeouts.Connect;
 
-        // The rest of the time is for TLS.
+        // The TCP connection gets only part of the connect timeout; the TLS handshake needs the remainder.
         var connector = new MemberConnector(connect * 0.75, timeouts.Lost);
         var handler = new SocketsHttpHandler
         {

@@ -90,8 +90,8 @@ public sealed partial class EtcdMember
     }
 
     /// <summary>
-    /// Has every member prepare its data for the minor release of <paramref name="to"/>, which takes some seconds. The leader ends the
-    /// downgrade when all members run that release.
+    /// Enables a downgrade of etcd to the minor release of <paramref name="to"/>. Every member then converts its data for that release,
+    /// which takes some seconds. The leader ends the downgrade when all members run that release.
     /// </summary>
     public async Task EnableDowngradeAsync(ReleaseVersion to, CancellationToken cancellationToken)
     {

@@ -44,7 +44,10 @@ public sealed partial class EtcdMember
         return answer.Count;
     }
 
-    /// <summary>The first key that no longer has the prefix; UTF-8 has no byte of 255 that could overflow.</summary>
+    /// <summary>
+    /// Returns the end of the key range for a prefix, by incrementing the prefix's last byte. That can't overflow, because UTF-8 never
+    /// contains the byte 255.
+    /// </summary>
     private static ByteString EndOf(ByteString prefix)
     {
         var end = prefix.ToByteArray();

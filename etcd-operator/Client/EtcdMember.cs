@@ -6,7 +6,8 @@ using Grpc.Net.Client;
 namespace Cpctl.Etcd.Client;
 
 /// <summary>
-/// One etcd member at exactly one endpoint. No call is retried, every call has a deadline, every failure is an <see cref="EtcdException"/>.
+/// A client for one etcd member at exactly one endpoint. No call is retried, every call has a deadline, every failure is an
+/// <see cref="EtcdException"/>.
 /// </summary>
 public sealed partial class EtcdMember : IDisposable
 {

@@ -3,8 +3,8 @@ using Cpctl.Api.Contract;
 namespace Cpctl.Etcd.Client;
 
 /// <summary>
-/// Keeps one connection for each endpoint between observations (a TLS handshake costs more than the calls) and replaces all of them when
-/// the certificates on disk have changed. For one owner at a time: not thread-safe across <see cref="Refresh"/>.
+/// Caches one etcd client for each endpoint, because a TLS handshake costs more than the calls. <see cref="Refresh"/> replaces all clients
+/// when the certificates on disk have changed, so it must not run concurrently with other calls.
 /// </summary>
 public sealed class EtcdMemberPool(EtcdCredentialFiles files, EtcdTimeouts? timeouts = null) : IDisposable
 {
@@ -28,7 +28,7 @@ public sealed class EtcdMemberPool(EtcdCredentialFiles files, EtcdTimeouts? time
         _stamps = stamps;
     }
 
-    /// <summary>The member at an endpoint, https://host:port; the pool disposes it.</summary>
+    /// <summary>Returns the client for the etcd member at an endpoint (https://host:port). The pool disposes the client.</summary>
     public EtcdMember At(string endpoint)
     {
         if (_credentials is null)

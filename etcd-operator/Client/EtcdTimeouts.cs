@@ -8,13 +8,13 @@ public sealed record EtcdTimeouts
     /// <summary>The time limit for the TCP connection and the TLS handshake together.</summary>
     public TimeSpan Connect { get; init; } = TimeSpan.FromSeconds(2);
 
-    /// <summary>Status, member list and other reads. A healthy member answers in milliseconds.</summary>
+    /// <summary>The time limit for the status, the member list and other reads. A healthy member answers in milliseconds.</summary>
     public TimeSpan Read { get; init; } = TimeSpan.FromSeconds(3);
 
-    /// <summary>Writes and membership changes. etcd itself gives up after 5 s plus twice the election timeout.</summary>
+    /// <summary>The time limit for writes and membership changes. etcd itself gives up after 5 s plus twice the election timeout.</summary>
     public TimeSpan Change { get; init; } = TimeSpan.FromSeconds(10);
 
-    /// <summary>Defragmentation and hashing read the whole database: measured about 10 s per GiB.</summary>
+    /// <summary>The time limit for defragmentation and hashing, which read the whole database at about 10 s per GiB.</summary>
     public TimeSpan WholeDatabase { get; init; } = TimeSpan.FromMinutes(5);
 
     /// <summary>

@@ -2,7 +2,7 @@ using Cpctl.Api.Contract.Configuration;
 
 namespace Cpctl.Etcd.Client;
 
-/// <summary>Where the members of a control plane listen.</summary>
+/// <summary>Builds the client and peer URLs of etcd members.</summary>
 public static class EtcdUrls
 {
     /// <summary>The client URL of the node's own member, on the loopback address.</summary>

@@ -14,7 +14,9 @@ public sealed record EtcdPage(IReadOnlyList<EtcdValue> Values, long Revision, bo
 /// <param name="Revision">The store's revision after the call.</param>
 public sealed record EtcdWrite(bool Succeeded, long Revision);
 
-/// <summary>A hash over all keys; equal on two members when revision and compact revision are equal and the data is.</summary>
+/// <summary>
+/// An etcd member's hash of all its keys. Two members' hashes are comparable only if both the revision and the compact revision match.
+/// </summary>
 /// <param name="Hash">CRC-32C of the key space.</param>
 /// <param name="Revision">The revision hashed.</param>
 /// <param name="CompactRevision">The compaction revision at the time of hashing.</param>

@@ -52,7 +52,7 @@ public sealed record StorageState(ReleaseVersion Version, ReleaseVersion? Downgr
         }
         catch (InvalidProtocolBufferException)
         {
-            // gRPC has checked only the message around this one.
+            // The nested message may be malformed, because gRPC has validated only the outer message.
             return null;
         }
 

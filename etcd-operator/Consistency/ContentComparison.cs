@@ -31,7 +31,10 @@ internal sealed record ContentComparison(long Revision, IReadOnlyList<string> Di
         };
     }
 
-    /// <summary>Carries over earlier differences: a member counts as differing until it is found to agree with a majority.</summary>
+    /// <summary>
+    /// Returns this comparison with the differing members of the previous comparison added. A member counts as differing until its hash
+    /// matches that of a majority.
+    /// </summary>
     /// <param name="before">The members that differed in the previous comparison.</param>
     public ContentComparison After(IEnumerable<string> before) =>
         this with

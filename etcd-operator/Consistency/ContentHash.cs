@@ -5,7 +5,7 @@ namespace Cpctl.Etcd.Consistency;
 /// <summary>One member's hash of all keys up to a revision that all members were asked for.</summary>
 internal sealed record ContentHash(string Member, EtcdHash Hash);
 
-/// <summary>Whether a member that differs from a peer agrees with the majority of voters.</summary>
+/// <summary>Whether an etcd member whose data differs from a peer's has the same data as the majority of voters.</summary>
 public enum ContentSide
 {
     /// <summary>No majority is known, so no member may be restarted or have its data archived.</summary>

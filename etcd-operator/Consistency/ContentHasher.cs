@@ -30,7 +30,10 @@ public sealed class ContentHasher(EtcdMemberPool pool)
             );
     }
 
-    /// <summary>Decides from the other voters' hashes whether a member that exited on a content mismatch is right or wrong.</summary>
+    /// <summary>
+    /// Decides whether an etcd member that failed its initial corruption check has the majority's data, by fetching the other voters'
+    /// hashes.
+    /// </summary>
     /// <param name="view">A linearizable view of the cluster.</param>
     /// <param name="own">The id of the member that exited.</param>
     /// <param name="told">The hash that the member logged for itself, with its revision; null when it logged none.</param>

@@ -5,8 +5,8 @@ using Cpctl.Etcd.Observation;
 namespace Cpctl.Etcd.Consistency;
 
 /// <summary>
-/// Decides whether a member that failed etcd's initial corruption check is wrong, or its peer is. The member cannot know that itself; the
-/// content of a majority of all voters counts as correct. Pure.
+/// The verdict on an etcd member that failed its initial corruption check: whether its own data is wrong, or its peer's. The member cannot
+/// know that itself. The data that a majority of all voters has counts as correct. Pure.
 /// </summary>
 /// <param name="Side">Whether the member agrees with the majority.</param>
 /// <param name="Reason">An explanation for messages.</param>

@@ -2,7 +2,7 @@ using System.Buffers.Binary;
 
 namespace Cpctl.Etcd.Database;
 
-/// <summary>The two pages that a new bbolt file begins with, as <see cref="BoltMeta"/> reads them.</summary>
+/// <summary>Builds the two meta pages that a new bbolt file begins with, as <see cref="BoltMeta"/> reads them.</summary>
 internal static class BoltMetaPages
 {
     public const int Count = 2;

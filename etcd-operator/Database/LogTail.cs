@@ -39,7 +39,7 @@ public sealed record LogTail(ulong Term, ulong Vote, ulong RecordedCommit, ulong
         if (kind is not (RaftRecordKind.State or RaftRecordKind.Entry or RaftRecordKind.Snapshot))
             return this;
 
-        // The numbers come first in all three; an entry's data is its fourth field, a snapshot's voters its third.
+        // All three record types begin with their numeric fields. An entry's data is field 4; a snapshot's voters are field 3.
         Span<ulong> numbers = stackalloc ulong[4];
         numbers.Clear();
         var fields = new ProtoReader(data);

@@ -24,7 +24,7 @@ public static class RegistryKeys
     public const string CustomResourceDefinitions = Root + "apiextensions.k8s.io/customresourcedefinitions/";
     public const string ApiServices = Root + "apiregistration.k8s.io/apiservices/";
 
-    /// <summary>Addresses of API servers, each under a lease of etcd.</summary>
+    /// <summary>The key prefix under which API servers register their addresses, each with an etcd lease.</summary>
     public const string ApiServerAddresses = Root + "masterleases/";
 
     /// <summary>The leader-election Leases of kube-controller-manager and kube-scheduler.</summary>

@@ -16,8 +16,9 @@ internal readonly record struct ResourceKey(string Type, string? Namespace)
     private const int LongestKey = 1024;
 
     /// <summary>
-    /// Whether the path before the last slash determines the key's type and namespace, because the last segment is only the name. That
-    /// holds from the third segment on, except under "services", where the third segment can be a type.
+    /// Whether the key's resource type and namespace can be derived from the path before its last slash. That holds for keys of three or
+    /// more segments, whose last segment is only the object's name. Keys under "services" need four segments, because their third can be a
+    /// type.
     /// </summary>
     public static bool IsDecidedByParent(ReadOnlySpan<byte> key) =>
         key.Length <= LongestKey

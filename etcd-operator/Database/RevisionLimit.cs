@@ -9,8 +9,8 @@ namespace Cpctl.Etcd.Database;
 public static class RevisionLimit
 {
     /// <summary>
-    /// The number of etcd revisions that must remain below the overflow: more than a cluster writes in its lifetime, and twice what a
-    /// restore adds.
+    /// The headroom that must remain between a database's revision and the largest possible etcd revision. It is more than a cluster writes
+    /// in its lifetime, and twice what a restore adds.
     /// </summary>
     private const long Room = 1L << 40;
 

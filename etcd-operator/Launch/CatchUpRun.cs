@@ -4,9 +4,9 @@ using Cpctl.Api.Contract;
 namespace Cpctl.Etcd.Launch;
 
 /// <summary>
-/// A joining member's first run, which only fetches the cluster's data. etcd serves when it has applied its own first request. Where the
-/// leader's snapshot already contains that request, the member never sees it, and repeats it only after seven seconds. A member that starts
-/// with the snapshot on its disk serves at once. See docs/decisions/catch-up-run.md.
+/// Runs a joining etcd member once only to fetch the cluster's data, because a member that starts with the snapshot on its disk serves at
+/// once. Otherwise the join can stall: etcd serves only after it has applied its own first raft request. If the leader's snapshot already
+/// contains that request, the member never sees it, and repeats it only after seven seconds. See docs/decisions/catch-up-run.md.
 /// </summary>
 internal static class CatchUpRun
 {
@@ -17,22 +17,27 @@ internal static class CatchUpRun
     private static readonly string[] Overrides = ["--listen-client-urls=https://127.0.0.1:0", "--log-level=info", "--log-outputs=stderr"];
 
     /// <summary>
-    /// Log messages that end the run (etcd 3.4 to 3.7, etcdserver/server.go). The first means that the snapshot is on disk and etcd starts
-    /// to build the index, which the next run rebuilds anyway; the second, that the member needed no snapshot.
+    /// The etcd log messages that show that a joining member has the cluster's data (etcd 3.4 to 3.7, etcdserver/server.go). The first
+    /// means that the snapshot is on disk and etcd starts to build the index, which the next run rebuilds anyway; the second, that the
+    /// member needed no snapshot.
     /// </summary>
     private static readonly string[] LastMessages = ["restoring mvcc store", "published local member to cluster through raft"];
 
     /// <summary>
-    /// How long the run may go on without receiving data. It is shorter than the operator's patience with a silent learner, so that the
-    /// ordinary start still has time to answer.
+    /// How long a joining etcd's first run may go without receiving data. It is shorter than the time after which the operator removes a
+    /// silent learner, so that the normal start that follows still has time to answer.
     /// </summary>
     private static readonly TimeSpan StallLimit = TimeSpan.FromSeconds(30);
 
-    /// <summary>The limit for the whole run. A member that follows a busy leader keeps receiving data.</summary>
+    /// <summary>
+    /// The overall time limit of a joining etcd's first run. The stall limit alone is not enough, because a member that follows a busy
+    /// leader never stops receiving data.
+    /// </summary>
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(30);
 
     /// <summary>
-    /// Runs etcd until it has the data or reaches the limit, and kills it: etcd recovers from that, and the member has no vote yet.
+    /// Runs a joining etcd until it has the cluster's data or a time limit passes, and then kills it. The kill is safe: etcd recovers from
+    /// it, and the member has no vote yet.
     /// </summary>
     /// <param name="command">etcd and its arguments.</param>
     /// <param name="receivedBytes">Returns the size of the data that has arrived.</param>

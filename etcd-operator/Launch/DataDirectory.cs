@@ -3,12 +3,12 @@ using System.Text.Json;
 namespace Cpctl.Etcd.Launch;
 
 /// <summary>
-/// Compares an etcd data directory with the member it is to be started as. etcd itself starts whatever it finds, and a member that starts
-/// without the data it has acknowledged can lose writes for the whole cluster.
+/// Checks that an etcd data directory holds the data of the member that is about to start. etcd itself starts whatever it finds, and a
+/// member that starts without the data it has acknowledged can lose writes for the whole cluster.
 /// </summary>
 public sealed class DataDirectory(string path)
 {
-    /// <summary>bbolt's two meta pages and the first free-list and leaf page.</summary>
+    /// <summary>The smallest valid size of a database in bytes: bbolt's two meta pages, one freelist page and one leaf page.</summary>
     private const long SmallestDatabase = 4 * 4096;
 
     private string StampFile => Path.Combine(path, DataDirectoryStamp.FileName);
@@ -37,7 +37,7 @@ public sealed class DataDirectory(string path)
     /// <summary>Whether the directory has a raft log. A member without one has acknowledged no writes.</summary>
     public bool HasLog => Directory.Exists(Wal) && Directory.EnumerateFiles(Wal, "*.wal").Any();
 
-    /// <summary>Reads the directory's stamp file; null when it is missing or invalid.</summary>
+    /// <summary>Reads the file that records which etcd member owns the data directory; null when it is missing or invalid.</summary>
     public DataDirectoryStamp? TryReadStamp()
     {
         try

@@ -90,7 +90,8 @@ public static class EtcdLaunch
     }
 
     /// <summary>
-    /// etcd's command line: the rendered one, then the identity. etcd ignores the initial-cluster settings once it has data.
+    /// Builds etcd's command line: the arguments from the pod's manifest, followed by the flags that identify this member. etcd ignores the
+    /// initial-cluster settings once it has data.
     /// </summary>
     internal static IReadOnlyList<string> CommandFor(LaunchOptions options, MemberIdentity identity) =>
         [
@@ -103,7 +104,10 @@ public static class EtcdLaunch
             $"--initial-cluster-token={identity.InitialClusterToken}",
         ];
 
-    /// <summary>Waits for the identity file: a first node starts its container before the cluster has a member for it.</summary>
+    /// <summary>
+    /// Waits a limited time for membership.json, which says as which member etcd starts. The first node starts its etcd container before
+    /// that member has been added to the cluster.
+    /// </summary>
     private static async Task WaitForIdentityAsync(LaunchOptions options, TextWriter log, TimeProvider time)
     {
         log.WriteLine($"cpctl etcd-launch: waiting up to {options.WaitTimeout.TotalSeconds:0} s for {options.IdentityFile}");

@@ -9,12 +9,15 @@ public enum LaunchExit
     /// <summary>membership.json is missing or unreadable: the agent writes it.</summary>
     NoIdentity = 65,
 
-    /// <summary>The data directory belongs to another cluster, member or epoch: the agent archives it and joins anew.</summary>
+    /// <summary>
+    /// The data directory belongs to another cluster or member, or to another epoch (the count of restores and recoveries). The agent
+    /// archives the directory, and the node joins etcd as a new member.
+    /// </summary>
     ForeignData = 66,
 
     /// <summary>
-    /// This member has run before and its data is absent, empty or truncated: it must not start with this id again. The agent archives it
-    /// and joins anew.
+    /// This member has run before and its data is absent, empty or truncated: it must not start with this id again. The agent archives the
+    /// directory, and the node joins etcd as a new member.
     /// </summary>
     LostData = 67,
 

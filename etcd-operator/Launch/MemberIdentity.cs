@@ -6,8 +6,8 @@ using Cpctl.Etcd.Client;
 namespace Cpctl.Etcd.Launch;
 
 /// <summary>
-/// Which member of which cluster a node's etcd is: membership.json, written by the agent (or bootstrap) when the member was added to the
-/// cluster and read by <c>cpctl etcd-launch</c> at every start.
+/// The content of membership.json, which names the etcd cluster and member that a node runs. The agent (or bootstrap) writes the file when
+/// the member is added to the cluster, and <c>cpctl etcd-launch</c> reads it at every start.
 /// </summary>
 /// <param name="Name">The member's name: the node's, or "bootstrap".</param>
 /// <param name="ClusterId">etcd's cluster id in hexadecimal; null for the cluster's first member, which generates it.</param>
@@ -71,7 +71,7 @@ public sealed record MemberIdentity(
         );
     }
 
-    /// <summary>The same member at another address of its node.</summary>
+    /// <summary>Returns this identity with a new peer URL, for a node whose address has changed.</summary>
     public MemberIdentity At(string peerUrl) =>
         this with
         {

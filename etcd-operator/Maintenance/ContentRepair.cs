@@ -11,7 +11,7 @@ public sealed class ContentRepair(EtcdMemberPool pool)
 {
     private readonly ContentHasher _hasher = new(pool);
 
-    /// <summary>Compares the members and decides; changes nothing.</summary>
+    /// <summary>Compares the etcd members' data hashes and returns the next repair step, without executing it.</summary>
     /// <param name="view">A view of all members, just taken.</param>
     /// <param name="given">The name or id of the member that the user declared wrong; null for none.</param>
     /// <exception cref="EtcdException">A member did not answer.</exception>

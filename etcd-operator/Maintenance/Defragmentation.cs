@@ -5,7 +5,8 @@ using Cpctl.Etcd.Observation;
 namespace Cpctl.Etcd.Maintenance;
 
 /// <summary>
-/// Orders defragmentation. A member serves nothing meanwhile, so followers go first, and the leader after a leadership transfer.
+/// Chooses which etcd member to defragment next. A member serves nothing meanwhile, so followers go first. The leader goes last, after it
+/// has transferred its leadership.
 /// </summary>
 public static class Defragmentation
 {
@@ -18,8 +19,8 @@ public static class Defragmentation
         member.Status is { DbSize: > 0 } status ? (int)(ReclaimableBytes(member) * 100 / status.DbSize) : 0;
 
     /// <summary>
-    /// The request to disrupt a member that must be granted before the maintenance step runs; null if the step needs none. A leadership
-    /// transfer needs one too.
+    /// Builds the request for permission to disrupt an etcd member, which a defragmentation or leadership transfer needs before it runs.
+    /// Null for other maintenance steps.
     /// </summary>
     /// <param name="claimant">Distinguishes the operator from a command, so that neither takes the other's grant for its own.</param>
     public static Claim? ClaimOf(MaintenanceStep step, ClusterView view, string claimant) =>

@@ -7,7 +7,7 @@ using Cpctl.Etcd.Observation;
 namespace Cpctl.Etcd.Maintenance;
 
 /// <summary>
-/// Decides from consecutive measurements, oldest first, which voters are slow and whether the leader should hand over. Pure.
+/// Decides from consecutive latency measurements, oldest first, which etcd voters are slow and whether to transfer leadership. Pure.
 /// </summary>
 internal static class LatencyPlan
 {
@@ -20,7 +20,9 @@ internal static class LatencyPlan
     /// <summary>How many times faster than the leader a voter must be to take over, so that leadership stays when all are slow.</summary>
     private const int Advantage = 3;
 
-    /// <summary>The minimum time between two leadership transfers. It bounds the harm when whoever leads becomes slow.</summary>
+    /// <summary>
+    /// The minimum time between two leadership transfers. It limits flapping when the load of leading makes each new leader slow.
+    /// </summary>
     private static readonly TimeSpan MovePause = TimeSpan.FromMinutes(10);
 
     private static readonly TimeSpan RepublishAfter = TimeSpan.FromMinutes(5);
@@ -28,7 +30,10 @@ internal static class LatencyPlan
     /// <summary>The minimum time between two updates of the latencies in the status, unless a member becomes slow or recovers.</summary>
     private static readonly TimeSpan PublishPause = TimeSpan.FromMinutes(1);
 
-    /// <summary>Returns each voter's newest latency, marked as slow or not. A slow member recovers at half the limit.</summary>
+    /// <summary>
+    /// Returns each voter's newest latency, marked as slow or not. A slow member stays marked until its latency falls below half the
+    /// threshold.
+    /// </summary>
     public static IReadOnlyList<EtcdMemberLatency> Judge(
         IReadOnlyList<IReadOnlyList<EtcdMemberLatency>> samples,
         EtcdLatencyStatus? published
@@ -62,7 +67,10 @@ internal static class LatencyPlan
         );
     }
 
-    /// <summary>Whether no node is being disrupted. Disruptions choose the leader themselves, and distort the measurements.</summary>
+    /// <summary>
+    /// Whether no rollout, restart or membership change is in progress on any control-plane node. Such operations move etcd's leadership
+    /// themselves, and distort the latency measurements.
+    /// </summary>
     public static bool IsCalm(ControlPlane controlPlane, IReadOnlyList<ControlPlaneNode> nodes) =>
         controlPlane.Status?.Etcd?.Pending is null
         && controlPlane.Status?.Gate?.Holder is null

@@ -10,7 +10,7 @@ internal sealed record MaintenanceMemory(
     IReadOnlyDictionary<ulong, DateTimeOffset> DefragmentedAt
 )
 {
-    /// <summary>The first and the last revision compacted under the current alarm; null before the first compaction.</summary>
+    /// <summary>The first and the last revision compacted under the current NOSPACE alarm; null before the first compaction.</summary>
     internal (long First, long Last)? Compacted { get; init; }
 
     /// <summary>For each member, the last compacted revision at the time of its defragmentation.</summary>
@@ -18,8 +18,8 @@ internal sealed record MaintenanceMemory(
 
     /// <summary>
     /// Whether defragmentation may reclaim space that etcd does not report as free. etcd counts compacted pages as free only after the next
-    /// write, which the alarm blocks (3.5.30 reported none of 26 MB freed in 60 MB). Under the alarm only deletions advance the revision,
-    /// so an advance makes defragmentation worth trying.
+    /// write, which a NOSPACE alarm blocks (3.5.30 reported none of 26 MB freed in 60 MB). Under the alarm only deletions advance the
+    /// revision, so an advance makes defragmentation worth trying.
     /// </summary>
     /// <param name="member">The member's id.</param>
     /// <param name="costsLeadership">

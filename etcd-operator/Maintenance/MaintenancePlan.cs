@@ -90,7 +90,7 @@ internal static class MaintenancePlan
 }
 
 /// <summary>
-/// The one thing to do next for the members' databases. Every step can be repeated: it is decided anew from a fresh view.
+/// The next maintenance action on etcd's databases. Every step is safe to repeat, because it is decided from a fresh observation.
 /// </summary>
 public abstract record MaintenanceStep
 {

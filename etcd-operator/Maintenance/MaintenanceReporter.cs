@@ -15,7 +15,10 @@ namespace Cpctl.Etcd.Maintenance;
 /// </summary>
 public sealed partial class MaintenanceReporter(IKubernetesClient client, EventRecorder events, ILogger<MaintenanceReporter> logger)
 {
-    /// <summary>Reason of the Event about members that hold different keys; the others are named after their steps.</summary>
+    /// <summary>
+    /// The reason of the Event that reports etcd members with differing data. Other maintenance Events take their reason from the step's
+    /// name.
+    /// </summary>
     public const string ContentDiffers = "EtcdContentDiffers";
 
     private string? _last;

@@ -22,7 +22,8 @@ internal sealed record MaintenanceRules(int FragmentationPercent, long MinimumSi
     public const int EnoughRoomPercent = 90;
 
     /// <summary>
-    /// The minimum share of free space for defragmentation under a NOSPACE alarm. Small gains count, but a useless pause does not.
+    /// The percentage of a database that must be reclaimable for a defragmentation under a NOSPACE alarm. It is low because any space helps
+    /// then, but not zero because defragmentation pauses the member.
     /// </summary>
     public const int WorthwhilePercent = 5;
 

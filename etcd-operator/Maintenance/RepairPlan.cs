@@ -8,9 +8,9 @@ namespace Cpctl.Etcd.Maintenance;
 
 /// <summary>
 /// Decides how to repair members whose content differs. Invariants, tested as properties: a member is removed only when a majority of all
-/// voters has other content, or when the user names it and there is no majority; the rest keeps a quorum; the alarm is disarmed only while
-/// a majority of voters is known to agree and no answering member differs. A member that is down runs etcd's own comparison before it
-/// serves again. Pure.
+/// voters has other content, or when the user names it and there is no majority; the remaining members keep a quorum; the CORRUPT alarm is
+/// disarmed only while a majority of voters is known to agree and no answering member differs. A member that is down runs etcd's own
+/// comparison before it serves again. Pure.
 /// </summary>
 internal static class RepairPlan
 {
@@ -143,7 +143,9 @@ public abstract record RepairStep
     /// <summary>The description for logs and users.</summary>
     public abstract string Text { get; }
 
-    /// <summary>The members that answer agree and form a majority, and there is no CORRUPT alarm.</summary>
+    /// <summary>
+    /// No repair is needed: the members that answer have the same data and form a majority, and there is no CORRUPT alarm.
+    /// </summary>
     public sealed record Nothing(int Members, long Revision) : RepairStep
     {
         public override string Text =>

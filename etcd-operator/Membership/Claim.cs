@@ -29,16 +29,19 @@ public sealed record Claim(string Node, string Operation, string Id, bool StopsE
             _ => Operation,
         };
 
-    /// <summary>Whether the node's agent carries the operation out. The leading operator renews and releases such a grant.</summary>
+    /// <summary>
+    /// Whether the node's agent carries the operation out. The leading operator then renews and releases the permission to disrupt the node
+    /// on the agent's behalf.
+    /// </summary>
     [JsonIgnore]
     public bool IsForAgent => Operation is Disruptions.Rollout or Disruptions.Restart or Disruptions.Reboot or Disruptions.MachineTrial;
 
-    /// <summary>Creates the claim of an operation on an etcd member.</summary>
+    /// <summary>Creates an operation's request for permission to disrupt the node of an etcd member.</summary>
     public static Claim Of(ObservedMember member, string operation) => new(member.Info.Display, operation, MemberId.ToText(member.Id));
 
     /// <summary>
-    /// Whether both claims belong to the same operation on the same node. An agent's newer revision or configuration replaces the older
-    /// one.
+    /// Whether both disruption requests belong to the same operation on the same node. Ids are ignored for work that an agent carries out,
+    /// because a newer revision or machine configuration replaces the older one.
     /// </summary>
     public bool Continues(Claim? other) =>
         other is not null && other.Node == Node && other.Operation == Operation && (IsForAgent || other.Id == Id);

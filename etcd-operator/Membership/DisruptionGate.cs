@@ -4,9 +4,9 @@ using Cpctl.Etcd.Client;
 namespace Cpctl.Etcd.Membership;
 
 /// <summary>
-/// Decides who may disrupt a control-plane node. Invariants: one claim holds the grant at a time, and its node counts as down; a claim that
-/// stops an etcd member gets the grant only while the others keep the quorum; a holder that blocks more urgent work is not renewed. Pure.
-/// See docs/decisions/one-gate.md.
+/// Decides which operation may disrupt a control-plane node. Only one operation has that permission (the grant) at a time, and its node
+/// counts as down. An operation may stop an etcd member only while the other members keep the quorum. A grant that blocks more urgent work
+/// is not renewed. Pure. See docs/decisions/one-gate.md.
 /// </summary>
 public static class DisruptionGate
 {
@@ -36,7 +36,8 @@ public static class DisruptionGate
     }
 
     /// <summary>
-    /// Decides whether an operation may disrupt its node, and returns the gate's new state, in which it is approved or waits.
+    /// Decides whether an operation may disrupt its node. Also returns the state to store, which lists the operation as approved or
+    /// waiting.
     /// </summary>
     public static (GateDecision Decision, GateRecord Record) Ask(GateState state, Claim claim)
     {
@@ -49,7 +50,10 @@ public static class DisruptionGate
         );
     }
 
-    /// <summary>Returns the gate's new state with the operation as the one that may disrupt its node. Checks nothing.</summary>
+    /// <summary>
+    /// Returns the state to store when the operation gets, or renews, the permission to disrupt its node. The caller must have checked that
+    /// this is allowed.
+    /// </summary>
     public static GateRecord Granted(GateState state, Claim claim) =>
         state.Record.Without(claim) with
         {
@@ -58,9 +62,9 @@ public static class DisruptionGate
         };
 
     /// <summary>
-    /// Whether the running operation's permission to disrupt its node must be left to expire, because more urgent work waits. Agents ask
-    /// again before they stop etcd, but a reboot and a machine trial can't be paused, so those give way only to work on a member that is
-    /// down, unless the gate has refused to let them begin.
+    /// Whether the running operation's permission to disrupt its node must be left to expire, because more urgent work waits. Rollouts and
+    /// restarts can be paused, because agents ask again before they stop etcd. A reboot or a trial of a machine configuration can be paused
+    /// only if its start was refused. Otherwise it yields only to work on an etcd member that is down.
     /// </summary>
     public static bool MustGiveWay(GateState state, Claim holder)
     {
@@ -72,8 +76,9 @@ public static class DisruptionGate
     }
 
     /// <summary>
-    /// Whether a revision waits for the node of a requested restart. A restart proceeds only on a healthy node, and the revision may be
-    /// what repairs the node. While the restart proceeds, the agent renews the grant itself.
+    /// Whether a restart holds the permission to disrupt a node while a rollout to the same node waits. That could deadlock: a restart
+    /// proceeds only on a healthy node, and the rollout may be what repairs the node. A restart that does proceed keeps the permission,
+    /// because its agent renews it.
     /// </summary>
     private static bool BlocksOwnRevision(GateState state, Claim holder) =>
         holder.Operation == Disruptions.Restart
@@ -82,14 +87,15 @@ public static class DisruptionGate
         );
 
     /// <summary>
-    /// Whether the operation needs the gate's permission. Removing a member that is down does not: that can only lower the quorum, and
-    /// nothing may delay the replacement of a lost member.
+    /// Whether the operation needs permission to disrupt its node. Removing an etcd member that is down needs none: it can only reduce the
+    /// votes that a quorum requires, and nothing may delay the replacement of a lost member.
     /// </summary>
     private static bool NeedsGrant(GateState state, Claim claim) =>
         claim.Operation != Disruptions.Removal || !state.View.IsLinearizable || claim.MemberIn(state.View) is { IsHealthy: true };
 
     /// <summary>
-    /// Whether a removal or repair may take over from the operation that disrupts the same node, which counts as down already.
+    /// Whether an etcd member's removal or repair may take the permission to disrupt a node from an agent's operation on the same node.
+    /// That is safe because the node already counts as down.
     /// </summary>
     private static bool Supersedes(Claim claim, Claim holder) =>
         claim.Operation is Disruptions.Removal or Disruptions.Repair && holder.IsForAgent && holder.Node == claim.Node;
@@ -134,8 +140,8 @@ public static class DisruptionGate
     }
 
     /// <summary>
-    /// Returns the gate's new state with the refused operation in the queue. Its entry changes only when it is due for renewal, to keep
-    /// writes rare.
+    /// Returns the state to store when an operation must wait before it disrupts its node. To keep writes rare, an existing queue entry is
+    /// updated only when it is due for renewal or the kind of wait has changed.
     /// </summary>
     private static GateRecord Refused(GateState state, Claim claim, GateDecision decision)
     {

@@ -36,7 +36,10 @@ internal static class DowngradeStep
             : new MembershipStep.EnableDowngrade(wanted);
     }
 
-    /// <summary>Delays a join until the members' data is prepared for the older release, which the new node may run.</summary>
+    /// <summary>
+    /// Returns the step that adds a learner, or a wait while a downgrade has not yet converted the members' data. The joining node may
+    /// already run the older etcd release.
+    /// </summary>
     /// <returns><paramref name="add"/>, or why it waits.</returns>
     public static MembershipStep Before(MembershipStep.AddLearner add, ClusterView view, ReleaseVersion? wanted) =>
         wanted is null || view.IsReadableBy(wanted)

@@ -5,7 +5,9 @@ using Cpctl.Etcd.Observation;
 
 namespace Cpctl.Etcd.Membership;
 
-/// <summary>The etcd cluster as one observer sees it: every agent serves its own view, also while the API is down.</summary>
+/// <summary>
+/// Metrics of the etcd cluster as this process observes it. Every agent serves its own observation, even while the API is down.
+/// </summary>
 public sealed class EtcdMetrics
 {
     private static readonly MetricDefinition Healthy = new(

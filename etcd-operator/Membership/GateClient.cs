@@ -6,8 +6,8 @@ namespace Cpctl.Etcd.Membership;
 
 /// <summary>
 /// Acquires, renews and releases the permission to disrupt a control-plane node (the grant), by compare-and-swap on a record in etcd. It
-/// reads the record first and observes the members then, so a successful swap proves that no grant began or ended since the observation.
-/// Not thread-safe.
+/// observes the members after it has read the record, so a successful swap proves that no grant began or ended since the observation. Not
+/// thread-safe.
 /// </summary>
 public sealed class GateClient(IGateStore store, TimeProvider time)
 {
@@ -65,7 +65,10 @@ public sealed class GateClient(IGateStore store, TimeProvider time)
         await ReleaseAsync(claim, endpoints, cancellationToken);
     }
 
-    /// <summary>Gives up the claim's grant or its place among the waiting. If etcd does not take the write, the ticket expires.</summary>
+    /// <summary>
+    /// Releases an operation's permission to disrupt a node, or removes the operation from the queue. If the write to etcd fails, the entry
+    /// expires by itself.
+    /// </summary>
     public Task ReleaseAsync(Claim claim, IReadOnlyCollection<string> endpoints, CancellationToken cancellationToken) =>
         ChangeAsync(endpoints, record => record.Without(claim), cancellationToken);
 
@@ -82,7 +85,9 @@ public sealed class GateClient(IGateStore store, TimeProvider time)
         }
     }
 
-    /// <summary>Observes the etcd members, and combines them with the disruption gate's state that was read before.</summary>
+    /// <summary>
+    /// Observes the etcd members, and combines them with the previously read record of which operation may disrupt a node.
+    /// </summary>
     public async Task<GateState> ObserveAsync(
         GateReading reading,
         IReadOnlyCollection<string> endpoints,
@@ -96,8 +101,8 @@ public sealed class GateClient(IGateStore store, TimeProvider time)
     }
 
     /// <summary>
-    /// Writes the disruption gate's new state to etcd. Without a quorum, and under an alarm, etcd takes no write. The decision then stands
-    /// unrecorded: in those states the quorum rules admit only work that restores the cluster.
+    /// Stores in etcd which operation may disrupt a node. The write is skipped without a quorum or under an alarm, because etcd would
+    /// reject it. The decision is still valid then, because in those states only work that restores the cluster is allowed.
     /// </summary>
     /// <returns>Null if the decision stands; otherwise why it must be made again.</returns>
     public async Task<string?> WriteAsync(GateReading reading, GateState state, GateRecord record, CancellationToken cancellationToken) =>
@@ -181,7 +186,7 @@ public sealed class GateClient(IGateStore store, TimeProvider time)
     }
 
     /// <summary>
-    /// Sets how long this process has seen each entry of the gate's state unchanged, and forgets the entries that are gone.
+    /// Returns the record with each entry's age: how long this process has seen the entry unchanged. Stops tracking entries that are gone.
     /// </summary>
     private GateRecord WithAges(GateRecord record)
     {

@@ -16,7 +16,7 @@ public sealed record GateRecord
 
     public Ticket? Holder { get; set; }
 
-    /// <summary>The claims that were refused, oldest first.</summary>
+    /// <summary>The operations that wait for permission to disrupt a node, oldest first.</summary>
     public IReadOnlyList<Ticket> Waiting { get; set; } = [];
 
     /// <summary>
@@ -27,7 +27,7 @@ public sealed record GateRecord
     [JsonIgnore]
     public bool IsEmpty => this is { Holder: null, Waiting.Count: 0, Overdue.Count: 0 };
 
-    /// <summary>Returns the record without the tickets that nobody has renewed in time.</summary>
+    /// <summary>Returns the record without the permission and queue entries that were not renewed in time.</summary>
     public GateRecord WithoutExpired() =>
         this with
         {
@@ -35,7 +35,9 @@ public sealed record GateRecord
             Waiting = [.. Waiting.Where(ticket => !ticket.IsExpired)],
         };
 
-    /// <summary>Returns the record without the claim, whether it holds the grant or waits.</summary>
+    /// <summary>
+    /// Returns the record without the given operation, whether it has the permission to disrupt its node or waits for it.
+    /// </summary>
     public GateRecord Without(Claim claim) =>
         this with
         {
@@ -45,7 +47,7 @@ public sealed record GateRecord
 
     public bool IsOverdue(Claim claim) => Overdue.Any(claim.IsSameRequest);
 
-    /// <summary>Converts the record for the ControlPlane's status; null while nothing holds the grant or waits for it.</summary>
+    /// <summary>Converts the record for the ControlPlane's status; null while no operation disrupts a node or waits to do so.</summary>
     public GateStatus? ToStatus() =>
         Holder is null && Waiting.Count == 0
             ? null
@@ -60,29 +62,35 @@ public sealed record GateRecord
 /// <param name="ExpiresAt">When the ticket expires unless it is renewed, by its writer's clock; only for display.</param>
 public sealed record Ticket(Claim Claim, DateTimeOffset Since, DateTimeOffset ExpiresAt)
 {
-    /// <summary>How long a ticket lasts without a renewal. That covers a change of the leading operator.</summary>
+    /// <summary>
+    /// How long a permission to disrupt a node, or a place in the queue, lasts without a renewal. It is long enough for another operator to
+    /// become the leader.
+    /// </summary>
     public static readonly TimeSpan Lifetime = TimeSpan.FromSeconds(45);
 
     public static readonly TimeSpan RenewalInterval = TimeSpan.FromSeconds(10);
 
-    /// <summary>Counts the renewals, so that each one changes the ticket.</summary>
+    /// <summary>The number of renewals. The counter makes every renewal change the stored entry, which is how readers detect it.</summary>
     public int Renewals { get; init; }
 
-    /// <summary>The time from the first ticket of the claim to its last renewal.</summary>
+    /// <summary>How long the operation had held this permission or place in the queue at its last renewal.</summary>
     public TimeSpan Held { get; init; }
 
     /// <summary>
-    /// Whether the last renewal came from the process that carries the operation out, which may therefore be acting just now.
+    /// Whether the permission to disrupt a node was last renewed by the process that does the work, and not on its behalf. That process may
+    /// be acting right now.
     /// </summary>
     public bool IsConfirmed { get; init; }
 
-    /// <summary>Why the claim waits; null for the holder.</summary>
+    /// <summary>Why the operation may not disrupt its node yet; null once it has the permission.</summary>
     public string? WaitsFor { get; init; }
 
-    /// <summary>Whether the claim waits only for its turn, and not for the etcd members.</summary>
+    /// <summary>
+    /// Whether the operation waits only because another operation goes first, and not because of the state of the etcd members.
+    /// </summary>
     public bool IsQueued { get; init; }
 
-    /// <summary>How long this process has seen the ticket unchanged.</summary>
+    /// <summary>How long this process has seen this entry unchanged, which decides when the entry expires.</summary>
     [JsonIgnore]
     public TimeSpan Age { get; set; }
 
@@ -133,12 +141,18 @@ public sealed record GateState(GateRecord Record, ClusterView View, DateTimeOffs
 /// <param name="ShuttingDown">Nodes whose machines are going down, although their members may still answer.</param>
 public sealed record GateFacts(bool AllowOutage, EtcdClusterStatus? Published, IReadOnlyCollection<string> ShuttingDown)
 {
-    /// <summary>How long a reported shutdown counts. A machine that is off reports nothing, and its member is down.</summary>
+    /// <summary>
+    /// How long after its last heartbeat a node still counts as shutting down. A machine that is off never clears that phase, and by then
+    /// its etcd member is seen to be down.
+    /// </summary>
     private static readonly TimeSpan ShutdownLasts = TimeSpan.FromSeconds(100);
 
     public static GateFacts None { get; } = new(AllowOutage: false, Published: null, []);
 
-    /// <summary>Reads the facts from the API's objects, whose heartbeats must use the same clock as <paramref name="now"/>.</summary>
+    /// <summary>
+    /// Reads the inputs for disruption decisions from the API objects. The nodes' heartbeats must use the same clock as
+    /// <paramref name="now"/>.
+    /// </summary>
     public static GateFacts Of(ControlPlane controlPlane, IEnumerable<ControlPlaneNode> nodes, DateTimeOffset now) =>
         new(
             controlPlane.Spec.Rollout.AllowOutage,

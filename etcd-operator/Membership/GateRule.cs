@@ -35,7 +35,7 @@ public enum GateRule
     /// <summary>etcd has manual changes that cpctl does not support, so the effect of a restart is unknown.</summary>
     SetByHand,
 
-    /// <summary>There are too few voters to spare one.</summary>
+    /// <summary>There are too few voters to keep a quorum while one is down.</summary>
     NoVoterToSpare,
 
     /// <summary>The members have yet to prepare their data for the older release.</summary>

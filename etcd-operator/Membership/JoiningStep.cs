@@ -35,8 +35,8 @@ internal static class JoiningStep
     }
 
     /// <summary>
-    /// Blocks a join while the leader's content differs from other members': the learner would copy it, which could give the wrong content
-    /// a majority. Null when the leader's content is correct.
+    /// Returns a leadership transfer or a wait if the leader's data differs from other members'; null if a node may join. A new learner
+    /// copies the leader's data, which could give wrong data a majority.
     /// </summary>
     private static MembershipStep? Source(ClusterView view, string joining)
     {
@@ -56,7 +56,9 @@ internal static class JoiningStep
             );
     }
 
-    /// <summary>Reports a node that lost its data and waits for its old member to be removed.</summary>
+    /// <summary>
+    /// Returns a wait step if a node that lost its etcd data can't rejoin until its old member is removed; otherwise null.
+    /// </summary>
     private static MembershipStep.Wait? Returning(ClusterView view, MembershipRequests requests)
     {
         var returning = requests.Nodes.FirstOrDefault(w =>

@@ -30,9 +30,9 @@ internal static class LeavingStep
     }
 
     /// <summary>
-    /// Moves leadership off the temporary bootstrap member as soon as another can lead, while the API server still writes to it directly.
-    /// During a transfer the leader rejects a write at once, but a write that a follower forwards is lost and its client waits seven
-    /// seconds for the error.
+    /// Returns the step that moves leadership off the temporary bootstrap member as soon as another voter can lead; otherwise null. Moving
+    /// early is cheaper, because the API server still writes directly to that member. During a transfer the leader rejects a write at once,
+    /// but a write that a follower forwards is lost and its client waits seven seconds for the error.
     /// </summary>
     private static MembershipStep.MoveLeader? FromBootstrap(ClusterView view) =>
         view.Leader is { } leader && IsBootstrap(leader) && view.SuccessorOf(leader.Id) is { } successor
@@ -70,8 +70,8 @@ internal static class LeavingStep
     }
 
     /// <summary>
-    /// Waits a limited time for the node's API server to stop. If its member were removed first, the API server would keep running without
-    /// answering, and its clients would hang until they time out.
+    /// Returns a wait step, for a limited time, while a leaving node's API server still runs; otherwise null. If the node's etcd member
+    /// were removed first, the API server would keep running without answering, and its clients would hang until they time out.
     /// </summary>
     private static MembershipStep.Wait? Drains(
         ObservedMember member,
@@ -101,8 +101,8 @@ internal static class LeavingStep
     }
 
     /// <summary>
-    /// The request to disrupt a node that must be granted before a voter is removed; null for other steps, and for the temporary bootstrap
-    /// member, which goes before anything else can run.
+    /// Builds the request for permission to disrupt a node, which the removal of a voter needs; null for other steps. Also null for the
+    /// temporary bootstrap member, which is removed before any other operation can run.
     /// </summary>
     internal static Claim? ClaimOf(MembershipStep step, ClusterView view) =>
         step is MembershipStep.RemoveVoter remove && view.Find(remove.MemberId) is { } member && !IsBootstrap(member)

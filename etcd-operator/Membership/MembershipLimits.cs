@@ -18,8 +18,8 @@ public sealed record MembershipLimits
     public TimeSpan LearnerStart { get; init; } = TimeSpan.FromMinutes(2);
 
     /// <summary>
-    /// A slow disk's read rate in bytes per second. It extends the start timeout by the time needed to read the received data, during which
-    /// etcd 3.4 shows no progress.
+    /// The assumed read rate of a slow disk, in bytes per second. A learner's start timeout is extended by the time needed to read its
+    /// received data at this rate, because etcd 3.4 shows no progress meanwhile.
     /// </summary>
     public long LearnerReads { get; init; } = 10_000_000;
 
@@ -27,7 +27,8 @@ public sealed record MembershipLimits
     public TimeSpan LearnerCatchUp { get; init; } = TimeSpan.FromMinutes(15);
 
     /// <summary>
-    /// A learner that is not promoted within this time is removed despite any progress, which a crash-looping learner also shows.
+    /// The time after which a learner that is still not promoted is removed. Progress does not extend it, because a crash-looping learner
+    /// also appears to make progress.
     /// </summary>
     public TimeSpan LearnerLongest { get; init; } = TimeSpan.FromHours(1);
 

@@ -4,8 +4,7 @@ namespace Cpctl.Etcd.Membership;
 
 /// <summary>
 /// Decides the next change of the member list. Invariants, tested as properties: at most one learner; a learner is added only while every
-/// voter is healthy; no step leaves fewer healthy voters than a quorum of the voters it leaves; nothing is decided from a list that no
-/// quorum confirmed.
+/// voter is healthy; after every step the healthy voters still form a quorum; nothing is decided from a list that no quorum confirmed.
 /// </summary>
 internal static class MembershipPlan
 {

@@ -14,7 +14,8 @@ namespace Cpctl.Etcd.Membership;
 internal sealed partial class MembershipReporter(IKubernetesClient client, EventRecorder events, TimeProvider time, ILogger logger)
 {
     /// <summary>
-    /// A wait is published only after this long: shorter ones do not interest users, and reasons with numbers change constantly.
+    /// How long a membership change must be blocked before the reason is written to the status. Shorter waits do not interest users, and
+    /// reasons that contain numbers change constantly.
     /// </summary>
     private static readonly TimeSpan PublishWaitAfter = TimeSpan.FromSeconds(3);
 

@@ -20,8 +20,8 @@ public sealed record MembershipRequests(IReadOnlyList<MemberRequest> Nodes, bool
     public const string BootstrapName = "bootstrap";
 
     /// <summary>
-    /// Finds a member's node: the one that reports this member id, or else the one at the member's peer URL unless that node reports
-    /// another listed member.
+    /// Finds the request of the node that an etcd member belongs to; null if there is none. The member id that a node reports is matched
+    /// first. The peer URL is the fallback, unless that node reports the id of another current member.
     /// </summary>
     internal MemberRequest? Of(ObservedMember member, ClusterView view) =>
         Nodes.FirstOrDefault(request => request.MemberId == member.Id)

@@ -195,7 +195,7 @@ internal sealed class MembershipRound
 /// <summary>The result of a membership round, which decides how soon the next round runs.</summary>
 internal enum RoundOutcome
 {
-    /// <summary>The members match the nodes' requests.</summary>
+    /// <summary>etcd's member list needs no change.</summary>
     Settled,
 
     /// <summary>A step is waiting for a condition; run again soon.</summary>

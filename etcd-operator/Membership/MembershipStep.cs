@@ -7,7 +7,7 @@ internal abstract record MembershipStep
 {
     private MembershipStep() { }
 
-    /// <summary>The members match the nodes' requests.</summary>
+    /// <summary>etcd's member list needs no change.</summary>
     public sealed record Nothing : MembershipStep;
 
     /// <summary>A requested change cannot be made yet.</summary>

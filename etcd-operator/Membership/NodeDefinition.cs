@@ -4,19 +4,21 @@ using Cpctl.Api.Kubernetes;
 namespace Cpctl.Etcd.Membership;
 
 /// <summary>
-/// Tracks the age of the ControlPlaneNode CRD, whose deletion deletes all its objects. The operator then recreates the CRD, each agent its
-/// node's object, and the operator the objects of machines that are off. Until then a missing object does not mean that its machine is
-/// gone.
+/// Tracks the age of the ControlPlaneNode CRD. Deleting the CRD deletes all ControlPlaneNodes, so while the recreated CRD is new, a missing
+/// object does not mean that its machine is gone. The operator recreates the CRD first. Each agent then recreates its own node's object,
+/// and finally the operator recreates the objects of machines that are off.
 /// </summary>
 public static class NodeDefinition
 {
     /// <summary>
-    /// The CRD age at which the operator recreates missing objects. Agents go first (they check twice a minute), because only a node's disk
-    /// records its target revision.
+    /// How long after the CRD's recreation the operator waits before it recreates missing ControlPlaneNodes. The wait lets agents, which
+    /// check twice a minute, recreate their own first: only a node's disk records its target revision.
     /// </summary>
     public static readonly TimeSpan AgentsFirst = TimeSpan.FromMinutes(1);
 
-    /// <summary>The CRD age after which a missing object counts as deliberately deleted.</summary>
+    /// <summary>
+    /// The age of the CRD from which a missing ControlPlaneNode counts as deliberately deleted, and not as lost together with the CRD.
+    /// </summary>
     public static readonly TimeSpan Complete = TimeSpan.FromMinutes(5);
 
     /// <summary>The age of the CRD; zero when it does not exist or the API server's clock is ahead.</summary>

@@ -10,8 +10,8 @@ public static class QuorumGate
     public const ulong MaxLag = 1_000;
 
     /// <summary>
-    /// May <paramref name="memberId"/> go down now? Evaluated before every restart of every node, with a view taken just then. When it
-    /// leads, the caller moves leadership first (<see cref="ClusterView.SuccessorOf"/>).
+    /// Decides whether the etcd member <paramref name="memberId"/> may restart now. It is called with a fresh observation before every
+    /// restart. If the member is the leader, the caller moves leadership first (<see cref="ClusterView.SuccessorOf"/>).
     /// </summary>
     /// <param name="view">Taken from the members, not from the API.</param>
     /// <param name="memberId">The member to restart.</param>
@@ -60,7 +60,9 @@ public static class QuorumGate
             : GateDecision.Allow($"{healthy} of the other {rest.Count} voters are healthy");
     }
 
-    /// <summary>Whether a member may pause for a defragmentation. The pause is short, so it needs no voter to spare.</summary>
+    /// <summary>
+    /// Whether a member may pause for a defragmentation. The pause is short, so it is allowed even if the other voters alone are no quorum.
+    /// </summary>
     public static GateDecision MayDefragment(ClusterView view) =>
         view.IsLinearizable
             ? Unsteady(view, [.. view.Voters]) ?? GateDecision.Allow("every voter is healthy and up to date")

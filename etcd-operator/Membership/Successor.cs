@@ -6,8 +6,8 @@ using Cpctl.Etcd.Observation;
 namespace Cpctl.Etcd.Membership;
 
 /// <summary>
-/// A restored cluster that has replaced one which is still running. It is recorded in the old cluster's API, so that the old nodes find the
-/// new members' address and yield to the later epoch; see <see cref="ClusterChoice"/>.
+/// Describes a restored cluster that has replaced a still running cluster. It is recorded in the old cluster's API, so that the old nodes
+/// find the restored etcd and switch to it; see <see cref="ClusterChoice"/>.
 /// </summary>
 /// <param name="Epoch">The epoch of the new cluster's etcd.</param>
 /// <param name="EtcdEndpoint">Where its first member answers, https://host:port.</param>

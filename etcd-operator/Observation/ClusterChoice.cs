@@ -2,7 +2,8 @@ namespace Cpctl.Etcd.Observation;
 
 /// <summary>
 /// Selects the authoritative etcd cluster when members of several answer at a control plane's addresses. After a recovery or a restore, old
-/// nodes may boot with their old etcd and regain a quorum. The cluster with the highest epoch wins; all others yield. Pure.
+/// nodes may boot with their old etcd and regain a quorum. The cluster with the highest epoch (a counter that each restore or recovery
+/// increases) wins; all others yield. Pure.
 /// </summary>
 /// <param name="ClusterId">The chosen cluster; null while none can be chosen.</param>
 /// <param name="Epoch">The chosen cluster's epoch.</param>

@@ -5,7 +5,8 @@ using Cpctl.Etcd.Database;
 namespace Cpctl.Etcd.Observation;
 
 /// <summary>
-/// Queries every known endpoint for its cluster id, and other clusters for their epoch. Caches the result for a few seconds.
+/// Finds out which etcd clusters answer at the known endpoints. For clusters other than the caller's it also reads the epoch, a counter
+/// that each restore or recovery increases. Caches the result for a few seconds.
 /// </summary>
 /// <param name="pool">The connections; their timeouts bound the delay that an unreachable address causes.</param>
 public sealed class ClusterEpochProbe(EtcdMemberPool pool, TimeProvider time)
@@ -16,8 +17,9 @@ public sealed class ClusterEpochProbe(EtcdMemberPool pool, TimeProvider time)
     private bool _wasAlone;
 
     /// <summary>
-    /// Observes the authoritative cluster. Skips the probe while members of the caller's cluster answer at all endpoints, since no other
-    /// cluster can exist then. Parameters and exceptions are those of <see cref="ProbeAsync"/>.
+    /// Chooses the etcd cluster to follow, since old and restored clusters may both answer, and observes its members. Skips the search for
+    /// other clusters while members of the caller's cluster answer at all endpoints, since no other cluster can exist then. Parameters and
+    /// exceptions are those of <see cref="ProbeAsync"/>.
     /// </summary>
     public async Task<(ClusterChoice Choice, ClusterView View)> ObserveAsync(
         ClusterObserver observer,
@@ -49,7 +51,10 @@ public sealed class ClusterEpochProbe(EtcdMemberPool pool, TimeProvider time)
             )
         );
 
-    /// <summary>Probes the endpoints and chooses a cluster. Does not throw when a member does not answer.</summary>
+    /// <summary>
+    /// Probes the endpoints and, if several etcd clusters answer, chooses the most recently restored or recovered. Does not throw when a
+    /// member does not answer.
+    /// </summary>
     /// <param name="endpoints">https://host:port.</param>
     /// <param name="own">The cluster that the caller belongs to; null when it belongs to none.</param>
     /// <param name="epoch">The epoch of the caller's cluster, or the highest epoch that the caller knows.</param>

@@ -8,7 +8,8 @@ namespace Cpctl.Etcd.Observation;
 public sealed class ClusterObserver(EtcdMemberPool pool)
 {
     /// <summary>
-    /// How long the endpoint that answered last is queried before the others. A healthy member returns its list in milliseconds.
+    /// How long to wait for the endpoint that answered last time before the other endpoints are queried too. A healthy member returns its
+    /// list in milliseconds.
     /// </summary>
     private static readonly TimeSpan HeadStart = TimeSpan.FromMilliseconds(100);
 
@@ -86,7 +87,10 @@ public sealed class ClusterObserver(EtcdMemberPool pool)
         async Task<(string, MemberList)> QueryAsync(string endpoint) => (endpoint, await ask(pool.At(endpoint), enough.Token));
     }
 
-    /// <summary>Whether the call succeeds within the head start. Uses the system clock, as the calls' deadlines do.</summary>
+    /// <summary>
+    /// Whether the call succeeds within the short wait after which other endpoints are queried too. Uses the system clock, as the calls'
+    /// deadlines do.
+    /// </summary>
     private static async Task<bool> SucceedsSoonAsync(Task call)
     {
         await call.WaitAsync(HeadStart, TimeProvider.System).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);

@@ -21,7 +21,7 @@ public sealed record ClusterView
 
     public IReadOnlyList<EtcdAlarm> Alarms { get; init; } = [];
 
-    /// <summary>Why the list is not linearizable.</summary>
+    /// <summary>Why no quorum confirmed the member list; null if one did.</summary>
     public string? Problem { get; init; }
 
     /// <summary>
@@ -54,7 +54,10 @@ public sealed record ClusterView
 
     public bool EveryVoterIsHealthy => Voters.Any() && Voters.All(m => m.IsHealthy);
 
-    /// <summary>The leader that the healthy voter with the highest term names, if it answered; null during an election.</summary>
+    /// <summary>
+    /// The current leader, according to the healthy voter with the highest raft term. Null during an election, or if the leader did not
+    /// answer.
+    /// </summary>
     public ObservedMember? Leader
     {
         get
@@ -86,7 +89,7 @@ public sealed record ClusterView
             SetByHand = published?.SetByHand ?? [],
         };
 
-    /// <summary>Whether the member is in <see cref="Differing"/>.</summary>
+    /// <summary>Whether the last comparison of the members' data listed this member in <see cref="Differing"/>.</summary>
     public bool IsDiffering(ObservedMember member) => Differing.Contains(member.Info.Display, StringComparer.Ordinal);
 
     public static int QuorumOf(int voters) => (voters / 2) + 1;
@@ -113,7 +116,7 @@ public sealed record ClusterView
     }
 }
 
-/// <summary>A member of the list and what it answered, if it did.</summary>
+/// <summary>An entry of etcd's member list, with the status that the member itself reported, if it answered.</summary>
 /// <param name="Info">Its row in the member list.</param>
 /// <param name="Status">Its own answer; null when it gave none.</param>
 /// <param name="ServesQuorumReads">A linearizable read through it succeeded: always false for a learner.</param>

@@ -21,7 +21,9 @@ public sealed record EndpointObservation(
     public string Host => new Uri(Url).IdnHost;
 }
 
-/// <summary>The cluster id and epoch that one endpoint reported.</summary>
+/// <summary>
+/// The etcd cluster id that one endpoint reported, and that cluster's epoch (a counter that each restore or recovery increases).
+/// </summary>
 /// <param name="Endpoint">https://host:port.</param>
 /// <param name="ClusterId">Null when it did not answer.</param>
 /// <param name="Epoch">

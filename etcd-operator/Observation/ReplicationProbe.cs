@@ -10,7 +10,9 @@ namespace Cpctl.Etcd.Observation;
 /// </summary>
 internal sealed class ReplicationProbe(EtcdMemberPool pool, TimeProvider time)
 {
-    /// <summary>Outside the API server's prefix; the same key each time, so that nothing piles up.</summary>
+    /// <summary>
+    /// The etcd key of the test write. It is outside the API server's prefix, and is reused so that test keys do not pile up.
+    /// </summary>
     internal const string Key = "cpctl.dev/proof-of-service";
 
     private static readonly TimeSpan Limit = TimeSpan.FromSeconds(5);

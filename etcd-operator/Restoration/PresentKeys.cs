@@ -19,7 +19,9 @@ internal sealed class PresentKeys : IBoltVisitor
 
     public int Count => _last.Count;
 
-    /// <summary>Runs the pass, unless an <see cref="IndexedSnapshot"/> has cached its result.</summary>
+    /// <summary>
+    /// Scans the database for the latest write of each live key, unless an <see cref="IndexedSnapshot"/> has cached the result.
+    /// </summary>
     /// <exception cref="InvalidDataException">The database is damaged.</exception>
     /// <exception cref="IOException">It can't be read.</exception>
     public static PresentKeys Of(IByteSource source, BoltMeta meta, CancellationToken cancellationToken)

@@ -3,8 +3,8 @@ using Cpctl.Etcd.Database;
 namespace Cpctl.Etcd.Restoration;
 
 /// <summary>
-/// The content that an etcd restored from a snapshot without edits must serve. Computed from the snapshot alone, for comparison with the
-/// restored etcd. Source of the hash: etcd's mvcc/hash.go (HashByRev).
+/// The key counts and the hash that etcd must report after a snapshot is restored unchanged. Computed from the snapshot alone, for
+/// comparison with the restored etcd. Source of the hash: etcd's mvcc/hash.go (HashByRev).
 /// </summary>
 /// <param name="Keys">Live keys without a lease.</param>
 /// <param name="LeasedKeys">Live keys with a lease, which a restore drops.</param>

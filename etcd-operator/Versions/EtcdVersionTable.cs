@@ -81,8 +81,8 @@ public static class EtcdVersionTable
         [.. Problems.Where(p => p.Range.Contains(version)).Select(p => p.Problem).OrderByDescending(p => p.MustRefuse)];
 
     /// <summary>
-    /// Why the patch releases forbid a step between two minor versions; null when they don't. Which minor versions may follow each other
-    /// is a rule of the spec (ChangeRules).
+    /// Explains why a change of etcd's minor version is unsafe from or to these particular patch releases; null if it is safe. ChangeRules
+    /// checks separately which minor versions may follow each other.
     /// </summary>
     public static string? StepProblem(ReleaseVersion from, ReleaseVersion to)
     {
@@ -99,8 +99,8 @@ public static class EtcdVersionTable
     }
 
     /// <summary>
-    /// The patch release that etcd's upgrade guide asks for before a step that cpctl allows; null when the cluster runs it. 3.5.26 has the
-    /// last fix that the upgrade to 3.6 needs; 3.5.32 adds checks for data of the v2 API.
+    /// The patch release that etcd's upgrade guide recommends installing before this minor upgrade; null if none is needed. cpctl does not
+    /// enforce it. 3.5.26 has the last fix that the upgrade to 3.6 needs; 3.5.32 adds checks for data of the v2 API.
     /// </summary>
     public static ReleaseVersion? AdvisedBefore(ReleaseVersion from, ReleaseVersion to) =>
         from.Minor == 5 && to.Minor == 6 && from < AdvisedBefore36 ? AdvisedBefore36 : null;
