@@ -12,14 +12,14 @@ namespace Cpctl.StaticPods.Caches;
 internal sealed record Heartbeat(DateTimeOffset SentAt, DateTimeOffset ReceivedAt, TimeSpan? Offset)
 {
     /// <summary>
-    /// The clock difference that is not reported. It is longer than a heartbeat takes to arrive, even over a new
-    /// connection, and shorter than the silence that triggers any action.
+    /// The largest offset of a node's clock that is not reported as clock skew. It is longer than a heartbeat takes to arrive, even over a
+    /// new connection, and shorter than any timeout for missing heartbeats.
     /// </summary>
     public static readonly TimeSpan Tolerance = TimeSpan.FromMinutes(1);
 
     /// <summary>
-    /// The time that a heartbeat may take to arrive. If its timestamp is further off, its arrival counts instead, so that a slow clock does
-    /// not make it late.
+    /// The time that a heartbeat may take to arrive. If its timestamp differs more from the arrival time, the arrival time is used, so that
+    /// a node with a slow clock does not look overdue.
     /// </summary>
     private static readonly TimeSpan Transit = TimeSpan.FromSeconds(5);
 

@@ -60,12 +60,13 @@ public static class FileSources
         ];
     }
 
-    /// <summary>Components that get files from objects, each with its field in the spec.</summary>
+    /// <summary>The components that get files from Secrets or ConfigMaps, each with its field in the spec.</summary>
     public static IReadOnlyList<(string Component, string Field)> UsedBy(ControlPlaneSpec spec) =>
         [.. ComponentExtras.Of(spec).Where(one => one.Spec.ExtraFilesFrom.Count > 0).Select(one => (one.Component, one.Field))];
 
     /// <summary>
-    /// The distinct objects that the spec names. Entries that name no object or two are skipped; validation rejects them.
+    /// The distinct Secrets and ConfigMaps from which the spec takes files. Entries that name no object or two are skipped; validation
+    /// rejects them.
     /// </summary>
     internal static IReadOnlyList<FileSource> In(ControlPlaneSpec spec) =>
         [

@@ -17,7 +17,7 @@ public sealed record RolloutNode
     /// <summary>The revision that the node runs; null before its first.</summary>
     public long? Current { get; init; }
 
-    /// <summary>The revision that the node last committed.</summary>
+    /// <summary>The last revision that the node applied and verified as healthy (committed).</summary>
     public long? LastGood { get; init; }
 
     /// <summary>The revision that failed on the node.</summary>
@@ -44,7 +44,8 @@ public sealed record RolloutNode
     public bool IsHeldUp { get; init; }
 
     /// <summary>
-    /// Whether the node's agent reported after its target revision was set. If it is silent now, that revision may be the cause.
+    /// Whether the node's agent has sent a heartbeat since its target revision was set. If the agent has gone silent since, that revision
+    /// may be the cause.
     /// </summary>
     public bool SawTarget { get; init; }
 
@@ -58,7 +59,9 @@ public sealed record RolloutNode
 
     public bool LeadsEtcd { get; init; }
 
-    /// <summary>The restart, reboot or machine configuration that is not carried out yet; null when there is none.</summary>
+    /// <summary>
+    /// The node's pending request for a restart, a reboot or a change of its machine configuration; null when there is none.
+    /// </summary>
     public Claim? Request { get; init; }
 
     /// <summary>Whether the operator has approved <see cref="Request"/>, so the agent may be carrying it out.</summary>
@@ -76,11 +79,12 @@ public sealed record RolloutNode
     public bool IsBusy => Target != 0 && !IsCommitted && Failed != Target;
 
     /// <summary>
-    /// Whether the node would start on a new target revision at once. A busy node qualifies even while its kubelet briefly restarts.
+    /// Whether the node would start on a new target revision at once. A node that is already applying a revision qualifies even while its
+    /// kubelet briefly restarts.
     /// </summary>
     public bool CanBegin => Reachable && (KubeletRuns || (IsBusy && !IsHeldUp));
 
-    /// <summary>Whether the node is already unhealthy. Such a node goes first, because it has the least to lose.</summary>
+    /// <summary>Whether the node is already unhealthy. Such a node gets a new revision first, because it has the least to lose.</summary>
     public bool IsBroken => !Ready || Failed == Target;
 
     /// <summary>Builds the request for permission to disrupt this node by rolling a revision out to it.</summary>
@@ -88,7 +92,7 @@ public sealed record RolloutNode
         new(Name, Disruptions.Rollout, revision.ToString(CultureInfo.InvariantCulture), stopsEtcd);
 }
 
-/// <summary>Reads nodes as rollouts and status see them.</summary>
+/// <summary>Converts ControlPlaneNodes to the summaries from which rollouts and the status are computed.</summary>
 public static class NodeReader
 {
     /// <summary>The annotation with the time (RFC 3339) at which the operator last set spec.targetRevision.</summary>

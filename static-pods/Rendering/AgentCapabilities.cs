@@ -21,8 +21,8 @@ public static class AgentCapabilities
     public const string ComponentCredentials = "component-credentials";
 
     /// <summary>
-    /// The agent serves the node's local endpoint and writes the kubelet's kubeconfig for it. Not reported while another program holds the
-    /// port.
+    /// The capability of an agent to serve the node's loopback proxy to the API servers, and to point the kubelet's kubeconfig at it. Not
+    /// reported while another program holds the port.
     /// </summary>
     public const string LocalEndpoint = "local-endpoint";
 
@@ -30,7 +30,8 @@ public static class AgentCapabilities
     public const string NodeKubelets = "node-kubelets";
 
     /// <summary>
-    /// The agent writes the loader of etcd's launcher under an architecture-neutral name (<see cref="Components.EtcdLoader"/>).
+    /// The capability of an agent to install the dynamic loader for <c>cpctl etcd-launch</c> under an architecture-neutral file name
+    /// (<see cref="Components.EtcdLoader"/>).
     /// </summary>
     public const string PlainLoaderName = "plain-loader-name";
 
@@ -70,7 +71,8 @@ public static class AgentCapabilities
     }
 
     /// <summary>
-    /// Whether a node of either role lacks its local endpoint. Leaving and unreported nodes are ignored, as in <see cref="Of"/>.
+    /// Whether a node's agent does not serve the loopback proxy to the API servers. Leaving and unreported nodes are ignored, as in
+    /// <see cref="Of"/>.
     /// </summary>
     public static bool LacksLocalEndpoint(ControlPlaneNode node) =>
         ReportedCapabilities(node) is { } told && !told.Contains(LocalEndpoint, StringComparer.Ordinal);
@@ -88,13 +90,13 @@ public static class AgentCapabilities
         };
 
     /// <summary>
-    /// The capabilities that a control-plane node's agent reported; null if the node does not count. After a rollback, an agent that
-    /// predates capabilities leaves the newer agent's report in the status; the report's version identifies it as stale.
+    /// The capabilities that a control-plane node's agent reported; null for workers, leaving nodes and nodes without a heartbeat. A report
+    /// from another agent version counts as empty, because after a rollback an old agent leaves the newer agent's report in the status.
     /// </summary>
     private static IReadOnlyList<string>? ReportedByControlPlane(ControlPlaneNode node) =>
         node.Spec.Role == NodeRoles.ControlPlane ? ReportedCapabilities(node) : null;
 
-    /// <summary>The reported capabilities of a node of either role; null if the node does not count.</summary>
+    /// <summary>The capabilities that a node's agent reported; null if the node is leaving or has never sent a heartbeat.</summary>
     private static IReadOnlyList<string>? ReportedCapabilities(ControlPlaneNode node) =>
         node is not { Spec.Leave: not true, Status: { LastHeartbeat: not null } status } ? null
         : status.Capabilities is { } told && told.AgentVersion == status.AgentVersion ? told.Names

@@ -6,7 +6,7 @@ namespace Cpctl.StaticPods.Rendering;
 /// <summary>
 /// The inputs of a revision besides the spec. They are the same on every node, and never include the list of etcd members.
 /// </summary>
-/// <param name="ClusterId">The cluster's GUID, from its signers.</param>
+/// <param name="ClusterId">The cluster's GUID, which is stored with its CA keys.</param>
 /// <param name="ControlPlaneEndpoint">host:port by which clients reach the API; the spec's, or the first node's address with 6443.</param>
 /// <param name="CpctlImage">The image of agent and operator when the spec names none.</param>
 public sealed record ClusterFacts(Guid ClusterId, string ControlPlaneEndpoint, string CpctlImage)
@@ -16,7 +16,7 @@ public sealed record ClusterFacts(Guid ClusterId, string ControlPlaneEndpoint, s
 
     internal bool HasComponentCredentials => Can(AgentCapabilities.ComponentCredentials);
 
-    /// <summary>Whether kubelets reach the API by their node's local endpoint.</summary>
+    /// <summary>Whether kubelets reach the API servers through the agent's loopback proxy on their own node.</summary>
     internal bool HasLocalEndpoint => Can(AgentCapabilities.LocalEndpoint);
 
     /// <summary>
@@ -27,7 +27,9 @@ public sealed record ClusterFacts(Guid ClusterId, string ControlPlaneEndpoint, s
         HasComponentCredentials
         && !extraArgs.Values.Any(value => value.Contains(NodeFiles.Paths.KubernetesDirectory + "/", StringComparison.Ordinal));
 
-    /// <summary>The published keys, which determine what components must trust; null until a key is rotated.</summary>
+    /// <summary>
+    /// The rotation state of the cluster's CAs and keys, which determines what components must trust; null until a key is rotated.
+    /// </summary>
     public KeysStatus? Keys { get; init; }
 
     /// <summary>Component files from the Secrets and ConfigMaps that the spec names; see <c>FileSources</c>.</summary>

@@ -22,7 +22,7 @@ internal static class ComponentExtras
             Mounts = [.. pod.Mounts, .. FilesMount(pod.Component, spec), .. spec.ExtraVolumes.Select(Mount)],
         };
 
-    /// <summary>Each component that takes extras, with its field in the spec.</summary>
+    /// <summary>Each component that accepts extra files, volumes and environment variables, with its field in the spec.</summary>
     public static IReadOnlyList<(string Component, string Field, ComponentSpec Spec)> Of(ControlPlaneSpec spec) =>
         [
             (ComponentNames.Etcd, "etcd", spec.Etcd),

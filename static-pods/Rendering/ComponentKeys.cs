@@ -4,7 +4,8 @@ using Cpctl.Pki.Rotation;
 namespace Cpctl.StaticPods.Rendering;
 
 /// <summary>
-/// Computes, for each component, a mark (a hash) of the keys that it reads only at startup. A changed mark in the manifest restarts it.
+/// Computes, for each component, a hash of the CAs and keys that it reads only at startup. The hash is part of the pod's manifest, so a key
+/// rotation restarts the component.
 /// </summary>
 internal static class ComponentKeys
 {
@@ -30,8 +31,8 @@ internal static class ComponentKeys
             );
 
     /// <summary>
-    /// The hash of the keys whose change restarts kube-controller-manager. It signs the tokens in Secrets, and its own tokens from the API
-    /// server become invalid with the key that signed them. It also reads the cluster's CAs, which it publishes to pods, only at startup.
+    /// The hash of the keys whose change restarts kube-controller-manager. It signs token Secrets with the service account key, and its own
+    /// tokens become invalid when that key is retired. It also reads the cluster's CAs, which it publishes to pods, only at startup.
     /// </summary>
     /// <param name="keys">The published keys.</param>
     /// <param name="hasTokenSigner">Whether an external signer is used; the controller manager then signs no tokens.</param>

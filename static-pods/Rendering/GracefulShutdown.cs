@@ -10,7 +10,7 @@ namespace Cpctl.StaticPods.Rendering;
 /// </summary>
 public static class GracefulShutdown
 {
-    /// <summary>The agent's HTTP path that the hook requests.</summary>
+    /// <summary>The agent's HTTP path that the pods' preStop hook requests, to delay their stop during a node shutdown.</summary>
     public const string HookPath = "/pre-stop";
 
     private const string Total = "shutdownGracePeriod";

@@ -30,7 +30,9 @@ public sealed record KubeletProgram(string Image, ReleaseVersion Version)
     public static KubeletProgram? Of(string? image) =>
         image is not null && ImageTag.Version(image) is { } version ? new(image, version) : null;
 
-    /// <summary>Reads the program from a node's kubelet files; null if the node uses the host's own kubelet.</summary>
+    /// <summary>
+    /// Reads from the kubelet's environment file which image its binary comes from; null if the node uses the host's own kubelet.
+    /// </summary>
     public static KubeletProgram? In(IEnumerable<RevisionFile> files) =>
         Of(
             files

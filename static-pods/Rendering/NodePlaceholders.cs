@@ -37,7 +37,7 @@ public static partial class NodePlaceholders
     /// Returns the files of <paramref name="revision"/> for <paramref name="node"/> in the same order, with placeholders filled and with
     /// the node's own kubelet files if the revision has any.
     /// </summary>
-    /// <param name="slotPort">The slot on which this revision's API server is to run.</param>
+    /// <param name="slotPort">The port on which this revision's API server listens, 6444 or 6445.</param>
     /// <exception cref="InvalidDataException">A file names a placeholder that is not on the list.</exception>
     public static IReadOnlyList<RevisionFile> Fill(Revision revision, NodeIdentity node, int slotPort) =>
         [

@@ -18,7 +18,7 @@ public static class NodeSettings
 
     public static string FilePath => Path.Combine(NodeFiles.Paths.ConfigDirectory, "settings.yaml");
 
-    /// <summary>Renders the file: a ControlPlane spec with only the fields that concern the agent.</summary>
+    /// <summary>Renders a revision's settings.yaml: a ControlPlane spec with only the fields that concern the agent.</summary>
     internal static RevisionFile Render(ControlPlaneSpec spec, ClusterFacts facts)
     {
         var all = JsonSerializer.SerializeToNode(spec, ApiJson.Default.ControlPlaneSpec)!.AsObject();
@@ -55,7 +55,9 @@ public static class NodeSettings
         return settings;
     }
 
-    /// <summary>The settings of a revision; every other field has its default. Callers share the object: do not change it.</summary>
+    /// <summary>
+    /// Returns the spec fields that a revision records; all other fields have their defaults. Callers share the object: do not change it.
+    /// </summary>
     /// <exception cref="InvalidDataException">The revision has no settings file.</exception>
     public static ControlPlaneSpec Of(Revision revision) => Parsed.GetValue(revision, Parse);
 
@@ -78,7 +80,7 @@ public static class NodeSettings
         return settings;
     }
 
-    /// <summary>The settings of a revision's file; every other field has its default.</summary>
+    /// <summary>Parses a revision's settings.yaml into a spec. Fields that the file does not record have their defaults.</summary>
     /// <exception cref="InvalidDataException">The text is not a settings file.</exception>
     public static ControlPlaneSpec Read(string text)
     {

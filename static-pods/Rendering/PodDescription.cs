@@ -20,7 +20,7 @@ internal sealed record PodDescription
     /// <summary>The value of the label cpctl.dev/revision; null for a pod that belongs to no revision.</summary>
     public string? Revision { get; init; }
 
-    /// <summary>A mark that changes when the pod must restart to load new keys or CAs; null until a key is rotated.</summary>
+    /// <summary>A hash that changes when the pod must restart to load new keys or CAs; null until a key is rotated.</summary>
     public string? Trust { get; init; }
 
     public required string Image { get; init; }

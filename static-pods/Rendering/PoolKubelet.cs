@@ -17,8 +17,8 @@ public sealed record PoolKubelet(string Id, KubeletSpec Settings)
     internal const string Mark = "# Settings of the node's NodePool: ";
 
     /// <summary>
-    /// The annotation of a worker's ControlPlaneNode that came from a backup. The worker may run newer settings than the object names, and
-    /// keeps them until the operator removes the annotation when it is the worker's turn.
+    /// The annotation that marks a worker's ControlPlaneNode as restored from a backup. The worker may run newer kubelet settings than the
+    /// restored object names. It keeps them until the rollout reaches it and the operator removes the annotation.
     /// </summary>
     public const string RestoredAnnotation = "cpctl.dev/restored";
 
@@ -53,7 +53,7 @@ public sealed record PoolKubelet(string Id, KubeletSpec Settings)
     public static string? IdOf(string? text) =>
         text is null ? null : Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(text)))[..12];
 
-    /// <summary>Whether the object carries <see cref="RestoredAnnotation"/>.</summary>
+    /// <summary>Whether the ControlPlaneNode was restored from a backup and still carries <see cref="RestoredAnnotation"/>.</summary>
     public static bool IsRestored(ControlPlaneNode node) => node.Metadata.Annotations?.ContainsKey(RestoredAnnotation) == true;
 
     /// <summary>The id of the pool settings that the node is to run; null for none.</summary>
@@ -62,7 +62,9 @@ public sealed record PoolKubelet(string Id, KubeletSpec Settings)
     /// <summary>Whether the node's kubelet does not run its assigned settings yet.</summary>
     public static bool IsPending(ControlPlaneNode node) => Given(node) != node.Status?.PoolKubeletId;
 
-    /// <summary>The id with which the kubelet's files were rendered; null if they have no pool settings.</summary>
+    /// <summary>
+    /// The id of the node pool settings from which the kubelet's files were rendered; null if no pool settings were used.
+    /// </summary>
     public static string? IdIn(IReadOnlyList<RevisionFile> files) =>
         files
             .FirstOrDefault(file => file.Path == NodeFiles.Paths.KubeletEnvironmentFile)

@@ -5,7 +5,10 @@ using Cpctl.Api.Contract.Configuration;
 
 namespace Cpctl.StaticPods.Rendering;
 
-/// <summary>A numbered revision: one immutable Secret in the API, one directory on each node's disk.</summary>
+/// <summary>
+/// A numbered version of the control plane's manifests and configuration files. It is stored as an immutable Secret, and as a directory on
+/// each node's disk.
+/// </summary>
 /// <param name="Number">Grows by one; never used twice, even for the same content.</param>
 /// <param name="Content">The files, with placeholders.</param>
 /// <param name="ComponentRevisions">

@@ -8,9 +8,9 @@ using Cpctl.Pki.Rotation;
 namespace Cpctl.StaticPods.Rendering;
 
 /// <summary>
-/// Records the cluster's keys in a revision. The keys file gives the generation of the CA and signing keys that the agent needs before it
-/// starts anything. A mark in each manifest changes with the keys that the component trusts, which restarts components that read them only
-/// once. Neither exists before the first rotation.
+/// Records in a revision which CAs and signing keys it was rendered for. keys.json names the generation of keys that the agent needs before
+/// it starts anything. Each manifest has a hash of the keys that its component reads only at startup, so that a rotation restarts the
+/// component. The file and the hashes are absent until the first rotation.
 /// </summary>
 public static class RevisionKeys
 {
@@ -29,7 +29,7 @@ public static class RevisionKeys
             yield return new(FilePath, ComponentNames.Keys, JsonSerializer.Serialize(keys, ApiJson.Default.KeysStatus) + "\n");
     }
 
-    /// <summary>Computes a hash that changes whenever a component must restart to use the published keys.</summary>
+    /// <summary>Computes a hash that changes whenever a component must restart to use rotated CAs or keys.</summary>
     /// <param name="keys">The published keys.</param>
     /// <param name="accepts">
     /// Key rings whose accepted keys the component reads only at startup. A change of the active key alone does not alter the mark.

@@ -6,15 +6,15 @@ using Cpctl.Api.Contract.Resources;
 namespace Cpctl.StaticPods.Rendering;
 
 /// <summary>
-/// The part of the spec that decides what a worker runs: its agent's image and its kubelet's settings. A worker records the text in its
-/// revision and keeps rendering from it until the operator assigns another, so a changed spec reaches workers only in turns.
+/// The part of the spec that decides what a worker runs: its agent's image and its kubelet's settings. A worker stores these settings and
+/// keeps using them until the operator assigns new ones, so a spec change reaches workers in batches.
 /// </summary>
 public static class WorkerSettings
 {
-    /// <summary>The prefix of the line that records the settings in the revision's settings file.</summary>
+    /// <summary>The prefix of the comment line in settings.yaml that records from which settings a worker's files were rendered.</summary>
     internal const string Mark = "# Settings of this worker: ";
 
-    /// <summary>Serializes the settings. Equal settings give equal text.</summary>
+    /// <summary>Serializes the spec fields that affect workers. Equal settings give equal text.</summary>
     /// <param name="cpctlImage">The agent's image, if the spec names none.</param>
     public static string Write(ControlPlaneSpec spec, string cpctlImage)
     {
@@ -34,7 +34,9 @@ public static class WorkerSettings
         return JsonTree.Canonical(settings).ToJsonString();
     }
 
-    /// <summary>The spec with the settings of <see cref="Write"/> in place of its own; null if the text is malformed.</summary>
+    /// <summary>
+    /// Returns the spec with its worker settings replaced by those that <see cref="Write"/> serialized; null if the text is malformed.
+    /// </summary>
     public static ControlPlaneSpec? Over(ControlPlaneSpec spec, string text)
     {
         try
@@ -59,7 +61,10 @@ public static class WorkerSettings
         }
     }
 
-    /// <summary>The settings that a worker's files were rendered from; null for other files, and those of an earlier release.</summary>
+    /// <summary>
+    /// Extracts the serialized settings from which a worker's files were rendered. Null if the files are not a worker's, or were rendered
+    /// by an earlier cpctl release.
+    /// </summary>
     public static string? In(IEnumerable<RevisionFile> files) =>
         files
             .FirstOrDefault(file => file.Component == ComponentNames.Settings)
@@ -67,6 +72,6 @@ public static class WorkerSettings
             .FirstOrDefault(line => line.StartsWith(Mark, StringComparison.Ordinal))
             ?[Mark.Length..];
 
-    /// <summary>The id by which a worker reports settings; null if there is no text.</summary>
+    /// <summary>The id of serialized worker settings, by which a worker reports which settings it runs; null if there is no text.</summary>
     public static string? IdOf(string? text) => PoolKubelet.IdOf(text);
 }

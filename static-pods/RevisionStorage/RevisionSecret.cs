@@ -90,7 +90,7 @@ public static class RevisionSecret
     }
 
     /// <summary>Reads a revision and verifies that a node may apply it.</summary>
-    /// <param name="own">The signers on this node's disk, against which it is verified; null if there are none yet.</param>
+    /// <param name="own">The CA keys on this node's disk, which verify the revision; null if there are none yet.</param>
     /// <exception cref="InvalidDataException">The Secret holds no revision, or one that no operator of this cluster created.</exception>
     public static Revision ReadVerified(Secret secret, SignerSet? own)
     {

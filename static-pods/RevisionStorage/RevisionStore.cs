@@ -11,7 +11,7 @@ namespace Cpctl.StaticPods.RevisionStorage;
 /// ignored, and listed by <see cref="Refused"/>.
 /// </summary>
 /// <param name="secrets">An informer with the options in <see cref="Watch"/>.</param>
-/// <param name="signers">Returns the signers on this node's disk, against which revisions are verified; null if there are none.</param>
+/// <param name="signers">Returns the CA keys on this node's disk, against which revisions are verified; null if there are none.</param>
 public sealed class RevisionStore(Informer<Secret> secrets, Func<SignerSet?> signers)
 {
     private readonly Dictionary<long, Entry> _judged = [];
@@ -28,7 +28,8 @@ public sealed class RevisionStore(Informer<Secret> secrets, Func<SignerSet?> sig
     public Revision? Latest() => Entries().Select(entry => entry.Revision).OfType<Revision>().MaxBy(revision => revision.Number);
 
     /// <summary>
-    /// The revisions that control-plane nodes have committed, newest first; the latest one when none has, and nothing while there is none.
+    /// The last good revisions of the control-plane nodes, newest first. Falls back to the latest revision if no node has a good one. Empty
+    /// if no revision exists.
     /// </summary>
     public IReadOnlyList<Revision> Running(IEnumerable<ControlPlaneNode> nodes)
     {

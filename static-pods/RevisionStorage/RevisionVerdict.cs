@@ -12,7 +12,7 @@ internal abstract record RevisionVerdict
 {
     private RevisionVerdict() { }
 
-    /// <summary>Made by an operator of this cluster.</summary>
+    /// <summary>The revision's signature proves that an operator of this cluster created it.</summary>
     /// <param name="IsSignedByAll">
     /// Whether every currently trusted CA has signed it. If not, it must be re-signed before its signing CA is retired.
     /// </param>
@@ -26,7 +26,7 @@ internal abstract record RevisionVerdict
 
     /// <param name="secret">The published Secret.</param>
     /// <param name="revision">The revision in that Secret.</param>
-    /// <param name="own">The signers on this node's disk; null if there are none yet, in which case nothing can be verified.</param>
+    /// <param name="own">The CA keys on this node's disk; null if there are none yet, in which case nothing can be verified.</param>
     internal static RevisionVerdict Of(Secret secret, Revision revision, SignerSet? own)
     {
         if (own is null)

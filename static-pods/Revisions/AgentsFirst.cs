@@ -5,8 +5,9 @@ using Cpctl.StaticPods.Rendering;
 namespace Cpctl.StaticPods.Revisions;
 
 /// <summary>
-/// During an upgrade of cpctl, the new operator renders an unchanged spec differently. That revision waits until the one that replaces the
-/// agents has reached all nodes, because an agent of an earlier release starts pods without checking for room. Pure.
+/// Delays a new revision during an upgrade of cpctl until the old agents are replaced. The new operator renders an unchanged spec
+/// differently, which would restart pods. An agent of an earlier release would start those pods without checking that the node has free
+/// resources for them. Pure.
 /// </summary>
 internal static class AgentsFirst
 {

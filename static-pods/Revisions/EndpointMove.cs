@@ -17,7 +17,10 @@ namespace Cpctl.StaticPods.Revisions;
 /// <param name="Obstacle">Why the second revision can't be created yet, as a clause; null if it can.</param>
 public sealed record EndpointMove(string From, string To, string? Obstacle)
 {
-    /// <summary>The ControlPlane annotation that names a new API endpoint which only some nodes need to reach.</summary>
+    /// <summary>
+    /// The ControlPlane annotation that allows the switch to the API endpoint that it names, even if only some nodes can reach that
+    /// endpoint.
+    /// </summary>
     public const string PartialAnnotation = "cpctl.dev/partial-endpoint";
 
     /// <summary>Describes the pending change of the API endpoint for the status.</summary>
@@ -88,7 +91,10 @@ public sealed record EndpointMove(string From, string To, string? Obstacle)
         return isOwnServer || kept.Contains(host, StringComparer.OrdinalIgnoreCase) ? null : host;
     }
 
-    /// <summary>Returns the spec from which the next revision is rendered.</summary>
+    /// <summary>
+    /// Returns the spec from which the next revision is rendered. While the switch is blocked, that spec keeps the old API endpoint and
+    /// only adds the new host to certSANs.
+    /// </summary>
     public ControlPlaneSpec Apply(ControlPlaneSpec spec) =>
         Obstacle is null
             ? spec
@@ -132,7 +138,10 @@ public sealed record EndpointMove(string From, string To, string? Obstacle)
         return EndpointReports.Failures(missing, to) ?? $"waiting for {EndpointReports.Names(missing)} to try it";
     }
 
-    /// <summary>Detects an endpoint that leads to another cluster: one restored from a backup of this cluster has the same CA.</summary>
+    /// <summary>
+    /// Describes the nodes from which the new API endpoint leads to another cluster; null if there are none. It compares serving
+    /// certificates, because a cluster restored from this cluster's backup has the same CA.
+    /// </summary>
     private static string? OtherServer(string to, IReadOnlyList<ControlPlaneNode> reporting, IReadOnlyList<ControlPlaneNode> nodes)
     {
         var own = nodes

@@ -16,7 +16,7 @@ namespace Cpctl.StaticPods.Revisions;
 /// <param name="recorder">Records an Event for each deleted Secret.</param>
 /// <param name="revisions">The published revisions and their verification results.</param>
 /// <param name="disk">The revisions on the operator's own node.</param>
-/// <param name="signers">Returns that node's signers; null if there are none.</param>
+/// <param name="signers">Returns the CA keys on the operator's node; null if there are none.</param>
 internal sealed partial class RevisionAuthenticity(
     IKubernetesClient client,
     EventRecorder recorder,
@@ -70,8 +70,8 @@ internal sealed partial class RevisionAuthenticity(
     }
 
     /// <summary>
-    /// Deletes foreign Secrets that have a revision's name: no node uses them, and they block the real revision. A Secret that matches this
-    /// node's copy on disk came from an operator, and is signed instead.
+    /// Deletes Secrets that have a revision's name but fail verification: no node uses them, and they block the real revision. A Secret
+    /// that matches this node's copy on disk came from an operator, and is signed instead.
     /// </summary>
     private async Task<bool> RefuseAsync(ControlPlane controlPlane, CancellationToken cancellationToken)
     {

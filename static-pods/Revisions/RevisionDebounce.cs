@@ -29,7 +29,10 @@ internal sealed class RevisionDebounce(TimeProvider time)
         }
     }
 
-    /// <summary>Returns the remaining wait. Zero means that a revision may be created, and the next edit starts a new wait.</summary>
+    /// <summary>
+    /// Returns how much longer to wait for further edits before creating a revision. Zero means that the revision may be created now, and
+    /// the next edit starts a new wait.
+    /// </summary>
     public TimeSpan Take()
     {
         lock (_gate)

@@ -29,14 +29,15 @@ public static class RevisionNumbers
             .Max();
 
     /// <summary>
-    /// The highest number in the ControlPlane's status or a node's target. While that revision is missing, no older one may be rolled out
-    /// instead.
+    /// The highest revision number in the ControlPlane's status or a node's target. While that revision is missing, no older one may be
+    /// rolled out instead.
     /// </summary>
     public static long HighestReferenced(ControlPlane controlPlane, IEnumerable<ControlPlaneNode> nodes) =>
         ControlPlaneNodes(nodes).Select(node => node.Spec.TargetRevision).Append(controlPlane.Status?.LatestRevision ?? 0).Max();
 
     /// <summary>
-    /// The numbers, ascending, that have no Secret although they are the newest revision or a node's target, current or last good one.
+    /// The numbers, ascending, of revisions that are still in use but have no Secret. In use are the newest revision and each control-plane
+    /// node's target, current and last good revision.
     /// </summary>
     public static IReadOnlyList<long> Missing(
         IReadOnlyList<long> existing,

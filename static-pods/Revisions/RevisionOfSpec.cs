@@ -5,8 +5,8 @@ using Cpctl.StaticPods.Validation;
 namespace Cpctl.StaticPods.Revisions;
 
 /// <summary>
-/// Renders the current spec and compares it with the newest revision. Only if they match does the nodes' progress apply to the spec. The
-/// result is cached per generation, and rendered again if another input, such as a file source, changes.
+/// Renders the current spec and compares it with the newest revision. If they differ, the spec is not rolled out yet, even if every node
+/// runs that revision. The result is cached per generation, and rendered again if another input, such as a file source, changes.
 /// </summary>
 /// <param name="facts">The inputs besides the spec.</param>
 /// <param name="nodes">Lists all ControlPlaneNodes, for their agents' capabilities and their pools' kubelet settings.</param>

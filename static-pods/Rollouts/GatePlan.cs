@@ -49,13 +49,15 @@ internal static class GatePlan
     }
 
     /// <summary>
-    /// Whether a disruption is granted, waiting or due, so that etcd's members must be observed before the next decision.
+    /// Whether any operation disrupts a control-plane node, waits to do so or is due. Only then must etcd's members be observed before the
+    /// next decision.
     /// </summary>
     public static bool IsNeeded(RolloutState state) =>
         !state.Gate.Record.IsEmpty || state.Outdated.Any() || state.Nodes.Any(node => node.Request is not null || UnderWay(node).Any());
 
     /// <summary>
-    /// Whether the node can carry out its request now. Only a reboot need not wait until the node has committed its revision.
+    /// Whether the node can carry out its pending restart, reboot or machine configuration now. While the node is applying a revision, only
+    /// a reboot can proceed.
     /// </summary>
     private static bool CanCarryOut(RolloutNode node) => !node.IsBusy || node.Request!.Operation == Disruptions.Reboot;
 
@@ -70,7 +72,8 @@ internal static class GatePlan
     }
 
     /// <summary>
-    /// Whether the node can't continue its granted disruption. The state of its etcd member then tells whether it is down.
+    /// Whether the node's agent can't continue an approved operation, for example because it is unreachable. Whether the node counts as
+    /// down then depends on its etcd member's health.
     /// </summary>
     private static bool IsStalled(RolloutNode node, Claim claim) =>
         !node.Reachable
@@ -83,8 +86,8 @@ internal static class GatePlan
             : node.Finished.Contains((claim.Operation, claim.Id));
 
     /// <summary>
-    /// Renews the permission to disrupt a node while that work is under way, and releases it when the work has finished. The permission for
-    /// withdrawn work is left to expire, because the node may have begun just before.
+    /// Renews an agent's permission to disrupt its node while the operation runs, and releases it when the operation has finished. Returns
+    /// the state to store. A cancelled operation's permission is left to expire, because the agent may have just begun.
     /// </summary>
     private static GateRecord Tended(RolloutState state, GateState gate)
     {
@@ -109,8 +112,8 @@ internal static class GatePlan
     }
 
     /// <summary>
-    /// Gives the unused permission to disrupt a node to work that is already under way without it: work that an earlier release of the
-    /// operator handed out, or that of a node that has returned.
+    /// Gives the permission to disrupt a node, if it is free, to an operation that already runs without it. Returns the state to store.
+    /// This happens when an operator of an earlier release started the operation, or when an unreachable node returns.
     /// </summary>
     private static GateRecord Adopted(RolloutState state, GateState gate)
     {
@@ -124,8 +127,8 @@ internal static class GatePlan
     }
 
     /// <summary>
-    /// The node whose approved restart or reboot must be revoked; null for none. It fell silent before its etcd member went down, and an
-    /// agent of an earlier release would act on the approval whenever it returns.
+    /// The node whose approved restart or reboot must be revoked; null for none. That is a node whose agent is unreachable while its etcd
+    /// member is still healthy. An agent of an earlier release would act on the outdated approval whenever it returns.
     /// </summary>
     private static string? Withdrawn(RolloutState state) =>
         state.Gate.Record.Holder?.Claim is { } claim

@@ -1,6 +1,6 @@
 namespace Cpctl.StaticPods.Rollouts;
 
-/// <summary>What the rollout last decided, for the controller that reports it.</summary>
+/// <summary>Passes the rollout controller's latest decision to the controller that writes the status.</summary>
 public sealed class RolloutProgress
 {
     private readonly List<Action> _subscribers = [];

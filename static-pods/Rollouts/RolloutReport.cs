@@ -11,7 +11,9 @@ namespace Cpctl.StaticPods.Rollouts;
 /// <param name="Nodes">The control-plane nodes, by name.</param>
 public sealed record RolloutReport(long? LatestRevision, RolloutPhase Phase, string Reason, bool Paused, IReadOnlyList<NodeRollout> Nodes)
 {
-    /// <summary>The changes that are no part of a revision: workers, pools, kube-proxy and DNS.</summary>
+    /// <summary>
+    /// The progress of the rollouts to workers, pools, kube-proxy and DNS, which are not part of a control-plane revision.
+    /// </summary>
     public IReadOnlyList<RolloutLine> Changes { get; init; } = [];
 
     /// <summary>Whether the spec is invalid; a failure then refers to the spec, not to the latest revision.</summary>

@@ -15,11 +15,14 @@ internal sealed record RolloutState
     public required long Latest { get; init; }
 
     /// <summary>
-    /// The highest revision number in the status or a node's target; above <see cref="Latest"/> while that revision is deleted.
+    /// The highest revision number in the status or a node's target. It exceeds <see cref="Latest"/> while the newest revision's Secret is
+    /// missing.
     /// </summary>
     public long HighestReferenced { get; init; }
 
-    /// <summary>For each revision that still exists the hash of its etcd component: where it differs, etcd restarts.</summary>
+    /// <summary>
+    /// The hash of etcd's files in each existing revision. Moving a node between revisions with different hashes restarts its etcd.
+    /// </summary>
     public required IReadOnlyDictionary<long, string> EtcdHashes { get; init; }
 
     /// <summary>The newest revision's etcd version; null if the rollout restarts no etcd.</summary>
@@ -27,13 +30,15 @@ internal sealed record RolloutState
 
     public bool Paused { get; init; }
 
-    /// <summary>The rollout step with which an automatic update holds back the next node; null if no update does.</summary>
+    /// <summary>The wait or pause that an automatic update imposes before the next node may change; null if there is none.</summary>
     public RolloutStep? UpdateDelay { get; init; }
 
     /// <summary>How many nodes have committed the latest revision.</summary>
     public int Done => Nodes.Count(node => node.IsCommitted && node.Target == Latest);
 
-    /// <summary>Who holds or awaits the permission to disrupt a node, and the etcd members as observed after that was read.</summary>
+    /// <summary>
+    /// Which operations have or await the permission to disrupt a node, together with a later observation of the etcd members.
+    /// </summary>
     public GateState Gate { get; init; } = new(new GateRecord(), ClusterView.Unknown("etcd has not been checked yet"), default);
 
     /// <summary>How long one node may keep the cluster's permission to disrupt while other work waits for it.</summary>

@@ -4,13 +4,14 @@ using Cpctl.Api.Contract.Status;
 namespace Cpctl.StaticPods.Rollouts;
 
 /// <summary>
-/// Decides whether an update in progress may change another node. The rollout and pool controllers pass in their own counts, so no node
-/// starts before the update controller has observed the previous one. A rollback is never delayed. Pure.
+/// Decides whether an automatic update in progress may change another node. The rollout and pool controllers pass in how many nodes they
+/// have changed, so that no node starts before the update controller has observed the previous node. A rollback is never delayed. Pure.
 /// </summary>
 public static class UpdateGate
 {
     /// <summary>
-    /// The hint for cancelling an update. Other spec changes wait with the update, because their revision contains its release.
+    /// The hint that tells users how to cancel a paused automatic update. Such an update also blocks other spec changes, because every new
+    /// revision contains the update's versions.
     /// </summary>
     private const string Cancel = "to take it back, set spec.updates.automatic to None";
 
@@ -41,7 +42,7 @@ public static class UpdateGate
         : Pause(controlPlane.Spec, now) is { } pause ? Waits(target, pause.Message)
         : null;
 
-    /// <summary>Whether a node's kubelet, of any source, has the version of the API servers.</summary>
+    /// <summary>Whether a node's kubelet has the version of the API servers, however the kubelet was installed.</summary>
     public static bool HasKubeletOf(ControlPlaneSpec spec, KubeNode node) =>
         EffectiveSpec.IsSame(node.Status?.NodeInfo?.KubeletVersion, spec.Version);
 

@@ -20,7 +20,7 @@ public static class ChangedFields
             JsonSerializer.SerializeToNode(after, ApiJson.Default.ControlPlaneSpec)
         );
 
-    /// <param name="path">The name of the two values.</param>
+    /// <param name="path">The field path of the compared values, with which each line begins.</param>
     /// <returns>Lines such as "spec.dns.replicas 2 → 3".</returns>
     public static IEnumerable<string> Between(string path, JsonNode? before, JsonNode? after)
     {
@@ -38,7 +38,7 @@ public static class ChangedFields
             : [$"{path} {Text(path, before)} → {Text(path, after)}"];
     }
 
-    /// <summary>The fields of a mapping or the items of a list, by the suffix that they add to a path.</summary>
+    /// <summary>Returns the children of a JSON object or array, keyed by their path suffix: ".name" or "[0]".</summary>
     private static Dictionary<string, JsonNode?> Parts(JsonNode? node) =>
         node switch
         {

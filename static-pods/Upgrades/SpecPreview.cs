@@ -27,7 +27,7 @@ public sealed record SpecPreview(
     /// </summary>
     private static readonly ClusterFacts Facts = new(Guid.Empty, "", "");
 
-    /// <summary>What would be deleted.</summary>
+    /// <summary>Descriptions of what applying the file would delete.</summary>
     public IReadOnlyList<string> Deletions { get; init; } = [];
 
     /// <summary>Each field of the file's objects that changes, with both values.</summary>
@@ -65,7 +65,9 @@ public sealed record SpecPreview(
         ).With([.. SpecEffects.Of(present, facts, Facts)]);
     }
 
-    /// <summary>Adds effects on other parts of the cluster.</summary>
+    /// <summary>
+    /// Returns the preview with further changes and deletions, for parts of the cluster other than the control plane's static pods.
+    /// </summary>
     public SpecPreview With(IReadOnlyList<Effect> effects) =>
         this with
         {
@@ -73,7 +75,10 @@ public sealed record SpecPreview(
             Changes = [.. Changes, .. effects.Where(effect => !effect.IsDeletion).Select(effect => effect.Text)],
         };
 
-    /// <summary>Sets the changed fields. They count as changes if they have no other effect, so that no change goes unreported.</summary>
+    /// <summary>
+    /// Returns the preview with the list of changed fields. If an accepted file has no other changes to show, these fields are shown as its
+    /// changes, so that no edit goes unreported.
+    /// </summary>
     public SpecPreview WithFields(IReadOnlyList<string> fields) =>
         this with
         {

@@ -76,7 +76,7 @@ public sealed record ApiUse(RemovedApi Api, int Objects, bool Requested)
 
     /// <summary>
     /// Whether the API group already serves this version's replacement. Kubernetes' own controllers watch each resource in its group's
-    /// preferred version, so requests for this one then come from other clients.
+    /// preferred version, so any requests for the old version then come from other clients.
     /// </summary>
     public bool IsSuperseded { get; init; }
 

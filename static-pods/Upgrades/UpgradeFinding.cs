@@ -15,7 +15,9 @@ public sealed record UpgradeFinding(UpgradeFindingLevel Level, string About, str
     [JsonIgnore]
     public bool StopsKubelet { get; init; }
 
-    /// <summary>The first release's name of <see cref="Remedy"/>, which programs may still read in the JSON output.</summary>
+    /// <summary>
+    /// An alias of <see cref="Remedy"/>, kept for programs that read this field in the JSON output of cpctl's first release.
+    /// </summary>
     public string? Mend => Remedy;
 }
 

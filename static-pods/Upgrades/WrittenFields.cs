@@ -47,7 +47,8 @@ public static class WrittenFields
     public static ControlPlaneSpec Replaced(ControlPlaneSpec present, JsonObject written) => Complete(Merge(null, written, null), present);
 
     /// <summary>
-    /// Builds a spec from a file's fields. Omitted fields that the operator treats as unchanged keep their present values.
+    /// Builds a spec from a file's fields. The API endpoint, cpctl's image and kubeProxy.enabled keep their present values if the file
+    /// omits them, as they do in the operator.
     /// </summary>
     private static ControlPlaneSpec Complete(JsonObject fields, ControlPlaneSpec present)
     {

@@ -3,12 +3,16 @@ using Cpctl.Api.Contract.Resources;
 namespace Cpctl.StaticPods.Validation;
 
 /// <summary>
-/// The baseline for validating a version change: the oldest release that any node runs. During an upgrade this forbids a further step, and
-/// allows a return to the release that other nodes still run: while one does, nothing has been stored that it can't read.
+/// Computes the baseline for validating a version change: the oldest release that any node runs. During an upgrade, this forbids a second
+/// upgrade on top of the first. It allows a rollback while some node still runs the old release, because until then no data is stored that
+/// the old release can't read.
 /// </summary>
 public static class UpgradeBaseline
 {
-    /// <summary>The newest settings with the oldest versions; null when nothing runs yet.</summary>
+    /// <summary>
+    /// Returns the spec against which a version change is validated: the newest running spec, normally with the oldest Kubernetes and etcd
+    /// versions that any node runs. Null when nothing runs yet.
+    /// </summary>
     /// <param name="running">The settings that nodes run, newest first.</param>
     /// <param name="wanted">The requested spec.</param>
     public static ControlPlaneSpec? Of(IReadOnlyList<ControlPlaneSpec> running, ControlPlaneSpec wanted) =>

@@ -5,7 +5,10 @@ namespace Cpctl.StaticPods.Rendering.Components;
 /// <summary>The files in kube-apiserver's configuration directory.</summary>
 internal static class ApiServerConfigFiles
 {
-    /// <summary>The public keys of an external signer, still accepted while cpctl's own key signs tokens.</summary>
+    /// <summary>
+    /// The file with the public keys of an external service account token signer. Its tokens stay valid while cpctl's own key signs new
+    /// ones.
+    /// </summary>
     public const string ServiceAccountKeys = "service-account-keys.pem";
 
     public static IEnumerable<(string Name, string Text)> Of(ControlPlaneSpec spec)

@@ -17,7 +17,7 @@ internal static class ApiServerManifest
 
     private static string ConfigDirectory => NodeFiles.ConfigDirectory(ComponentNames.ApiServer);
 
-    /// <param name="trust">A mark of the keys and CAs that the server reads only at startup.</param>
+    /// <param name="trust">A hash of the keys and CAs that the server reads only at startup.</param>
     /// <param name="hasCredentials">Whether the agent keeps a credentials directory for it; otherwise kubeadm's paths are mounted.</param>
     /// <param name="kmsEndpoints">The endpoints of the KMS plugins that the encryption keys need.</param>
     /// <param name="hookSeconds">See <see cref="GracefulShutdown.HookSeconds"/>.</param>

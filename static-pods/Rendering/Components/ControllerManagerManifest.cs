@@ -10,7 +10,7 @@ internal static class ControllerManagerManifest
 {
     private static string Port => $"{ComponentPorts.ControllerManager}";
 
-    /// <param name="trust">A mark of the keys and CAs that the component reads only at startup.</param>
+    /// <param name="trust">A hash of the keys and CAs that the component reads only at startup.</param>
     /// <param name="hasCredentials">
     /// Whether the agent keeps a credentials directory for it; otherwise it reads kubeadm's paths, as root.
     /// </param>

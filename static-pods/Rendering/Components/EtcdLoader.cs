@@ -8,6 +8,9 @@ public static class EtcdLoader
 {
     public const string Name = "ld.so";
 
-    /// <summary>The only name that agents of earlier releases write: see <see cref="AgentCapabilities.PlainLoaderName"/>.</summary>
+    /// <summary>
+    /// The dynamic loader's old file name, the only one that agents of earlier releases install: see
+    /// <see cref="AgentCapabilities.PlainLoaderName"/>.
+    /// </summary>
     public const string EarlierName = "ld-linux-x86-64.so.2";
 }

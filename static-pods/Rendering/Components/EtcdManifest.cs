@@ -19,7 +19,7 @@ public static class EtcdManifest
 
     private static string MetricsPort => $"{ComponentPorts.EtcdMetrics}";
 
-    /// <param name="trust">A mark of etcd's CAs, which etcd reads only at startup.</param>
+    /// <param name="trust">A hash of etcd's CAs, which etcd reads only at startup.</param>
     /// <param name="facts">The agents' capabilities, which select the loader's name and the credentials mount.</param>
     public static string Render(ControlPlaneSpec spec, string? trust, ClusterFacts facts)
     {

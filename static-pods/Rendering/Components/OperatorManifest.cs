@@ -29,7 +29,7 @@ internal static class OperatorManifest
                             HostMount.File("node", NodeFiles.Paths.NodeIdentityFile),
                             new("pki", NodeFiles.Paths.PkiDirectory),
                         },
-                    // The operator signs the certificates of joining nodes and seals the signers to them.
+                    // The operator signs the certificates of joining nodes and encrypts the CA and signing keys for them.
                     new("signers", NodeFiles.Paths.SignersDirectory),
                     // The operator recreates a deleted revision Secret from this directory.
                     new("revisions", NodeFiles.Paths.RevisionsDirectory, "DirectoryOrCreate"),

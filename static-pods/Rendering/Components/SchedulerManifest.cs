@@ -14,7 +14,7 @@ internal static class SchedulerManifest
 
     public static string ConfigPath => Path.Combine(ConfigDirectory, "config.yaml");
 
-    /// <param name="trust">A mark of the cluster's CAs, which the scheduler reads from its kubeconfig only at startup.</param>
+    /// <param name="trust">A hash of the cluster's CAs, which the scheduler reads from its kubeconfig only at startup.</param>
     /// <param name="hasCredentials">
     /// Whether the agent keeps a credentials directory for it; otherwise it reads kubeadm's paths, as root.
     /// </param>
