@@ -9,11 +9,12 @@ using Cpctl.StaticPods.Rollouts;
 namespace Cpctl.Updates.Automatic;
 
 /// <summary>
-/// The progress of the kubelets that follow the API servers' version. A silent node counts as behind: the update may be what silenced it.
+/// The progress of upgrading kubelets to the API servers' version. A node that has stopped reporting counts as not upgraded, because the
+/// update may have broken it.
 /// </summary>
 internal sealed record KubeletOutcome
 {
-    /// <summary>How many kubelets, of any source, have the version of the API servers.</summary>
+    /// <summary>How many kubelets have the version of the API servers, however they were installed.</summary>
     public int Changed { get; init; }
 
     /// <summary>The nodes that do not yet run a verified kubelet of the API servers' version.</summary>
@@ -25,7 +26,7 @@ internal sealed record KubeletOutcome
     /// <summary>The node on which the new kubelet failed, and why; null if it failed on none.</summary>
     public ReleaseFailure? Failure { get; init; }
 
-    /// <summary>Drains that need a person; null for none.</summary>
+    /// <summary>Describes the node drains that are blocked until a user intervenes; null if there are none.</summary>
     public string? BlockedDrains { get; init; }
 
     /// <param name="spec">The effective spec.</param>

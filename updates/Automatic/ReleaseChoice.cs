@@ -7,8 +7,9 @@ namespace Cpctl.Updates.Automatic;
 internal static class ReleaseChoice
 {
     /// <summary>
-    /// Prefers the newest installable release, then the newest that is still soaking, then one that failed in this cluster. Patch releases
-    /// come before the next minor version, which may need a user's action.
+    /// Chooses the release to update to. It prefers the newest installable release, then the newest that has not reached the minimum age,
+    /// then a release that already failed in this cluster. Patch releases come before the next minor version, which may need a user's
+    /// action.
     /// </summary>
     /// <param name="controlPlane">Must carry the effective spec, whose versions are running or being rolled out.</param>
     /// <param name="failed">Releases that failed in this cluster.</param>
@@ -68,7 +69,8 @@ internal static class ReleaseChoice
         ];
 
     /// <summary>
-    /// Whether the release brings the next Kubernetes, or the same one with the next etcd, a later cpctl or an update for lagging kubelets.
+    /// Whether the release is an allowed upgrade of Kubernetes. A release with the running Kubernetes version also counts if it upgrades
+    /// etcd, cpctl or outdated kubelets.
     /// </summary>
     private static bool IsUpgrade(Release release, ControlPlane controlPlane)
     {

@@ -6,14 +6,14 @@ using Cpctl.Updates.Releases;
 namespace Cpctl.Updates.Automatic;
 
 /// <summary>
-/// Computes the versions that an update installs (its target): for a new release, for the state before it, and for the fallback after a
-/// failure. Pure.
+/// Computes the sets of versions (targets) that an automatic update uses: the versions to install, the versions that ran before, and the
+/// versions to fall back to after a failure. Pure.
 /// </summary>
 internal static class ReleaseTargets
 {
     /// <summary>
-    /// The versions to install for a release. A component keeps its running version if the release has no later one, or if etcd would skip
-    /// a step.
+    /// The versions to install for a release. A component keeps its running version if the release has no later one, and etcd also keeps
+    /// its version if the release's is not an allowed next version.
     /// </summary>
     /// <param name="controlPlane">Must carry the effective spec, with spec.updates.</param>
     public static UpdateTarget Of(Release release, ControlPlane controlPlane, DateTimeOffset now)
@@ -66,7 +66,9 @@ internal static class ReleaseTargets
             ? $"{ImageTag.Repository(running)}:{release.Cpctl}{EffectiveSpec.DigestOf("cpctl", release.Images)}"
             : null;
 
-    /// <summary>The fallback target in which the control plane keeps the release and kubelets return to their previous version.</summary>
+    /// <summary>
+    /// The versions for a partial rollback: the control plane keeps the new release, and kubelets return to their previous version.
+    /// </summary>
     public static UpdateTarget WithoutKubelets(UpdateTarget failed, UpdateTarget before, DateTimeOffset now) =>
         failed with
         {

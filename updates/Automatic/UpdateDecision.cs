@@ -4,8 +4,8 @@ using Cpctl.Api.Contract.Status;
 namespace Cpctl.Updates.Automatic;
 
 /// <summary>
-/// Decides the next step of automatic updates. Invariants: no new release begins until the control plane runs the current target or has
-/// abandoned it; a release that failed in this cluster is never chosen again, unless it may only have lacked an image or package; nothing
+/// Decides the next step of automatic updates. Invariants: no new release begins until the control plane has installed or abandoned the
+/// current one; a release that failed in this cluster is never chosen again, unless it may only have lacked an image or package; nothing
 /// begins without a signed, unexpired index. Pure.
 /// </summary>
 internal static class UpdateDecision

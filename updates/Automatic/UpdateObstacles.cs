@@ -96,8 +96,9 @@ internal static class UpdateObstacles
     }
 
     /// <summary>
-    /// Checks the Upgradeable condition, which covers problems and running rollouts. Right after an edit it still describes the previous
-    /// spec; an update that began then would share a revision with the edit, and be rolled back if the edit fails.
+    /// Returns why the Upgradeable condition blocks an update, such as a problem or a running rollout; null if it does not. A condition
+    /// from before the last spec edit also blocks. Otherwise the update would share a revision with the edit, and be rolled back if the
+    /// edit fails.
     /// </summary>
     private static string? NotUpgradeable(ControlPlane controlPlane) =>
         controlPlane.Status?.Conditions.FirstOrDefault(condition => condition.Type == ConditionTypes.Upgradeable) switch

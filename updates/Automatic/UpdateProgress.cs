@@ -139,8 +139,8 @@ internal static class UpdateProgress
     }
 
     /// <summary>
-    /// Chooses the versions to return to after a failed update, as far back as the stored data allows: a minor version may write its own
-    /// format as soon as the last node runs it.
+    /// Chooses the versions to roll back to after a failed update. A new minor version of Kubernetes or etcd is kept once every node may
+    /// have run it, because it may have stored data that the old version can't read.
     /// </summary>
     /// <param name="mayBeMissing">The update failed, and perhaps only for lack of an image or package.</param>
     private static (UpdateTarget? Target, string Consequence) Retreat(

@@ -28,10 +28,10 @@ internal sealed record UpdateSituation
 
     public KubeletOutcome Kubelets { get; init; } = new();
 
-    /// <summary>Why not every worker runs the effective spec's cpctl and settings; null when all do.</summary>
+    /// <summary>Explains why some workers do not yet run the desired cpctl image and settings; null when all do.</summary>
     public string? WorkersBehind { get; init; }
 
-    /// <summary>What the verification that is due has found; null when none is due, or it has yet to run.</summary>
+    /// <summary>The result of the cluster's self-test for the current update step; null if no test is due or it has not run yet.</summary>
     public VerificationResult? Verification { get; init; }
 
     /// <summary>How many control-plane nodes there are.</summary>

@@ -19,8 +19,8 @@ public sealed record UpdateSources(
 )
 {
     /// <summary>
-    /// Creates the sources with an administrator client: plans list objects of any kind and checks run pods, and the operator's own role
-    /// allows neither.
+    /// Creates the functions that fetch the release index, plan an upgrade and verify the cluster. Planning and verifying use an
+    /// administrator client, because the operator's own role may neither list every kind of object nor run pods.
     /// </summary>
     /// <param name="readIndex">Fetches the index.</param>
     /// <param name="administrate">Runs work with a short-lived administrator client.</param>

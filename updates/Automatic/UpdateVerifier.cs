@@ -67,6 +67,6 @@ internal sealed record VerificationResult(IReadOnlyList<VerificationProblem> Pro
 /// <param name="IsExcused">Whether it concerns a node whose problems say nothing about the release.</param>
 internal sealed record VerificationProblem(string Key, string Text, bool IsExcused = false)
 {
-    /// <summary>Whether the check could not run. It then never counts as a known problem.</summary>
+    /// <summary>Whether the check could not run. Such a failure is never dismissed as a problem that existed before the update.</summary>
     public bool IsUnchecked { get; init; }
 }

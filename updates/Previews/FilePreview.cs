@@ -17,7 +17,9 @@ namespace Cpctl.Updates.Previews;
 /// <param name="objects">Reads the objects of manifest sets.</param>
 public sealed class FilePreview(IKubernetesClient api, IObjectClient objects, ChangeFile file)
 {
-    /// <summary>The effect of <c>kubectl apply</c>, and with it that of <c>kubectl replace</c> if it differs.</summary>
+    /// <summary>
+    /// Previews <c>kubectl apply</c> of the file. The result includes a preview of <c>kubectl replace</c> if that would differ.
+    /// </summary>
     /// <exception cref="CpctlException">Failed (1): the cluster is not one of cpctl's. Bad input (2): a ConfigMap is no set's.</exception>
     public async Task<SpecPreview> ReadAsync(CancellationToken cancellationToken)
     {
@@ -156,7 +158,10 @@ public sealed class FilePreview(IKubernetesClient api, IObjectClient objects, Ch
         }
     }
 
-    /// <summary>Adds a pool's effects. An invalid pool has none; it refuses the file only if it is in the file.</summary>
+    /// <summary>
+    /// Adds the effects on one NodePool to the preview. For an invalid pool it adds the problems instead: as errors if the previewed file
+    /// defines the pool, and otherwise as warnings.
+    /// </summary>
     private async Task<SpecPreview> AddAsync(SpecPreview preview, PoolPreview pool, UpgradeFacts facts, CancellationToken cancellationToken)
     {
         var secrets = new Dictionary<string, Secret>(StringComparer.Ordinal);

@@ -52,8 +52,8 @@ public sealed record IndexEdit
     }
 
     /// <summary>
-    /// Merges a release that is added again. With the same versions it is the same release, and omitted fields are kept. New versions or
-    /// digests restart the soak time, because nobody has run them.
+    /// Merges a release into the index's existing entry of the same name. If the versions are unchanged, omitted fields keep their values.
+    /// New versions or digests reset the publication time, from which clusters measure a release's age, because nobody has run them yet.
     /// </summary>
     private static Release Again(Release before, Release release, DateTimeOffset now)
     {

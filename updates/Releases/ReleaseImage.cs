@@ -23,7 +23,9 @@ internal sealed record ReleaseImage(string Component, string Tag, string? Pin)
     /// <summary>COMPONENT@sha256:… of every image that the release pins.</summary>
     public static IReadOnlyList<string> Pins(Release release) => [.. release.Images, .. release.AddonImages ?? []];
 
-    /// <summary>Returns the release with the given pins, each sorted into the field for components or for add-ons.</summary>
+    /// <summary>
+    /// Returns the release with the given image digests (COMPONENT@sha256:…), split into component images and add-on images.
+    /// </summary>
     public static Release WithPins(Release release, IEnumerable<string> pins)
     {
         var isAddon = pins.ToLookup(pin => Addons.Contains(pin.Split('@')[0], StringComparer.Ordinal));

@@ -52,7 +52,10 @@ internal static class ServerRefusal
         }
     }
 
-    /// <summary>Registries send errors[], as the distribution spec says. Token services send OAuth's fields, or "details".</summary>
+    /// <summary>
+    /// Extracts the error message from a JSON response. Registries send errors[], as the distribution spec says. Token services send
+    /// OAuth's fields, or "details".
+    /// </summary>
     private static string? FromJson(JsonObject json) =>
         json["errors"] is JsonArray errors
             ? string.Join("; ", errors.OfType<JsonObject>().Select(error => Join(error["code"], error["message"], error["detail"])))

@@ -3,7 +3,7 @@ using Cpctl.Api.Contract.Text;
 
 namespace Cpctl.Updates.Releases;
 
-/// <summary>An index as it is published.</summary>
+/// <summary>The raw bytes of a release index (the list of available releases), with its minisign signature.</summary>
 /// <param name="Content">The file.</param>
 /// <param name="Signature">The text of its .minisig file; empty when there is none.</param>
 public sealed record SignedIndex(byte[] Content, string Signature)
@@ -17,7 +17,10 @@ public sealed record SignedIndex(byte[] Content, string Signature)
     /// <summary>Appended to the index's file name to name its signature.</summary>
     public const string SignatureSuffix = ".minisig";
 
-    /// <summary>Verifies the signature before parsing the index, then checks its sequence and expiry.</summary>
+    /// <summary>
+    /// Verifies the signature before parsing the index, then checks that the index has not expired and is not older than the last accepted
+    /// index.
+    /// </summary>
     /// <param name="publicKeys">As in spec.updates.publicKeys.</param>
     /// <param name="seen">The sequence of the newest index that was accepted; null before the first.</param>
     /// <exception cref="InvalidDataException">The index must not be used; the message says why.</exception>
@@ -48,7 +51,7 @@ public sealed record SignedIndex(byte[] Content, string Signature)
         return Expiry(index, now) is { } expired ? throw new InvalidDataException(expired) : index;
     }
 
-    /// <summary>Why an index can't be acted on any more; null while it can.</summary>
+    /// <summary>Returns a message if the release index has expired; otherwise null.</summary>
     internal static string? Expiry(ReleaseIndex index, DateTimeOffset now) =>
         index.Expires is { } expires && expires > now
             ? null

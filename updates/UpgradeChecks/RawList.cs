@@ -9,7 +9,7 @@ internal static class RawList
 {
     private const int PageSize = 500;
 
-    /// <summary>Every object of all pages.</summary>
+    /// <summary>Lists all objects at an API path as raw JSON, following the continue token from page to page.</summary>
     /// <param name="path">As in <c>/api/v1/nodes</c>.</param>
     public static async IAsyncEnumerable<JsonObject> ItemsAsync(
         IKubernetesClient api,

@@ -72,7 +72,7 @@ internal sealed record AccessRule(string Group, string Resource, IReadOnlyList<s
         }
     }
 
-    /// <summary>Specs of SelfSubjectAccessReviews that ask for this permission in every namespace.</summary>
+    /// <summary>Builds the specs of SelfSubjectAccessReviews that ask for this permission in every namespace.</summary>
     public IEnumerable<JsonObject> Questions() =>
         from verb in Verbs
         from name in Names ?? [""]

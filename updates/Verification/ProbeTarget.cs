@@ -24,7 +24,7 @@ internal enum ProbeKind
     /// <summary>A TCP connection can be opened.</summary>
     Connect,
 
-    /// <summary>A test pod of the same run answers.</summary>
+    /// <summary>The probe succeeds when a test pod of the same verification run answers.</summary>
     Answer,
 
     /// <summary>The name resolves.</summary>

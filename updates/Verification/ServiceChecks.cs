@@ -35,7 +35,9 @@ internal sealed class ServiceChecks(IKubernetesClient api, PodProbes probes, Tes
                 return peers.Zip(results, (peer, result) => NetworkVerdicts.OfPeer(pod.Node, peer, result)).OfType<CheckProblem>();
             });
 
-    /// <summary>A new Service has to answer on every node, if the cluster has a Service network.</summary>
+    /// <summary>
+    /// Creates a Service and checks that the test pod on every node reaches it. Skipped if the cluster has no Service network.
+    /// </summary>
     public async Task<CheckVerdict> ServicesAsync(CancellationToken cancellationToken)
     {
         if (pods.Count > 0 && !await HasServiceNetworkAsync(cancellationToken))

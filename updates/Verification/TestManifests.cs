@@ -12,7 +12,7 @@ namespace Cpctl.Updates.Verification;
 /// <param name="run">The name of the run, which is that of its namespace.</param>
 internal sealed class TestManifests(string run)
 {
-    /// <summary>The name of the container in each pod, and of every object of which there is only one.</summary>
+    /// <summary>The name of each test pod's container, and of the test objects that exist only once, such as the Service.</summary>
     public const string Name = "verify";
 
     public const int ServicePort = 80;

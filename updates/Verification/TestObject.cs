@@ -22,7 +22,7 @@ internal sealed record TestObject : IKubeObject
     public JsonArray? Subjects { get; set; }
 }
 
-/// <summary>The kinds that a verification creates without a record of their own.</summary>
+/// <summary>The resource types that a verification creates and for which cpctl has no dedicated C# type.</summary>
 internal static class TestObjects
 {
     public static ResourceType<TestObject> Pods { get; } = Type("", "v1", "Pod", "pods");

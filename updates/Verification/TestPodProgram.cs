@@ -8,9 +8,9 @@ using System.Text.Json;
 namespace Cpctl.Updates.Verification;
 
 /// <summary>
-/// <c>cpctl verify-pod</c>: what runs in the pods of a verification. Its command line may come from another version of cpctl: both forms
-/// stay as they are. <c>serve RUN</c> answers on <see cref="Port"/> and logs that it does; <c>probe RUN SECONDS TARGET…</c> tries each
-/// target until it answers and writes one <see cref="ProbeResult"/> a line.
+/// <c>cpctl verify-pod</c>: what runs in the pods of a verification. Another version of cpctl may call it, so its two subcommands must stay
+/// compatible. <c>serve RUN</c> answers on <see cref="Port"/> and logs that it does; <c>probe RUN SECONDS TARGET…</c> tries each target
+/// until it answers and writes one <see cref="ProbeResult"/> a line.
 /// </summary>
 public static class TestPodProgram
 {
@@ -77,7 +77,9 @@ public static class TestPodProgram
     /// <summary>The line that a pod logs once it is listening.</summary>
     internal static string ReadyLine(string run) => $"{run} answers";
 
-    /// <summary>Answers every connection with the name of the run.</summary>
+    /// <summary>
+    /// Answers every TCP connection with the verification run's name, so that a probe can tell that it reached a test pod.
+    /// </summary>
     internal static async Task ServeAsync(string run, TextWriter log, TcpListener listener, CancellationToken cancellationToken)
     {
         using (listener)

@@ -99,7 +99,9 @@ internal sealed class RegistryClient(RemoteAccess remote, CredentialSource crede
             cancellationToken
         );
 
-    /// <summary>Skips a manifest that is there already: where tags are immutable, even writing the same one again is refused.</summary>
+    /// <summary>
+    /// Uploads a manifest, unless the registry already has it. A registry with immutable tags would refuse even an identical upload.
+    /// </summary>
     public Task WriteManifestAsync(string name, OciManifest manifest, string? tag, CancellationToken cancellationToken) =>
         RunAsync(
             name,
@@ -130,7 +132,10 @@ internal sealed class RegistryClient(RemoteAccess remote, CredentialSource crede
 
     private static bool IsDenial(HttpStatusCode? status) => status is HttpStatusCode.Unauthorized or HttpStatusCode.Forbidden;
 
-    /// <summary>Finds the credentials before the request's time limit starts: a credential helper may wait for a person.</summary>
+    /// <summary>
+    /// Runs a registry request with the repository's credentials. They are looked up before the request's time limit starts, because a
+    /// credential helper may wait for user input.
+    /// </summary>
     private async Task<T> RunAsync<T>(
         string name,
         string verb,

@@ -62,7 +62,9 @@ internal sealed record FoundImage(ReleaseImage Image, IImageSource Source, IRead
         return found;
     }
 
-    /// <summary>Copies what the target lacks. Each blob is verified in a temporary file first.</summary>
+    /// <summary>
+    /// Copies the image to the target, skipping blobs that the target already has. Each blob is verified in a temporary file first.
+    /// </summary>
     /// <param name="target">The destination; null to only verify the image.</param>
     public async Task CopyAsync(IImageTarget? target, CancellationToken cancellationToken)
     {

@@ -17,7 +17,7 @@ public sealed record PublishRequest(string Source, string Target, IReadOnlyList<
     /// <summary>The releases whose images are copied. If empty, those of the source archive, or else all that are not withdrawn.</summary>
     public IReadOnlyList<string> Releases { get; init; } = [];
 
-    /// <summary>Checks everything but the layers, and writes nothing.</summary>
+    /// <summary>Whether to only run the checks and write nothing. A dry run does not verify image layers.</summary>
     public bool IsDryRun { get; init; }
 }
 

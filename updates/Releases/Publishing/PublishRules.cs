@@ -52,8 +52,8 @@ internal static class PublishRules
     }
 
     /// <summary>
-    /// Checks that the target's index may be replaced. Its signature is not verified: the key may have been rotated, or its writer
-    /// interrupted.
+    /// Checks that the release index at the target may be overwritten. The existing index's signature is not verified, because the signing
+    /// key may have been rotated or an earlier upload interrupted.
     /// </summary>
     /// <returns>Whether the target already has this index and signature.</returns>
     /// <exception cref="CpctlException">Refused (3): the target has anything but this index or an older one.</exception>

@@ -75,7 +75,7 @@ public sealed class ReleaseChannel : IDisposable
             );
     }
 
-    /// <summary>Writes the signature beside the file.</summary>
+    /// <summary>Signs a release index, and writes the signature beside the index file.</summary>
     /// <param name="file">The index.</param>
     /// <param name="keyFile">A secret key of minisign.</param>
     /// <param name="password">Called only if the key is encrypted.</param>
@@ -110,7 +110,9 @@ public sealed class ReleaseChannel : IDisposable
         return (index, key.Public.Text);
     }
 
-    /// <summary>Checks the index as an operator does, and every byte of the images in an archive.</summary>
+    /// <summary>
+    /// Verifies a release index as a cluster's operator would. If the source is an archive, also verifies the full content of its images.
+    /// </summary>
     public async Task<IndexReport> VerifyAsync(string source, IReadOnlyList<string> publicKeys, CancellationToken cancellationToken)
     {
         var place = PlaceOf(source, isDirectory: Directory.Exists(source));
