@@ -1,14 +1,9 @@
-using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Kubernetes;
 using Cpctl.Api.Kubernetes.Runtime;
-using Cpctl.Api.Node;
 using Cpctl.Cli.Services;
 using Cpctl.Cluster.Status;
-using Cpctl.Etcd.Client;
-using Cpctl.Etcd.Maintenance;
 using Cpctl.Pki.Signers;
-using Cpctl.StaticPods.Caches;
 using Microsoft.Extensions.Logging;
 
 namespace Cpctl.Cli.Operator;
@@ -17,10 +12,9 @@ namespace Cpctl.Cli.Operator;
 internal sealed class Leadership(
     IKubernetesClient client,
     LeaderElector elector,
-    OperatorMetrics metrics,
+    Func<OperatorControllers> newComposition,
     OperatorState state,
     CliServices services,
-    NodeIdentity identity,
     ILoggerFactory loggers
 ) : IController
 {
@@ -38,17 +32,14 @@ internal sealed class Leadership(
     {
         await WaitForControlPlaneAsync(cancellationToken);
         var own = new OwnSigners(services.Paths);
-        var caches = new ClusterCaches(client, new NodeClocks(services.Time), own.Current, services.Time, loggers);
 
         // Create the controllers once and reuse them in every term: they stay subscribed to the caches, so a second set would duplicate the
         // subscriptions.
-        using var composition = new LeaderControllers(client, caches, metrics, state, services, identity, loggers);
+        using var composition = newComposition();
         var controllers = composition.Compose();
         using var together = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-
-        // etcd maintenance follows etcd's leader, not the lease: a full database rejects all writes, including lease renewals.
         var caching = new ControllerHost(
-            [.. caches.All, Maintenance(caches)],
+            [.. controllers.Caches.All, .. controllers.Always],
             state.Failures,
             services.Time,
             loggers.CreateLogger<ControllerHost>()
@@ -69,29 +60,13 @@ internal sealed class Leadership(
         Task LeadAsync(CancellationToken leading)
         {
             state.Begins();
-            return new ControllerHost(controllers, state.LeaderFailures, services.Time, loggers.CreateLogger<ControllerHost>()).RunAsync(
-                leading
-            );
+            return new ControllerHost(
+                controllers.WhileLeading,
+                state.LeaderFailures,
+                services.Time,
+                loggers.CreateLogger<ControllerHost>()
+            ).RunAsync(leading);
         }
-    }
-
-    private MaintenanceController Maintenance(ClusterCaches caches)
-    {
-        var events = new EventRecorder(
-            client,
-            ComponentNames.Operator,
-            identity.Name,
-            services.Time,
-            loggers.CreateLogger<EventRecorder>()
-        );
-        return new MaintenanceController(
-            caches.ControlPlanes,
-            caches.Nodes,
-            identity,
-            EtcdCredentialFiles.Operator(services.Paths),
-            new MaintenanceReporter(client, events, loggers.CreateLogger<MaintenanceReporter>()),
-            services.Time
-        );
     }
 
     /// <summary>

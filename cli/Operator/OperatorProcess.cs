@@ -47,23 +47,21 @@ internal static partial class OperatorProcess
             loggers
         );
         var cluster = new ClusterOfNode(services.Paths, identity);
-        var own = new OwnObjectsController(
-            client,
-            work => cluster.AdministrateAsync(OperatorAccess.Of(services.Paths, identity), "operator", work, services.Time, loggers),
-            cluster,
-            () => state.Now(elector.IsLeader, elector.Problem),
-            BuildInfo.Version,
-            services.Time,
-            loggers.CreateLogger<OwnObjectsController>()
-        );
+        using var composition = NewComposition();
+        var own = composition.ComposeOwnObjects(() => state.Now(elector.IsLeader, elector.Problem));
         var host = new ControllerHost(
-            [health, own, new Leadership(client, elector, metrics, state, services, identity, loggers)],
+            [health, own, new Leadership(client, elector, NewComposition, state, services, loggers)],
             state.Failures,
             services.Time,
             loggers.CreateLogger<ControllerHost>()
         );
         await IdentityWatch.RunAsync(host.RunAsync, identity, services.Paths, services.Time, cancellationToken);
         return (int)ExitCode.Done;
+
+        OperatorControllers NewComposition() => new(client, AdministrateAsync, metrics, state, services, identity, loggers);
+
+        Task AdministrateAsync(string user, Func<KubernetesClient, Task> work) =>
+            cluster.AdministrateAsync(OperatorAccess.Of(services.Paths, identity), user, work, services.Time, loggers);
     }
 
     private static LeaderElectorOptions LeaseOf(NodeIdentity identity) =>

@@ -3,7 +3,6 @@ using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Kubernetes;
 using Cpctl.Api.Kubernetes.Runtime;
 using Cpctl.Cluster.Manifests;
-using Cpctl.StaticPods.Caches;
 using Cpctl.StaticPods.Rollouts;
 using Microsoft.Extensions.Logging;
 
@@ -35,14 +34,14 @@ public sealed class AddOnController : ControlPlaneController
     /// <param name="apply">Makes the manifests controller reconcile.</param>
     public AddOnController(
         IKubernetesClient client,
-        ClusterCaches caches,
+        AddOnCaches caches,
         AddOnRollouts rollouts,
         WaveBoard board,
         Action apply,
         TimeProvider time,
         ILogger<AddOnController> logger
     )
-        : base("addons", caches.ControlPlanes, Debounce, time, logger)
+        : base(Declaration.Name, caches.ControlPlanes, Debounce, time, logger)
     {
         (_client, _rollouts, _board, _apply) = (client, rollouts, board, apply);
         Follow(caches.ControlPlanes, change => !Equals(WaveHold.Inputs(change.Previous), WaveHold.Inputs(change.Object)));
@@ -50,6 +49,13 @@ public sealed class AddOnController : ControlPlaneController
         Follow(caches.KubeNodes, OwnSets.DependOn);
         Read(caches.RevisionSecrets);
     }
+
+    public static ControllerDeclaration Declaration { get; } =
+        new(
+            "addons",
+            Reads: ["ControlPlane", "ControlPlaneNode", "Node", "Secret", "ConfigMap", "DaemonSet", "Deployment"],
+            Writes: [SharedState.Evictions]
+        );
 
     /// <summary>Queues a reconciliation, because the workloads of kube-proxy or DNS may have changed.</summary>
     public void Refresh() => Enqueue();
@@ -94,3 +100,11 @@ public sealed class AddOnController : ControlPlaneController
         }
     }
 }
+
+/// <summary>The caches that <see cref="AddOnController"/> reads.</summary>
+public sealed record AddOnCaches(
+    Informer<ControlPlane> ControlPlanes,
+    Informer<ControlPlaneNode> Nodes,
+    Informer<KubeNode> KubeNodes,
+    Informer<Secret> RevisionSecrets
+);

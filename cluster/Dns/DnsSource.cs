@@ -1,13 +1,19 @@
 using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Kubernetes.Runtime;
 using Cpctl.Cluster.Manifests;
 using Cpctl.Pki.Signers;
-using Cpctl.StaticPods.Caches;
+using Cpctl.StaticPods.RevisionStorage;
 
 namespace Cpctl.Cluster.Dns;
 
 /// <summary>Collects the inputs for rendering CoreDNS. Used by the leading operator.</summary>
 /// <param name="signers">Returns the signers of the operator's node; null while it has none.</param>
-public sealed class DnsSource(ClusterCaches caches, Func<SignerSet?> signers)
+public sealed class DnsSource(
+    Informer<ControlPlaneNode> nodes,
+    Informer<KubeNode> kubeNodes,
+    RevisionStore revisions,
+    Func<SignerSet?> signers
+)
 {
     /// <inheritdoc cref="DnsManifests.Render"/>
     public ManifestSet? Read(ControlPlaneSpec spec)
@@ -15,8 +21,8 @@ public sealed class DnsSource(ClusterCaches caches, Func<SignerSet?> signers)
         var keys = signers();
         var facts = new DnsFacts(
             keys?.Cluster.Bundle ?? "",
-            OwnSets.ApiServerVersions(spec, keys, caches.Revisions, caches.Nodes.List()),
-            caches.KubeNodes.List()
+            OwnSets.ApiServerVersions(spec, keys, revisions, nodes.List()),
+            kubeNodes.List()
         );
         return DnsManifests.Render(spec, facts);
     }

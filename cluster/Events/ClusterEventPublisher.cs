@@ -42,7 +42,9 @@ public sealed class ClusterEventPublisher : IController
         progress.Subscribe(OnRolloutDecision);
     }
 
-    public string Name => "events";
+    public static ControllerDeclaration Declaration { get; } = new("events", Reads: ["ControlPlane", "Secret"], Writes: []);
+
+    public string Name => Declaration.Name;
 
     public async Task RunAsync(CancellationToken cancellationToken)
     {

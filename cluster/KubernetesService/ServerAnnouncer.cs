@@ -16,7 +16,9 @@ public sealed class ServerAnnouncer(Func<IEnumerable<ControlPlaneNode>> nodes, i
 {
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(10);
 
-    public string Name => "server-announcements";
+    public static ControllerDeclaration Declaration { get; } = new("server-announcements", Reads: ["ControlPlaneNode"], Writes: []);
+
+    public string Name => Declaration.Name;
 
     public Task RunAsync(CancellationToken cancellationToken) =>
         new PeriodicLoop(Name, time) { FirstPause = Interval }.RunAsync(AnnounceAsync, Interval, cancellationToken);

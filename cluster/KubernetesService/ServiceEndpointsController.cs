@@ -56,7 +56,14 @@ public sealed partial class ServiceEndpointsController : IController
         _logger = logger;
     }
 
-    public string Name => "service-endpoints";
+    public static ControllerDeclaration Declaration { get; } =
+        new(
+            "service-endpoints",
+            Reads: ["ControlPlane", "ControlPlaneNode"],
+            Writes: [new(["Endpoints", "EndpointSlice"], "default/kubernetes", [], "the ready API servers")]
+        );
+
+    public string Name => Declaration.Name;
 
     public async Task RunAsync(CancellationToken cancellationToken)
     {

@@ -2,7 +2,6 @@ using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Kubernetes;
 using Cpctl.Api.Kubernetes.Runtime;
 using Cpctl.Pki.Joining;
-using Cpctl.StaticPods.Caches;
 using Microsoft.Extensions.Logging;
 
 namespace Cpctl.Cluster.Manifests;
@@ -33,13 +32,13 @@ public sealed partial class ManifestsController : ControlPlaneController
     /// <param name="logger">Receives every problem; the status names only the first few.</param>
     public ManifestsController(
         IKubernetesClient client,
-        ClusterCaches caches,
+        ManifestCaches caches,
         Func<Func<IObjectClient, Task>, Task> administrate,
         Func<ControlPlane, CancellationToken, Task<IReadOnlyList<LoadedManifestSet>>> ownSets,
         TimeProvider time,
         ILogger<ManifestsController> logger
     )
-        : base("manifests", caches.ControlPlanes, Debounce, time, logger)
+        : base(Declaration.Name, caches.ControlPlanes, Debounce, time, logger)
     {
         _client = client;
         _administrate = administrate;
@@ -58,6 +57,23 @@ public sealed partial class ManifestsController : ControlPlaneController
             )
         );
     }
+
+    public static ControllerDeclaration Declaration { get; } =
+        new(
+            "manifests",
+            Reads: ["ControlPlane", "ControlPlaneNode", "Node", "Secret", "DaemonSet", "Deployment", "Pod"],
+            Writes:
+            [
+                new(
+                    ["ConfigMap"],
+                    "cpctl-system/manifests-inventory",
+                    [],
+                    "the objects that it has applied from manifests, and each set's ConfigMap, so that it can [delete those that you "
+                        + "give up](manifests.md#what-is-deleted)"
+                ),
+                new(["objects"], StatePart.AnyName, [], "kube-proxy, CoreDNS and your own") { Subset = "in manifests" },
+            ]
+        );
 
     /// <summary>The result of the last reconciliation; null before the first.</summary>
     public ManifestsReport? Report => _report;
@@ -140,3 +156,11 @@ public sealed partial class ManifestsController : ControlPlaneController
     [LoggerMessage(4161, LogLevel.Information, "Deleted objects that are in no manifest any more: {Names}")]
     private static partial void LogDeleted(ILogger logger, string names);
 }
+
+/// <summary>The caches that <see cref="ManifestsController"/> reads.</summary>
+public sealed record ManifestCaches(
+    Informer<ControlPlane> ControlPlanes,
+    Informer<ControlPlaneNode> Nodes,
+    Informer<KubeNode> KubeNodes,
+    Informer<ConfigMap> ConfigMaps
+);

@@ -11,7 +11,7 @@ namespace Cpctl.Cluster.Nodes;
 /// Copies a control-plane node's changed address into its spec, so that clients and members find it there, unless the node still
 /// answers at the old one. Runs in the leading operator.
 /// </summary>
-public sealed partial class NodeAddressController : IController, IDisposable
+public sealed partial class NodeAddressController : KeyedController<string>
 {
     /// <summary>
     /// How long status.duplicate, the report of a cloned machine, stays without renewal. The clone renews it every few seconds.
@@ -27,7 +27,6 @@ public sealed partial class NodeAddressController : IController, IDisposable
     private readonly EventRecorder _events;
     private readonly Informer<ControlPlaneNode> _nodes;
     private readonly ILogger _logger;
-    private readonly WorkQueue<string> _queue;
 
     /// <summary>The refusals already reported, because every heartbeat reconciles the node again.</summary>
     private readonly Dictionary<string, string> _refused = new(StringComparer.Ordinal);
@@ -42,6 +41,7 @@ public sealed partial class NodeAddressController : IController, IDisposable
         TimeProvider time,
         ILogger<NodeAddressController> logger
     )
+        : base(Declaration.Name, time, logger)
     {
         _client = client;
         _answers = answers;
@@ -49,24 +49,15 @@ public sealed partial class NodeAddressController : IController, IDisposable
         _events = events;
         _nodes = nodes;
         _logger = logger;
-        _queue = new WorkQueue<string>(time);
-        nodes.Subscribe(change => _queue.Add(change.Object.Metadata.Name!));
+        FollowEach(nodes, node => node.Metadata.Name!);
     }
 
-    public string Name => "node-addresses";
+    public static ControllerDeclaration Declaration { get; } =
+        new("node-addresses", Reads: [], Writes: [SharedState.NodeAddress, SharedState.NodeDuplicate]);
 
-    public void Dispose() => _queue.Dispose();
+    protected override IEnumerable<string> InitialKeys => _nodes.List().Select(node => node.Metadata.Name!);
 
-    public async Task RunAsync(CancellationToken cancellationToken)
-    {
-        await _nodes.WaitForSyncAsync(cancellationToken);
-        foreach (var node in _nodes.List())
-            _queue.Add(node.Metadata.Name!);
-
-        await new ReconcileLoop<string>(Name, _queue, ReconcileAsync, _logger).RunAsync(cancellationToken);
-    }
-
-    internal async Task<ReconcileResult> ReconcileAsync(string name, CancellationToken cancellationToken)
+    public override async Task<ReconcileResult> ReconcileAsync(string name, CancellationToken cancellationToken)
     {
         if (_nodes.Get(null, name) is not { } node)
             return ReconcileResult.Done;

@@ -10,13 +10,12 @@ namespace Cpctl.Cluster.Nodes;
 /// <summary>
 /// Labels control-plane Nodes with their role, which NodeRestriction forbids their kubelets to do. Runs in the leading operator.
 /// </summary>
-public sealed partial class NodeLabelController : IController, IDisposable
+public sealed partial class NodeLabelController : KeyedController<string>
 {
     private readonly IKubernetesClient _client;
     private readonly Informer<ControlPlaneNode> _controlPlaneNodes;
     private readonly Informer<KubeNode> _nodes;
     private readonly ILogger _logger;
-    private readonly WorkQueue<string> _queue;
 
     /// <summary>Creates the controller. The caller runs the informers.</summary>
     public NodeLabelController(
@@ -26,31 +25,22 @@ public sealed partial class NodeLabelController : IController, IDisposable
         TimeProvider time,
         ILogger<NodeLabelController> logger
     )
+        : base(Declaration.Name, time, logger)
     {
         _client = client;
         _controlPlaneNodes = controlPlaneNodes;
         _nodes = nodes;
         _logger = logger;
-        _queue = new WorkQueue<string>(time);
-        controlPlaneNodes.Subscribe(change => _queue.Add(change.Object.Metadata.Name!));
-        nodes.Subscribe(change => _queue.Add(change.Object.Metadata.Name!));
+        FollowEach(controlPlaneNodes, node => node.Metadata.Name!);
+        FollowEach(nodes, node => node.Metadata.Name!);
     }
 
-    public string Name => "node-labels";
+    public static ControllerDeclaration Declaration { get; } =
+        new("node-labels", Reads: ["ControlPlaneNode"], Writes: [SharedState.NodeLabels]);
 
-    public void Dispose() => _queue.Dispose();
+    protected override IEnumerable<string> InitialKeys => _nodes.List().Select(node => node.Metadata.Name!);
 
-    public async Task RunAsync(CancellationToken cancellationToken)
-    {
-        await _controlPlaneNodes.WaitForSyncAsync(cancellationToken);
-        await _nodes.WaitForSyncAsync(cancellationToken);
-        foreach (var node in _nodes.List())
-            _queue.Add(node.Metadata.Name!);
-
-        await new ReconcileLoop<string>(Name, _queue, ReconcileAsync, _logger).RunAsync(cancellationToken);
-    }
-
-    internal async Task<ReconcileResult> ReconcileAsync(string name, CancellationToken cancellationToken)
+    public override async Task<ReconcileResult> ReconcileAsync(string name, CancellationToken cancellationToken)
     {
         var isControlPlane = _controlPlaneNodes.Get(null, name) is { Spec.Role: NodeRoles.ControlPlane };
         if (isControlPlane && _nodes.Get(null, name) is { } node && node.Metadata.Labels?.ContainsKey(NodeLabels.ControlPlane) != true)

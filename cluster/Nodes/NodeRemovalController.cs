@@ -6,7 +6,6 @@ using Cpctl.Api.Kubernetes.Runtime;
 using Cpctl.Etcd.Membership;
 using Cpctl.Pki.Joining;
 using Cpctl.Pki.Signers;
-using Cpctl.StaticPods.Caches;
 using Cpctl.StaticPods.Rollouts;
 using Microsoft.Extensions.Logging;
 
@@ -17,7 +16,7 @@ namespace Cpctl.Cluster.Nodes;
 /// etcd member first; this controller then deletes the node's objects. Also removes workers that leave or whose Node was deleted. Runs in
 /// the leading operator.
 /// </summary>
-public sealed partial class NodeRemovalController : IController, IDisposable
+public sealed partial class NodeRemovalController : KeyedController<string>
 {
     /// <summary>The poll interval while a node leaves, because the removal of its etcd member causes no event for the node.</summary>
     private static readonly TimeSpan Soon = TimeSpan.FromSeconds(1);
@@ -35,18 +34,18 @@ public sealed partial class NodeRemovalController : IController, IDisposable
     private readonly NodeEviction _eviction;
     private readonly TimeProvider _time;
     private readonly ILogger _logger;
-    private readonly WorkQueue<string> _queue;
 
     /// <summary>Creates the controller. The caller runs the caches.</summary>
     public NodeRemovalController(
         IKubernetesClient client,
         EventRecorder events,
-        ClusterCaches caches,
+        NodeRemovalCaches caches,
         ObserveEtcd observe,
         Func<SignerSet> signers,
         TimeProvider time,
         ILogger<NodeRemovalController> logger
     )
+        : base(Declaration.Name, time, logger)
     {
         _client = client;
         _events = events;
@@ -58,27 +57,30 @@ public sealed partial class NodeRemovalController : IController, IDisposable
         _eviction = new NodeEviction(client, signers, time);
         _time = time;
         _logger = logger;
-        _queue = new WorkQueue<string>(time);
-        caches.Nodes.Subscribe(change => _queue.Add(change.Object.Metadata.Name!));
-        caches.KubeNodes.Subscribe(change => _queue.Add(change.Object.Metadata.Name!));
+        Read(caches.ControlPlanes);
+        FollowEach(caches.Nodes, node => node.Metadata.Name!);
+        FollowEach(caches.KubeNodes, node => node.Metadata.Name!);
     }
 
-    public string Name => "node-removal";
+    public static ControllerDeclaration Declaration { get; } =
+        new(
+            "node-removal",
+            Reads: ["ControlPlane"],
+            Writes:
+            [
+                new(["ControlPlaneNode"], StatePart.AnyName, ["spec.registerNode"], "the request to recreate a deleted Node"),
+                new(["Node"], StatePart.AnyName, [StatePart.Existence], "a removed node's is deleted"),
+                SharedState.NodeLeave,
+                SharedState.NodeObjects,
+                SharedState.Signers,
+                SharedState.EvictedNodes,
+                SharedState.BootstrapTokens,
+            ]
+        );
 
-    public void Dispose() => _queue.Dispose();
+    protected override IEnumerable<string> InitialKeys => _nodes.List().Select(node => node.Metadata.Name!);
 
-    public async Task RunAsync(CancellationToken cancellationToken)
-    {
-        await _controlPlanes.WaitForSyncAsync(cancellationToken);
-        await _nodes.WaitForSyncAsync(cancellationToken);
-        await _kubeNodes.WaitForSyncAsync(cancellationToken);
-        foreach (var node in _nodes.List())
-            _queue.Add(node.Metadata.Name!);
-
-        await new ReconcileLoop<string>(Name, _queue, ReconcileAsync, _logger).RunAsync(cancellationToken);
-    }
-
-    internal async Task<ReconcileResult> ReconcileAsync(string name, CancellationToken cancellationToken)
+    public override async Task<ReconcileResult> ReconcileAsync(string name, CancellationToken cancellationToken)
     {
         if (_nodes.Get(null, name) is { Spec.Evict: true } evicted && await _eviction.RecordAsync(evicted, cancellationToken))
         {
@@ -188,3 +190,10 @@ public sealed partial class NodeRemovalController : IController, IDisposable
     [LoggerMessage(4135, LogLevel.Information, "{Message}")]
     private static partial void LogStep(ILogger logger, string message);
 }
+
+/// <summary>The caches that <see cref="NodeRemovalController"/> reads.</summary>
+public sealed record NodeRemovalCaches(
+    Informer<ControlPlane> ControlPlanes,
+    Informer<ControlPlaneNode> Nodes,
+    Informer<KubeNode> KubeNodes
+);

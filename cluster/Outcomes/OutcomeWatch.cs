@@ -1,15 +1,21 @@
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Kubernetes.Runtime;
-using Cpctl.StaticPods.Caches;
 
 namespace Cpctl.Cluster.Outcomes;
 
 /// <summary>Runs the checks of an <see cref="OutcomeRule"/> periodically, in the leading operator. The caller runs the caches.</summary>
-public sealed class OutcomeWatch(OutcomeRule rule, ClusterCaches caches, TimeProvider time) : IController
+public sealed class OutcomeWatch(OutcomeRule rule, OutcomeCaches caches, TimeProvider time) : IController
 {
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(10);
 
-    public string Name => "outcome-checks";
+    public static ControllerDeclaration Declaration { get; } =
+        new(
+            "outcome-checks",
+            Reads: ["ControlPlane", "ControlPlaneNode", "Node", "Lease", "DaemonSet", "Deployment", "Pod", "Event"],
+            Writes: []
+        );
+
+    public string Name => Declaration.Name;
 
     public Task RunAsync(CancellationToken cancellationToken) =>
         new PeriodicLoop(Name, time).RunAsync(CheckAsync, Interval, cancellationToken);
@@ -23,3 +29,6 @@ public sealed class OutcomeWatch(OutcomeRule rule, ClusterCaches caches, TimePro
             await rule.ObserveAsync(controlPlane, caches.Nodes.List(), caches.KubeNodes.List(), cancellationToken);
     }
 }
+
+/// <summary>The caches that <see cref="OutcomeWatch"/> reads.</summary>
+public sealed record OutcomeCaches(Informer<ControlPlane> ControlPlanes, Informer<ControlPlaneNode> Nodes, Informer<KubeNode> KubeNodes);

@@ -41,7 +41,48 @@ public sealed partial class OwnObjectsController(
     private bool _wasTurn;
     private (ReleaseVersion? Server, OwnObjectsVersion Version)? _own;
 
-    public string Name => "own-objects";
+    public static ControllerDeclaration Declaration { get; } =
+        new(
+            "own-objects",
+            Reads: ["ControlPlane"],
+            Writes:
+            [
+                new(
+                    ["ConfigMap"],
+                    "cpctl-system/own-objects",
+                    [],
+                    "the version of cpctl that last wrote the resource definitions and roles. While it exists, the operator restores "
+                        + "deleted or changed ones within a minute"
+                ),
+                new(
+                    ["CustomResourceDefinition"],
+                    "<plural>.cpctl.dev",
+                    [StatePart.Existence, "metadata", "spec"],
+                    "cpctl's resource definitions"
+                ),
+                new(
+                    ["Namespace", "Role", "RoleBinding", "ClusterRole", "ClusterRoleBinding"],
+                    StatePart.AnyName,
+                    [],
+                    "what operators, agents and joining nodes need"
+                )
+                {
+                    Subset = "of cpctl",
+                },
+                new(
+                    ["FlowSchema", "PriorityLevelConfiguration"],
+                    "cpctl",
+                    [],
+                    "reserved capacity for operators and agents at the API server: [flow control](conditions.md#flow-control)"
+                ),
+                SharedState.AgentRoles,
+                SharedState.ClusterInfo,
+                SharedState.NodeObjects,
+                SharedState.Signers,
+            ]
+        );
+
+    public string Name => Declaration.Name;
 
     public Task RunAsync(CancellationToken cancellationToken) =>
         new PeriodicLoop(Name, time) { Limit = RoundLimit }.RunAsync(RoundAsync, PollInterval, cancellationToken);

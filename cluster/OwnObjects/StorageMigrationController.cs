@@ -34,7 +34,22 @@ public sealed partial class StorageMigrationController(
     /// </summary>
     private readonly Dictionary<string, string> _settled = new(StringComparer.Ordinal);
 
-    public string Name => "storage-migration";
+    public static ControllerDeclaration Declaration { get; } =
+        new(
+            "storage-migration",
+            Reads: ["ControlPlane", "ControlPlaneNode", "EtcdBackup", "NodePool"],
+            Writes:
+            [
+                new(
+                    ["CustomResourceDefinition"],
+                    "<plural>.cpctl.dev",
+                    ["status.storedVersions"],
+                    "the current version, once every object was stored again unchanged"
+                ),
+            ]
+        );
+
+    public string Name => Declaration.Name;
 
     public Task RunAsync(CancellationToken cancellationToken) =>
         new PeriodicLoop(Name, time) { Limit = MigrationLimit }.RunAsync(EnsureAsync, PollInterval, cancellationToken);

@@ -26,7 +26,8 @@ public sealed partial class ControlPlaneStatusController : ControlPlaneControlle
     private static readonly TimeSpan PollInterval = StatusRenewal.Every;
 
     private readonly IKubernetesClient _client;
-    private readonly ClusterCaches _caches;
+    private readonly SpecCaches _caches;
+    private readonly NodeClocks _clocks;
     private readonly RevisionOfSpec _ofSpec;
     private readonly RolloutProgress _progress;
     private readonly IReadOnlyList<IConditionRule> _rules;
@@ -37,7 +38,8 @@ public sealed partial class ControlPlaneStatusController : ControlPlaneControlle
     /// <summary>Creates the controller. The caller runs the caches.</summary>
     public ControlPlaneStatusController(
         IKubernetesClient client,
-        ClusterCaches caches,
+        SpecCaches caches,
+        NodeClocks clocks,
         RevisionOfSpec ofSpec,
         RolloutProgress progress,
         IReadOnlyList<IConditionRule> rules,
@@ -45,10 +47,11 @@ public sealed partial class ControlPlaneStatusController : ControlPlaneControlle
         TimeProvider time,
         ILogger<ControlPlaneStatusController> logger
     )
-        : base("control-plane-status", caches.ControlPlanes, Debounce, time, logger)
+        : base(Declaration.Name, caches.ControlPlanes, Debounce, time, logger)
     {
         _client = client;
         _caches = caches;
+        _clocks = clocks;
         _ofSpec = ofSpec;
         _progress = progress;
         _rules = rules;
@@ -66,6 +69,35 @@ public sealed partial class ControlPlaneStatusController : ControlPlaneControlle
             rule.Subscribe(Enqueue);
         progress.Waves.Subscribe(Enqueue);
     }
+
+    public static ControllerDeclaration Declaration { get; } =
+        new(
+            "control-plane-status",
+            Reads: ["ControlPlaneNode", "Node", "NodePool", "Secret", "ConfigMap"],
+            Writes:
+            [
+                new(
+                    ["ControlPlane"],
+                    "cluster",
+                    [
+                        "status.notices",
+                        "status.observedGeneration",
+                        "status.provenGeneration",
+                        "status.renewedAt",
+                        "status.renewedBy",
+                        "status.latestRevision",
+                        "status.version",
+                        "status.cpctlImage",
+                        "status.endpoint",
+                        "status.nodes",
+                        "status.rollouts",
+                        "status.soonestCertificateExpiry",
+                    ],
+                    "the summary of the cluster, with the revision of each node"
+                ),
+                SharedState.Conditions,
+            ]
+        );
 
     protected override async Task<ReconcileResult> ReconcileAsync(ControlPlane controlPlane, CancellationToken cancellationToken)
     {
@@ -126,7 +158,7 @@ public sealed partial class ControlPlaneStatusController : ControlPlaneControlle
             CpctlImage = latest is null ? null : Images.OfAgent(latest),
             Endpoint = RevisionOfSpec.EndpointOf(latest),
             Move = problems.Count > 0 ? null : _ofSpec.MoveOf(controlPlane, latest),
-            ClockOffset = _caches.Clocks.OffsetOf,
+            ClockOffset = _clocks.OffsetOf,
             VersionOf = revised => _caches.Revisions.Find(revised) is { } revision ? NodeSettings.Of(revision).Version : null,
             Rules = _rules,
             Now = now,

@@ -25,7 +25,23 @@ public sealed class MaintenanceController(
 
     private readonly MaintenanceOptions _options = options ?? MaintenanceOptions.Default;
 
-    public string Name => "etcd-maintenance";
+    public static ControllerDeclaration Declaration { get; } =
+        new(
+            "etcd-maintenance",
+            Reads: ["ControlPlaneNode"],
+            Writes:
+            [
+                new(
+                    ["ControlPlane"],
+                    "cluster",
+                    ["status.etcd.comparison", "status.etcd.latency"],
+                    "whether the members' data agree, and etcd's latency"
+                ),
+                SharedState.Gate,
+            ]
+        );
+
+    public string Name => Declaration.Name;
 
     public async Task RunAsync(CancellationToken cancellationToken)
     {

@@ -58,7 +58,31 @@ public sealed class MembershipController : IController
         });
     }
 
-    public string Name => "etcd-membership";
+    public static ControllerDeclaration Declaration { get; } =
+        new(
+            "etcd-membership",
+            Reads: ["ControlPlaneNode", "Secret", "CustomResourceDefinition"],
+            Writes:
+            [
+                new(
+                    ["ControlPlane"],
+                    "cluster",
+                    [
+                        "status.etcd.clusterId",
+                        "status.etcd.epoch",
+                        "status.etcd.members",
+                        "status.etcd.alarms",
+                        "status.etcd.pending",
+                        "status.etcd.setByHand",
+                    ],
+                    "etcd's members"
+                ),
+                new(["etcd key"], "cpctl.dev/proof-of-service", [], "a test write before a voter is removed"),
+                SharedState.Gate,
+            ]
+        );
+
+    public string Name => Declaration.Name;
 
     public async Task RunAsync(CancellationToken cancellationToken)
     {

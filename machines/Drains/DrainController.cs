@@ -2,7 +2,6 @@ using System.Text.Json.Nodes;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Kubernetes;
 using Cpctl.Api.Kubernetes.Runtime;
-using Cpctl.StaticPods.Caches;
 using Cpctl.StaticPods.NodeObjects;
 using Microsoft.Extensions.Logging;
 
@@ -21,19 +20,36 @@ public sealed partial class DrainController : ControlPlaneController
     private static readonly TimeSpan WhileBlocked = TimeSpan.FromSeconds(15);
 
     private readonly IKubernetesClient _client;
-    private readonly ClusterCaches _caches;
+    private readonly DrainCaches _caches;
     private readonly TimeProvider _time;
     private readonly ILogger _logger;
 
     /// <summary>Creates the controller. The caller runs the informer caches.</summary>
-    public DrainController(IKubernetesClient client, ClusterCaches caches, TimeProvider time, ILogger<DrainController> logger)
-        : base("drains", caches.ControlPlanes, TimeSpan.FromMilliseconds(250), time, logger)
+    public DrainController(IKubernetesClient client, DrainCaches caches, TimeProvider time, ILogger<DrainController> logger)
+        : base(Declaration.Name, caches.ControlPlanes, TimeSpan.FromMilliseconds(250), time, logger)
     {
         (_client, _caches, _time, _logger) = (client, caches, time, logger);
         Read(caches.Pools);
         Follow(caches.Nodes, change => (change.Previous?.Spec.Drain ?? change.Object.Spec.Drain) is not null);
         Follow(caches.KubeNodes, change => change.Previous?.Spec?.Unschedulable != change.Object.Spec?.Unschedulable);
     }
+
+    public static ControllerDeclaration Declaration { get; } =
+        new(
+            "drains",
+            Reads: ["ControlPlane", "NodePool"],
+            Writes:
+            [
+                new(
+                    ["Node"],
+                    StatePart.AnyName,
+                    ["spec.unschedulable", "metadata.annotations.cpctl.dev/cordoned-for"],
+                    "the cordon of a drain"
+                ),
+                SharedState.NodeDrain,
+                SharedState.Evictions,
+            ]
+        );
 
     /// <summary>The time limit of one reconcile, which may evict the pods of many nodes.</summary>
     protected override TimeSpan Limit => TimeSpan.FromMinutes(5);
@@ -150,3 +166,11 @@ public sealed partial class DrainController : ControlPlaneController
     [LoggerMessage(9100, LogLevel.Information, "Drain: {Progress}")]
     private static partial void LogProgress(ILogger logger, string progress);
 }
+
+/// <summary>The caches that <see cref="DrainController"/> reads.</summary>
+public sealed record DrainCaches(
+    Informer<ControlPlane> ControlPlanes,
+    Informer<ControlPlaneNode> Nodes,
+    Informer<KubeNode> KubeNodes,
+    Informer<NodePool> Pools
+);

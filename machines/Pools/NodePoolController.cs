@@ -5,7 +5,6 @@ using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Kubernetes;
 using Cpctl.Api.Kubernetes.Runtime;
 using Cpctl.Machines.Configuration;
-using Cpctl.StaticPods.Caches;
 using Cpctl.StaticPods.NodeObjects;
 using Cpctl.StaticPods.Rollouts;
 using Microsoft.Extensions.Logging;
@@ -37,13 +36,13 @@ public sealed partial class NodePoolController : ControlPlaneController
     /// <summary>Creates the controller. The caller runs the informer caches.</summary>
     public NodePoolController(
         IKubernetesClient client,
-        ClusterCaches caches,
+        NodePoolCaches caches,
         WaveBoard board,
         Guid clusterId,
         TimeProvider time,
         ILogger<NodePoolController> logger
     )
-        : base("node-pools", caches.ControlPlanes, Debounce, time, logger)
+        : base(Declaration.Name, caches.ControlPlanes, Debounce, time, logger)
     {
         _client = client;
         _pools = caches.Pools;
@@ -66,6 +65,34 @@ public sealed partial class NodePoolController : ControlPlaneController
             _pools.List().SelectMany(MachineSecrets.NamedBy).Contains(change.Object.Metadata.Name, StringComparer.Ordinal)
         );
     }
+
+    public static ControllerDeclaration Declaration { get; } =
+        new(
+            "node-pools",
+            Reads: ["ControlPlane", "Secret"],
+            Writes:
+            [
+                new(
+                    ["ControlPlaneNode"],
+                    StatePart.AnyName,
+                    [
+                        "spec.workerSettings",
+                        "spec.poolKubelet",
+                        "spec.poolRegistries",
+                        "spec.poolMachine",
+                        "spec.poolLabels",
+                        "spec.poolTaints",
+                        "metadata.annotations.cpctl.dev/restored",
+                    ],
+                    "what the node has from its pool, and a worker's settings"
+                ),
+                new(["NodePool"], StatePart.AnyName, ["status"], "the progress of the pool's nodes"),
+                new(["Node"], StatePart.AnyName, ["spec.taints"], "the pool's taints"),
+                SharedState.NodeLabels,
+                SharedState.NodeDrain,
+                SharedState.NodeReboot,
+            ]
+        );
 
     /// <summary>The time limit of one reconcile, which may patch a thousand nodes.</summary>
     protected override TimeSpan Limit => TimeSpan.FromMinutes(5);
@@ -226,3 +253,12 @@ public sealed partial class NodePoolController : ControlPlaneController
     [LoggerMessage(4170, LogLevel.Information, "NodePool {Pool}: {Reason}")]
     private static partial void LogStep(ILogger logger, string pool, string reason);
 }
+
+/// <summary>The caches that <see cref="NodePoolController"/> reads.</summary>
+public sealed record NodePoolCaches(
+    Informer<ControlPlane> ControlPlanes,
+    Informer<ControlPlaneNode> Nodes,
+    Informer<KubeNode> KubeNodes,
+    Informer<NodePool> Pools,
+    Informer<Secret> OtherSecrets
+);

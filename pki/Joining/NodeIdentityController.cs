@@ -13,7 +13,7 @@ namespace Cpctl.Pki.Joining;
 /// The operator's side of joining: answers requests of the signers cpctl.dev/node and cpctl.dev/kubelet. Every step is repeatable;
 /// killed anywhere, the next leader goes on from what is stored.
 /// </summary>
-public sealed partial class NodeIdentityController : IController, IDisposable
+public sealed partial class NodeIdentityController : KeyedController<ObjectKey>
 {
     /// <summary>
     /// The poll interval while a join waits for something that is not watched: a revision, or the node's first heartbeat.
@@ -25,7 +25,6 @@ public sealed partial class NodeIdentityController : IController, IDisposable
     private readonly string _endpoint;
     private readonly ILogger _logger;
     private readonly Informer<CertificateSigningRequest> _requests;
-    private readonly WorkQueue<ObjectKey> _queue;
     private readonly JoinFactsReader _facts;
     private readonly NodeAdmission _admission;
     private readonly RequestAnswers _answers;
@@ -35,6 +34,7 @@ public sealed partial class NodeIdentityController : IController, IDisposable
     /// <param name="endpoint">The endpoint when the spec names none.</param>
     /// <param name="logger">Logs admitted and denied requests.</param>
     public NodeIdentityController(IKubernetesClient client, Func<SignerSet> signers, string endpoint, TimeProvider time, ILogger logger)
+        : base(Declaration.Name, time, logger)
     {
         _client = client;
         _signers = signers;
@@ -47,24 +47,41 @@ public sealed partial class NodeIdentityController : IController, IDisposable
             time,
             logger
         );
-        _queue = new WorkQueue<ObjectKey>(time);
         _facts = new JoinFactsReader(client, time);
         _admission = new NodeAdmission(client);
         _answers = new RequestAnswers(client, time);
         _requests.Subscribe(change => Enqueue(change.Object));
     }
 
-    public string Name => "node-identity";
+    public static ControllerDeclaration Declaration { get; } =
+        new(
+            "node-identity",
+            Reads: ["ControlPlane", "Node", "ConfigMap"],
+            Writes:
+            [
+                new(["CertificateSigningRequest"], StatePart.AnyName, ["approval", "status"], "the answer to a node's request"),
+                new(
+                    ["ControlPlaneNode"],
+                    StatePart.AnyName,
+                    ["metadata.annotations.cpctl.dev/identity"],
+                    "the key with which the node joined"
+                ),
+                SharedState.NodeObjects,
+                SharedState.NodeAddress,
+                SharedState.AgentRoles,
+                SharedState.Signers,
+                SharedState.BootstrapTokens,
+            ]
+        );
 
-    public async Task RunAsync(CancellationToken cancellationToken)
+    public override async Task RunAsync(CancellationToken cancellationToken)
     {
         // Requeue the cached requests, so that a controller which regained leadership misses none.
         foreach (var request in _requests.List())
             Enqueue(request);
 
-        var loop = new ReconcileLoop<ObjectKey>(Name, _queue, ReconcileAsync, _logger);
         using var both = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        Task[] tasks = [_requests.RunAsync(both.Token), loop.RunAsync(both.Token)];
+        Task[] tasks = [_requests.RunAsync(both.Token), base.RunAsync(both.Token)];
         try
         {
             await await Task.WhenAny(tasks);
@@ -76,17 +93,15 @@ public sealed partial class NodeIdentityController : IController, IDisposable
         }
     }
 
-    public void Dispose() => _queue.Dispose();
-
     private void Enqueue(CertificateSigningRequest request)
     {
         if (request.Spec.SignerName is ClusterNames.NodeSigner or ClusterNames.KubeletSigner)
-            _queue.Add(ObjectKey.Of(request));
+            Pending.Add(ObjectKey.Of(request));
     }
 
-    internal async Task<ReconcileResult> ReconcileAsync(ObjectKey key, CancellationToken cancellationToken)
+    public override async Task<ReconcileResult> ReconcileAsync(ObjectKey name, CancellationToken cancellationToken)
     {
-        var request = await _client.TryGetAsync(ResourceTypes.CertificateSigningRequests, ns: null, key.Name, cancellationToken);
+        var request = await _client.TryGetAsync(ResourceTypes.CertificateSigningRequests, ns: null, name.Name, cancellationToken);
         if (request is null || RequestAnswers.Has(request, RequestAnswers.Denied) || RequestAnswers.Has(request, RequestAnswers.Failed))
             return ReconcileResult.Done;
 

@@ -46,7 +46,7 @@ public sealed class RotationController : ControlPlaneController
         TimeProvider time,
         ILogger<RotationController> logger
     )
-        : base("rotation", controlPlanes, Debounce, time, logger)
+        : base(Declaration.Name, controlPlanes, Debounce, time, logger)
     {
         (_client, _nodes, _keysOf, _node, _time) = (client, nodes, keysOf, node, time);
         _published = new PublishedSigners(client, recorder, nodes, node, logger);
@@ -70,6 +70,30 @@ public sealed class RotationController : ControlPlaneController
         Follow(controlPlanes);
         Follow(nodes);
     }
+
+    public static ControllerDeclaration Declaration { get; } =
+        new(
+            "rotation",
+            Reads: ["ControlPlaneNode", "Node"],
+            Writes:
+            [
+                new(
+                    ["ControlPlane"],
+                    "cluster",
+                    ["status.keys", "status.rotation", "status.rotated"],
+                    "the published keys, and the progress of a rotation"
+                ),
+                new(["ConfigMap"], "kube-system/extension-apiserver-authentication", ["data"], "retired authorities are removed"),
+                new(["Secret"], StatePart.AnyName, ["data.token"], "the token, signed with the new key")
+                {
+                    Subset = "of a service account",
+                },
+                SharedState.Signers,
+                SharedState.ClusterInfo,
+                SharedState.EvictedNodes,
+                SharedState.ProvidedAuthority,
+            ]
+        );
 
     /// <summary>The time limit of one reconcile, which may encrypt every stored object again.</summary>
     protected override TimeSpan Limit => TimeSpan.FromHours(1);

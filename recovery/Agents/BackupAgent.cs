@@ -17,7 +17,7 @@ namespace Cpctl.Recovery.Agents;
 /// <summary>
 /// Runs the backups that the operator assigns to this node. A backup interrupted by an agent restart is cleaned up and started again.
 /// </summary>
-public sealed partial class BackupAgent : IController, IDisposable
+public sealed partial class BackupAgent : KeyedController<string>
 {
     /// <summary>
     /// The options of the watch on EtcdBackups. A failed watch is retried soon, because listing is cheap and the operator is waiting.
@@ -29,9 +29,6 @@ public sealed partial class BackupAgent : IController, IDisposable
     /// </summary>
     private static readonly TimeSpan MountPollInterval = TimeSpan.FromSeconds(5);
 
-    /// <summary>The time limit for one backup, including its upload and its test restore.</summary>
-    private static readonly TimeSpan BackupLimit = TimeSpan.FromHours(2);
-
     private readonly AgentDutyContext _context;
     private readonly Func<string, bool> _reaches;
     private readonly NodePaths _paths;
@@ -40,7 +37,6 @@ public sealed partial class BackupAgent : IController, IDisposable
     private readonly BundleDrill _drill;
     private readonly ILogger _logger;
     private readonly Informer<EtcdBackup> _backups;
-    private readonly WorkQueue<string> _queue;
 
     /// <param name="reaches">Whether writes to a directory reach the host's file system.</param>
     /// <param name="version">The cpctl version, recorded in bundle manifests.</param>
@@ -54,6 +50,7 @@ public sealed partial class BackupAgent : IController, IDisposable
         string version,
         ICri cri
     )
+        : base(Declaration.Name, time, loggers.CreateLogger<BackupAgent>())
     {
         (_context, _reaches, _paths, _time, _version) = (context, reaches, paths, time, version);
         _logger = loggers.CreateLogger<BackupAgent>();
@@ -65,27 +62,22 @@ public sealed partial class BackupAgent : IController, IDisposable
             time,
             loggers.CreateLogger<Informer<EtcdBackup>>()
         );
-        _queue = new WorkQueue<string>(time);
-        _backups.Subscribe(_ => _queue.Add(context.Node.Name));
+        _backups.Subscribe(_ => Pending.Add(context.Node.Name));
     }
 
-    public string Name => "backup-agent";
+    public static ControllerDeclaration Declaration { get; } =
+        new("backup-agent", Reads: ["ControlPlane", "Secret"], Writes: [SharedState.BackupStatus]);
 
-    public async Task RunAsync(CancellationToken cancellationToken)
+    /// <summary>The time limit for one backup, including its upload and its test restore.</summary>
+    protected override TimeSpan Limit => TimeSpan.FromHours(2);
+
+    public override async Task RunAsync(CancellationToken cancellationToken)
     {
         await _drill.ClearAsync(cancellationToken);
-        await Task.WhenAll(
-            _backups.RunAsync(cancellationToken),
-            new ReconcileLoop<string>(Name, _queue, (_, cancellationToken) => ReconcileAsync(cancellationToken), _logger)
-            {
-                Limit = BackupLimit,
-            }.RunAsync(cancellationToken)
-        );
+        await Task.WhenAll(_backups.RunAsync(cancellationToken), base.RunAsync(cancellationToken));
     }
 
-    public void Dispose() => _queue.Dispose();
-
-    private async Task<ReconcileResult> ReconcileAsync(CancellationToken cancellationToken)
+    public override async Task<ReconcileResult> ReconcileAsync(string name, CancellationToken cancellationToken)
     {
         // An interrupted drill can't be resumed: only the previous agent process knew the bundle's file key.
         foreach (

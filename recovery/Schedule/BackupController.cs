@@ -38,7 +38,7 @@ public sealed class BackupController : ControlPlaneController
         TimeProvider time,
         ILogger<BackupController> logger
     )
-        : base("backup", controlPlanes, Debounce, time, logger)
+        : base(Declaration.Name, controlPlanes, Debounce, time, logger)
     {
         (_client, _backups, _time) = (client, backups, time);
         _scheduler = new BackupScheduler(client, logger);
@@ -48,6 +48,18 @@ public sealed class BackupController : ControlPlaneController
         Follow(backups);
         Read(nodes);
     }
+
+    public static ControllerDeclaration Declaration { get; } =
+        new(
+            "backup",
+            Reads: ["ControlPlaneNode"],
+            Writes:
+            [
+                new(["ControlPlane"], "cluster", ["status.backup"], "the state of backups and drills"),
+                SharedState.Backups,
+                SharedState.BackupStatus,
+            ]
+        );
 
     /// <summary>The rules that add the state of backups and test restores to the control plane's conditions.</summary>
     public static IReadOnlyList<IConditionRule> Conditions { get; } = [new BackupCurrentRule(), new DrillRule()];

@@ -3,13 +3,15 @@ using Cpctl.Api.Kubernetes;
 using Cpctl.Api.Kubernetes.Runtime;
 using Cpctl.Pki.Joining;
 using Cpctl.Pki.Signers;
-using Cpctl.StaticPods.ExtraFiles;
 using Cpctl.StaticPods.RevisionStorage;
 using Microsoft.Extensions.Logging;
 
 namespace Cpctl.StaticPods.Caches;
 
-/// <summary>The informers that controllers share. They also run on standby operators, so a new leader starts with warm caches.</summary>
+/// <summary>
+/// The informers that controllers share. They also run on standby operators, so a new leader starts with warm caches. A controller is given
+/// only those that it reads.
+/// </summary>
 public sealed class ClusterCaches
 {
     /// <param name="clocks">Tracks the offset of each node's clock.</param>
@@ -50,7 +52,7 @@ public sealed class ClusterCaches
             new InformerOptions { Namespace = ClusterNames.SystemNamespace, LabelSelector = "!" + RevisionSecret.LabelSelector },
             secret => secret with { Data = null }
         );
-        Sources = new SourceCaches(ControlPlanes, OtherSecrets, ConfigMaps);
+        ForSpec = new SpecCaches(ControlPlanes, Nodes, KubeNodes, RevisionSecrets, Revisions, OtherSecrets, ConfigMaps);
     }
 
     /// <summary>The cache of the ControlPlane. The cached object carries the <see cref="EffectiveSpec"/>.</summary>
@@ -80,8 +82,7 @@ public sealed class ClusterCaches
     /// <summary>The Secrets of the system namespace other than revisions, without their data; used to observe changes.</summary>
     public Informer<Secret> OtherSecrets { get; }
 
-    /// <summary>The Secrets and ConfigMaps from which components get files.</summary>
-    public SourceCaches Sources { get; }
+    public SpecCaches ForSpec { get; }
 
     /// <summary>The informers to run, whether or not this operator leads.</summary>
     public IReadOnlyList<IController> All => [ControlPlanes, Nodes, RevisionSecrets, KubeNodes, Pools, Backups, ConfigMaps, OtherSecrets];

@@ -21,7 +21,7 @@ namespace Cpctl.StaticPods.Revisions;
 public sealed partial class RevisionController : ControlPlaneController
 {
     private readonly IKubernetesClient _client;
-    private readonly ClusterCaches _caches;
+    private readonly SpecCaches _caches;
     private readonly RevisionOfSpec _ofSpec;
     private readonly RevisionAuthenticity _authenticity;
     private readonly Func<SignerSet?> _signers;
@@ -42,14 +42,14 @@ public sealed partial class RevisionController : ControlPlaneController
     public RevisionController(
         IKubernetesClient client,
         EventRecorder recorder,
-        ClusterCaches caches,
+        SpecCaches caches,
         RevisionOfSpec ofSpec,
         RevisionFiles disk,
         Func<SignerSet?> signers,
         TimeProvider time,
         ILogger<RevisionController> logger
     )
-        : base("revisions", caches.ControlPlanes, RevisionDebounce.Quiet, time, logger)
+        : base(Declaration.Name, caches.ControlPlanes, RevisionDebounce.Quiet, time, logger)
     {
         _client = client;
         _caches = caches;
@@ -68,6 +68,13 @@ public sealed partial class RevisionController : ControlPlaneController
         Follow(caches.OtherSecrets, change => IsEdit(change, caches.Sources));
         Follow(caches.ConfigMaps, change => IsEdit(change, caches.Sources));
     }
+
+    public static ControllerDeclaration Declaration { get; } =
+        new(
+            "revisions",
+            Reads: ["ControlPlane", "ControlPlaneNode", "Node", "ConfigMap"],
+            Writes: [new(["Secret"], "cpctl-system/revision-<N>", [], "every manifest and configuration file of revision N, written once")]
+        );
 
     protected override async Task<ReconcileResult> ReconcileAsync(ControlPlane controlPlane, CancellationToken cancellationToken)
     {

@@ -8,7 +8,6 @@ using Cpctl.Api.Kubernetes.Runtime;
 using Cpctl.Etcd.Client;
 using Cpctl.Etcd.Membership;
 using Cpctl.Etcd.Observation;
-using Cpctl.StaticPods.Caches;
 using Cpctl.StaticPods.NodeObjects;
 using Cpctl.StaticPods.Revisions;
 using Cpctl.StaticPods.RevisionStorage;
@@ -45,13 +44,13 @@ public sealed partial class RolloutController : ControlPlaneController
     /// <summary>Creates the controller. The caller runs the caches.</summary>
     public RolloutController(
         IKubernetesClient client,
-        ClusterCaches caches,
+        RolloutCaches caches,
         IGateStore gate,
         RolloutProgress progress,
         TimeProvider time,
         ILogger<RolloutController> logger
     )
-        : base("rollout", caches.ControlPlanes, TimeSpan.Zero, time, logger)
+        : base(Declaration.Name, caches.ControlPlanes, TimeSpan.Zero, time, logger)
     {
         _client = client;
         _nodes = caches.Nodes;
@@ -64,6 +63,23 @@ public sealed partial class RolloutController : ControlPlaneController
         Follow(caches.Nodes, change => change.Object.Spec.Role != NodeRoles.Worker);
         Follow(caches.RevisionSecrets);
     }
+
+    public static ControllerDeclaration Declaration { get; } =
+        new(
+            "rollout",
+            Reads: ["Secret"],
+            Writes:
+            [
+                new(
+                    ["ControlPlaneNode"],
+                    StatePart.AnyName,
+                    ["spec.targetRevision", "spec.allowedRestart", "metadata.annotations.cpctl.dev/target-set-at"],
+                    "the revision that the node should run, and the disruption that it is allowed"
+                ),
+                new(["ControlPlane"], "cluster", ["status.gate"], "a copy of the gate's etcd key"),
+                SharedState.Gate,
+            ]
+        );
 
     protected override async Task<ReconcileResult> ReconcileAsync(ControlPlane controlPlane, CancellationToken cancellationToken)
     {
@@ -229,3 +245,11 @@ public sealed partial class RolloutController : ControlPlaneController
 
 /// <summary>Queries the etcd members directly, as <see cref="ClusterObserver.ObserveAsync"/> does.</summary>
 public delegate Task<ClusterView> ObserveEtcd(IReadOnlyCollection<string> endpoints, CancellationToken cancellationToken);
+
+/// <summary>The caches that <see cref="RolloutController"/> reads.</summary>
+public sealed record RolloutCaches(
+    Informer<ControlPlane> ControlPlanes,
+    Informer<ControlPlaneNode> Nodes,
+    Informer<Secret> RevisionSecrets,
+    RevisionStore Revisions
+);

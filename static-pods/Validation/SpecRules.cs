@@ -44,7 +44,7 @@ public static class SpecRules
     }
 
     /// <summary>Validates a spec against the operator's caches, including the constraints from the cluster's nodes.</summary>
-    public static IReadOnlyList<ConfigProblem> CheckInCluster(ControlPlaneSpec spec, ClusterCaches caches)
+    public static IReadOnlyList<ConfigProblem> CheckInCluster(ControlPlaneSpec spec, SpecCaches caches)
     {
         var nodes = caches.Nodes.List();
         var running = caches.Revisions.Running(nodes);

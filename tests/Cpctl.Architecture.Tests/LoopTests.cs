@@ -2,7 +2,7 @@ using System.Text.RegularExpressions;
 
 namespace Cpctl.Architecture.Tests;
 
-/// <summary>A controller repeats its work through ReconcileLoop or PeriodicLoop, which report its failures and hangs.</summary>
+/// <summary>A controller repeats its work through KeyedController or PeriodicLoop, which report its failures and hangs.</summary>
 [Trait("Category", "Unit")]
 public sealed partial class LoopTests
 {
@@ -37,6 +37,31 @@ public sealed partial class LoopTests
         "cluster/Nodes/Requests/EvictionWatch.cs",
         "etcd-operator/Membership/GateClient.cs",
     ];
+
+    /// <summary>Classes that a host runs but that reconcile nothing: caches, queues, servers and the leader election.</summary>
+    private static readonly string[] Infrastructure =
+    [
+        "ClusterEventPublisher",
+        "EventQueue",
+        "Informer",
+        "KeyedController",
+        "Leadership",
+        "ProcessHealth",
+    ];
+
+    [Fact]
+    public void Controllers_AreKeyedOrPeriodic() =>
+        Assert.Empty(
+            Product
+                .Sources(Product.Folders)
+                .Where(file =>
+                    File.ReadAllText(file) is var text
+                    && text.Contains(" : IController", StringComparison.Ordinal)
+                    && !text.Contains("new PeriodicLoop(", StringComparison.Ordinal)
+                )
+                .Select(file => Path.GetFileNameWithoutExtension(file))
+                .Except(Infrastructure, StringComparer.Ordinal)
+        );
 
     [Fact]
     public void Controllers_HaveNoEndlessLoopOfTheirOwn() =>

@@ -100,6 +100,18 @@ public sealed class ShapeTests
         Assert.Empty(crowded);
     }
 
+    /// <summary>A controller gets the caches that it reads, so only the composition may know all of them.</summary>
+    [Fact]
+    public void AllCaches_AreKnownOnlyToTheComposition() =>
+        Assert.Equal(
+            ["ClusterCaches.cs", "ComposedOperator.cs", "OperatorControllers.cs"],
+            Product
+                .Sources(Product.Folders)
+                .Where(file => File.ReadAllText(file).Contains("ClusterCaches", StringComparison.Ordinal))
+                .Select(file => Path.GetFileName(file))
+                .Order(StringComparer.Ordinal)
+        );
+
     [Fact]
     public void SourceFiles_AreShort()
     {

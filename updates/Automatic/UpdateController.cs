@@ -3,8 +3,8 @@ using Cpctl.Api.Contract.Text;
 using Cpctl.Api.Kubernetes;
 using Cpctl.Api.Kubernetes.Runtime;
 using Cpctl.Machines.Pools;
-using Cpctl.StaticPods.Caches;
 using Cpctl.StaticPods.NodeObjects;
+using Cpctl.StaticPods.RevisionStorage;
 using Cpctl.StaticPods.Rollouts;
 using Microsoft.Extensions.Logging;
 
@@ -31,7 +31,7 @@ public sealed partial class UpdateController : ControlPlaneController
     /// <summary>The time after which a verification is repeated less often. One that can't run is repeated without end.</summary>
     private static readonly TimeSpan LongVerification = TimeSpan.FromMinutes(10);
 
-    private readonly ClusterCaches _caches;
+    private readonly UpdateCaches _caches;
     private readonly RolloutProgress _progress;
     private readonly UpdateSources _sources;
     private readonly IndexWatch _index;
@@ -45,13 +45,13 @@ public sealed partial class UpdateController : ControlPlaneController
     public UpdateController(
         IKubernetesClient client,
         EventRecorder recorder,
-        ClusterCaches caches,
+        UpdateCaches caches,
         RolloutProgress progress,
         UpdateSources sources,
         TimeProvider time,
         ILogger<UpdateController> logger
     )
-        : base("updates", caches.ControlPlanes, Debounce, time, logger)
+        : base(Declaration.Name, caches.ControlPlanes, Debounce, time, logger)
     {
         (_caches, _progress, _sources, _time, _logger) = (caches, progress, sources, time, logger);
         _index = new IndexWatch(sources.ReadIndex, time, logger);
@@ -66,6 +66,17 @@ public sealed partial class UpdateController : ControlPlaneController
 
         bool IsUnderWay() => caches.ControlPlanes.Get(null, ControlPlane.OnlyName)?.Status?.Updates?.Target is { FinishedAt: null };
     }
+
+    public static ControllerDeclaration Declaration { get; } =
+        new(
+            "updates",
+            Reads: ["ControlPlaneNode", "Node", "NodePool", "Secret", "ConfigMap", "DaemonSet"],
+            Writes:
+            [
+                new(["ControlPlane"], "cluster", ["status.updates"], "the state of automatic updates"),
+                new(["objects"], StatePart.AnyName, [], "test workloads in a temporary namespace") { Subset = "of a verification" },
+            ]
+        );
 
     /// <summary>The time limit of one reconcile, which may verify the cluster.</summary>
     protected override TimeSpan Limit => TimeSpan.FromMinutes(15);
@@ -187,3 +198,13 @@ public sealed partial class UpdateController : ControlPlaneController
     [LoggerMessage(4201, LogLevel.Information, "Update to {Release}, verified with {Changed} changed: {Result}")]
     private static partial void LogVerified(ILogger logger, string release, int changed, string result);
 }
+
+/// <summary>The caches that <see cref="UpdateController"/> reads.</summary>
+public sealed record UpdateCaches(
+    Informer<ControlPlane> ControlPlanes,
+    Informer<ControlPlaneNode> Nodes,
+    Informer<KubeNode> KubeNodes,
+    Informer<NodePool> Pools,
+    Informer<Secret> RevisionSecrets,
+    RevisionStore Revisions
+);

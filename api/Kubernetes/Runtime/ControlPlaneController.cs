@@ -7,13 +7,10 @@ namespace Cpctl.Api.Kubernetes.Runtime;
 /// A controller of the single ControlPlane object: any change in a followed cache triggers a full reconcile. The caller runs the informers,
 /// even while this operator is not the leader.
 /// </summary>
-public abstract class ControlPlaneController : IController, IDisposable
+public abstract class ControlPlaneController : KeyedController<string>
 {
     private readonly Informer<ControlPlane> _controlPlanes;
-    private readonly List<Func<CancellationToken, Task>> _syncs = [];
-    private readonly WorkQueue<string> _queue;
     private readonly TimeSpan _debounce;
-    private readonly ILogger _logger;
 
     /// <param name="name">For logs and metrics.</param>
     /// <param name="controlPlanes">The cache that holds the object; not followed unless the subclass asks for it.</param>
@@ -25,31 +22,17 @@ public abstract class ControlPlaneController : IController, IDisposable
         TimeProvider time,
         ILogger logger
     )
+        : base(name, time, logger)
     {
-        Name = name;
         _controlPlanes = controlPlanes;
         _debounce = debounce;
-        _logger = logger;
-        _queue = new WorkQueue<string>(time);
         Read(controlPlanes);
     }
 
-    public string Name { get; }
+    protected sealed override IEnumerable<string> InitialKeys => [ControlPlane.OnlyName];
 
-    /// <summary>The time limit of a reconcile; see <see cref="Attempt"/>.</summary>
-    protected virtual TimeSpan Limit => Attempt.DefaultLimit;
-
-    public async Task RunAsync(CancellationToken cancellationToken)
-    {
-        foreach (var sync in _syncs)
-            await sync(cancellationToken);
-
-        _queue.Add(ControlPlane.OnlyName);
-        await new ReconcileLoop<string>(Name, _queue, (_, cancellationToken) => ReconcileAsync(cancellationToken), _logger)
-        {
-            Limit = Limit,
-        }.RunAsync(cancellationToken);
-    }
+    public sealed override Task<ReconcileResult> ReconcileAsync(string name, CancellationToken cancellationToken) =>
+        ReconcileAsync(cancellationToken);
 
     /// <summary>Reconciles once; does nothing while there is no ControlPlane.</summary>
     public async Task<ReconcileResult> ReconcileAsync(CancellationToken cancellationToken) =>
@@ -57,17 +40,7 @@ public abstract class ControlPlaneController : IController, IDisposable
             ? await ReconcileAsync(controlPlane, cancellationToken)
             : ReconcileResult.Done;
 
-    public void Dispose()
-    {
-        _queue.Dispose();
-        GC.SuppressFinalize(this);
-    }
-
     protected abstract Task<ReconcileResult> ReconcileAsync(ControlPlane controlPlane, CancellationToken cancellationToken);
-
-    /// <summary>Waits for this cache to sync before the first reconcile. Its changes do not trigger a reconcile.</summary>
-    protected void Read<T>(Informer<T> cache)
-        where T : class, IKubeObject => _syncs.Add(cache.WaitForSyncAsync);
 
     /// <summary>Waits for this cache to sync before the first reconcile, and reconciles on its changes.</summary>
     /// <param name="concerns">Filters the changes; null accepts all.</param>
@@ -86,5 +59,5 @@ public abstract class ControlPlaneController : IController, IDisposable
     }
 
     /// <summary>Queues a reconcile, also for changes that no cache reports.</summary>
-    protected void Enqueue() => _queue.AddAfter(ControlPlane.OnlyName, _debounce);
+    protected void Enqueue() => Pending.AddAfter(ControlPlane.OnlyName, _debounce);
 }

@@ -5,9 +5,9 @@ namespace Cpctl.Api.Kubernetes.Runtime;
 
 /// <summary>
 /// Takes keys off a queue, one at a time, and reconciles them. A reconcile that throws is retried with back-off; conflicts and
-/// an unreachable API server are ordinary and logged quietly. Compose a controller from informers, a queue and this loop.
+/// an unreachable API server are ordinary and logged quietly. This is the loop of every <see cref="KeyedController{TKey}"/>.
 /// </summary>
-public sealed partial class ReconcileLoop<TKey> : IController
+internal sealed partial class ReconcileLoop<TKey>
     where TKey : notnull
 {
     private readonly WorkQueue<TKey> _queue;

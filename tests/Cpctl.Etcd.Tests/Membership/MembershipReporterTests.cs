@@ -20,7 +20,7 @@ public sealed class MembershipReporterTests
     {
         _api.Put(ResourceTypes.ControlPlanes, new ControlPlane { Metadata = new ObjectMeta { Name = ControlPlane.OnlyName } });
         _reporter = new MembershipReporter(
-            _api,
+            _api.For(MembershipController.Declaration),
             new EventRecorder(_api, "test", host: null, _time, NullLogger.Instance),
             _time,
             NullLogger.Instance

@@ -86,7 +86,11 @@ public sealed class MaintenanceRoundTests
                 return false;
             if (!rounds.TryGetValue(leader, out var round))
             {
-                var reporter = new MaintenanceReporter(_kubernetes, events, NullLogger<MaintenanceReporter>.Instance);
+                var reporter = new MaintenanceReporter(
+                    _kubernetes.For(MaintenanceController.Declaration),
+                    events,
+                    NullLogger<MaintenanceReporter>.Instance
+                );
                 rounds[leader] = round = new MaintenanceRound(cluster.Pool, leader, reporter, MaintenanceOptions.Default, _time);
             }
 

@@ -155,7 +155,7 @@ public sealed class MembershipControllerTests
         );
         var events = new EventRecorder(_kubernetes, "cpctl-operator", null, TimeProvider.System, log);
         var controller = new MembershipController(
-            _kubernetes,
+            _kubernetes.For(MembershipController.Declaration),
             events,
             controlPlanes,
             nodes,

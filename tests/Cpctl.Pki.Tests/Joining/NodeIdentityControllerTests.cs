@@ -330,7 +330,7 @@ public sealed class NodeIdentityControllerTests : IDisposable
     }
 
     private NodeIdentityController Controller(IKubernetesClient api) =>
-        new(api, () => _node.Signers, "10.0.0.11:6443", _node.Time, NullLogger.Instance);
+        new(api.For(NodeIdentityController.Declaration), () => _node.Signers, "10.0.0.11:6443", _node.Time, NullLogger.Instance);
 
     private async Task<ReconcileResult> ReconcileAsync(ObjectKey key, FakeKubernetes? api = null)
     {

@@ -126,7 +126,7 @@ public sealed class BackupControllerTests
         var recorder = new EventRecorder(_api, "cpctl-operator", "cp1", _time, NullLogger.Instance);
         using (
             var controller = new BackupController(
-                _api,
+                _api.For(BackupController.Declaration),
                 recorder,
                 controlPlanes,
                 nodes,

@@ -123,7 +123,7 @@ internal sealed class SimulatedRotation : IDisposable
         Cluster.WithAsync(async caches =>
         {
             using var controller = new RotationController(
-                Cluster.Kubernetes,
+                Cluster.Kubernetes.For(RotationController.Declaration),
                 new EventRecorder(Cluster.Kubernetes, "cpctl-operator", "cp1", Cluster.Time, NullLogger.Instance),
                 caches.ControlPlanes,
                 caches.Nodes,

@@ -155,9 +155,9 @@ internal sealed class FakeCluster
         WithAsync(async caches =>
         {
             using var controller = new RevisionController(
-                Kubernetes,
+                Kubernetes.For(RevisionController.Declaration),
                 new EventRecorder(Kubernetes, "cpctl-operator", "cp1", Time, NullLogger.Instance),
-                caches,
+                caches.ForSpec,
                 OfSpec,
                 new RevisionFiles(Disk),
                 () => Signers,
@@ -170,7 +170,14 @@ internal sealed class FakeCluster
     public Task ReconcileRolloutAsync() =>
         WithAsync(async caches =>
         {
-            using var controller = new RolloutController(Kubernetes, caches, Gate, Progress, Time, NullLogger<RolloutController>.Instance);
+            using var controller = new RolloutController(
+                Kubernetes.For(RolloutController.Declaration),
+                new(caches.ControlPlanes, caches.Nodes, caches.RevisionSecrets, caches.Revisions),
+                Gate,
+                Progress,
+                Time,
+                NullLogger<RolloutController>.Instance
+            );
             await controller.ReconcileAsync(TestContext.Current.CancellationToken);
         });
 
@@ -178,8 +185,9 @@ internal sealed class FakeCluster
         WithAsync(async caches =>
         {
             using var controller = new ControlPlaneStatusController(
-                Kubernetes,
-                caches,
+                Kubernetes.For(ControlPlaneStatusController.Declaration),
+                caches.ForSpec,
+                caches.Clocks,
                 OfSpec,
                 Progress,
                 [
@@ -199,7 +207,7 @@ internal sealed class FakeCluster
         WithAsync(async caches =>
         {
             using var controller = new NodeLabelController(
-                Kubernetes,
+                Kubernetes.For(NodeLabelController.Declaration),
                 caches.Nodes,
                 caches.KubeNodes,
                 Time,
@@ -212,8 +220,8 @@ internal sealed class FakeCluster
         WithAsync(async caches =>
         {
             using var controller = new NodePoolController(
-                Kubernetes,
-                caches,
+                Kubernetes.For(NodePoolController.Declaration),
+                new(caches.ControlPlanes, caches.Nodes, caches.KubeNodes, caches.Pools, caches.OtherSecrets),
                 Progress.Waves,
                 Facts.ClusterId,
                 Time,
@@ -225,7 +233,12 @@ internal sealed class FakeCluster
     public Task ReconcileDrainsAsync() =>
         WithAsync(async caches =>
         {
-            using var controller = new DrainController(Kubernetes, caches, Time, NullLogger<DrainController>.Instance);
+            using var controller = new DrainController(
+                Kubernetes.For(DrainController.Declaration),
+                new(caches.ControlPlanes, caches.Nodes, caches.KubeNodes, caches.Pools),
+                Time,
+                NullLogger<DrainController>.Instance
+            );
             await controller.ReconcileAsync(TestContext.Current.CancellationToken);
         });
 

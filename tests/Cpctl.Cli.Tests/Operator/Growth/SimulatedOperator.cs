@@ -10,7 +10,6 @@ using Cpctl.Bootstrap.Tests.Host;
 using Cpctl.Cli.Operator;
 using Cpctl.Cli.Services;
 using Cpctl.Cli.Terminal;
-using Cpctl.Cluster.OwnObjects;
 using Cpctl.Cluster.Status;
 using Cpctl.Pki.Signers;
 using Cpctl.StaticPods.Caches;
@@ -25,7 +24,7 @@ namespace Cpctl.Cli.Tests.Operator.Growth;
 internal sealed class SimulatedOperator : IDisposable
 {
     /// <summary>The controllers that the simulation omits, because they connect to the control-plane nodes directly.</summary>
-    private static readonly string[] LeftOut = ["etcd-membership", "service-endpoints"];
+    private static readonly string[] LeftOut = ["etcd-maintenance", "etcd-membership", "service-endpoints"];
 
     private readonly TemporaryNode _node = new();
     private readonly OneThread _thread = new();
@@ -34,6 +33,8 @@ internal sealed class SimulatedOperator : IDisposable
     private readonly List<IDisposable> _owned = [];
     private readonly List<Task> _running = [];
     private readonly KubernetesClient _client;
+    private readonly DeclaredClient _declared;
+    private readonly AsyncLocal<ControllerDeclaration?> _caller = new();
     private readonly NodeIdentity _identity;
     private CancellationTokenSource _stop = new();
     private Dictionary<string, int> _reconciles = [];
@@ -51,6 +52,7 @@ internal sealed class SimulatedOperator : IDisposable
             NullLogger.Instance,
             new KubernetesClientOptions { Handler = Api }
         );
+        _declared = new DeclaredClient(_client, () => _caller.Value);
         Cluster = new GeneratedCluster(Api, workers, _time);
         CountReconciles();
 
@@ -64,6 +66,9 @@ internal sealed class SimulatedOperator : IDisposable
     public GeneratedApi Api { get; } = new();
 
     public GeneratedCluster Cluster { get; }
+
+    /// <summary>All controllers of the operator, including those that the simulation does not run.</summary>
+    public IReadOnlyList<IController> Controllers { get; private set; } = [];
 
     /// <summary>Reconciles that threw, since the simulation began.</summary>
     public List<string> Failures { get; } = [];
@@ -112,25 +117,28 @@ internal sealed class SimulatedOperator : IDisposable
         var services = new CliServices(console, _time, new FakeHost(), _node.Paths);
         var state = new OperatorState(_identity.Name, _time);
         var metrics = new OperatorMetrics(() => true, _time);
-        _caches = new ClusterCaches(_client, new NodeClocks(_time), new OwnSigners(_node.Paths).Current, _time, loggers);
-        var composition = new LeaderControllers(_client, _caches, metrics, state, services, _identity, loggers);
-        var controllers = composition.Compose();
+        var composition = new OperatorControllers(_declared, (_, work) => work(_client), metrics, state, services, _identity, loggers);
+        var composed = composition.Compose();
         _owned.AddRange([composition, metrics]);
-        var own = new OwnObjectsController(
-            _client,
-            work => work(_client),
-            new ClusterOfNode(_node.Paths, _identity),
-            () => state.Now(leads: true, leaseProblem: null),
-            "0.1.0",
-            _time,
-            NullLogger.Instance
-        );
+        _caches = composed.Caches;
+        Controllers =
+        [
+            .. composed.Always,
+            .. composed.WhileLeading,
+            composition.ComposeOwnObjects(() => state.Now(leads: true, leaseProblem: null)),
+        ];
 
         // Caches first: who waits for one is woken through the thread pool.
         _running.AddRange(_caches.All.Select(cache => cache.RunAsync(_stop.Token)));
         _thread.RunWhatIsReady();
-        _running.AddRange(controllers.Append(own).Where(runs).Select(controller => controller.RunAsync(_stop.Token)));
+        _running.AddRange(Controllers.Where(runs).Select(RunAsDeclaredAsync));
         _thread.RunWhatIsReady();
+    }
+
+    private async Task RunAsDeclaredAsync(IController controller)
+    {
+        _caller.Value = Declarations.Of(controller);
+        await controller.RunAsync(_stop.Token);
     }
 
     private void Stop()
@@ -148,6 +156,7 @@ internal sealed class SimulatedOperator : IDisposable
     {
         (Api.Traffic, _reconciles, _cost) = (new ApiTraffic(), [], default);
         pass();
+        Assert.True(_declared.Undeclared.IsEmpty, string.Join('\n', _declared.Undeclared));
         return new Period(Api.Traffic, _reconciles, _cost);
     }
 

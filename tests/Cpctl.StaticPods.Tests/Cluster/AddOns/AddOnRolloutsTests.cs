@@ -161,7 +161,7 @@ public sealed class AddOnRolloutsTests
     private async Task<AddOnDecision> DecideAsync(ControlPlane cluster)
     {
         _rollouts ??= new AddOnRollouts(
-            _kubernetes,
+            _kubernetes.For(AddOnController.Declaration),
             () => _nodes,
             (one, _) => Task.FromResult(KubeProxyManifests.Render(one.Spec, new("api:6443", "CA", [Waves.Version], [Waves.Version]))),
             spec => DnsManifests.Render(spec, new("CA", [Waves.Version], _nodes)),

@@ -36,7 +36,7 @@ public class ServiceEndpointsTests
         await cluster.WithAsync(async caches =>
         {
             var controller = new ServiceEndpointsController(
-                cluster.Kubernetes,
+                cluster.Kubernetes.For(ServiceEndpointsController.Declaration),
                 caches.ControlPlanes,
                 caches.Nodes,
                 (ip, _) => Task.FromResult(ip != "10.0.0.2"),

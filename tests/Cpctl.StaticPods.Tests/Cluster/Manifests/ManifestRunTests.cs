@@ -285,7 +285,7 @@ public class ManifestRunTests
             ManifestInventory.Name,
             TestContext.Current.CancellationToken
         );
-        return await new ManifestRun(_kubernetes, _objects).RunAsync(
+        return await new ManifestRun(_kubernetes.For(ManifestsController.Declaration), _objects).RunAsync(
             sets,
             ManifestInventory.Of(stored),
             TestContext.Current.CancellationToken

@@ -65,7 +65,7 @@ public sealed class NodeAddressControllerTests
         _cluster.WithAsync(async caches =>
         {
             using var controller = new NodeAddressController(
-                _cluster.Kubernetes,
+                _cluster.Kubernetes.For(NodeAddressController.Declaration),
                 new EventRecorder(_cluster.Kubernetes, "cpctl-operator", "cp1", _cluster.Time, NullLogger.Instance),
                 caches.Nodes,
                 (name, address, _) => Task.FromResult(answers && (name, address) == ("cp1", "10.0.0.1")),

@@ -17,7 +17,7 @@ public class NodeEvictionTests
         var cluster = new FakeCluster(TestSpecs.Spec());
         var signers = SignerSet.Create(PkiSettings.From(TestSpecs.Spec(), TestSpecs.Node.Endpoint), cluster.Time);
         var tokens = new BootstrapTokens(cluster.Kubernetes, cluster.Time);
-        var eviction = new NodeEviction(cluster.Kubernetes, () => signers, cluster.Time);
+        var eviction = new NodeEviction(cluster.Kubernetes.For(NodeRemovalController.Declaration), () => signers, cluster.Time);
         var gone = new ControlPlaneNode
         {
             Metadata = new ObjectMeta { Name = "w1", Uid = "u1" },

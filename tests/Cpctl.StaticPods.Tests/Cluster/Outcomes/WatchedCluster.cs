@@ -68,7 +68,7 @@ internal sealed class WatchedCluster
     public static PodStatus Waiting(string reason) =>
         new() { ContainerStatuses = [new ContainerStatus { State = new() { Waiting = new() { Reason = reason } } }] };
 
-    public OutcomeRule NewRule() => new(Api, () => Reapplied++, Time);
+    public OutcomeRule NewRule() => new(Api.For(OutcomeWatch.Declaration), () => Reapplied++, Time);
 
     public KubeNode AddKubeNode(string name)
     {

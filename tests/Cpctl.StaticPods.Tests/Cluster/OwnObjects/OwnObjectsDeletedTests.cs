@@ -44,8 +44,8 @@ public sealed class OwnObjectsDeletedTests : IDisposable
         _api.Raw[FlowControl] = FlowControlObjectsTests.Group("v1beta3");
         _api.Raw["/version"] = """{"gitVersion":"v1.29.9"}""";
         _sut = new OwnObjectsController(
-            _api,
-            work => work(_api),
+            _api.For(OwnObjectsController.Declaration),
+            work => work(_api.For(OwnObjectsController.Declaration)),
             new ClusterOfNode(_node.Paths, identity),
             () => new OperatorStatus { Leads = true },
             "0.2.0",

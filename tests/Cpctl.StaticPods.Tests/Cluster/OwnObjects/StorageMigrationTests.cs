@@ -25,7 +25,13 @@ public sealed class StorageMigrationTests
     private readonly FakeTimeProvider _time = new();
     private readonly StorageMigrationController _sut;
 
-    public StorageMigrationTests() => _sut = new StorageMigrationController(_api, work => work(_api), _time, NullLogger.Instance);
+    public StorageMigrationTests() =>
+        _sut = new StorageMigrationController(
+            _api.For(StorageMigrationController.Declaration),
+            work => work(_api.For(StorageMigrationController.Declaration)),
+            _time,
+            NullLogger.Instance
+        );
 
     [Theory]
     [InlineData("v1alpha1", "v1alpha1", null)]

@@ -230,9 +230,9 @@ public sealed class UpdateControllerTests
     private async Task LookAsync(ClusterCaches caches, UpdateSources sources)
     {
         using var controller = new UpdateController(
-            _cluster.Kubernetes,
+            _cluster.Kubernetes.For(UpdateController.Declaration),
             new EventRecorder(_cluster.Kubernetes, "cpctl-operator", "cp1", _cluster.Time, NullLogger.Instance),
-            caches,
+            new(caches.ControlPlanes, caches.Nodes, caches.KubeNodes, caches.Pools, caches.RevisionSecrets, caches.Revisions),
             _cluster.Progress,
             sources,
             _cluster.Time,

@@ -4,6 +4,7 @@ using Cpctl.Api.Kubernetes;
 using Cpctl.Api.Kubernetes.Http;
 using Cpctl.Api.Kubernetes.Runtime;
 using Cpctl.Api.Node;
+using Cpctl.Bootstrap;
 using Cpctl.Cli.Services;
 using Cpctl.Cluster.AddOns;
 using Cpctl.Cluster.Dns;
@@ -18,6 +19,7 @@ using Cpctl.Cluster.Outcomes;
 using Cpctl.Cluster.OwnObjects;
 using Cpctl.Cluster.Status;
 using Cpctl.Etcd.Client;
+using Cpctl.Etcd.Maintenance;
 using Cpctl.Etcd.Membership;
 using Cpctl.Etcd.Observation;
 using Cpctl.Machines.Drains;
@@ -40,11 +42,13 @@ using Microsoft.Extensions.Logging;
 
 namespace Cpctl.Cli.Operator;
 
-/// <summary>Composes the controllers that the leading operator runs. The controllers themselves live with their features.</summary>
-/// <param name="caches">The caller runs these, even while the operator does not lead.</param>
-internal sealed class LeaderControllers(
+/// <summary>
+/// Composes every controller of the operator, and gives each the caches that it reads. The controllers live with their features.
+/// </summary>
+/// <param name="administrate">Runs work with a short-lived administrator client. The given user name appears in audit logs.</param>
+internal sealed class OperatorControllers(
     IKubernetesClient client,
-    ClusterCaches caches,
+    Func<string, Func<KubernetesClient, Task>, Task> administrate,
     OperatorMetrics metrics,
     OperatorState state,
     CliServices services,
@@ -54,21 +58,52 @@ internal sealed class LeaderControllers(
 {
     private readonly List<IDisposable> _disposables = [];
 
-    /// <summary>Creates the controllers, which subscribe to the caches. Call it once, before the caches run.</summary>
-    public IReadOnlyList<IController> Compose()
+    /// <summary>Creates the controller that restores cpctl's definitions and roles. It must work without caches and the Lease.</summary>
+    public OwnObjectsController ComposeOwnObjects(Func<OperatorStatus> status) =>
+        new(
+            client,
+            work => administrate("operator", work),
+            new ClusterOfNode(services.Paths, identity),
+            status,
+            BuildInfo.Version,
+            services.Time,
+            loggers.CreateLogger<OwnObjectsController>()
+        );
+
+    /// <summary>Creates the caches and the controllers that subscribe to them. The caller runs both.</summary>
+    public ComposedOperator Compose()
+    {
+        var (paths, time) = (services.Paths, services.Time);
+        var caches = new ClusterCaches(client, new NodeClocks(time), new OwnSigners(paths).Current, time, loggers);
+        var recorder = new EventRecorder(client, ComponentNames.Operator, identity.Name, time, loggers.CreateLogger<EventRecorder>());
+
+        // etcd maintenance follows etcd's leader, not the lease: a full database rejects all writes, including lease renewals.
+        var maintenance = new MaintenanceController(
+            caches.ControlPlanes,
+            caches.Nodes,
+            identity,
+            EtcdCredentialFiles.Operator(paths),
+            new MaintenanceReporter(client, recorder, loggers.CreateLogger<MaintenanceReporter>()),
+            time
+        );
+        return new ComposedOperator(caches, [maintenance], ComposeLeader(caches, recorder));
+    }
+
+    public void Dispose() => _disposables.ForEach(disposable => disposable.Dispose());
+
+    private IController[] ComposeLeader(ClusterCaches caches, EventRecorder recorder)
     {
         var (paths, time) = (services.Paths, services.Time);
         var identities = Owned(
             new NodeIdentityController(client, Signers, identity.Endpoint, time, loggers.CreateLogger<NodeIdentityController>())
         );
-        var recorder = new EventRecorder(client, ComponentNames.Operator, identity.Name, time, loggers.CreateLogger<EventRecorder>());
-        var cluster = ComposeCluster(recorder);
+        var cluster = ComposeCluster(caches, recorder);
         var members = Owned(new EtcdMemberPool(EtcdCredentialFiles.Operator(paths)));
         var removal = Owned(
             new NodeRemovalController(
                 client,
                 recorder,
-                caches,
+                new(caches.ControlPlanes, caches.Nodes, caches.KubeNodes),
                 new ClusterObserver(members).ObserveAsync,
                 Signers,
                 time,
@@ -85,7 +120,7 @@ internal sealed class LeaderControllers(
                     new StoredValues(EtcdCredentialFiles.Operator(paths), () =>
                         KnownEndpoints.Of(caches.Nodes.List(), caches.ControlPlanes.Get(null, ControlPlane.OnlyName))
                     ),
-                    work => AdministrateAsync("encryption", work)
+                    work => administrate("encryption", work)
                 ),
                 number => caches.Revisions.Find(number) is { } revision ? RevisionKeys.Of(revision) : null,
                 new OperatorNode(identity.Name, () => SealingKey.LoadOrCreate(paths), Signers, identity.Endpoint),
@@ -123,7 +158,7 @@ internal sealed class LeaderControllers(
             ),
             new StorageMigrationController(
                 client,
-                work => AdministrateAsync("storage-migration", work),
+                work => administrate("storage-migration", work),
                 time,
                 loggers.CreateLogger<StorageMigrationController>()
             ),
@@ -131,10 +166,8 @@ internal sealed class LeaderControllers(
         ];
     }
 
-    public void Dispose() => _disposables.ForEach(disposable => disposable.Dispose());
-
     /// <summary>Composes the controllers for revisions, rollouts, status, updates, manifests, nodes and the Service kubernetes.</summary>
-    private IController[] ComposeCluster(EventRecorder recorder)
+    private IController[] ComposeCluster(ClusterCaches caches, EventRecorder recorder)
     {
         var (paths, time) = (services.Paths, services.Time);
         var meter = metrics.Meter;
@@ -156,14 +189,14 @@ internal sealed class LeaderControllers(
             client,
             caches.KubeNodes.List,
             kubeProxy.ReadAsync,
-            new DnsSource(caches, signers.Current).Read,
+            new DnsSource(caches.Nodes, caches.KubeNodes, caches.Revisions, signers.Current).Read,
             time
         );
         var manifests = Owned(
             new ManifestsController(
                 client,
-                caches,
-                work => AdministrateAsync("manifests", work),
+                new(caches.ControlPlanes, caches.Nodes, caches.KubeNodes, caches.ConfigMaps),
+                work => administrate("manifests", work),
                 addons.ReadSetsAsync,
                 time,
                 loggers.CreateLogger<ManifestsController>()
@@ -171,17 +204,25 @@ internal sealed class LeaderControllers(
         );
         var outcomes = new OutcomeRule(client, manifests.Resync, time);
         var addOnWaves = Owned(
-            new AddOnController(client, caches, addons, progress.Waves, manifests.Resync, time, loggers.CreateLogger<AddOnController>())
+            new AddOnController(
+                client,
+                new(caches.ControlPlanes, caches.Nodes, caches.KubeNodes, caches.RevisionSecrets),
+                addons,
+                progress.Waves,
+                manifests.Resync,
+                time,
+                loggers.CreateLogger<AddOnController>()
+            )
         );
         manifests.Applied = addOnWaves.Refresh;
         return
         [
-            new OutcomeWatch(outcomes, caches, time),
+            new OutcomeWatch(outcomes, new(caches.ControlPlanes, caches.Nodes, caches.KubeNodes), time),
             Owned(
                 new RevisionController(
                     client,
                     recorder,
-                    caches,
+                    caches.ForSpec,
                     ofSpec,
                     new RevisionFiles(paths),
                     signers.Current,
@@ -190,12 +231,20 @@ internal sealed class LeaderControllers(
                 )
             ),
             Owned(
-                new RolloutController(client, caches, new EtcdGateStore(pool), progress, time, loggers.CreateLogger<RolloutController>())
+                new RolloutController(
+                    client,
+                    new(caches.ControlPlanes, caches.Nodes, caches.RevisionSecrets, caches.Revisions),
+                    new EtcdGateStore(pool),
+                    progress,
+                    time,
+                    loggers.CreateLogger<RolloutController>()
+                )
             ),
             Owned(
                 new ControlPlaneStatusController(
                     client,
-                    caches,
+                    caches.ForSpec,
+                    caches.Clocks,
                     ofSpec,
                     progress,
                     [
@@ -219,17 +268,31 @@ internal sealed class LeaderControllers(
                 new UpdateController(
                     client,
                     recorder,
-                    caches,
+                    new(caches.ControlPlanes, caches.Nodes, caches.KubeNodes, caches.Pools, caches.RevisionSecrets, caches.Revisions),
                     progress,
-                    UpdateSources.Of(new IndexSource(client, time).ReadAsync, work => AdministrateAsync("updates", work), time),
+                    UpdateSources.Of(new IndexSource(client, time).ReadAsync, work => administrate("updates", work), time),
                     time,
                     loggers.CreateLogger<UpdateController>()
                 )
             ),
             Owned(
-                new NodePoolController(client, caches, progress.Waves, facts.ClusterId, time, loggers.CreateLogger<NodePoolController>())
+                new NodePoolController(
+                    client,
+                    new(caches.ControlPlanes, caches.Nodes, caches.KubeNodes, caches.Pools, caches.OtherSecrets),
+                    progress.Waves,
+                    facts.ClusterId,
+                    time,
+                    loggers.CreateLogger<NodePoolController>()
+                )
             ),
-            Owned(new DrainController(client, caches, time, loggers.CreateLogger<DrainController>())),
+            Owned(
+                new DrainController(
+                    client,
+                    new(caches.ControlPlanes, caches.Nodes, caches.KubeNodes, caches.Pools),
+                    time,
+                    loggers.CreateLogger<DrainController>()
+                )
+            ),
             Owned(new NodeLabelController(client, caches.Nodes, caches.KubeNodes, time, loggers.CreateLogger<NodeLabelController>())),
             Owned(
                 new NodeAddressController(
@@ -262,16 +325,6 @@ internal sealed class LeaderControllers(
 
     private SignerSet Signers() =>
         SignerSet.TryLoad(services.Paths) ?? throw new InvalidOperationException($"{services.Paths.SignersFile} is missing");
-
-    /// <summary>Runs work with a short-lived administrator client. The user's name appears in audit logs.</summary>
-    private Task AdministrateAsync(string user, Func<KubernetesClient, Task> work) =>
-        new ClusterOfNode(services.Paths, identity).AdministrateAsync(
-            OperatorAccess.Of(services.Paths, identity),
-            user,
-            work,
-            services.Time,
-            loggers
-        );
 
     private T Owned<T>(T disposable)
         where T : IDisposable

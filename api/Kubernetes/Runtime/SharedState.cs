@@ -1,0 +1,133 @@
+namespace Cpctl.Api.Kubernetes.Runtime;
+
+/// <summary>
+/// The parts of the cluster's state that a controller shares with another writer, each with the rule that keeps the writers apart.
+/// </summary>
+public static class SharedState
+{
+    public static StatePart Conditions { get; } =
+        new(["ControlPlane"], "cluster", ["status.conditions"], "the [conditions](conditions.md)")
+        {
+            Sharing = "Agents write them only while no operator renews the status",
+        };
+
+    public static StatePart NodeObjects { get; } =
+        new(
+            ["ControlPlaneNode"],
+            StatePart.AnyName,
+            [StatePart.Existence],
+            "one for each node; a worker's gets the label `cpctl.dev/worker`"
+        )
+        {
+            Sharing =
+                "A join creates it and a removal deletes it. Those that were deleted with their definition are recreated, and no "
+                + "etcd member is removed meanwhile",
+        };
+
+    public static StatePart NodeAddress { get; } =
+        new(["ControlPlaneNode"], StatePart.AnyName, ["spec.ip"], "the node's address")
+        {
+            Sharing = "Both take it from the node: from its certificate request, or from its status",
+        };
+
+    public static StatePart NodeLeave { get; } =
+        new(["ControlPlaneNode"], StatePart.AnyName, ["spec.leave"], "the request to leave")
+        {
+            Sharing = "The operator only sets it, for a node that is replaced or dead",
+        };
+
+    public static StatePart NodeReboot { get; } =
+        new(["ControlPlaneNode"], StatePart.AnyName, ["spec.reboot"], "the request to reboot")
+        {
+            Sharing = "The operator adds one only if there is none, and removes one that is done or withdrawn",
+        };
+
+    public static StatePart NodeDrain { get; } =
+        new(["ControlPlaneNode"], StatePart.AnyName, ["spec.drain"], "how far the node's drain is")
+        {
+            Sharing = "`node-pools` begins and ends it and `drains` advances it, by compare-and-swap",
+        };
+
+    public static StatePart NodeDuplicate { get; } =
+        new(["ControlPlaneNode"], StatePart.AnyName, ["status.duplicate"], "a second machine with the node's identity")
+        {
+            Sharing = "Whoever sees the machine reports it; the operator removes a report that is not renewed",
+        };
+
+    public static StatePart NodeLabels { get; } =
+        new(["Node"], StatePart.AnyName, ["metadata.labels"], "the control-plane role, and the pool's labels")
+        {
+            Sharing = "Each writes its own keys",
+        };
+
+    public static StatePart Evictions { get; } =
+        new(["Pod"], StatePart.AnyName, [StatePart.Existence], "evictions from a drained node, and of an add-on's old pods")
+        {
+            Sharing = "An eviction names the pod's uid",
+        };
+
+    public static StatePart Signers { get; } =
+        new(
+            ["Secret"],
+            "cpctl-system/signers",
+            [],
+            "the authorities' keys, sealed to each control-plane node ([security](security.md#the-signers))"
+        )
+        {
+            Sharing = "Only a rotation changes the keys; the others add or remove a node's copy",
+        };
+
+    public static StatePart ProvidedAuthority { get; } =
+        new(["Secret"], "cpctl-system/brought-authority", [StatePart.Existence], "an authority that you provide for a rotation")
+        {
+            Sharing = "You create it; the rotation deletes it",
+        };
+
+    public static StatePart BootstrapTokens { get; } =
+        new(["Secret"], "kube-system/bootstrap-token-<id>", [], "a token for joining")
+        {
+            Sharing = "You create it; the operator only marks it as used, or deletes it",
+        };
+
+    public static StatePart EvictedNodes { get; } =
+        new(["ConfigMap"], "cpctl-system/evicted-nodes", [], "evicted nodes, and the keys that they held")
+        {
+            Sharing = "A removal adds a node; after it has left, rotations strike its keys off. Agents restore lost entries",
+        };
+
+    public static StatePart ClusterInfo { get; } =
+        new(["ConfigMap"], "kube-public/cluster-info", [], "the cluster's address and authorities. Other keys and fields are kept")
+        {
+            Sharing = "A changed server, authority or cluster id is corrected within a minute (authorities not during a rotation)",
+        };
+
+    public static StatePart AgentRoles { get; } =
+        new(["Role", "RoleBinding", "ClusterRole", "ClusterRoleBinding"], StatePart.AnyName, [], "the agent's permissions")
+        {
+            Subset = "of one agent",
+            Sharing = "A join applies them; `own-objects` only recreates missing ones",
+        };
+
+    public static StatePart Backups { get; } =
+        new(["EtcdBackup"], StatePart.AnyName, [StatePart.Existence], "the request for one backup")
+        {
+            Sharing = "The operator creates the scheduled ones, and deletes old ones",
+        };
+
+    public static StatePart BackupStatus { get; } =
+        new(["EtcdBackup"], StatePart.AnyName, ["status"], "the backup's result")
+        {
+            Sharing = "The operator assigns a node by compare-and-swap; that node's agent reports. A drill by command adds its result",
+        };
+
+    public static StatePart Gate { get; } =
+        new(
+            ["etcd key"],
+            "cpctl.dev/gate",
+            [],
+            "the [grant](rollouts.md#one-node-at-a-time-the-gate) to disrupt a control-plane node, and who waits for it"
+        )
+        {
+            Sharing = "Written by compare-and-swap",
+        };
+}

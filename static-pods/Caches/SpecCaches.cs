@@ -1,0 +1,24 @@
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Kubernetes.Runtime;
+using Cpctl.StaticPods.ExtraFiles;
+using Cpctl.StaticPods.RevisionStorage;
+
+namespace Cpctl.StaticPods.Caches;
+
+/// <summary>
+/// The caches that are needed to validate the spec and render it. The controllers of revisions and of the status get the same ones,
+/// because they must reach the same result.
+/// </summary>
+public sealed record SpecCaches(
+    Informer<ControlPlane> ControlPlanes,
+    Informer<ControlPlaneNode> Nodes,
+    Informer<KubeNode> KubeNodes,
+    Informer<Secret> RevisionSecrets,
+    RevisionStore Revisions,
+    Informer<Secret> OtherSecrets,
+    Informer<ConfigMap> ConfigMaps
+)
+{
+    /// <summary>The Secrets and ConfigMaps from which components get files.</summary>
+    public SourceCaches Sources { get; } = new(ControlPlanes, OtherSecrets, ConfigMaps);
+}

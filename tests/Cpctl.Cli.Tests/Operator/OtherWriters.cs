@@ -1,0 +1,100 @@
+using Cpctl.Api.Kubernetes.Runtime;
+using Cpctl.Recovery.Agents;
+
+namespace Cpctl.Cli.Tests.Operator;
+
+/// <summary>What users and agents write. A controller of the operator may write the same only as shared state.</summary>
+internal static class OtherWriters
+{
+    private static readonly StatePart ControlPlaneObject = new(["ControlPlane"], "cluster", [StatePart.Existence], "the cluster")
+    {
+        Sharing = "An agent only restores one that was deleted with its definition, from its disk",
+    };
+
+    /// <summary>What users write, with kubectl or with a command of cpctl.</summary>
+    public static ControllerDeclaration User { get; } =
+        new(
+            "you",
+            Reads: [],
+            Writes:
+            [
+                new(
+                    ["ControlPlane"],
+                    "cluster",
+                    ["spec", "metadata.annotations"],
+                    "every setting ([reference](configuration.md)), and requests such as a pause"
+                ),
+                new(
+                    ["ControlPlaneNode"],
+                    StatePart.AnyName,
+                    ["spec.pool", "spec.retry", "spec.restart", "spec.renewCertificates", "spec.replacedBy", "spec.evict"],
+                    "the name of the pool, and requests"
+                ),
+                new(
+                    ["NodePool"],
+                    StatePart.AnyName,
+                    [StatePart.Existence, "spec"],
+                    "kubelet settings, machine configuration, labels and taints of [some nodes](node-pools.md)"
+                ),
+                new(["ConfigMap"], StatePart.AnyName, [], "[manifests](manifests.md) that the operator keeps applied")
+                {
+                    Subset = "in `cpctl-system` that `spec.manifests` names",
+                },
+                new(
+                    ["Secret", "ConfigMap"],
+                    StatePart.AnyName,
+                    [],
+                    "[files of components](component-settings.md#files-with-passwords-and-keys), which the operator copies into "
+                        + "revisions"
+                )
+                {
+                    Subset = "in `cpctl-system` that `extraFilesFrom` names",
+                },
+                new(
+                    ["ConfigMap"],
+                    "cpctl-system/issued-kubeconfigs",
+                    [],
+                    "user, groups and expiry of each certificate that `cpctl kubeconfig user` gave [a "
+                        + "person](security.md#access-for-people)"
+                ),
+                new(
+                    ["Secret"],
+                    "cpctl-system/registry-credentials",
+                    [],
+                    "credentials for registries, also from `cpctl bootstrap`; agents put them on every node ([private "
+                        + "registries](install.md#private-registries-and-mirrors))"
+                ),
+                ControlPlaneObject,
+                SharedState.NodeLeave,
+                SharedState.NodeReboot,
+                SharedState.Backups,
+                SharedState.BackupStatus,
+                SharedState.BootstrapTokens,
+                SharedState.ProvidedAuthority,
+                SharedState.Gate,
+            ]
+        );
+
+    public static ControllerDeclaration Agent { get; } =
+        new(
+            "agent",
+            Reads: [],
+            Writes:
+            [
+                new(["ControlPlaneNode"], StatePart.AnyName, ["status"], "what the node runs, the last good revision, why one failed")
+                {
+                    Except = "status.duplicate",
+                },
+                new(["Lease"], "cpctl-system/api-server-proof", [], "a test write through a new API server"),
+                new(["etcd key"], "cpctl.dev/virtual-ip", [], "the holder of the virtual address"),
+                new(["folder"], "/var/lib/cpctl", [], "a node's signers, revisions, journal, archive: enough to recover without an API"),
+                ControlPlaneObject,
+                SharedState.Conditions,
+                SharedState.NodeObjects,
+                SharedState.NodeDuplicate,
+                SharedState.EvictedNodes,
+                SharedState.Gate,
+                .. BackupAgent.Declaration.Writes,
+            ]
+        );
+}
