@@ -35,7 +35,9 @@ internal sealed class UsableSigners(OwnSigners signers, OperatorState state, Tim
                 continue;
             }
 
-            return;
+            // A leader's controllers may also return normally when they are cancelled.
+            if (ended == competing || cancellationToken.IsCancellationRequested)
+                return;
         }
     }
 

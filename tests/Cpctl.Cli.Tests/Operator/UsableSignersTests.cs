@@ -22,14 +22,18 @@ public sealed class UsableSignersTests : IDisposable
     public void Dispose() => _node.Dispose();
 
     [Theory]
-    [InlineData(null)]
-    [InlineData("{ torn")]
-    public async Task WhileThere_TheSignersAreLostAndRestored_GivesTheLeaseUpMeanwhileAndSaysWhy(string? content)
+    [InlineData(null, false)]
+    [InlineData(null, true)]
+    [InlineData("{ torn", false)]
+    public async Task WhileThere_TheSignersAreLostAndRestored_GivesTheLeaseUpMeanwhileAndSaysWhy(string? content, bool returnsWhenCancelled)
     {
         var signers = SignerSet.Create(new PkiSettings { Endpoint = "lb:6443" }, TimeProvider.System);
         signers.Save(_node.Paths);
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(TestContext.Current.CancellationToken);
-        var running = new UsableSigners(new OwnSigners(_node.Paths), _operatorState, _time).RunWhileUsableAsync(CompeteAsync, stop.Token);
+        var running = new UsableSigners(new OwnSigners(_node.Paths), _operatorState, _time).RunWhileUsableAsync(
+            token => CompeteAsync(returnsWhenCancelled && _began == 0, token),
+            stop.Token
+        );
         Assert.Equal((1, 0), (_began, _ended));
 
         if (content is null)
@@ -40,19 +44,24 @@ public sealed class UsableSignersTests : IDisposable
         Assert.Contains("does not lead", Problem, StringComparison.Ordinal);
 
         signers.Save(_node.Paths);
-        await UntilAsync(() => _began == 2);
+        await UntilAsync(() => _began == 2 || running.IsCompleted);
+        Assert.Equal(2, _began);
         Assert.Null(Problem);
 
         await stop.CancelAsync();
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() => running);
     }
 
-    private async Task CompeteAsync(CancellationToken cancellationToken)
+    private async Task CompeteAsync(bool returnsWhenCancelled, CancellationToken cancellationToken)
     {
         _began++;
         try
         {
             await Task.Delay(Timeout.Infinite, cancellationToken);
+        }
+        catch (OperationCanceledException) when (returnsWhenCancelled)
+        {
+            // ControllerHost ends in this way.
         }
         finally
         {

@@ -12,7 +12,7 @@ public sealed class LostSignersTests(SharedCluster cluster)
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(2);
 
     [Theory]
-    [InlineData($"rm {File}")]
+    [InlineData($"rm -f {File}")]
     [InlineData($"echo '{{ torn' > {File}", Traits = ["Category", "Soak"])]
     public async Task Signers_LostOnTheLeadersNode_AnotherLeadsAndTheyComeBack(string loss)
     {
@@ -23,8 +23,15 @@ public sealed class LostSignersTests(SharedCluster cluster)
         await leader.BashAsync(loss);
 
         await Eventually.HoldsAsync("another operator leads", Limit, async () =>
-            await LeaderAsync() is { } other && other != leader ? null : $"{leader.Name} still leads"
-        );
+        {
+            if (await LeaderAsync() is { } other && other != leader)
+                return null;
+
+            // The agent checks the file once a minute. If it restores the file before another operator has taken the Lease, this node's
+            // operator rightly goes on leading, so the loss is repeated.
+            await leader.BashAsync(loss);
+            return $"{leader.Name} still leads";
+        });
         await Eventually.HoldsAsync("the file is restored", Limit, async () =>
             await leader.BashAsync($"sha256sum < {File}") == before ? null : "it is not what it was"
         );
