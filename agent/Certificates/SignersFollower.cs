@@ -2,6 +2,7 @@ using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using Cpctl.Agent.Logging;
 using Cpctl.Api.Kubernetes;
+using Cpctl.Api.Kubernetes.Runtime;
 using Cpctl.Api.Node;
 using Cpctl.Pki.Joining;
 using Cpctl.Pki.Sealing;
@@ -25,6 +26,11 @@ internal sealed class SignersFollower(
     ILogger logger
 )
 {
+    private const string Activity = "fetching the cluster's keys";
+
+    /// <summary>How long an error stays in the status. The next check comes within a minute.</summary>
+    private static readonly TimeSpan ErrorLifetime = TimeSpan.FromSeconds(90);
+
     /// <summary>Returns the current signers; null when this node has none and none can be restored.</summary>
     /// <param name="atLeast">The minimum generation that the caller needs.</param>
     /// <exception cref="IOException">That generation is not available.</exception>
@@ -44,6 +50,7 @@ internal sealed class SignersFollower(
             )
             {
                 offered.Save(paths);
+                FailureTracker.Current?.Succeeded(Activity);
                 AgentLog.SignersTakenUp(logger, offered.Generation);
                 own = offered;
             }
@@ -52,10 +59,12 @@ internal sealed class SignersFollower(
         {
             // Renew certificates with the local signers; the next check retries.
             AgentLog.SignersNotRead(logger, e.Message);
+            FailureTracker.Current?.Notice(Activity, e, ErrorLifetime);
         }
         catch (CryptographicException e)
         {
             AgentLog.SignersRefused(logger, e.Message);
+            FailureTracker.Current?.Notice(Activity, e, ErrorLifetime);
         }
 
         return own.Generation >= atLeast
@@ -99,6 +108,7 @@ internal sealed class SignersFollower(
                 if (await TryOpenAsync(key, pinned, cancellationToken) is { } restored && restored.ClusterId == node.ClusterId)
                 {
                     restored.Save(paths);
+                    FailureTracker.Current?.Succeeded(Activity);
                     AgentLog.SignersRestored(logger, restored.Generation);
                     return restored;
                 }
@@ -107,6 +117,7 @@ internal sealed class SignersFollower(
         catch (Exception e) when (e is CryptographicException or KubernetesApiException or KubernetesTransportException)
         {
             AgentLog.SignersNotRead(logger, e.Message);
+            FailureTracker.Current?.Notice(Activity, e, ErrorLifetime);
         }
 
         return null;
@@ -121,6 +132,7 @@ internal sealed class SignersFollower(
         catch (CryptographicException e)
         {
             AgentLog.SignersRefused(logger, e.Message);
+            FailureTracker.Current?.Notice(Activity, e, ErrorLifetime);
             return null;
         }
     }

@@ -75,6 +75,7 @@ internal sealed class LocalEndpoint(
             if (_lastProblem != e.Message)
                 AgentLog.EndpointNotOpen(logger, port, e.Message);
             _lastProblem = e.Message;
+            Attempt.Fail($"port {port} can't be opened: {e.Message}", "Stop the program that has the port; `ss -ltnp` names it.");
             return;
         }
 
@@ -150,9 +151,10 @@ internal sealed class LocalEndpoint(
             {
                 _ = ServeAsync(await listener.AcceptAsync(_end.Token));
             }
-            catch (SocketException) when (!_end.IsCancellationRequested)
+            catch (SocketException e) when (!_end.IsCancellationRequested)
             {
                 // Errors such as too many open files are transient. Keep accepting: without this port the node can't reach the API.
+                FailureTracker.Current?.Notice("accepting connections to the local endpoint", e, FailureTracker.ReportAfter);
                 await Task.Delay(AfterFailedAccept, time, CancellationToken.None);
             }
             catch (Exception e) when (e is SocketException or ObjectDisposedException or OperationCanceledException)

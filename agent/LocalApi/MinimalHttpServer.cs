@@ -1,4 +1,5 @@
 using System.Net.Sockets;
+using Cpctl.Api.Kubernetes.Runtime;
 using Microsoft.Extensions.Logging;
 
 namespace Cpctl.Agent.LocalApi;
@@ -56,6 +57,7 @@ public sealed partial class MinimalHttpServer(
             catch (Exception e)
             {
                 LogFailed(logger, e);
+                FailureTracker.Current?.Notice("answering a local request", e);
             }
         }
     }

@@ -95,6 +95,13 @@ internal sealed class MachineKeeper(
             return null;
         }
 
+        // A message outside a failed configuration says why the machine does not reboot.
+        if (
+            _request?.Reboot is not null
+            && report.Status is { Message: { } why, Phase: MachinePhases.Applied or MachinePhases.RebootRequired }
+        )
+            Attempt.Fail($"the machine does not reboot: {why}", "Run `journalctl -u cpctl-machine` on the node.");
+
         var request = (_request ?? new()) with { VerifyTimeout = node.Settings.VerifyTimeout };
         if (report.Trial is { } trial && trial != request.Confirmed)
         {

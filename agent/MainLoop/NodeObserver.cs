@@ -74,6 +74,7 @@ internal sealed class NodeObserver(NodeParts parts, PodObserver pods, IPodHealth
             MissingImages = await MissingImagesAsync(node, cancellationToken),
             ImageMissingForRestart = await _images.MissingForRestartAsync(node, cancellationToken),
         };
+        await _images.ReportAsync(node, parts.Failures, cancellationToken);
         return parts.Upkeep?.JudgeLostMounts(node) ?? node;
     }
 

@@ -1,5 +1,7 @@
 using Cpctl.Agent.Planning;
 using Cpctl.Api.Contract.Configuration;
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Kubernetes.Runtime;
 using Cpctl.Api.Node.Cri;
 
 namespace Cpctl.Agent.Observing;
@@ -9,6 +11,10 @@ namespace Cpctl.Agent.Observing;
 /// </summary>
 internal sealed class NeededImages(ICri cri)
 {
+    private const string Starting = "starting a pod";
+    private const string Pulling = "fetching images";
+    private const string Remedy = "Check the node's access to the registry, or run `cpctl images load` on the node.";
+
     private (long Revision, string? Image)? _sandbox;
 
     /// <summary>The missing images of pods that are yet to be written, of the kubelet's test pod, and of their sandboxes.</summary>
@@ -34,6 +40,28 @@ internal sealed class NeededImages(ICri cri)
         node.RestartNext is { } component && node.Target.Pod(component) is { } pod
             ? (await AbsentAsync(pod.Images, cancellationToken)).FirstOrDefault()
             : null;
+
+    /// <summary>
+    /// Records the missing images that no failed pull of the agent names: those that the kubelet needs to start a pod again, and those
+    /// whose pull is still under way.
+    /// </summary>
+    public async Task ReportAsync(NodeObservation node, FailureTracker failures, CancellationToken cancellationToken)
+    {
+        var stopped = node.Target.Pods.Where(pod => node.LastGood is not null && node.IsWritten(pod) && node.RunOf(pod) is null).ToList();
+        var missing = await AbsentAsync(stopped.SelectMany(pod => pod.Images), cancellationToken);
+        if (stopped.Count > 0 && node.IsCommitted && await MissingSandboxAsync(node.Target.Number, cancellationToken) is { } sandbox)
+            missing.Add(sandbox);
+
+        if (missing.Count > 0)
+            failures.Failed(Starting, $"image {missing[0]} is not on the node", Remedy);
+        else
+            failures.Succeeded(Starting);
+
+        if (node.ImageProblem is null && node.MissingImages.Min(StringComparer.Ordinal) is { } awaited)
+            failures.Notice(Pulling, new FailureStatus { Error = $"image {awaited} has not arrived yet", Remedy = Remedy });
+        else
+            failures.Succeeded(Pulling);
+    }
 
     private async Task<List<string>> AbsentAsync(IEnumerable<string> images, CancellationToken cancellationToken)
     {

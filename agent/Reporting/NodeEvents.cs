@@ -47,12 +47,17 @@ internal sealed class NodeEvents(NodeIdentity identity, Func<ControlPlaneNode?> 
         Enqueue(EventText.Warning(EventReasons.StepFailed, $"{step.Text}: failed and will be retried: {error.Message}"));
     }
 
-    /// <summary>Queues an Event without blocking.</summary>
-    public void Enqueue(EventText news) =>
+    /// <summary>Queues an Event without blocking. A worker has no permission to record Events.</summary>
+    public void Enqueue(EventText news)
+    {
+        if (identity.Role == NodeRole.Worker)
+            return;
+
         events.Enqueue(
             look() ?? new ControlPlaneNode { Metadata = new ObjectMeta { Name = identity.Name } },
             news.Severity,
             news.Reason,
             news.Message
         );
+    }
 }

@@ -41,7 +41,7 @@ internal static class StatusDiagnosis
         };
 
         IReadOnlyList<FailureStatus> Select(IEnumerable<FailureStatus> all) =>
-            [.. all.Where(failure => isApiSteady || !failure.IsApiError).Take(MostFailures)];
+            [.. all.Where(failure => isApiSteady || !failure.IsApiError).OrderBy(failure => failure.IsNotice).Take(MostFailures)];
     }
 
     private static ComponentStatus Unknown(ComponentStatus component) =>

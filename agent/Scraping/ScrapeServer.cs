@@ -119,6 +119,7 @@ internal sealed partial class ScrapeServer(
         catch (Exception e)
         {
             LogFailed(logger, e);
+            FailureTracker.Current?.Notice("serving metrics", e);
         }
 
         if (!place.IsAuthorized)

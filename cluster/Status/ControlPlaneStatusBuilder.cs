@@ -40,6 +40,7 @@ internal static class ControlPlaneStatusBuilder
             [
                 .. inputs
                     .Rules.SelectMany(rule => rule.Notices(inputs.ControlPlane, inputs.Now))
+                    .Concat(FailureRules.Notices(inputs))
                     .Select(notice => new Notice { Reason = notice.Reason, Message = notice.Message }),
             ],
 

@@ -22,7 +22,7 @@ internal static class DegradedRule
         ];
         return problems.Length == 0
             ? Verdict.False(ConditionTypes.Degraded, ConditionReasons.AsExpected, "no problems")
-            : Verdict.True(ConditionTypes.Degraded, problems[0].Reason, string.Join("; ", problems.Select(problem => problem.Message)));
+            : Verdict.True(ConditionTypes.Degraded, problems[0].Reason, string.Join("; ", problems.Select(Remedies.Complete)));
     }
 
     private static IEnumerable<(string, string)> Clocks(StatusInputs inputs) =>

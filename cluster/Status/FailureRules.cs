@@ -14,7 +14,36 @@ internal static class FailureRules
     private const int LongestText = 600;
 
     /// <param name="nodes">Control-plane nodes and workers. The failures of a node that has stopped reporting are no longer facts.</param>
-    public static IEnumerable<(string Reason, string Message)> Problems(IEnumerable<ControlPlaneNode> nodes, DateTimeOffset now)
+    public static IEnumerable<(string Reason, string Message)> Problems(IEnumerable<ControlPlaneNode> nodes, DateTimeOffset now) =>
+        Listed(nodes, now, areNotices: false);
+
+    /// <summary>The failures that the cluster works despite, and the workers whose failures are unknown because they are silent.</summary>
+    public static IEnumerable<(string Reason, string Message)> Notices(StatusInputs inputs)
+    {
+        foreach (var (_, message) in Listed(inputs.Nodes.Concat(inputs.Workers), inputs.Now, areNotices: true))
+            yield return (NoticeReasons.UpkeepFailing, message);
+
+        var silent = inputs
+            .Workers.Where(node =>
+                node is { Spec.Leave: not true, Status.LastHeartbeat: not null } && AgentLiveness.IsSilent(node, inputs.Now)
+            )
+            .Select(node => node.Metadata.Name)
+            .ToList();
+        if (silent.Count > 0)
+        {
+            yield return (
+                NoticeReasons.WorkersSilent,
+                $"the state of {FewNames.Of(silent)} is unknown: the agent there does not report "
+                    + "(if the machine is up, run `cpctl machine repair` on it)"
+            );
+        }
+    }
+
+    private static IEnumerable<(string Reason, string Message)> Listed(
+        IEnumerable<ControlPlaneNode> nodes,
+        DateTimeOffset now,
+        bool areNotices
+    )
     {
         var groups = nodes
             .Where(node => node.Spec.Leave != true && AgentLiveness.DiagnosticsOf(node) is not null && !AgentLiveness.IsLate(node, now))
@@ -23,6 +52,7 @@ internal static class FailureRules
             .SelectMany(node =>
                 Of(node, "agent", node.Status!.Diagnostics!.Failures).Concat(Of(node, "operator", node.Status.Operator?.Failures))
             )
+            .Where(one => one.Failure.IsNotice == areNotices)
             .GroupBy(one => (one.Process, one.Failure.Error))
             .ToList();
         var problems = groups.Take(MostProblems).Select(same => (Reason(same.First()), Message([.. same])));
@@ -43,7 +73,8 @@ internal static class FailureRules
         var nodes = FewNames.Of(same.Select(one => one.Node).Distinct(StringComparer.Ordinal));
         var activities = FewNames.Of(same.Select(one => one.Failure.Activity).Distinct(StringComparer.Ordinal));
         var since = same.Min(one => one.Failure.Since) is { } time ? $" since {Rfc3339.Seconds(time)}" : "";
-        var remedy = first.Remedy?.TrimEnd('.') ?? $"it is retried; the log of cpctl-{process} on the node shows more";
+        var remedy = first.Remedy?.TrimEnd('.')
+            ?? $"{(first.IsNotice ? "" : "it is retried; ")}the log of cpctl-{process} on the node shows more";
         return $"the {process} on {nodes} reports a failure of {Shorten(activities)}{since}: {Shorten(first.Error)} ({Shorten(remedy)})";
     }
 

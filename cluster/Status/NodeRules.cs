@@ -38,7 +38,7 @@ internal static class NodeRules
             .. Problems(inputs, cause)
                 .Concat(Certificates(inputs))
                 .Concat(FailureRules.Problems(all.Concat(workers), now))
-                .Select(problem => problem.Message),
+                .Select(Remedies.Complete),
         ];
     }
 

@@ -91,7 +91,7 @@ public static class StatusAssessment
                 LeaseLoss.Cause([apiFault, .. ReportsOf(report)])
             )
         );
-        problems.AddRange(EtcdHealthRules.Problems(report.Etcd, nodes: null).Select(problem => problem.Message));
+        problems.AddRange(EtcdHealthRules.Problems(report.Etcd, nodes: null).Select(Remedies.Complete));
         return new StatusReport
         {
             Source = StatusSource.Agent,

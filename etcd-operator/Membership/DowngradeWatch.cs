@@ -1,5 +1,6 @@
 using System.Globalization;
 using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Kubernetes.Runtime;
 using Cpctl.Etcd.Client;
 using Cpctl.Etcd.Observation;
 
@@ -38,9 +39,10 @@ internal sealed class DowngradeWatch(EtcdMemberPool pool, TimeProvider time)
                 time.GetTimestamp()
             );
         }
-        catch (EtcdException)
+        catch (EtcdException e)
         {
             // The next round retries.
+            FailureTracker.Current?.Notice("checking for an etcd downgrade", e, FailureTracker.ReportAfter);
         }
 
         return _last?.Target;

@@ -79,6 +79,7 @@ internal sealed partial class PublishedSigners(
         catch (CryptographicException e)
         {
             LogRefused(logger, e.Message);
+            FailureTracker.Current?.Notice("verifying the published signers", e);
             await recorder.RecordAsync(controlPlane, EventSeverity.Warning, SealedSigners.RefusedReason, e.Message, cancellationToken);
             return null;
         }

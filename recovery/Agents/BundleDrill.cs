@@ -1,4 +1,5 @@
 using Cpctl.Api.Contract;
+using Cpctl.Api.Kubernetes.Runtime;
 using Cpctl.Api.Node.Cri;
 using Cpctl.Recovery.Destinations;
 using Cpctl.Recovery.Drills;
@@ -41,6 +42,7 @@ internal sealed partial class BundleDrill(Drill drill, ReportDrill reportAsync, 
         {
             // The next drill tries again.
             LogNotCleared(logger, e.Message);
+            FailureTracker.Current?.Notice("removing the leftovers of a drill", e);
         }
     }
 

@@ -86,6 +86,7 @@ public static class RolloutAssessment
             from node in nodes
             where node.Status?.Operator?.Leads == true && AgentLiveness.DiagnosticsOf(node) is not null && !AgentLiveness.IsLate(node, now)
             from failure in node.Status!.Operator!.Failures
+            where !failure.IsNotice
             select $"in the operator on {node.Metadata.Name}, {failure.Activity} fails: {failure.Error}"
         ).FirstOrDefault();
 
@@ -141,7 +142,9 @@ public static class RolloutAssessment
         if (status.LastHeartbeat is { } heartbeat && AgentLiveness.IsSilent(node, now))
             return ("silent", $"its agent has not reported since {ReadableTime.Seconds(heartbeat)}");
 
-        var failure = AgentLiveness.DiagnosticsOf(node)?.Failures is [var oldest, ..] ? $"{oldest.Activity} fails: {oldest.Error}" : null;
+        var failure = AgentLiveness.DiagnosticsOf(node)?.Failures is [{ IsNotice: false } oldest, ..]
+            ? $"{oldest.Activity} fails: {oldest.Error}"
+            : null;
         if (status.CurrentRevision is null)
             return ("joining", failure ?? Busy(status) ?? "its agent has not committed a revision yet");
 

@@ -647,6 +647,9 @@ spec:
                         isApiError:
                           type: boolean
                           description: Whether the error is that of a request to the API server.
+                        isNotice:
+                          type: boolean
+                          description: Whether the cluster works despite the failure, so that it is a notice and no problem.
                         since:
                           type: string
                           format: date-time

@@ -1,3 +1,4 @@
+using System.Net;
 using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json.Nodes;
@@ -15,6 +16,8 @@ public sealed partial class EventRecorder
 {
     // The API server refuses longer ones.
     private const int LongestMessage = 1024;
+
+    private const string Activity = "recording Events";
 
     private readonly IKubernetesClient _client;
     private readonly EventSource _source;
@@ -52,11 +55,16 @@ public sealed partial class EventRecorder
         try
         {
             await WriteAsync(NewEvent(news), cancellationToken);
+            FailureTracker.Current?.Succeeded(Activity);
             return true;
         }
         catch (Exception ex) when (!cancellationToken.IsCancellationRequested)
         {
             LogFailed(_logger, news.Reason, ex.Message);
+
+            // One Event that is lost while an API server restarts is ordinary. A refusal will hit the next Event too.
+            var isRefused = ex is KubernetesApiException { Status: HttpStatusCode.Forbidden or HttpStatusCode.BadRequest };
+            FailureTracker.Current?.Notice(Activity, ex, isRefused ? null : FailureTracker.ReportAfter);
             return false;
         }
     }

@@ -14,6 +14,9 @@ public sealed partial class FailureTracker(TimeProvider time, ILogger? logger = 
     /// <summary>How long an activity must fail without a success before it is reported.</summary>
     public static readonly TimeSpan ReportAfter = TimeSpan.FromSeconds(30);
 
+    /// <summary>How long the notice about an error stays if nothing retries the work.</summary>
+    public static readonly TimeSpan NoticeLifetime = TimeSpan.FromMinutes(10);
+
     /// <summary>
     /// The maximum number of failing activities that are tracked. Further ones are ignored until one ends, because the oldest failures are
     /// the likeliest causes.
@@ -42,6 +45,7 @@ public sealed partial class FailureTracker(TimeProvider time, ILogger? logger = 
         {
             lock (_gate)
             {
+                DropExpired();
                 var failing = _entries.Values.Where(entry => entry.IsCertain || time.GetElapsedTime(entry.Began) >= ReportAfter);
                 var overdue = _running
                     .Where(work => !_entries.ContainsKey(work.Key) && time.GetElapsedTime(work.Value.Began) >= work.Value.Limit)
@@ -63,6 +67,17 @@ public sealed partial class FailureTracker(TimeProvider time, ILogger? logger = 
     /// <summary>Records a failure that no retry will end. It is reported at once.</summary>
     public void ReportNow(string activity, string text, string? remedy = null) =>
         Record(activity, new FailureStatus { Error = text, Remedy = remedy }, isCertain: true);
+
+    /// <summary>Records a failure of work that the cluster can do without. It becomes a notice after <see cref="ReportAfter"/>.</summary>
+    /// <param name="lifetime">
+    /// The failure ends by itself this long after its last error; null for <see cref="NoticeLifetime"/>. With a lifetime of
+    /// <see cref="ReportAfter"/>, only an error that repeats is reported.
+    /// </param>
+    public void Notice(string activity, Exception error, TimeSpan? lifetime = null) => Notice(activity, Describe(error), lifetime);
+
+    /// <inheritdoc cref="Notice(string, Exception, TimeSpan?)"/>
+    public void Notice(string activity, FailureStatus failure, TimeSpan? lifetime = null) =>
+        Record(activity, failure with { IsNotice = true }, isCertain: false, lifetime ?? NoticeLifetime);
 
     /// <summary>Ends the activity's failure, because it succeeded or is no longer wanted.</summary>
     public void Succeeded(string activity)
@@ -151,7 +166,7 @@ public sealed partial class FailureTracker(TimeProvider time, ILogger? logger = 
             }
         );
 
-    private void Record(string activity, FailureStatus failure, bool isCertain)
+    private void Record(string activity, FailureStatus failure, bool isCertain, TimeSpan? lifetime = null)
     {
         var status = failure with
         {
@@ -163,6 +178,7 @@ public sealed partial class FailureTracker(TimeProvider time, ILogger? logger = 
         bool isNews;
         lock (_gate)
         {
+            DropExpired();
             if (!_entries.TryGetValue(activity, out var before) && _entries.Count >= MaxActivities)
                 return;
 
@@ -176,12 +192,23 @@ public sealed partial class FailureTracker(TimeProvider time, ILogger? logger = 
                 before?.Began ?? now,
                 isNews ? now : before!.Changed,
                 isCertain || before?.IsCertain == true,
-                isNews ? status with { Since = before?.Status.Since ?? Rfc3339.WholeSecond(time.GetUtcNow()) } : before!.Status
+                isNews ? status with { Since = before?.Status.Since ?? Rfc3339.WholeSecond(time.GetUtcNow()) } : before!.Status,
+                now,
+                lifetime
             );
         }
 
-        if (isNews && logger is not null)
+        if (isNews && !failure.IsNotice && logger is not null)
             LogFailed(logger, status.Activity, status.Error);
+    }
+
+    private void DropExpired()
+    {
+        foreach (var (activity, entry) in _entries)
+        {
+            if (entry.Lifetime is { } lifetime && time.GetElapsedTime(entry.LastError) >= lifetime)
+                _entries.Remove(activity);
+        }
     }
 
     private bool IsReported(Entry entry) => time.GetElapsedTime(entry.Began) > ReportAfter;
@@ -189,7 +216,14 @@ public sealed partial class FailureTracker(TimeProvider time, ILogger? logger = 
     [LoggerMessage(1204, LogLevel.Warning, "{Activity} failed and will be retried: {Error}")]
     private static partial void LogFailed(ILogger logger, string activity, string error);
 
-    private sealed record Entry(long Began, long Changed, bool IsCertain, FailureStatus Status);
+    private sealed record Entry(
+        long Began,
+        long Changed,
+        bool IsCertain,
+        FailureStatus Status,
+        long LastError = 0,
+        TimeSpan? Lifetime = null
+    );
 
     private sealed record Work(long Began, DateTimeOffset At, string? Step, TimeSpan Limit);
 }

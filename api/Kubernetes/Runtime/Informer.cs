@@ -246,6 +246,7 @@ public sealed partial class Informer<T> : IController
             {
                 // A failing handler must not make the cache miss events.
                 LogHandlerFailed(_logger, ex, _type.Plural, ObjectKey.Of(change.Object).ToString());
+                FailureTracker.Current?.Notice($"handling a change of {_type.Plural}", ex);
             }
         }
     }

@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Net;
 using System.Net.Sockets;
 using Cpctl.Agent.Endpoint;
+using Cpctl.Api.Kubernetes.Runtime;
 using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Time.Testing;
 
@@ -159,7 +160,14 @@ public sealed class LocalEndpointTests : IDisposable
         var endpoint = Start(((IPEndPoint)other.LocalEndPoint!).Port);
         Assert.False(endpoint.IsOpen);
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(Cancellation);
+        var failures = FailureTracker.Current = new FailureTracker(_time);
         var running = endpoint.RunAsync(stop.Token);
+        while (!failures.Lasting.Any(failure => failure.Error.Contains("can't be opened", StringComparison.Ordinal)))
+        {
+            Cancellation.ThrowIfCancellationRequested();
+            _time.Advance(LocalEndpoint.BetweenRounds);
+            await Task.Yield();
+        }
 
         other.Dispose();
         while (!endpoint.IsOpen)

@@ -25,6 +25,36 @@ public sealed class MissingImageTests : IDisposable
     public void Dispose() => _node.Dispose();
 
     [Fact]
+    public async Task NewRevision_ImageCannotBeHad_IsAFaultBeforeTheRevisionFails()
+    {
+        await _node.AfterFirstRevisionAsync();
+        _node.Node.AbsentImages.Add(Image);
+        _node.Offer(Upgrade);
+
+        await _node.UntilAsync(() => _node.Failures.Lasting.Any(failure => !failure.IsNotice), limit: 45);
+
+        Assert.Contains(Image, Assert.Single(_node.Failures.Lasting).Error, StringComparison.Ordinal);
+        Assert.Null(_node.State.Failed);
+    }
+
+    [Fact]
+    public async Task StoppedPod_LostItsImage_IsAFaultUntilTheImageIsBack()
+    {
+        const string Running = "registry.k8s.io/kube-scheduler:v1.20.2";
+        await _node.AfterFirstRevisionAsync();
+        _node.Node.AbsentImages.Add(Running);
+        _node.Node.KubeletIsDown = true;
+        _node.Reboot();
+
+        await _node.UntilAsync(() => _node.Failures.Lasting.Count > 0, limit: 45);
+        Assert.Equal($"image {Running} is not on the node", Assert.Single(_node.Failures.Lasting).Error);
+
+        _node.Node.AbsentImages.Clear();
+        await _node.TurnAsync();
+        Assert.Empty(_node.Failures.Lasting);
+    }
+
+    [Fact]
     public async Task NewRevision_ImageCannotBeHad_TouchesNothingAndFails()
     {
         await _node.AfterFirstRevisionAsync();

@@ -343,7 +343,11 @@ public class ControlPlaneStatusTests
             StringComparison.Ordinal
         );
         Assert.Contains("\"leases.example.com\"", degraded.Message, StringComparison.Ordinal);
-        Assert.EndsWith("kube-apiserver on cp2 is not ready: no answer", degraded.Message, StringComparison.Ordinal);
+        Assert.EndsWith(
+            "kube-apiserver on cp2 is not ready: no answer (its log on the node shows more)",
+            degraded.Message,
+            StringComparison.Ordinal
+        );
     }
 
     private void PutMembers(params EtcdMemberStatus[] members) =>

@@ -191,6 +191,36 @@ public sealed class FailingNodeTests
         Assert.True(UpgradeableRule.Decide("v1.34.3", fine, degraded, fine).IsTrue);
     }
 
+    [Fact]
+    public async Task UpkeepFails_IsANoticeThatDisplacesNoFaultAndEndsByItself()
+    {
+        for (var i = 0; i < 6; i++)
+            _failures.Notice($"upkeep {i}", new IOException("AccessDenied"));
+        await RunAsync(35);
+
+        Assert.Equal(ConditionReasons.AsExpected, Degraded(Node()).Reason);
+        Assert.Matches("agent on cp1 .*AccessDenied", Assert.Single(FailureRules.Notices(Inputs(Node()))).Message);
+
+        _failures.ReportNow("writing", "disk full");
+        await RunAsync(5);
+        Assert.Equal(ConditionReasons.ActivityFailing, Degraded(Node()).Reason);
+
+        await RunAsync(600);
+        Assert.Empty(FailureRules.Notices(Inputs(Node())));
+    }
+
+    [Fact]
+    public async Task WorkersAgentStops_IsANotice()
+    {
+        await RunAsync(5);
+        var worker = Node() with { Spec = new ControlPlaneNodeSpec { Role = NodeRoles.Worker } };
+        Assert.Empty(FailureRules.Notices(Inputs(Node()) with { Workers = [worker] }));
+
+        await RunAsync(100);
+
+        Assert.Equal(NoticeReasons.WorkersSilent, Assert.Single(FailureRules.Notices(Inputs(Node()) with { Workers = [worker] })).Reason);
+    }
+
     private async Task RunAsync(int seconds, bool observes = true)
     {
         for (var passed = 0; passed < seconds; passed += 5)

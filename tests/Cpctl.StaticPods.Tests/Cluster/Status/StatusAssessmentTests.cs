@@ -130,7 +130,8 @@ public sealed class StatusAssessmentTests
                 "silence",
                 "revision 3 failed on cp1, which runs 3 again: exit code 2 (correct the spec, or retry with `cpctl rollout retry`)",
                 "the agent of cp2 has not reported since 2029-12-31T23:53:00Z"
-                    + " (check that the machine is up and reaches the API; `cpctl status` there asks the agent)",
+                    + " (check that the machine is up and reaches the API; `cpctl status` there asks the agent, "
+                    + "and `cpctl machine repair` names what keeps it from starting)",
                 "certificate etcd/server on cp3 should have been renewed at 2029-12-31T23:30:00Z and expires at 2030-01-01T00:30:00Z",
             ],
             StatusAssessment.OfCluster(ReportedControlPlane(), [failed, silent, overdue], Now, "silence").Problems
@@ -199,7 +200,7 @@ public sealed class StatusAssessmentTests
                 $"cp1: its agent can't report to the API server: {Webhook}",
                 "at the last renewal of the status: degraded: kube-scheduler on cp1 is not ready",
                 "kube-scheduler on cp1 is not ready: it is not running yet (it exits when it can't renew its lease, and renewals are refused: the API server can't call the admission webhook \"all.example.com\" and refuses the requests that it must check)",
-                "kube-apiserver on cp1 is not ready: no answer",
+                "kube-apiserver on cp1 is not ready: no answer (its log on the node shows more)",
             ],
             problems
         );
