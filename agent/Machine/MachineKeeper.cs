@@ -6,6 +6,7 @@ using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Contract.Status;
 using Cpctl.Api.Kubernetes.Runtime;
 using Cpctl.Api.Node;
+using Cpctl.Cluster.Status;
 using Cpctl.Machines.Configuration;
 using Cpctl.Machines.Service;
 using Cpctl.Pki.Sealing;
@@ -49,6 +50,8 @@ internal sealed class MachineKeeper(
 
     public string Name => "machine";
 
+    public FactAge Age { get; private set; } = new(FactStatus.Machine, time);
+
     /// <summary>The status that the host's machine service reports; null until it has answered.</summary>
     public MachineStatus? Status => _status;
 
@@ -69,10 +72,12 @@ internal sealed class MachineKeeper(
     internal async Task TurnAsync(SealingKey key, CancellationToken cancellationToken)
     {
         var before = _status;
-        _status =
+        var observed =
             !File.Exists(paths.MachineUnitsMarker) ? WithoutService
             : await ExchangeAsync(key, cancellationToken) is { } status ? status with { SealingKey = key.PublicKey.Urn }
-            : before;
+            : null;
+        if (observed is not null)
+            (_status, Age) = (observed, Age.Renewed());
         if (before?.Phase != _status?.Phase)
             changed();
     }

@@ -32,9 +32,7 @@ internal sealed class AgentLoop(
     /// <summary>The poll interval while a step is awaited. No action of the kubelet is faster.</summary>
     private static readonly TimeSpan BusyPollInterval = TimeSpan.FromMilliseconds(200);
 
-    /// <summary>
-    /// The poll interval while a node that has applied its revision is degraded, or lacks images or capacity for its pods.
-    /// </summary>
+    /// <summary>The poll interval while a node is degraded, or lacks images or capacity for its pods.</summary>
     private static readonly TimeSpan DegradedPollInterval = TimeSpan.FromSeconds(1);
 
     /// <summary>The poll interval while there is nothing to do.</summary>
@@ -298,6 +296,7 @@ internal sealed class AgentLoop(
         {
             _certificates.HasFailed = false;
             await new Attempt("renewing certificates", LongLimit, time).RunAsync(RenewAsync, cancellationToken);
+            statusReporter.CertificatesChecked();
         }
         catch (Exception e) when (!cancellationToken.IsCancellationRequested)
         {

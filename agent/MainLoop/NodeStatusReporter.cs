@@ -22,9 +22,15 @@ internal sealed class NodeStatusReporter(
     ILogger logger
 )
 {
+    /// <summary>The main loop checks certificates every minute, but not during a step, and an image pull may take eleven.</summary>
+    private static readonly TimeSpan CertificatesCachedFor = TimeSpan.FromMinutes(12);
+
     private string? _lastWait;
     private string? _lastFailure;
     private long? _lastTarget;
+    private FactAge _certificates = new(FactStatus.Certificates, time, CertificatesCachedFor);
+
+    public void CertificatesChecked() => _certificates = _certificates.Renewed();
 
     /// <param name="node">The observation; null when there is no revision to run yet.</param>
     /// <param name="step">The step planned from the observation.</param>
@@ -51,7 +57,7 @@ internal sealed class NodeStatusReporter(
             UnreachableApiServers = agent.UnreachableApiServers(),
             Capabilities = new CapabilitiesStatus { Names = agent.Capabilities(), AgentVersion = agent.Version },
         };
-        reporter.Publish(status);
+        reporter.Publish(status, [_certificates, .. agent.Ages().OfType<FactAge>()]);
         var waiting = (step as ApplyStep.Wait)?.Reason;
         view.Observation = node;
         view.Update(
@@ -162,6 +168,9 @@ internal sealed record AgentStatusSources(
 )
 {
     public Func<IReadOnlyList<EndpointStatus>> UnreachableApiServers { get; init; } = () => [];
+
+    /// <summary>The ages of the sources' facts; null for a source that the node's role lacks.</summary>
+    public Func<FactAge?[]> Ages { get; init; } = () => [];
 
     /// <summary>The machine's cgroup version, read from the container's cgroup file system; null if there is none.</summary>
     public int? CgroupVersion { get; } =

@@ -41,6 +41,8 @@ public sealed partial class OperatorWatch(
 
     public string Name => "operator-watch";
 
+    public FactAge StatusAge { get; private set; } = new(FactStatus.Operator, time);
+
     /// <summary>The status that this node's operator reports; null before the first probe.</summary>
     public OperatorStatus? Status { get; private set; }
 
@@ -54,6 +56,7 @@ public sealed partial class OperatorWatch(
     internal async Task CheckAsync(CancellationToken cancellationToken)
     {
         Status = await ask(cancellationToken);
+        StatusAge = StatusAge.Renewed();
         Note(look());
         if (Silence < DirectReadAfter && !_isApiDown)
             return;

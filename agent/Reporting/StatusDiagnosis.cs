@@ -17,6 +17,7 @@ internal static class StatusDiagnosis
     public static ControlPlaneNodeStatus Of(
         ControlPlaneNodeStatus status,
         TimeSpan? age,
+        IReadOnlyList<FactStatus> facts,
         IReadOnlyList<FailureStatus> failures,
         bool isApiSteady,
         DateTimeOffset now
@@ -26,6 +27,7 @@ internal static class StatusDiagnosis
         {
             ReportedAt = Rfc3339.WholeSecond(now),
             ObservedAt = age is null ? null : Rfc3339.WholeSecond(now - age.Value),
+            Facts = facts,
             Failures = Select(failures),
         };
         var isStale = AgentLiveness.IsStale(diagnostics);
@@ -33,12 +35,22 @@ internal static class StatusDiagnosis
         {
             LastHeartbeat = diagnostics.ReportedAt,
             Diagnostics = diagnostics,
-            Operator = status.Operator is { } own ? own with { Failures = isStale ? [] : Select(own.Failures) } : null,
+            Operator = status.Operator is { } own
+                ? own with
+                {
+                    Failures = isStale || IsOutdated(FactStatus.Operator) ? [] : Select(own.Failures),
+                }
+                : null,
+            UnreachableApiServers = IsOutdated(FactStatus.UnreachableApiServers) ? [] : status.UnreachableApiServers,
+            VirtualIP =
+                status.VirtualIP is { } address && IsOutdated(FactStatus.VirtualIP) ? address with { Held = false } : status.VirtualIP,
 
             // Changing the facts themselves reaches every reader, also an operator that does not know the diagnostics.
             Phase = isStale && status.Phase == AgentPhases.Ready ? AgentPhases.Degraded : status.Phase,
             Components = isStale ? [.. status.Components.Select(Unknown)] : status.Components,
         };
+
+        bool IsOutdated(string name) => facts.Any(fact => fact.IsOutdated && fact.Name == name);
 
         IReadOnlyList<FailureStatus> Select(IEnumerable<FailureStatus> all) =>
             [.. all.Where(failure => isApiSteady || !failure.IsApiError).OrderBy(failure => failure.IsNotice).Take(MostFailures)];

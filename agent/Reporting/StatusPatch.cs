@@ -61,7 +61,13 @@ internal static class StatusPatch
             status with
             {
                 LastHeartbeat = null,
-                Diagnostics = status.Diagnostics is { } diagnostics ? new NodeDiagnostics { Failures = diagnostics.Failures } : null,
+                Diagnostics = status.Diagnostics is { } diagnostics
+                    ? new NodeDiagnostics
+                    {
+                        Failures = diagnostics.Failures,
+                        Facts = [.. diagnostics.Facts.Select(fact => fact with { ObservedAt = null })],
+                    }
+                    : null,
                 Etcd = status.Etcd is { } etcd ? etcd with { DbSize = null, RaftIndex = null, ReceivedBytes = null } : null,
             },
             ApiJson.Default.ControlPlaneNodeStatus

@@ -3,6 +3,7 @@ using Cpctl.Agent.Logging;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Kubernetes;
 using Cpctl.Api.Kubernetes.Runtime;
+using Cpctl.Cluster.Status;
 using Cpctl.StaticPods.NodeObjects;
 using Microsoft.Extensions.Logging;
 
@@ -49,6 +50,7 @@ internal sealed class StatusReporter(IAgentApi api, FailureTracker failures, Tim
             return StatusDiagnosis.Of(
                 latest?.Status ?? new(),
                 latest is null ? null : time.GetElapsedTime(latest.At),
+                [.. (latest?.Ages ?? []).Select(age => age.Status)],
                 failures.Lasting,
                 _problem is null && time.GetElapsedTime(Interlocked.Read(ref _workingSince)) >= AfterOutage,
                 time.GetUtcNow()
@@ -57,10 +59,11 @@ internal sealed class StatusReporter(IAgentApi api, FailureTracker failures, Tim
     }
 
     /// <summary>Stores the node's newly observed status, and triggers a report to the API if it has changed significantly.</summary>
-    public void Publish(ControlPlaneNodeStatus status)
+    /// <param name="ages">The ages of the facts in the status that were observed earlier than the rest.</param>
+    public void Publish(ControlPlaneNodeStatus status, params IReadOnlyList<FactAge> ages)
     {
         var before = _latest;
-        var latest = _latest = new Observation(status, StatusPatch.SignificantFields(status), time.GetTimestamp());
+        var latest = _latest = new Observation(status, StatusPatch.SignificantFields(status), time.GetTimestamp(), ages);
         if (before?.Fields != latest.Fields)
             _changed.Set();
     }
@@ -101,5 +104,5 @@ internal sealed class StatusReporter(IAgentApi api, FailureTracker failures, Tim
         }
     }
 
-    private sealed record Observation(ControlPlaneNodeStatus Status, string Fields, long At);
+    private sealed record Observation(ControlPlaneNodeStatus Status, string Fields, long At, IReadOnlyList<FactAge> Ages);
 }

@@ -4,6 +4,7 @@ using Cpctl.Api.Contract.Status;
 using Cpctl.Api.Kubernetes.Metrics;
 using Cpctl.Api.Kubernetes.Runtime;
 using Cpctl.Cluster.Events;
+using Cpctl.Cluster.Status;
 using Cpctl.Etcd.Client;
 using Microsoft.Extensions.Logging;
 
@@ -68,6 +69,8 @@ public sealed class AddressHolder(
 
     public string Name => "virtual-ip";
 
+    public FactAge Age { get; private set; } = new(FactStatus.VirtualIP, time);
+
     /// <summary>The virtual IP's state for the node's status; null if the cluster has none.</summary>
     public VirtualIPStatus? Status { get; private set; }
 
@@ -80,7 +83,9 @@ public sealed class AddressHolder(
             async token =>
             {
                 var start = time.GetTimestamp();
-                return await TurnAsync(token) - time.GetElapsedTime(start);
+                var pause = await TurnAsync(token);
+                Age = Age.Renewed();
+                return pause - time.GetElapsedTime(start);
             },
             cancellationToken
         );

@@ -1,6 +1,7 @@
 using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Kubernetes.Runtime;
+using Cpctl.Cluster.Status;
 
 namespace Cpctl.Cluster.Endpoint;
 
@@ -25,6 +26,8 @@ public sealed class PeerApiServers(
     private volatile IReadOnlyList<EndpointStatus> _unreachable = [];
 
     public string Name => "peer-api-servers";
+
+    public FactAge Age { get; private set; } = new(FactStatus.UnreachableApiServers, time);
 
     /// <summary>The servers that failed their last probe, for the node's status.</summary>
     public IReadOnlyList<EndpointStatus> Unreachable => _unreachable;
@@ -58,6 +61,7 @@ public sealed class PeerApiServers(
             .Distinct(StringComparer.Ordinal);
         var results = await Task.WhenAll(peers.Select(peer => probe(peer, cancellationToken)));
         _unreachable = [.. results.Where(result => result.Problem is not null).Select(result => result with { Fingerprint = null })];
+        Age = Age.Renewed();
         return _unreachable.Count == 0 ? Interval : IntervalAfterFailure;
     }
 }

@@ -1,5 +1,6 @@
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Kubernetes.Runtime;
+using Cpctl.Cluster.Status;
 
 namespace Cpctl.Cluster.Endpoint;
 
@@ -27,6 +28,8 @@ public sealed class ReachabilityWatch(
 
     public string Name => "endpoint-reachability";
 
+    public FactAge Age { get; private set; } = new(FactStatus.Endpoints, time, AfterSuccess);
+
     /// <summary>The latest probe result for each API endpoint, for the node's status.</summary>
     public IReadOnlyList<EndpointStatus> Status => _status;
 
@@ -44,12 +47,17 @@ public sealed class ReachabilityWatch(
     internal async Task CheckAsync(CancellationToken cancellationToken)
     {
         if (controlPlane() is not { } cluster || cluster.Endpoint is not { } endpoint)
+        {
+            // Without an endpoint, no probe is overdue.
+            Age = Age.Renewed();
             return;
+        }
 
         if (_inUse?.Endpoint != endpoint || _failures > 0 || time.GetElapsedTime(_asked) >= AfterSuccess)
         {
             var result = await ask(endpoint, cancellationToken);
             _asked = time.GetTimestamp();
+            Age = Age.Renewed();
             _failures = result.Problem is null ? 0 : _failures + 1;
 
             // Drop the fingerprint: behind a load balancer it differs between probes, and each change would cause a status write.

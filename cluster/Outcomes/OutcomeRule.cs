@@ -18,6 +18,7 @@ public sealed class OutcomeRule(IKubernetesClient client, Action reapply, TimePr
     private readonly WorkReader _reader = new(client, reapply, time);
     private readonly FindingTimers _ofNodes = new(time);
     private readonly FindingTimers _ofWork = new(time);
+    private volatile FactAge _checked = new(ConditionTypes.DataPlaneReady, time);
     private Action? _changed;
     private bool _hadNetwork;
     private volatile int _workers;
@@ -28,6 +29,9 @@ public sealed class OutcomeRule(IKubernetesClient client, Action reapply, TimePr
     public Verdict? Decide(ControlPlane controlPlane, DateTimeOffset now)
     {
         const string type = ConditionTypes.DataPlaneReady;
+        if (_checked.IsOutdated && _ofWork.Lasting is not { Count: > 0 } && !AreMostWorkersDown())
+            return new Verdict(type, ConditionStatus.Unknown, ConditionReasons.ChecksOutdated, "the operator has not checked it recently");
+
         if (_ofWork.Lasting is null)
         {
             // A new leader repeats the previous leader's condition until it has its own results.
@@ -63,6 +67,9 @@ public sealed class OutcomeRule(IKubernetesClient client, Action reapply, TimePr
             yield return workers;
     }
 
+    /// <summary>Gives an operator that has just become the leader time for its first check.</summary>
+    internal void BeginTerm() => _checked = _checked.Renewed();
+
     /// <summary>Runs every check once. The checks of nodes need no request, so they take effect even if this method throws.</summary>
     /// <exception cref="KubernetesApiException">The API server refuses a request.</exception>
     /// <exception cref="KubernetesTransportException">No API server answers.</exception>
@@ -87,7 +94,9 @@ public sealed class OutcomeRule(IKubernetesClient client, Action reapply, TimePr
 
         try
         {
-            if (_ofWork.Observe(await _reader.CheckAsync(cluster, cancellationToken), reported))
+            var findings = await _reader.CheckAsync(cluster, cancellationToken);
+            _checked = _checked.Renewed();
+            if (_ofWork.Observe(findings, reported))
                 _changed?.Invoke();
         }
         catch (Exception e) when (e is KubernetesApiException or KubernetesTransportException)

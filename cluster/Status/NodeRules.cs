@@ -57,6 +57,7 @@ internal static class NodeRules
             .. StrayManifests(inputs),
             .. UnreadyComponents(inputs, cause),
             .. VirtualAddress(inputs),
+            .. OutdatedFacts(inputs),
         ];
 
     private static IEnumerable<(string, string)> Duplicates(StatusInputs inputs) =>
@@ -98,6 +99,16 @@ internal static class NodeRules
         select (
             ConditionReasons.NodeUnobserved,
             $"the state of {node.Name} is unknown: its agent reports, but has not observed the node recently"
+        );
+
+    private static IEnumerable<(string, string)> OutdatedFacts(StatusInputs inputs) =>
+        from node in inputs.Rollout
+        where node is { IsObserved: true, IsNew: false, IsLeaving: false, IsShuttingDown: false }
+        let fields = string.Join(", ", AgentLiveness.OutdatedFacts(Find(inputs, node.Name)).Select(name => $"status.{name}"))
+        where fields.Length > 0
+        select (
+            ConditionReasons.NodeUnobserved,
+            $"the state of {node.Name} is partly unknown: its agent has not observed {fields} recently"
         );
 
     private static IEnumerable<(string, string)> DeletedNodes(StatusInputs inputs) =>

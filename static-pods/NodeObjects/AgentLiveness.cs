@@ -42,6 +42,10 @@ public static class AgentLiveness
     public static bool IsStale(NodeDiagnostics diagnostics) =>
         diagnostics.ObservedAt is not { } observed || diagnostics.ReportedAt - observed >= FactLifetime;
 
+    /// <summary>The fields of the node's status that are unknown, because their own observation is overdue.</summary>
+    public static IEnumerable<string> OutdatedFacts(ControlPlaneNode node) =>
+        (DiagnosticsOf(node)?.Facts ?? []).Where(fact => fact.IsOutdated).Select(fact => fact.Name);
+
     /// <summary>The diagnostics that came with the last heartbeat; null if it came from an agent of an earlier release.</summary>
     public static NodeDiagnostics? DiagnosticsOf(ControlPlaneNode node) =>
         node.Status is { Diagnostics: { ReportedAt: not null } diagnostics } status && diagnostics.ReportedAt == status.LastHeartbeat

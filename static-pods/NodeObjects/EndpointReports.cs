@@ -19,9 +19,11 @@ public static class EndpointReports
                 .OrderBy(node => node.Metadata.Name, StringComparer.Ordinal),
         ];
 
-    /// <summary>A node's report on whether it reaches an API endpoint; null while it has none.</summary>
+    /// <summary>A node's report on whether it reaches an API endpoint; null while it has no current one.</summary>
     public static EndpointStatus? Of(ControlPlaneNode node, string endpoint) =>
-        node.Status?.Endpoints.FirstOrDefault(report => report.Endpoint == endpoint);
+        AgentLiveness.OutdatedFacts(node).Contains(FactStatus.Endpoints, StringComparer.Ordinal)
+            ? null
+            : node.Status?.Endpoints.FirstOrDefault(report => report.Endpoint == endpoint);
 
     /// <summary>Names the nodes that can't reach the endpoint, with the first one's error; null if none fails.</summary>
     public static string? Failures(IEnumerable<ControlPlaneNode> nodes, string endpoint) =>

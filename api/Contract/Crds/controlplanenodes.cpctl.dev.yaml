@@ -693,6 +693,23 @@ spec:
                     type: string
                     format: date-time
                     description: When the agent last observed the node; absent if it has not since it started.
+                  facts:
+                    type: array
+                    description: Ages of the facts that are observed apart from the rest.
+                    items:
+                      type: object
+                      description: The age of one field of the status.
+                      properties:
+                        name:
+                          type: string
+                          description: Name of the field.
+                        observedAt:
+                          type: string
+                          format: date-time
+                          description: When the agent last observed it; absent if it has not since it started.
+                        isOutdated:
+                          type: boolean
+                          description: Whether the observation is overdue, so that the fact is unknown.
                   failures: *failures
               lastHeartbeat:
                 type: string

@@ -12,5 +12,28 @@ public sealed record NodeDiagnostics
     /// <summary>When the agent last observed the node; null if it has not since it started.</summary>
     public DateTimeOffset? ObservedAt { get; set; }
 
+    /// <summary>The ages of the facts that are observed apart from the rest.</summary>
+    public IReadOnlyList<FactStatus> Facts { get; set; } = [];
+
     public IReadOnlyList<FailureStatus> Failures { get; set; } = [];
+}
+
+/// <summary>The age of one field of a node's status.</summary>
+public sealed record FactStatus
+{
+    public const string Certificates = "certificates";
+    public const string Endpoints = "endpoints";
+    public const string Machine = "machine";
+    public const string Operator = "operator";
+    public const string UnreachableApiServers = "unreachableApiServers";
+    public const string VirtualIP = "virtualIP";
+
+    /// <summary>The field's name.</summary>
+    public string Name { get; set; } = "";
+
+    /// <summary>When the agent last observed the fact, by the node's clock; null if it has not since it started.</summary>
+    public DateTimeOffset? ObservedAt { get; set; }
+
+    /// <summary>Whether the observation is overdue, so that the fact is unknown.</summary>
+    public bool IsOutdated { get; set; }
 }

@@ -45,6 +45,7 @@ public static class ConditionReasons
     public const string ComponentStalled = "ComponentStalled";
 
     // DataPlaneReady (which also uses Starting)
+    public const string ChecksOutdated = "ChecksOutdated";
     public const string PodsUnavailable = "PodsUnavailable";
     public const string WorkersNotReady = "WorkersNotReady";
 

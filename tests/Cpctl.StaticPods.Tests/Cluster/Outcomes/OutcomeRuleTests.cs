@@ -15,6 +15,17 @@ public sealed class OutcomeRuleTests
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
+    public async Task Decide_ChecksStop_IsUnknownUntilTheNextOne()
+    {
+        await _cluster.WatchAsync(10);
+        _cluster.Time.Advance(TimeSpan.FromMinutes(1));
+        Assert.Equal(ConditionReasons.ChecksOutdated, _cluster.DataPlane.Reason);
+
+        await _cluster.WatchAsync(10);
+        Assert.Equal(ConditionStatus.True, _cluster.DataPlane.Status);
+    }
+
+    [Fact]
     public async Task Observe_EverythingWorks_ReportsAndWritesNothing()
     {
         Assert.Equal(ConditionStatus.Unknown, _cluster.DataPlane.Status);

@@ -221,6 +221,24 @@ public sealed class FailingNodeTests
         Assert.Equal(NoticeReasons.WorkersSilent, Assert.Single(FailureRules.Notices(Inputs(Node()) with { Workers = [worker] })).Reason);
     }
 
+    [Theory]
+    [InlineData(true, ConditionReasons.AsExpected, 4)]
+    [InlineData(false, ConditionReasons.NodeUnobserved, 5)]
+    public async Task FactOfAnotherLoop_IsRenewedOnlyByThatLoop_AndCostsAWriteOnlyWhenOutdated(bool loopRuns, string reason, int writes)
+    {
+        var (age, start) = (new FactAge(FactStatus.VirtualIP, _time).Renewed(), _time.GetUtcNow());
+        for (var turn = 0; turn < 12; turn++)
+        {
+            _reporter.Publish(Healthy with { VirtualIP = new() { Held = true } }, loopRuns ? age.Renewed() : age);
+            await RunAsync(5, observes: false);
+        }
+
+        var status = Node().Status!;
+        Assert.Equal((reason, writes, loopRuns), (Degraded(Node()).Reason, _api.Patches.Count, status.VirtualIP!.Held));
+        Assert.Equal(loopRuns ? status.LastHeartbeat : start, Assert.Single(status.Diagnostics!.Facts).ObservedAt);
+        Assert.True(Assert.Single(status.Components).Ready);
+    }
+
     private async Task RunAsync(int seconds, bool observes = true)
     {
         for (var passed = 0; passed < seconds; passed += 5)

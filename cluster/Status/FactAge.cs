@@ -1,0 +1,31 @@
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Contract.Text;
+
+namespace Cpctl.Cluster.Status;
+
+/// <summary>When a fact was last observed, by the monotonic clock. Immutable, so that a copy of the fact keeps its age.</summary>
+/// <param name="name">The fact's field in the status.</param>
+/// <param name="cachedFor">How long the observer reuses a result, if that is more than a few seconds.</param>
+public sealed class FactAge(string name, TimeProvider time, TimeSpan cachedFor = default)
+{
+    /// <summary>How late an observation may be. It allows for probes that time out, and for a slow turn of the agent's main loop.</summary>
+    private static readonly TimeSpan Tolerance = TimeSpan.FromSeconds(55);
+
+    private readonly long _since = time.GetTimestamp();
+
+    /// <summary>Whether the next observation, or the first one, is overdue.</summary>
+    public bool IsOutdated => time.GetElapsedTime(_since) >= cachedFor + Tolerance;
+
+    public FactStatus Status =>
+        new()
+        {
+            Name = name,
+            ObservedAt = IsObserved ? Rfc3339.WholeSecond(time.GetUtcNow() - time.GetElapsedTime(_since)) : null,
+            IsOutdated = IsOutdated,
+        };
+
+    private bool IsObserved { get; init; }
+
+    /// <summary>The age of the same fact, observed now.</summary>
+    public FactAge Renewed() => new(name, time, cachedFor) { IsObserved = true };
+}
