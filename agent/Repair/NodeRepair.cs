@@ -22,7 +22,8 @@ namespace Cpctl.Agent.Repair;
 /// </summary>
 public sealed class NodeRepair(NodePaths paths, TimeProvider time, Action<string> log)
 {
-    public const string LostIdentity = "node.json and its spare copy are damaged: move it away, run `cpctl reset` and join the node again";
+    public const string LostIdentity =
+        "node.json is lost and can't be rebuilt: move any remains of it away, run `cpctl reset` and join the node again";
 
     /// <summary>The state files of the kubelet's CPU and memory managers. A kubelet that can't parse them does not start.</summary>
     private static readonly string[] KubeletCheckpoints = ["cpu_manager_state", "memory_manager_state"];
@@ -40,7 +41,10 @@ public sealed class NodeRepair(NodePaths paths, TimeProvider time, Action<string
             is FileCondition.Sound
                 or FileCondition.Restored
             ? NodeIdentity.TryLoad(paths)
-            : null;
+            : RebuildIdentity();
+
+    /// <summary>Whether a machine without a usable identity has had one. False before an install and after a reset.</summary>
+    public bool HadIdentity => Path.Exists(paths.NodeIdentityFile) || LastGood() is not null;
 
     /// <summary>Repairs the files that the agent needs to start: the node's identity, state, revisions, settings and credentials.</summary>
     /// <returns>What could not be repaired, one sentence each.</returns>
@@ -70,6 +74,32 @@ public sealed class NodeRepair(NodePaths paths, TimeProvider time, Action<string
         Try(() => StartFiles(node));
         return [.. _problems];
     }
+
+    /// <summary>Rebuilds node.json from the last good revision. A reset archives the revisions first, so this never undoes one.</summary>
+    private NodeIdentity? RebuildIdentity()
+    {
+        if (
+            LastGood() is not { } good
+            || FileRepair.TryLoad(() => StagedRevisions.NodeOf(paths, good))
+                is not { Name: not null, Ip: not null, Endpoint: not null } staged
+        )
+        {
+            return null;
+        }
+
+        var node = staged with
+        {
+            Endpoint = FileRepair.TryLoad(() => SettingsFile.TryRead(paths))?.ControlPlaneEndpoint ?? staged.Endpoint,
+        };
+        _files.SetAside(paths.NodeIdentityFile);
+        node.Save(paths);
+        log($"rebuilt {paths.OnNode(paths.NodeIdentityFile)} from revision {good}");
+        return node;
+    }
+
+    private long? LastGood() =>
+        FileRepair.TryLoad(() => AgentState.Load(paths))?.LastGood
+        ?? FileRepair.TryLoad(() => AgentState.Load(paths.SparesOf(paths.AgentStateFile)))?.LastGood;
 
     private void Try<T>(Func<T> repair) =>
         Try(() =>

@@ -28,7 +28,7 @@ internal sealed class RevisionRepair(NodePaths paths, NodeIdentity node, FileRep
 
             if (FileRepair.TryLoad(() => staged.TryLoad(number)) is not null)
             {
-                staged.AddHashes(number);
+                staged.CompleteIndex(number);
                 continue;
             }
 

@@ -36,13 +36,17 @@ internal sealed class StagedRevisions(NodePaths paths, NodeIdentity node)
                 .OrderDescending(),
         ];
 
+    /// <summary>The node for which a revision was staged; null if that is not recorded.</summary>
+    /// <exception cref="InvalidDataException">The revision's index is damaged.</exception>
+    public static NodeIdentity? NodeOf(NodePaths paths, long number) => ReadIndex(paths, number)?.Node;
+
     /// <summary>Drops the cached revision, because its files may have been repaired.</summary>
     public void Forget() => _loaded = null;
 
-    /// <summary>Adds the files' hashes to an index that an earlier release wrote.</summary>
-    public void AddHashes(long number)
+    /// <summary>Adds the files' hashes and the node's identity to an index that an earlier release wrote.</summary>
+    public void CompleteIndex(long number)
     {
-        if (ReadIndex(number) is { Hashes: null } index)
+        if (ReadIndex(number) is { } index && (index.Hashes is null || index.Node?.IsSameNode(node) != true))
             WriteIndex(number, index, TryLoadFiles(number));
     }
 
@@ -183,6 +187,7 @@ internal sealed class StagedRevisions(NodePaths paths, NodeIdentity node)
             JsonSerializer.SerializeToUtf8Bytes(
                 index with
                 {
+                    Node = node,
                     Hashes = files.ToDictionary(file => file.Path, file => Hash(file.Text), StringComparer.Ordinal),
                 },
                 AgentStateJson.Default.StagedIndex
@@ -207,7 +212,9 @@ internal sealed class StagedRevisions(NodePaths paths, NodeIdentity node)
             ? [.. index.Components.Select(file => new RevisionFile(file.Key, file.Value, ReadFile(number, index, file.Key)))]
             : [];
 
-    private StagedIndex? ReadIndex(long number)
+    private StagedIndex? ReadIndex(long number) => ReadIndex(paths, number);
+
+    private static StagedIndex? ReadIndex(NodePaths paths, long number)
     {
         var path = Path.Combine(paths.Revision(number), IndexName);
         if (!File.Exists(path))
@@ -238,9 +245,11 @@ internal sealed class StagedRevisions(NodePaths paths, NodeIdentity node)
 /// <param name="Components">The component of each file, by its path on the node.</param>
 /// <param name="Address">The node's addresses for which the files were filled in; null in an index of an older format.</param>
 /// <param name="Hashes">The SHA-256 of each file, by its path on the node; null in an index of an older format.</param>
+/// <param name="Node">The node for which the files were filled in; null in an index of an older format.</param>
 internal sealed record StagedIndex(
     int Slot,
     IReadOnlyDictionary<string, string> Components,
     string? Address = null,
-    IReadOnlyDictionary<string, string>? Hashes = null
+    IReadOnlyDictionary<string, string>? Hashes = null,
+    NodeIdentity? Node = null
 );

@@ -44,7 +44,7 @@ public sealed class HostRepair
     {
         var repair = new NodeRepair(_paths, _services.Time, _log);
         if (repair.Identity() is not { } node)
-            return Path.Exists(_paths.NodeIdentityFile) ? [NodeRepair.LostIdentity] : [];
+            return repair.HadIdentity ? [NodeRepair.LostIdentity] : [];
 
         var problems = new List<string>();
         try

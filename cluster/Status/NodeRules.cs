@@ -85,7 +85,8 @@ internal static class NodeRules
         select (
             ConditionReasons.NodeSilent,
             $"the agent of {node.Name} has not reported since {(Heartbeat(inputs, node.Name) is { } last ? Rfc3339.Seconds(last) : "")}"
-                + " (check that the machine is up and reaches the API; `cpctl status` there asks the agent)"
+                + " (check that the machine is up and reaches the API; `cpctl status` there asks the agent, "
+                + "and `cpctl machine repair` names what keeps it from starting)"
         );
 
     /// <summary>

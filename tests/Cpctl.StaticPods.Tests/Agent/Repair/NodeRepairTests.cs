@@ -288,6 +288,35 @@ public sealed class NodeRepairTests : IDisposable
         Assert.Equal(Paths.AgentLock, second.Replaced());
     }
 
+    [Theory]
+    [InlineData(null)]
+    [InlineData("")]
+    [InlineData(Garbage)]
+    public async Task Identity_LostWithItsSpare_IsRebuiltFromTheRevision(string? damage)
+    {
+        await _node.AfterFirstRevisionAsync();
+        _node.Kill();
+        var before = Read(Paths.NodeIdentityFile);
+        Damage(Paths.NodeIdentityFile, damage);
+        Damage(Paths.SparesOf(Paths.NodeIdentityFile).NodeIdentityFile, damage);
+
+        Assert.Equal(TestSpecs.Node, Repair.Identity());
+        Assert.Equal(before, Read(Paths.NodeIdentityFile));
+    }
+
+    [Fact]
+    public async Task Identity_LostWithEveryCopy_IsToldApartFromANewMachine()
+    {
+        Assert.False(Repair.HadIdentity);
+        await _node.AfterFirstRevisionAsync();
+        Damage(Paths.NodeIdentityFile, null);
+        Damage(Paths.SparesOf(Paths.NodeIdentityFile).NodeIdentityFile, null);
+        Directory.Delete(Paths.RevisionsDirectory, recursive: true);
+
+        Assert.Null(Repair.Identity());
+        Assert.True(Repair.HadIdentity);
+    }
+
     private static string? Read(string file) => FileRepair.TryLoad(() => File.ReadAllText(file));
 
     private static void Damage(string file, string? content)
