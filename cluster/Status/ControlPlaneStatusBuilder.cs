@@ -62,6 +62,7 @@ internal static class ControlPlaneStatusBuilder
                     Ready = node.Ready && node.IsObserved,
                 }),
             ],
+            PooledNodes = [.. PooledNodes(previous, inputs.Nodes)],
             SoonestCertificateExpiry = SoonestExpiry(inputs),
         };
     }
@@ -74,6 +75,18 @@ internal static class ControlPlaneStatusBuilder
         inputs is { RevisionMismatch: null, Problems.Count: 0, Latest: { } latest }
         && inputs.Rollout.Any(node => node.LastGood == latest)
         && inputs.Rollout.All(node => node.Failed != latest);
+
+    /// <summary>The pools that the nodes' objects name, and the last known ones of etcd members whose objects are gone.</summary>
+    internal static IEnumerable<PooledNode> PooledNodes(ControlPlaneStatus? previous, IReadOnlyList<ControlPlaneNode> nodes) =>
+        (previous?.PooledNodes ?? [])
+            .Where(known => nodes.All(node => node.Metadata.Name != known.Name))
+            .Where(known => previous?.Etcd?.Members.Any(member => member.Name == known.Name) == true)
+            .Concat(
+                nodes
+                    .Where(node => node.Spec.Pool is not null)
+                    .Select(node => new PooledNode { Name = node.Metadata.Name!, Pool = node.Spec.Pool! })
+            )
+            .OrderBy(node => node.Name, StringComparer.Ordinal);
 
     /// <summary>The lowest Kubernetes version that any node runs.</summary>
     private static string? Version(StatusInputs inputs) =>

@@ -1672,6 +1672,19 @@ spec:
                     ready:
                       type: boolean
                       description: Whether every component of the node is healthy.
+              pooledNodes:
+                type: array
+                description: Pools of control-plane nodes, from which a deleted ControlPlaneNode gets its pool back.
+                items:
+                  type: object
+                  description: One node that has a pool.
+                  properties:
+                    name:
+                      type: string
+                      description: Name of the node.
+                    pool:
+                      type: string
+                      description: Name of its NodePool.
               etcd:
                 type: object
                 description: The etcd cluster.

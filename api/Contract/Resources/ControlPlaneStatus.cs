@@ -42,6 +42,9 @@ public sealed record ControlPlaneStatus
 
     public IReadOnlyList<NodeRevision> Nodes { get; set; } = [];
 
+    /// <summary>The pools of control-plane nodes. An entry outlives a deleted ControlPlaneNode while its etcd member exists.</summary>
+    public IReadOnlyList<PooledNode> PooledNodes { get; set; } = [];
+
     /// <summary>
     /// The progress of the changes that are not part of a control-plane revision: workers, pools, kube-proxy and DNS. Null until the
     /// operator has checked all of them.
@@ -95,4 +98,12 @@ public sealed record Notice
 
     /// <summary>The risk and its remedy.</summary>
     public string Message { get; set; } = "";
+}
+
+/// <summary>The pool of a control-plane node.</summary>
+public sealed record PooledNode
+{
+    public string Name { get; set; } = "";
+
+    public string Pool { get; set; } = "";
 }
