@@ -11,6 +11,7 @@ namespace Cpctl.Agent.Addresses;
 /// <summary>
 /// Detects that another machine works as this node, as after a disk was cloned, and stops this one with its <see cref="NodeFence"/>. The
 /// original machine is the one at spec.ip of the ControlPlaneNode, which the operator changes only when that address is silent.
+/// If both machines have that address, the operator names the second by its boot id.
 /// </summary>
 /// <param name="addresses">This machine's addresses.</param>
 /// <param name="answers">Whether another machine answers as this node at an address.</param>
@@ -68,14 +69,20 @@ internal sealed class DuplicateGuard(
 
         await fence.EnforceAsync(cancellationToken);
         var own = IsOwn(node.Ip) ? node.Ip : PrimaryAddress()?.ToString() ?? "an unknown address";
-        var stored = await PatchAsync(DuplicatePatch.Seen(own, time.GetUtcNow()), cancellationToken);
+        var stored = await PatchAsync(
+            DuplicatePatch.Seen(own, time.GetUtcNow(), fence.SharesAddress ? fence.OwnBootId : null),
+            cancellationToken
+        );
         var first = stored is { Spec.Ip: { Length: > 0 } recorded } ? recorded : fence.First ?? node.Ip;
-        if (HasNewHeartbeat(stored) || await answers(first, cancellationToken))
+
+        // A machine can't probe an address that it has itself, so only the API can show that the first machine is silent.
+        var isShared = fence.SharesAddress && IsOwn(first);
+        if (HasNewHeartbeat(stored) || (isShared && stored is null) || await answers(first, cancellationToken))
             _firstSeen = time.GetTimestamp();
 
-        if (!IsOwn(first) && time.GetElapsedTime(_firstSeen) < TakeOverAfter)
+        if ((isShared || !IsOwn(first)) && time.GetElapsedTime(_firstSeen) < TakeOverAfter)
         {
-            fence.Raise(first);
+            fence.Raise(first, isShared);
             return true;
         }
 
@@ -91,6 +98,12 @@ internal sealed class DuplicateGuard(
     {
         var stored = observed();
         var first = stored is { Spec.Ip: { Length: > 0 } recorded } ? recorded : node.Ip;
+
+        if (stored?.Status?.Duplicate?.BootId is { } second && second == fence.OwnBootId)
+        {
+            fence.Raise(first, sharesAddress: true);
+            return true;
+        }
 
         // The operator may reach the first machine although this one does not.
         if (IsOwn(first) || (stored?.Status?.Duplicate?.Address != node.Ip && !await answers(first, cancellationToken)))

@@ -1,6 +1,7 @@
 using Cpctl.Agent.Execution;
 using Cpctl.Agent.LocalApi;
 using Cpctl.Agent.Logging;
+using Cpctl.Agent.State;
 using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Contract.Status;
@@ -17,14 +18,24 @@ namespace Cpctl.Agent.Addresses;
 /// </summary>
 internal sealed class NodeFence(NodePaths paths, NodeIdentity node, ICri cri, LocalView view, TimeProvider time, ILogger logger)
 {
+    /// <summary>Follows the address in the fence's file if this machine has that address too.</summary>
+    private const string SharedMark = "shared";
+
     private long _rounds;
 
     /// <summary>The address of the original machine, of which this one is a clone; null while this machine is not fenced.</summary>
-    public string? First => File.Exists(paths.FirstMachineFile) ? File.ReadAllText(paths.FirstMachineFile).Trim() : null;
+    public string? First => Words?[0];
 
-    public void Raise(string first)
+    /// <summary>Whether this machine was fenced although it has the node's address, because the original has it too.</summary>
+    public bool SharesAddress => Words is [_, SharedMark];
+
+    public string? OwnBootId { get; } = BootId.Of(paths);
+
+    private string[]? Words => File.Exists(paths.FirstMachineFile) ? File.ReadAllText(paths.FirstMachineFile).Trim().Split(' ') : null;
+
+    public void Raise(string first, bool sharesAddress = false)
     {
-        if (AtomicFile.Write(paths.FirstMachineFile, first + "\n", FileModes.Public))
+        if (AtomicFile.Write(paths.FirstMachineFile, sharesAddress ? $"{first} {SharedMark}\n" : first + "\n", FileModes.Public))
             AgentLog.SecondMachine(logger, node.Name, first);
     }
 

@@ -2,6 +2,7 @@ using Cpctl.Agent.LocalApi;
 using Cpctl.Agent.Logging;
 using Cpctl.Agent.Planning;
 using Cpctl.Agent.Reporting;
+using Cpctl.Agent.State;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Node;
 using Cpctl.Cluster.Status;
@@ -25,6 +26,7 @@ internal sealed class NodeStatusReporter(
     /// <summary>The main loop checks certificates every minute, but not during a step, and an image pull may take eleven.</summary>
     private static readonly TimeSpan CertificatesCachedFor = TimeSpan.FromMinutes(12);
 
+    private readonly string? _bootId = BootId.Of(parts.Paths);
     private string? _lastWait;
     private string? _lastFailure;
     private long? _lastTarget;
@@ -47,6 +49,7 @@ internal sealed class NodeStatusReporter(
             agent.Version
         ) with
         {
+            BootId = _bootId,
             Signers = parts.Preparation.Signers,
             RegistryProblem = parts.Registries.Problem,
             Operator = agent.Operator(),

@@ -33,6 +33,7 @@ internal sealed class WorkerApi : IAgentApi
     private volatile IReadOnlyList<string> _renderedFor = [];
     private volatile string? _poolRegistries;
     private volatile bool _hasAnswer;
+    private volatile DuplicateStatus? _duplicate;
 
     /// <param name="client">A client with the agent's identity.</param>
     /// <param name="staged">The revisions that this worker has rendered.</param>
@@ -87,6 +88,7 @@ internal sealed class WorkerApi : IAgentApi
                     Ip = _node.Ip,
                     Retry = Assigned?.Retry ?? _memory.State.Retry,
                 },
+                Status = new ControlPlaneNodeStatus { Duplicate = _duplicate },
             }
             : null;
 
@@ -124,6 +126,7 @@ internal sealed class WorkerApi : IAgentApi
         {
             AddSettingsIds(patch["status"]!);
             var node = await _client.MergePatchStatusAsync(ResourceTypes.ControlPlaneNodes, null, _node.Name, patch, cancellationToken);
+            _duplicate = node.Status?.Duplicate;
             UpdateAssignment(node);
             UpdatePoolRegistries(node.Spec.PoolRegistries);
         }

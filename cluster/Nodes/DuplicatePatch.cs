@@ -10,8 +10,15 @@ namespace Cpctl.Cluster.Nodes;
 /// </summary>
 public static class DuplicatePatch
 {
-    public static JsonObject Seen(string address, DateTimeOffset now) =>
-        Of(new JsonObject { ["address"] = address, ["seenAt"] = Rfc3339.Seconds(now) });
+    public static JsonObject Seen(string address, DateTimeOffset now, string? bootId = null) =>
+        Of(
+            new JsonObject
+            {
+                ["address"] = address,
+                ["bootId"] = bootId,
+                ["seenAt"] = Rfc3339.Seconds(now),
+            }
+        );
 
     public static JsonObject Gone() => Of(null);
 

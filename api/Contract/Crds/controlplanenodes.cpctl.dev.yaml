@@ -582,10 +582,16 @@ spec:
                   address:
                     type: string
                     description: The second machine's address. The first one has `spec.ip`.
+                  bootId:
+                    type: string
+                    description: The second machine's boot id, if it has the same address as the first.
                   seenAt:
                     type: string
                     format: date-time
                     description: When the second machine was last seen.
+              bootId:
+                type: string
+                description: Random id of the reporting machine's current boot, as in its `/run/cpctl/boot-id`.
               registryProblem:
                 type: string
                 description: >-

@@ -85,6 +85,9 @@ public sealed record ControlPlaneNodeStatus
     /// <summary>The node's current IP address, as its agent detected it.</summary>
     public string? Address { get; set; }
 
+    /// <summary>A random id of the reporting machine's current boot; null when the agent does not report it.</summary>
+    public string? BootId { get; set; }
+
     /// <summary>A second machine with this node's identity; null if there is none. That machine or the operator writes it.</summary>
     public DuplicateStatus? Duplicate { get; set; }
 
@@ -109,6 +112,9 @@ public sealed record ControlPlaneNodeStatus
 public sealed record DuplicateStatus
 {
     public string Address { get; set; } = "";
+
+    /// <summary>The second machine's boot id, if it has the same address as the first.</summary>
+    public string? BootId { get; set; }
 
     /// <summary>When the machine was last seen, by the writer's clock. The operator removes a record that is not renewed.</summary>
     public DateTimeOffset? SeenAt { get; set; }

@@ -1,6 +1,7 @@
 using System.Net;
 using Cpctl.Agent.Addresses;
 using Cpctl.Agent.LocalApi;
+using Cpctl.Agent.State;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Node;
 using Cpctl.FakeApi;
@@ -125,6 +126,35 @@ public sealed class DuplicateGuardTests : IDisposable
         _answering.Add(Second);
 
         Assert.False(await Guard(First).IsHeldAsync(Cancellation));
+    }
+
+    [Fact]
+    public async Task Watch_SameAddress_OnlyTheNamedMachineYieldsAndWaitsWhileTheFirstReports()
+    {
+        await _machine.AfterFirstRevisionAsync();
+        _observed = Stored with
+        {
+            Status = new()
+            {
+                Duplicate = new() { Address = First, BootId = "another" },
+            },
+        };
+        Assert.False(await Guard(First).FindFirstAsync(Cancellation));
+        _observed.Status.Duplicate.BootId = _machine.Report!.Node.Status!.BootId;
+        Assert.True(await Guard(First).FindFirstAsync(Cancellation));
+
+        _machine.Reboot();
+        var guard = Guard(First);
+        for (var i = 0; i < 3; i++)
+        {
+            Store(First);
+            Assert.True(await guard.IsHeldAsync(Cancellation));
+            _time.Advance(DuplicateGuard.TakeOverAfter);
+        }
+
+        Assert.Single(Directory.GetFiles(_machine.Paths.ManifestsDirectory));
+        Assert.Equal(BootId.Of(_machine.Paths), Stored.Status!.Duplicate!.BootId);
+        Assert.False(await guard.IsHeldAsync(Cancellation));
     }
 
     private void Store(string address) =>
