@@ -22,6 +22,7 @@ public sealed partial class NodeAddressController : KeyedController<string>
 
     private readonly Dictionary<string, (DuplicateStatus Record, long Since)> _duplicates = new(StringComparer.Ordinal);
     private readonly Func<string, string, CancellationToken, Task<bool>> _answers;
+    private readonly AlternatingBoots _boots;
     private readonly TimeProvider _time;
     private readonly IKubernetesClient _client;
     private readonly EventRecorder _events;
@@ -45,10 +46,12 @@ public sealed partial class NodeAddressController : KeyedController<string>
     {
         _client = client;
         _answers = answers;
+        _boots = new AlternatingBoots(time);
         _time = time;
         _events = events;
         _nodes = nodes;
         _logger = logger;
+        nodes.Subscribe(change => _boots.Observe(change.Object.Metadata.Name!, change.Previous?.Status, change.Object.Status));
         FollowEach(nodes, node => node.Metadata.Name!);
     }
 
@@ -60,9 +63,21 @@ public sealed partial class NodeAddressController : KeyedController<string>
     public override async Task<ReconcileResult> ReconcileAsync(string name, CancellationToken cancellationToken)
     {
         if (_nodes.Get(null, name) is not { } node)
+        {
+            _boots.Forget(name);
             return ReconcileResult.Done;
+        }
+
+        if (_boots.TakeSecond(name) is { } second)
+        {
+            await PatchStatusAsync(name, DuplicatePatch.Seen(node.Spec.Ip, _time.GetUtcNow(), second), cancellationToken);
+            return ReconcileResult.After(Recheck);
+        }
 
         var (address, refusal) = AddressPlan.For(node, _nodes.List());
+        if (refusal is not null)
+            Attempt.Fail($"the new address of {name} is refused: {refusal}", "Give each machine an address of its own.");
+
         var isDuplicate = address is not null && await _answers(name, node.Spec.Ip, cancellationToken);
         if (isDuplicate)
         {

@@ -17,8 +17,11 @@ public sealed class OutcomeWatch(OutcomeRule rule, OutcomeCaches caches, TimePro
 
     public string Name => Declaration.Name;
 
-    public Task RunAsync(CancellationToken cancellationToken) =>
-        new PeriodicLoop(Name, time).RunAsync(CheckAsync, Interval, cancellationToken);
+    public Task RunAsync(CancellationToken cancellationToken)
+    {
+        rule.BeginTerm();
+        return new PeriodicLoop(Name, time).RunAsync(CheckAsync, Interval, cancellationToken);
+    }
 
     private async Task CheckAsync(CancellationToken cancellationToken)
     {

@@ -9,9 +9,9 @@ namespace Cpctl.Cluster.OwnObjects;
 /// </summary>
 internal static class LostNodes
 {
-    /// <param name="etcd">The etcd members. A removed node loses its vote before its object, so a voter has not left the cluster.</param>
+    /// <param name="status">Lists etcd's members. A removed node loses its vote before its object, so a voter has not left.</param>
     /// <param name="nodes">The ControlPlaneNodes that exist.</param>
-    internal static IReadOnlyList<ControlPlaneNode> Of(EtcdClusterStatus? etcd, IReadOnlyList<ControlPlaneNode> nodes)
+    internal static IReadOnlyList<ControlPlaneNode> Of(ControlPlaneStatus? status, IReadOnlyList<ControlPlaneNode> nodes)
     {
         var known = nodes.Where(node => node.Spec.Role == NodeRoles.ControlPlane).ToList();
         if (known.Count == 0)
@@ -21,7 +21,7 @@ internal static class LostNodes
         var revision = known.Min(node => node.Spec.TargetRevision);
         return
         [
-            .. (etcd?.Members ?? [])
+            .. (status?.Etcd?.Members ?? [])
                 .Where(member => member is { IsLearner: false, Name: not "" and not MembershipRequests.BootstrapName, PeerURLs.Count: > 0 })
                 .Select(member => new ControlPlaneNode
                 {
@@ -31,6 +31,7 @@ internal static class LostNodes
                         Role = NodeRoles.ControlPlane,
                         Ip = new Uri(member.PeerURLs[0]).Host.Trim('[', ']'),
                         TargetRevision = revision,
+                        Pool = status?.PooledNodes.FirstOrDefault(node => node.Name == member.Name)?.Pool,
                     },
                 })
                 .Where(lost => known.All(node => node.Metadata.Name != lost.Metadata.Name && node.Spec.Ip != lost.Spec.Ip)),

@@ -209,7 +209,7 @@ public sealed partial class OwnObjectsController(
         CancellationToken cancellationToken
     )
     {
-        var lost = LostNodes.Of(controlPlane?.Status?.Etcd, nodes);
+        var lost = LostNodes.Of(controlPlane?.Status, nodes);
         if (lost.Count == 0)
             return;
         var age = await NodeDefinition.AgeAsync(client, time, cancellationToken);

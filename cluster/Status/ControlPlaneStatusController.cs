@@ -90,6 +90,7 @@ public sealed partial class ControlPlaneStatusController : ControlPlaneControlle
                         "status.cpctlImage",
                         "status.endpoint",
                         "status.nodes",
+                        "status.pooledNodes",
                         "status.rollouts",
                         "status.soonestCertificateExpiry",
                     ],

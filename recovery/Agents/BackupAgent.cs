@@ -19,6 +19,8 @@ namespace Cpctl.Recovery.Agents;
 /// </summary>
 public sealed partial class BackupAgent : KeyedController<string>
 {
+    private const string Pruning = "deleting old backups";
+
     /// <summary>
     /// The options of the watch on EtcdBackups. A failed watch is retried soon, because listing is cheap and the operator is waiting.
     /// </summary>
@@ -37,6 +39,9 @@ public sealed partial class BackupAgent : KeyedController<string>
     private readonly BundleDrill _drill;
     private readonly ILogger _logger;
     private readonly Informer<EtcdBackup> _backups;
+
+    /// <summary>The start of the last backup after which this agent applied the retention.</summary>
+    private DateTimeOffset? _pruned;
 
     /// <param name="reaches">Whether writes to a directory reach the host's file system.</param>
     /// <param name="version">The cpctl version, recorded in bundle manifests.</param>
@@ -79,6 +84,11 @@ public sealed partial class BackupAgent : KeyedController<string>
 
     public override async Task<ReconcileResult> ReconcileAsync(string name, CancellationToken cancellationToken)
     {
+        // The node that made the newest backup has applied the retention last, and reports its own result.
+        var newest = _backups.List().Where(backup => backup.Status?.File is not null).MaxBy(backup => backup.Status!.StartedAt);
+        if (newest?.Status?.Node != _context.Node.Name && newest?.Status?.StartedAt > _pruned)
+            FailureTracker.Current?.Succeeded(Pruning);
+
         // An interrupted drill can't be resumed: only the previous agent process knew the bundle's file key.
         foreach (
             var lost in _backups
@@ -142,6 +152,7 @@ public sealed partial class BackupAgent : KeyedController<string>
             await ReportAsync(name, BackupStatusPatch.Verified(made.Record, store.Location, backup.Spec.Drill), cancellationToken);
             if (backup.Spec.Drill)
                 await _drill.RunAsync(name, store, made, cancellationToken);
+            _pruned = backup.Status.StartedAt;
             await PruneAsync(store, spec.Retention, made.Record, cancellationToken);
         }
         catch (Exception e) when (BackupFailure.Why(e) is { } why && !cancellationToken.IsCancellationRequested)
@@ -161,6 +172,7 @@ public sealed partial class BackupAgent : KeyedController<string>
             if (SignerSet.TryLoad(_paths) is not { } signers)
                 return;
             var outcomes = await NodeBackup.PruneAsync(store, retention, made, signers, cancellationToken);
+            FailureTracker.Current?.Succeeded(Pruning);
             var gone = outcomes[Deletion.Done].Concat(outcomes[Deletion.Hidden]).ToHashSet(StringComparer.Ordinal);
             foreach (
                 var backup in _backups
@@ -181,6 +193,8 @@ public sealed partial class BackupAgent : KeyedController<string>
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
             LogNotPruned(_logger, store.Location, e.Message);
+            var remedy = $"Allow listing and deleting in {store.Location}; the next backup tries again.";
+            FailureTracker.Current?.Notice(Pruning, new FailureStatus { Error = e.Message, Remedy = remedy }, TimeSpan.MaxValue);
         }
     }
 

@@ -24,7 +24,7 @@ internal sealed class FakeKubernetes : IKubernetesClient
     /// <summary>
     /// Watches deliver nothing: caches stay as they were filled. For tests that run a controller once over the objects of one moment.
     /// </summary>
-    public bool HasSilentWatches { get; init; }
+    public bool HasSilentWatches { get; set; }
 
     public List<JsonObject> Applied { get; } = [];
 

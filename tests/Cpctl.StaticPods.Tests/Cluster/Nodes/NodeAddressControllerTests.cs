@@ -54,6 +54,50 @@ public sealed class NodeAddressControllerTests
         Assert.Contains("the one at 10.0.0.1 keeps its place, and the one at 10.0.0.9", degraded.Message, StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("abab", 15, "b")]
+    [InlineData("xabababa", 15, "b")]
+    [InlineData("aabbccdd", 15, null)] // reboots
+    [InlineData("babb", 15, null)] // a restore brings back the status of an earlier boot
+    [InlineData("abab", 600, null)]
+    public void BootIds_OnlyTwoThatTakeTurns_NameTheLaterMachine(string reports, int secondsApart, string? second)
+    {
+        var boots = new AlternatingBoots(_cluster.Time);
+        foreach (var (before, after) in reports.Zip(reports.Skip(1)))
+        {
+            _cluster.Time.Advance(TimeSpan.FromSeconds(secondsApart));
+            boots.Observe("cp1", new() { BootId = $"{before}" }, new() { BootId = $"{after}" });
+        }
+
+        Assert.Equal(second, boots.TakeSecond("cp1"));
+    }
+
+    [Fact]
+    public async Task Reconcile_TwoMachinesReportFromOneAddress_StatusNamesTheSecond()
+    {
+        _cluster.Kubernetes.HasSilentWatches = false;
+        Put(NodeRoles.Worker, status => status with { BootId = "a" });
+        await WithControllerAsync(answers: true, async reconcile =>
+        {
+            foreach (var boot in "bab")
+            {
+                var node = _cluster.Node("cp1");
+                _cluster.Kubernetes.Put(ResourceTypes.ControlPlaneNodes, node with { Status = node.Status! with { BootId = $"{boot}" } });
+            }
+
+            while (_cluster.Node("cp1").Status!.Duplicate is null)
+            {
+                TestContext.Current.CancellationToken.ThrowIfCancellationRequested();
+                await reconcile();
+                await Task.Yield();
+            }
+        });
+        await _cluster.ReconcileStatusAsync();
+
+        var degraded = _cluster.ControlPlane.Status!.Conditions.Single(condition => condition.Type == ConditionTypes.Degraded);
+        Assert.Contains("boot-id is b stands still", degraded.Message, StringComparison.Ordinal);
+    }
+
     private void Put(string role, Func<ControlPlaneNodeStatus, ControlPlaneNodeStatus> change)
     {
         _cluster.PutNode("cp1", target: 1, runs: 1, role: role);

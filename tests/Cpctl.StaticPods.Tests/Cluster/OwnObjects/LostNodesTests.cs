@@ -1,5 +1,6 @@
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Cluster.OwnObjects;
+using Cpctl.Cluster.Status;
 
 namespace Cpctl.StaticPods.Tests.Cluster.OwnObjects;
 
@@ -19,12 +20,25 @@ public sealed class LostNodesTests
     public void Of_Voters_AreThoseWithoutAnObject(string nodes, string members, string expected)
     {
         var lost = LostNodes.Of(
-            new EtcdClusterStatus { Members = [.. Words(members).Select(Member)] },
+            new ControlPlaneStatus { Etcd = new EtcdClusterStatus { Members = [.. Words(members).Select(Member)] } },
             [.. Words(nodes).Select(node => Node(node.Split('=')[0], int.Parse(node.Split('=')[1], null)))]
         );
 
         Assert.Equal(Words(expected), lost.Select(node => $"{node.Metadata.Name}={node.Spec.TargetRevision}"));
         Assert.All(lost, node => Assert.Equal((NodeRoles.ControlPlane, AddressOf(node.Metadata.Name!)), (node.Spec.Role, node.Spec.Ip)));
+    }
+
+    [Fact]
+    public void Of_NodeHadAPool_GetsItBackUnlessItLeftThePoolOrTheCluster()
+    {
+        var status = new ControlPlaneStatus { Etcd = new() { Members = [.. Words("cp1 cp2 cp3").Select(Member)] } };
+        ControlPlaneNode[] pooled = [.. Words("cp2 cp3 cp4").Select(name => Node(name, 1) with { Spec = new() { Pool = "large" } })];
+        status.PooledNodes = [.. ControlPlaneStatusBuilder.PooledNodes(status, pooled)];
+        status.PooledNodes = [.. ControlPlaneStatusBuilder.PooledNodes(status, [Node("cp3", 1)])];
+        status.PooledNodes = [.. ControlPlaneStatusBuilder.PooledNodes(status, [])];
+
+        Assert.Equal(["large", null], LostNodes.Of(status, [Node("cp1", 1)]).Select(node => node.Spec.Pool));
+        Assert.Equal("cp2", Assert.Single(status.PooledNodes).Name);
     }
 
     private static string[] Words(string text) => text.Split(' ', StringSplitOptions.RemoveEmptyEntries);

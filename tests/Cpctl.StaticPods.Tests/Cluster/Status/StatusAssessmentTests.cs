@@ -132,7 +132,8 @@ public sealed class StatusAssessmentTests
                 "the agent of cp2 has not reported since 2029-12-31T23:53:00Z"
                     + " (check that the machine is up and reaches the API; `cpctl status` there asks the agent, "
                     + "and `cpctl machine repair` names what keeps it from starting)",
-                "certificate etcd/server on cp3 should have been renewed at 2029-12-31T23:30:00Z and expires at 2030-01-01T00:30:00Z",
+                "certificate etcd/server on cp3 should have been renewed at 2029-12-31T23:30:00Z and expires at 2030-01-01T00:30:00Z"
+                    + " (see `cpctl certs list` and the agent's log)",
             ],
             StatusAssessment.OfCluster(ReportedControlPlane(), [failed, silent, overdue], Now, "silence").Problems
         );
