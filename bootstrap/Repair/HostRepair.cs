@@ -64,8 +64,8 @@ public sealed class HostRepair
     }
 
     /// <summary>
-    /// Whether a cpctl command holds the node's lock. Only an existing lock file is tested, so that no command is refused because of a
-    /// repair.
+    /// Whether a cpctl command, such as join or reset, holds the node's lock. The test takes the lock for a moment, which could make a
+    /// starting command fail, so it is skipped when no lock file exists.
     /// </summary>
     private bool IsCommandRunning()
     {
