@@ -22,12 +22,14 @@ public sealed partial class BackupAgent : KeyedController<string>
     private const string Pruning = "deleting old backups";
 
     /// <summary>
-    /// The options of the watch on EtcdBackups. A failed watch is retried soon, because listing is cheap and the operator is waiting.
+    /// The options of the watch on EtcdBackups. A failed watch is retried soon, because listing is cheap and the operator waits for this
+    /// agent to start its backups.
     /// </summary>
     private static readonly InformerOptions Watch = new() { MaxBackoff = TimeSpan.FromSeconds(10) };
 
     /// <summary>
-    /// The retry interval while the backup destination is not mounted. The rollout of a new destination brings an agent pod that mounts it.
+    /// The retry interval while the backup directory is not mounted in the agent's pod. After the destination changes, a rollout replaces
+    /// the pod with one that mounts it.
     /// </summary>
     private static readonly TimeSpan MountPollInterval = TimeSpan.FromSeconds(5);
 

@@ -11,8 +11,8 @@ namespace Cpctl.Recovery.Agents;
 internal sealed partial class BundleDrill(Drill drill, ReportDrill reportAsync, ILogger logger)
 {
     /// <summary>
-    /// Test-restores the backup bundle and reports the result. The bundle is fetched from its destination and opened with the remembered
-    /// file key; no local copy is used.
+    /// Test-restores a new backup and reports the result. The backup is fetched from its destination, so that the stored copy is what is
+    /// tested. It is decrypted with the key that this process kept from creating it.
     /// </summary>
     public async Task RunAsync(string backup, BundleStore store, MadeBundle made, CancellationToken cancellationToken)
     {

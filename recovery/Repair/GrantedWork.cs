@@ -24,8 +24,8 @@ internal sealed class GrantedWork(IGateStore store, IReadOnlyCollection<string> 
     private readonly GateClient _gate = new(store, time);
 
     /// <summary>
-    /// Runs a step only if the leader and the members are still those that it was planned for. The operation that held the grant before
-    /// may have changed both.
+    /// Waits for the cluster-wide disruption lock, then runs a step if etcd's leader and members are unchanged since the step was planned.
+    /// The lock's previous holder may have changed both.
     /// </summary>
     /// <returns>False if the step must be planned again.</returns>
     public async Task<bool> TryRunAsync(Claim claim, ClusterView planned, Func<Task> step, CancellationToken cancellationToken)

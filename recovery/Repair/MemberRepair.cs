@@ -120,8 +120,8 @@ public sealed class MemberRepair(NodeServices services, Func<string, Task> tell)
     }
 
     /// <summary>
-    /// Executes one repair step. The removal of an etcd member runs under the cluster-wide disruption lock, which is read from the members
-    /// that stay. A removal that has become outdated during the wait is skipped.
+    /// Executes one repair step. Removing the corrupt etcd member requires the cluster-wide disruption lock. That lock is stored in etcd,
+    /// and is read only from the other members. A removal that has become outdated during the wait is skipped.
     /// </summary>
     private Task WithGrantAsync(
         NodeEtcdAccess etcd,
