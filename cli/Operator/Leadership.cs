@@ -70,8 +70,8 @@ internal sealed class Leadership(
     }
 
     /// <summary>
-    /// Waits until the ControlPlane object is readable. If the caches and the elector started earlier, they would be in back-off when a new
-    /// cluster's API comes up.
+    /// Waits until the ControlPlane object is readable. The informers and leader election start only then; otherwise they would be in
+    /// back-off when a new cluster's API comes up.
     /// </summary>
     private async Task WaitForControlPlaneAsync(CancellationToken cancellationToken)
     {

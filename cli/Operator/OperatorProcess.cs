@@ -15,7 +15,9 @@ using Microsoft.Extensions.Logging;
 
 namespace Cpctl.Cli.Operator;
 
-/// <summary><c>cpctl operator</c>: one on every control-plane node; the one that holds the lease runs the controllers.</summary>
+/// <summary>
+/// <c>cpctl operator</c>: the operator process on every control-plane node. The instance that holds the Lease runs the controllers.
+/// </summary>
 internal static partial class OperatorProcess
 {
     public static async Task<int> RunAsync(CliServices services, CancellationToken cancellationToken)

@@ -15,7 +15,8 @@ internal sealed class UsableSigners(OwnSigners signers, OperatorState state, Tim
     private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(2);
 
     /// <summary>
-    /// Runs <paramref name="compete"/> while the signers are usable: cancels it when they are lost, and restarts it when they return.
+    /// Runs the leader election in <paramref name="compete"/> while this node's CA and signing keys are usable. Cancels the election when
+    /// the keys are lost, and restarts it when they are restored.
     /// </summary>
     public async Task RunWhileUsableAsync(Func<CancellationToken, Task> compete, CancellationToken cancellationToken)
     {
