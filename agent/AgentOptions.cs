@@ -13,7 +13,7 @@ public sealed record AgentOptions
 
     public required ILoggerFactory Loggers { get; init; }
 
-    /// <summary>The failing activities of this process, which the node's status reports.</summary>
+    /// <summary>Tracks which tasks of this process keep failing, so that the node's status can report them.</summary>
     public required FailureTracker Failures { get; init; }
 
     /// <summary>The version of this program, reported as status.agentVersion.</summary>

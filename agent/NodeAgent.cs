@@ -174,7 +174,7 @@ public static class NodeAgent
     private static NodeRepair RepairOf(AgentOptions options, ILogger logger) =>
         new(options.Paths, options.Time, text => AgentLog.Repaired(logger, text));
 
-    /// <summary>Waits for the node's lock and returns it.</summary>
+    /// <summary>Waits for the lock file that makes this process the node's only active agent, and returns the held lock.</summary>
     private static async Task<FileLock> StandByAsync(AgentOptions options, ILogger logger, CancellationToken cancellationToken)
     {
         if (FileLock.TryAcquire(options.Paths.AgentLock) is { } free)

@@ -69,8 +69,8 @@ internal sealed class AddressWatch(
     }
 
     /// <summary>
-    /// The node's identity with the interface's current address of the other IP family, once the old one is lost; null if there is no
-    /// replacement. No other node depends on that address.
+    /// On a dual-stack node, returns the node's identity with a replacement for its lost address of the second IP family. Null if that
+    /// address is not lost or has no replacement. No other node depends on the second address.
     /// </summary>
     private NodeIdentity? WithOtherSecond(IPAddress own, IReadOnlyCollection<IPAddress> present) =>
         IPAddress.TryParse(node.SecondIp, out var second) && _second.IsConfirmed(second, present) && SecondAddress.Of(own) is { } other
@@ -81,8 +81,9 @@ internal sealed class AddressWatch(
             : null;
 
     /// <summary>
-    /// Finds this machine's source addresses towards the other etcd members. A single-node cluster has none, so its endpoint is probed
-    /// instead, unless that is the missing address.
+    /// Finds the source addresses from which this machine reaches the other etcd members. A single-node cluster has no other members, so
+    /// the machine's primary address is returned if the cluster's API endpoint answers. An endpoint at the node's missing address is not
+    /// tried.
     /// </summary>
     private async Task<IReadOnlyList<IPAddress>> TowardsClusterAsync(IPAddress own, CancellationToken cancellationToken)
     {

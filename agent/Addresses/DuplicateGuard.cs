@@ -114,8 +114,9 @@ internal sealed class DuplicateGuard(
     }
 
     /// <summary>
-    /// Whether a worker that lacks its recorded address can't tell yet if it is a clone. Firewalls may keep workers from probing each
-    /// other, so it waits for one heartbeat, which can only be another machine's.
+    /// Whether a worker that lacks its recorded address can't tell yet if it is a cloned machine. Firewalls may keep workers from probing
+    /// each other, so the worker watches its ControlPlaneNode instead. A new heartbeat there must come from the original machine, and this
+    /// machine is then fenced.
     /// </summary>
     private async Task<bool> IsUndecidedAsync(CancellationToken cancellationToken)
     {

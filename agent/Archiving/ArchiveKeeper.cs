@@ -12,8 +12,8 @@ using Microsoft.Extensions.Logging;
 namespace Cpctl.Agent.Archiving;
 
 /// <summary>
-/// Prunes the node's archive according to spec.archives. Removes one entry at a time, decides afresh before each, and journals each
-/// removal.
+/// Prunes the node's archive (the directory of replaced etcd data and files) according to spec.archives. Removes one entry at a time,
+/// decides afresh before each, and journals each removal.
 /// </summary>
 /// <param name="look">The agent's latest report.</param>
 /// <param name="controlPlane">The last observed ControlPlane.</param>
@@ -29,7 +29,7 @@ public sealed partial class ArchiveKeeper(
     ILogger logger
 ) : IController
 {
-    /// <summary>The metric that counts removed entries.</summary>
+    /// <summary>The metric that counts the entries pruned from the node's archive directory.</summary>
     public static readonly MetricDefinition Removed = new(
         "cpctl_agent_archives_removed_total",
         MetricKind.Counter,

@@ -17,7 +17,9 @@ internal sealed class CertificateSchedule(TimeProvider time)
 
     public bool HasFailed { get; set; }
 
-    /// <summary>Whether a check is due. Returning true records the check as done.</summary>
+    /// <summary>
+    /// Whether the node's certificates are due to be checked for renewal. If so, the current time is recorded as that of the last check.
+    /// </summary>
     /// <param name="known">The certificates found by the last check.</param>
     /// <param name="asked">The id of the pending renewal request; null for none.</param>
     public bool TryBeginCheck(IReadOnlyList<CertificateStatus> known, string? asked)

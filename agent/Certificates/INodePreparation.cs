@@ -4,15 +4,22 @@ using Cpctl.Api.Contract.Resources;
 namespace Cpctl.Agent.Certificates;
 
 /// <summary>
-/// Maintains the files that a node's pods need: certificates, trust bundles, encryption configuration and the launcher's programs.
+/// Maintains the files that a node's pods need: certificates, trust bundles, encryption configuration and the copy of cpctl that launches
+/// etcd.
 /// </summary>
 internal interface INodePreparation
 {
-    /// <summary>Updates all these files for <paramref name="target"/>. Idempotent.</summary>
+    /// <summary>
+    /// Updates the node's certificates, trust bundles, encryption configuration and etcd launcher for <paramref name="target"/>.
+    /// Idempotent.
+    /// </summary>
     /// <exception cref="IOException">A file could not be read or written.</exception>
     Task PrepareAsync(TargetRevision target, CancellationToken cancellationToken);
 
-    /// <summary>Renews only the certificates, using the settings on disk. Does nothing until those settings exist.</summary>
+    /// <summary>
+    /// Renews the node's certificates and leaves its other files alone. Uses the cluster settings stored on disk, and does nothing until
+    /// they exist.
+    /// </summary>
     /// <param name="asked">A request to renew early; null for none. Workers renew only on schedule.</param>
     /// <param name="cancellationToken">Checked between two certificates.</param>
     /// <exception cref="IOException">A file could not be read or written.</exception>

@@ -7,9 +7,9 @@ using Cpctl.Etcd.Membership;
 namespace Cpctl.Agent.ClusterApi;
 
 /// <summary>
-/// Orders the agent's API endpoints: a control-plane node's own API server, the local endpoint, then the cluster's endpoint. The endpoint
-/// of a restored cluster that has taken over comes last, because until the old nodes have rejoined, the other endpoints may reach only
-/// them.
+/// Lists the API endpoints in the order in which the agent tries them: a control-plane node's own API server, the node's loopback proxy,
+/// then the cluster's endpoint. If a cluster restored from a backup has replaced this cluster, its endpoint is appended, because the other
+/// endpoints may lead only to old nodes that have not joined it yet.
 /// </summary>
 internal static class AgentAccess
 {

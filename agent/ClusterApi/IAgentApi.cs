@@ -10,14 +10,15 @@ namespace Cpctl.Agent.ClusterApi;
 /// <summary>The agent's access to the API. The last observed objects remain available while the API is down.</summary>
 internal interface IAgentApi
 {
-    /// <summary>This node's last observed object; null until one has been read.</summary>
+    /// <summary>This node's ControlPlaneNode as last observed; null until it has been read.</summary>
     ControlPlaneNode? Node { get; }
 
     /// <summary>The spec that the operator has written for this node, also for a worker; null until it has been read.</summary>
     ControlPlaneNodeSpec? Assigned => Node?.Spec;
 
     /// <summary>
-    /// Whether it is this worker's turn in a rollout. It then reports its status more often, because the responses carry its new settings.
+    /// Whether a rollout is changing this worker's settings now. The worker then reports its status more often, because it receives new
+    /// settings in the responses to those reports.
     /// </summary>
     bool HasTurn => false;
 
@@ -26,7 +27,7 @@ internal interface IAgentApi
     /// <exception cref="KubernetesTransportException">No server answered.</exception>
     Task<ControlPlaneNodeSpec?> ReadAssignedAsync(CancellationToken cancellationToken);
 
-    /// <summary>Whether the API has answered and has no object for this node.</summary>
+    /// <summary>Whether the API has confirmed that no ControlPlaneNode exists for this node.</summary>
     bool IsForgotten => false;
 
     /// <summary>The last observed ControlPlane; null until one has been read.</summary>
@@ -38,7 +39,7 @@ internal interface IAgentApi
             ? new(cluster.Spec.Registries, node.Spec.PoolRegistries)
             : null;
 
-    /// <summary>Keeps the node and the ControlPlane up to date until cancelled.</summary>
+    /// <summary>Keeps the cached ControlPlaneNode and ControlPlane up to date until cancelled.</summary>
     Task RunAsync(CancellationToken cancellationToken);
 
     /// <exception cref="KubernetesApiException">The server refused, or there is no such revision.</exception>
@@ -46,7 +47,9 @@ internal interface IAgentApi
     /// <exception cref="InvalidDataException">The Secret holds no revision, or one that no operator of this cluster created.</exception>
     Task<Revision> GetRevisionAsync(long number, CancellationToken cancellationToken);
 
-    /// <summary>Merges into this node's object, if it has one; the patch starts at the object: <c>{"status": {…}}</c>.</summary>
+    /// <summary>
+    /// Applies a merge patch to the status of this node's ControlPlaneNode, if that exists. The patch has the form <c>{"status": {…}}</c>.
+    /// </summary>
     /// <exception cref="KubernetesApiException">The server refused.</exception>
     /// <exception cref="KubernetesTransportException">No server answered.</exception>
     Task PatchStatusAsync(JsonObject patch, CancellationToken cancellationToken);

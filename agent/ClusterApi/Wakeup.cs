@@ -1,6 +1,8 @@
 namespace Cpctl.Agent.ClusterApi;
 
-/// <summary>Ends a pause early. If it is set outside a pause, the next pause returns at once.</summary>
+/// <summary>
+/// A signal that wakes a sleeping loop early. A signal that is set while the loop is not sleeping makes its next pause return at once.
+/// </summary>
 internal sealed class Wakeup(TimeProvider time)
 {
     private readonly Lock _gate = new();
@@ -12,7 +14,7 @@ internal sealed class Wakeup(TimeProvider time)
             _set.TrySetResult();
     }
 
-    /// <summary>Returns after <paramref name="pause"/>, or when set.</summary>
+    /// <summary>Returns after <paramref name="pause"/>, or earlier when the wake-up signal is set.</summary>
     public async Task PauseAsync(TimeSpan pause, CancellationToken cancellationToken)
     {
         // Most pauses time out, and throwing an exception would cost more than the iteration that follows.

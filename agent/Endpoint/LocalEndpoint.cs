@@ -8,8 +8,8 @@ using Microsoft.Extensions.Logging;
 namespace Cpctl.Agent.Endpoint;
 
 /// <summary>
-/// A loopback port that forwards connections to a ready API server for the life of the process. Two agents on one node share the port, so a
-/// hand-over leaves no gap.
+/// A loopback port that forwards connections to a ready API server for the life of the process. Two agents on one node share the port, so
+/// it stays open while a new agent replaces the old agent.
 /// </summary>
 /// <param name="port">Where to listen; any free one when 0.</param>
 /// <param name="servers">The known API servers, preferred ones first.</param>
@@ -45,7 +45,7 @@ internal sealed class LocalEndpoint(
     private readonly List<Socket> _listeners = [];
     private string? _lastProblem;
 
-    /// <summary>False while another program has the port.</summary>
+    /// <summary>Whether the loopback proxy for the API is listening. False while another program occupies its port.</summary>
     public bool IsOpen => Port is not null;
 
     /// <summary>The listening port; null while the endpoint is not open.</summary>

@@ -12,7 +12,9 @@ internal sealed class ServerConnection(Socket client, Socket socket, Uri server)
 
     public Uri Server => server;
 
-    /// <summary>Returns when both sides have ended, or one has failed.</summary>
+    /// <summary>
+    /// Copies traffic in both directions until the client and the API server have both closed the connection, or either side fails.
+    /// </summary>
     public async Task RunAsync(CancellationToken cancellationToken)
     {
         using var end = cancellationToken.Register(Dispose);

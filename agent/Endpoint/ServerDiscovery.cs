@@ -23,7 +23,10 @@ internal sealed class ServerDiscovery(int port, Func<Uri, CancellationToken, Tas
 
     private Uri? _found;
 
-    /// <summary>Appends the discovered server to the list, until the list itself contains it.</summary>
+    /// <summary>
+    /// Returns the known API servers plus the server that was discovered from an announcement, if any. The discovered server is forgotten
+    /// once the given list contains it.
+    /// </summary>
     public IReadOnlyList<Uri> AddTo(IReadOnlyList<Uri> listed)
     {
         if (_found is not { } found)

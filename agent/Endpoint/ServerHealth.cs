@@ -20,7 +20,9 @@ internal sealed record ServerHealth
     /// <summary>The probe interval for a server without connections. It is long because every node probes.</summary>
     internal static readonly TimeSpan IdleProbeInterval = TimeSpan.FromSeconds(10);
 
-    /// <summary>A server that has not been probed yet. It receives connections until one fails.</summary>
+    /// <summary>
+    /// The initial health of an API server that has not been probed yet. Such a server receives connections until a connection fails.
+    /// </summary>
     public static ServerHealth Unknown { get; } = new();
 
     public bool IsInRotation => OutSince is null;

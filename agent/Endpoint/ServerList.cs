@@ -16,8 +16,8 @@ internal static class ServerList
     private static readonly Uri Own = new($"https://127.0.0.1:{ComponentPorts.ApiServer}");
 
     /// <summary>
-    /// The cluster's API servers, followed by the shared endpoint. They are derived from the etcd members, because each control-plane node
-    /// has one and workers may read that list. The order is stable for a node and differs between nodes.
+    /// The cluster's API servers, followed by the cluster's shared API endpoint. The servers are derived from the etcd members, because
+    /// each control-plane node has a member and workers may read the member list. The order is stable for a node and differs between nodes.
     /// </summary>
     /// <returns>Empty while the status lists no member.</returns>
     public static IReadOnlyList<Uri> Of(ControlPlane controlPlane, NodeIdentity node)

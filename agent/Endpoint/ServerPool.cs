@@ -51,8 +51,8 @@ internal sealed class ServerPool
     }
 
     /// <summary>
-    /// The servers to probe now. While an excluded server has connections all are probed, because closing those connections depends on the
-    /// health of the others.
+    /// The API servers to probe now. All servers are probed while an unhealthy server still has connections, because those connections are
+    /// closed only if another server is healthy.
     /// </summary>
     /// <param name="used">The servers that have open connections.</param>
     /// <param name="now">As in <see cref="ServerHealth.After"/>.</param>

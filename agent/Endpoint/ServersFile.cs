@@ -14,7 +14,10 @@ internal sealed class ServersFile(NodePaths paths)
     public static void Write(NodePaths paths, IEnumerable<Uri> servers) =>
         AtomicFile.Write(paths.ApiServersFile, ServerList.Write(servers), FileModes.Public);
 
-    /// <summary>The last valid list; empty if none was ever read.</summary>
+    /// <summary>
+    /// Reads the API servers from the file. If the file is damaged or missing, returns the last valid list, or an empty list if there was
+    /// none.
+    /// </summary>
     public IReadOnlyList<Uri> Read()
     {
         try

@@ -15,7 +15,10 @@ internal sealed class ServersKeeper(NodePaths paths, NodeIdentity node, Func<Con
     public Task RunAsync(CancellationToken cancellationToken) =>
         new PeriodicLoop(Name, time).RunAsync(_ => Keep(), Interval, cancellationToken);
 
-    /// <summary>Writes the file. Leaves it unchanged if the status lists no server.</summary>
+    /// <summary>
+    /// Writes the cluster's current API servers to the file on disk. Leaves the file unchanged if the ControlPlane's status lists no
+    /// server.
+    /// </summary>
     internal void Keep()
     {
         if (controlPlane() is { } seen && ServerList.Of(seen, node) is { Count: > 0 } servers)

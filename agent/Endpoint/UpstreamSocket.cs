@@ -9,7 +9,7 @@ internal static class UpstreamSocket
 {
     private static readonly TimeSpan Unacknowledged = TimeSpan.FromSeconds(5);
 
-    /// <summary>Tries every address of a host.</summary>
+    /// <summary>Opens a TCP connection to a host, trying each of its IP addresses until one accepts.</summary>
     /// <exception cref="SocketException">The name has no address, or none of them takes the connection.</exception>
     public static async Task<Socket> ConnectAsync(string host, int port, CancellationToken cancellationToken)
     {

@@ -26,7 +26,7 @@ public sealed class BootstrapLeftovers(NodePaths paths, NodeIdentity node, ICri 
 
     internal bool HaveData => Directory.Exists(paths.BootstrapEtcdDataDirectory);
 
-    /// <summary>Whether leftovers exist and no bootstrap process is running to remove them.</summary>
+    /// <summary>Whether files of the first install's temporary etcd remain, and no bootstrap process is running to remove them.</summary>
     internal bool AreAbandoned
     {
         get
@@ -37,8 +37,8 @@ public sealed class BootstrapLeftovers(NodePaths paths, NodeIdentity node, ICri 
     }
 
     /// <summary>
-    /// Removes the endpoint file and the manifest, stops the container and archives the data. Does nothing unless a linearizable member
-    /// list confirms that the temporary member is gone. Can be repeated after any interruption.
+    /// Removes the first install's temporary etcd: deletes its endpoint file and manifest, stops its container and archives its data. Does
+    /// nothing unless a linearizable member list confirms that the temporary member is gone. Can be repeated after any interruption.
     /// </summary>
     /// <returns>False when the temporary member is still listed, or there is no quorum.</returns>
     /// <exception cref="CriException">The runtime does not answer.</exception>
@@ -62,8 +62,8 @@ public sealed class BootstrapLeftovers(NodePaths paths, NodeIdentity node, ICri 
         && view.FindByPeerUrl(EtcdUrls.BootstrapPeer(node.Ip)) is null;
 
     /// <summary>
-    /// Deletes the endpoint file first, so that a resumed bootstrap starts no temporary etcd. Then deletes the manifest, which makes the
-    /// kubelet stop the pod.
+    /// Deletes the temporary etcd's endpoint file first, so that a resumed bootstrap starts no temporary etcd. Then deletes the manifest,
+    /// which makes the kubelet stop the pod.
     /// </summary>
     internal void Forget()
     {
@@ -71,7 +71,9 @@ public sealed class BootstrapLeftovers(NodePaths paths, NodeIdentity node, ICri 
         File.Delete(paths.Manifest(ManifestFile.BootstrapEtcd));
     }
 
-    /// <summary>Archives the data. Call it only after the temporary etcd has stopped.</summary>
+    /// <summary>
+    /// Moves the data of the first install's temporary etcd to the node's archive. Call it only after that etcd has stopped.
+    /// </summary>
     internal void ArchiveData() => new Archive(paths, time).Move(paths.BootstrapEtcdDataDirectory);
 
     private async Task StopAsync(CancellationToken cancellationToken)

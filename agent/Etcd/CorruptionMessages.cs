@@ -34,8 +34,8 @@ internal static class CorruptionMessages
     ];
 
     /// <summary>
-    /// The log fragments that indicate a damaged WAL record. It fails in the protobuf decoder, whose many messages share a prefix (followed
-    /// by a space or a no-break space). A client's malformed request logs the same, but etcd survives it.
+    /// The log fragments that indicate a damaged WAL record. Such a record fails in the protobuf decoder, whose many messages share a
+    /// prefix (followed by a space or a no-break space). A client's malformed request logs the same, but etcd survives it.
     /// </summary>
     private static readonly string[] DecoderErrors = ["\"error\":\"proto:", "\"error\": \"proto:", "unmarshal should never fail"];
 

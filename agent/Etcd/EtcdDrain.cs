@@ -5,8 +5,8 @@ using Cpctl.StaticPods.Rendering.Components;
 namespace Cpctl.Agent.Etcd;
 
 /// <summary>
-/// Stops etcd as soon as its pending writes are done, when no other member serves the API server meanwhile. After SIGTERM etcd accepts no
-/// new requests but waits for watches, which never end, so the cluster would otherwise stall for the whole grace period.
+/// Stops etcd as soon as its pending writes are done. Used when the API server can't be redirected to another member. After SIGTERM etcd
+/// accepts no new requests but waits for watches, which never end, so the cluster would otherwise stall for the whole grace period.
 /// </summary>
 /// <param name="stop">As <see cref="ICri.StopContainerAsync"/>.</param>
 /// <param name="readMetrics">The member's metrics as Prometheus text; null when it does not answer.</param>

@@ -22,7 +22,8 @@ internal interface INodeEtcd
     IReadOnlyList<string> Endpoints { get; }
 
     /// <summary>
-    /// Writes membership.json for the member last observed at this node's peer URL, or the one recorded in the data directory.
+    /// Writes membership.json, which records this node's etcd member and cluster ids. The ids come from the data directory, or else from
+    /// the member that was last observed at this node's peer URL.
     /// </summary>
     /// <exception cref="InvalidOperationException">There is no such member.</exception>
     void WriteIdentity();

@@ -6,7 +6,7 @@ namespace Cpctl.Agent.Etcd;
 
 /// <summary>
 /// Compares the etcd members' data hashes to find whether this member or its peers have the wrong data. Hashing reads a whole database, so
-/// the verdict is cached briefly, for one exited container.
+/// the verdict is cached briefly. It is valid only for the exited etcd container that prompted the comparison.
 /// </summary>
 internal sealed class InconsistencyJudge(EtcdMemberPool pool, TimeProvider time)
 {

@@ -40,7 +40,8 @@ internal sealed class MemberFiles(NodePaths paths, NodeIdentity node, TimeProvid
         MemberIdentity.Joining(new MemberList(view.ClusterId, [.. view.Members.Select(member => member.Info)]), node.Name, PeerUrl, epoch);
 
     /// <summary>
-    /// Writes membership.json for the member recorded in the data directory if that member still exists, otherwise from the member list.
+    /// Writes membership.json, which records this node's etcd member and cluster ids. Uses the ids stored in the data directory if that
+    /// member still exists, and otherwise this node's entry in the member list.
     /// </summary>
     /// <exception cref="InvalidOperationException">The cluster has no member for this node.</exception>
     public void WriteIdentity(ClusterView view, long epoch)

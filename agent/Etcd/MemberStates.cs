@@ -35,8 +35,8 @@ internal static class MemberStates
     }
 
     /// <summary>
-    /// Whether a node that has lost membership.json may take its identity from its data. It may unless a quorum does not list that member;
-    /// a single-node cluster could not recover otherwise.
+    /// Whether a node that has lost membership.json may reuse the etcd member id stored in its data directory. If a quorum answers, it must
+    /// still list that member. Without a quorum the id is trusted, because a single-node cluster could not recover otherwise.
     /// </summary>
     public static bool Remembers(ClusterView view, DataDirectoryStamp? stamp) =>
         MemberId.TryParse(stamp?.MemberId, out var id)

@@ -31,7 +31,9 @@ internal sealed class KubeletPrograms(NodePaths paths, ICri cri, IImageContent c
         await new ImageFiles(content, MachineArchitecture.Host.Name).TakeAsync(image.Id, Places, paths.At(program.Path), cancellationToken);
     }
 
-    /// <summary>Marks the binary as recently used, just before the kubelet starts from it.</summary>
+    /// <summary>
+    /// Marks a kubelet binary as recently used, so that pruning keeps it. Called just before the kubelet starts from that binary.
+    /// </summary>
     /// <param name="program">Null for the kubelet installed on the machine.</param>
     public void Use(KubeletProgram? program)
     {
@@ -39,7 +41,7 @@ internal sealed class KubeletPrograms(NodePaths paths, ICri cri, IImageContent c
             Directory.SetLastWriteTimeUtc(FolderOf(program), time.GetUtcNow().UtcDateTime);
     }
 
-    /// <summary>Removes all binaries except the current and the previous one.</summary>
+    /// <summary>Removes all extracted kubelet binaries except the current and the previous one.</summary>
     /// <param name="present">Null for the kubelet installed on the machine.</param>
     public void Prune(KubeletProgram? present)
     {

@@ -5,9 +5,9 @@ using Cpctl.Api.Node;
 namespace Cpctl.Agent.Execution;
 
 /// <summary>
-/// Guards a change of the kubelet's files. If the new files keep the kubelet from starting pods, an agent that exits is not restarted and
-/// can't fall back. So the previous files are saved, and the host's <c>kubelet-guard</c> restores them if the proof is overdue or the
-/// machine reboots first (the trial's marker is in /run).
+/// Makes a change of the kubelet's files revertible without the agent. The agent is a pod, so a kubelet that can't start pods would not
+/// restart it. This class therefore saves the old files, and the host's <c>kubelet-guard</c> script restores them if no test pod starts in
+/// time. The script also restores them after a reboot, which clears the change's marker file in /run.
 /// </summary>
 /// <param name="uptime">The machine's uptime, so that a clock change does not move the deadline.</param>
 internal sealed class KubeletTrial(NodePaths paths, Func<TimeSpan> uptime)
@@ -17,18 +17,24 @@ internal sealed class KubeletTrial(NodePaths paths, Func<TimeSpan> uptime)
     /// </summary>
     private static readonly TimeSpan Slack = TimeSpan.FromMinutes(2);
 
-    /// <summary>Reads the uptime from the same source as the host's guard.</summary>
+    /// <summary>
+    /// Reads the machine's uptime from /proc/uptime, the clock that the host's kubelet-guard script also uses for its deadline.
+    /// </summary>
     /// <exception cref="IOException">/proc/uptime can't be read.</exception>
     public static TimeSpan HostUptime() =>
         TimeSpan.FromSeconds(double.Parse(File.ReadAllText("/proc/uptime").Split(' ')[0], CultureInfo.InvariantCulture));
 
     /// <summary>
-    /// Whether a change of the kubelet's files has left saved copies or markers, including the marker that the host has reverted it.
+    /// Whether a change of the kubelet's files has yet to be cleaned up: backup copies or marker files remain. Also true after the host has
+    /// reverted the change.
     /// </summary>
     public bool IsOpen =>
         Directory.Exists(paths.KubeletProvedDirectory) || File.Exists(paths.KubeletTrialFile) || File.Exists(paths.KubeletPutBackFile);
 
-    /// <summary>Whether the kubelet has yet to start a test pod with its files on disk, whichever revision wrote them.</summary>
+    /// <summary>
+    /// Whether the kubelet's files on disk are unverified: some revision has changed them, and the kubelet has not started a test pod
+    /// since.
+    /// </summary>
     public bool HoldsUnprovedFiles => Directory.Exists(paths.KubeletProvedDirectory);
 
     /// <summary>The revision whose kubelet files the host reverted because no test pod started in time; null if it reverted none.</summary>
@@ -40,8 +46,8 @@ internal sealed class KubeletTrial(NodePaths paths, Func<TimeSpan> uptime)
             : null;
 
     /// <summary>
-    /// Saves the kubelet's files, so that the host can revert a change; call it before writing the new ones. An existing saved copy is
-    /// kept, because the files on disk are then unproved.
+    /// Saves the kubelet's files, so that the host can revert a change; call it before writing the new ones. An existing backup is not
+    /// overwritten, because it means that the files on disk come from an earlier change that was never verified.
     /// </summary>
     public void Begin(TargetRevision target, TimeSpan verifyTimeout)
     {

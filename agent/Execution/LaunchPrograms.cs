@@ -51,8 +51,8 @@ internal sealed partial class LaunchPrograms(NodePaths paths)
     }
 
     /// <summary>
-    /// Replaces each changed file by rename, so a running launcher keeps its own. Files untouched since the last call are not read again,
-    /// which would cost each node half a second per rollout.
+    /// Copies cpctl and its libraries to the host. A changed file is replaced by rename, so running processes are not affected. Files
+    /// untouched since the last call are not read again, which would cost each node half a second per rollout.
     /// </summary>
     public void Publish(IReadOnlyDictionary<string, string> files)
     {

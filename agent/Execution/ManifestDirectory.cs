@@ -8,7 +8,9 @@ namespace Cpctl.Agent.Execution;
 /// <summary>The kubelet's directory of static pods. Manifests are written and removed atomically.</summary>
 internal sealed class ManifestDirectory(NodePaths paths, TimeProvider time)
 {
-    /// <summary>The maximum number of bytes read from a foreign file. It is larger than any manifest.</summary>
+    /// <summary>
+    /// The maximum number of bytes read from a file in the static pod directory that cpctl did not write. It is larger than any manifest.
+    /// </summary>
     private const int MostOfAFile = 256 * 1024;
 
     /// <summary>Reads cpctl's manifests and ignores other static pods.</summary>

@@ -83,7 +83,9 @@ internal sealed class EtcdFailover : IEtcdFailover, IDisposable
         }
     }
 
-    /// <summary>Breaks the connections that are still relayed. The next agent removes the rule, or the kernel lets it expire.</summary>
+    /// <summary>
+    /// Closes the etcd connections that are still relayed. The nftables redirect stays until the next agent removes it or it expires.
+    /// </summary>
     public void Dispose()
     {
         StopRenewing();

@@ -58,8 +58,9 @@ internal static class EtcdFailoverScript
             """;
 
     /// <summary>
-    /// Ends the redirect, and resets established connections on their next packet: the temporary member is leaving and would let their
-    /// requests hang. Other clients use the node's address and are not affected.
+    /// The nft script that stops redirecting the API server to the first install's temporary etcd. It resets established connections on
+    /// their next packet: the temporary member is leaving and would let their requests hang. Other clients use the node's address and are
+    /// not affected.
     /// </summary>
     internal static string CloseTemporary =>
         $$"""
@@ -74,7 +75,10 @@ internal static class EtcdFailoverScript
 
             """;
 
-    /// <summary>Derives the failover's state from the nftables table, for an agent that has not opened a failover itself.</summary>
+    /// <summary>
+    /// Derives from the nftables listing where the API server's etcd connections go. Used by an agent that has not set up a redirect
+    /// itself.
+    /// </summary>
     /// <param name="listing">The table as nft prints it; null when there is none.</param>
     /// <param name="hasTemporary">The temporary etcd still exists, so connections to it must still be reset.</param>
     internal static EtcdFailoverState Read(string? listing, bool hasTemporary) =>

@@ -4,8 +4,8 @@ namespace Cpctl.Agent.Failover;
 
 /// <summary>
 /// Redirects this node's API server to another node's etcd member while its own is replaced, so that no request waits and no client has to
-/// switch API servers. Only new connections are redirected: the old etcd sends GOAWAY on its own before it stops, and so does the failover
-/// when it closes.
+/// switch API servers. Only new connections are redirected. Existing connections move on an HTTP/2 GOAWAY, which etcd sends before it stops
+/// and the relay sends when the redirect ends.
 /// </summary>
 internal interface IEtcdFailover
 {

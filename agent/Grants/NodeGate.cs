@@ -21,8 +21,9 @@ internal sealed class NodeGate(string node, IAgentApi api, GateClient? gate, Fun
     private readonly SemaphoreSlim _oneAtATime = new(1);
 
     /// <summary>
-    /// Returns why this node must not be disrupted now, from fresh reads of its spec and of the cluster-wide permission (grant). If the
-    /// node holds no grant, because it has expired or the operator is of an earlier release, the gate decides anew.
+    /// Returns why this node must not be disrupted now, or null if it may be. Rereads the node's spec and its grant, the cluster-wide
+    /// permission for one control-plane node to be down. If the grant has expired, or an operator of an earlier release issued none, a new
+    /// grant is requested.
     /// </summary>
     /// <param name="allowOutage">spec.rollout.allowOutage.</param>
     /// <returns>Why the node must not act, as a clause; null if it may.</returns>

@@ -7,8 +7,8 @@ using Cpctl.Pki.Joining;
 namespace Cpctl.Agent.LostObjects;
 
 /// <summary>
-/// This node's on-disk copy of the ControlPlane, needed if its CRD is deleted, which deletes the object too. The file's modification time
-/// records when the object was last seen.
+/// Keeps a copy of the ControlPlane on this node's disk, so that the object can be restored after it was deleted along with its CRD. The
+/// file's modification time records when the object was last seen.
 /// </summary>
 public sealed class ControlPlaneCopy(NodePaths paths, TimeProvider time)
 {
@@ -18,7 +18,7 @@ public sealed class ControlPlaneCopy(NodePaths paths, TimeProvider time)
     /// </summary>
     internal static readonly TimeSpan Fresh = TimeSpan.FromMinutes(3);
 
-    /// <summary>Saves the copy. Call it each time the object is read from the API.</summary>
+    /// <summary>Saves a copy of the ControlPlane on this node's disk. Call it each time the object is read from the API.</summary>
     public void Keep(ControlPlane controlPlane)
     {
         var copy = new ControlPlane
@@ -38,7 +38,7 @@ public sealed class ControlPlaneCopy(NodePaths paths, TimeProvider time)
         File.SetLastWriteTimeUtc(paths.ControlPlaneFile, time.GetUtcNow().UtcDateTime);
     }
 
-    /// <summary>The saved object; null when there is no copy or it is too old.</summary>
+    /// <summary>The ControlPlane as saved on this node's disk; null when there is no copy or it is too old.</summary>
     /// <exception cref="InvalidDataException">The file is damaged.</exception>
     public ControlPlane? Recent()
     {

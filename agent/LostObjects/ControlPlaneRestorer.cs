@@ -38,7 +38,8 @@ public sealed partial class ControlPlaneRestorer(
     }
 
     /// <summary>
-    /// Whether the ControlPlane was deleted with its CRD, which shows in an object older than the CRD. Both times come from the API server.
+    /// Whether the ControlPlane was deleted along with its CRD. If the lost object is older than the current CRD, the CRD must have been
+    /// deleted and recreated. Both creation times come from the API server.
     /// </summary>
     internal static bool WasDeletedWithCrd(ControlPlane lost, DateTimeOffset defined) =>
         lost.Metadata.CreationTimestamp is { } made && made < defined;

@@ -6,6 +6,6 @@ public interface IObjectRestorer
     /// <summary>A description of the objects that it restores, for log messages.</summary>
     string Kept { get; }
 
-    /// <summary>Checks and restores once. API and disk errors propagate; the caller retries later.</summary>
+    /// <summary>Checks once for deleted API objects and recreates them. API and disk errors propagate; the caller retries later.</summary>
     Task EnsureAsync(CancellationToken cancellationToken);
 }

@@ -10,14 +10,16 @@ namespace Cpctl.Agent.LostObjects;
 
 /// <summary>
 /// Rebuilds this node's ControlPlaneNode after it was deleted, alone or with its CRD. Only the node's own disk records its target revision.
-/// A leaving node loses its etcd member before its object, so only a voter gets the object back.
+/// The object is rebuilt only while the node is an etcd voter, because a deliberate removal deletes the etcd member first.
 /// </summary>
 /// <param name="observe">Reads etcd's member list through a quorum.</param>
 public sealed class OwnNode(NodePaths paths, NodeIdentity node, Func<CancellationToken, Task<ClusterView>> observe)
 {
     public string Name => node.Name;
 
-    /// <summary>The object to create; null when it exists or must not be recreated.</summary>
+    /// <summary>
+    /// Returns this node's ControlPlaneNode, rebuilt from disk, for the caller to create; null when it exists or must not be recreated.
+    /// </summary>
     /// <exception cref="KubernetesApiException">The API server rejected a read.</exception>
     /// <exception cref="KubernetesTransportException">No API server answers.</exception>
     /// <exception cref="InvalidDataException">The agent's state, or an evicted node's entry, cannot be read.</exception>

@@ -4,8 +4,8 @@ using Cpctl.Api.Contract.Resources;
 namespace Cpctl.Agent.Machine;
 
 /// <summary>
-/// Decides from the last observation whether the host may be reconfigured or rebooted. Only then does the agent check afresh that the
-/// operator still wants and permits it. Pure.
+/// Decides from cached state whether the host may be reconfigured or rebooted. This is a first check: if it passes, the agent confirms the
+/// operator's request and permission with fresh reads. Pure.
 /// </summary>
 internal static class MachineApproval
 {
@@ -20,8 +20,8 @@ internal static class MachineApproval
         spec is { Reboot: { } reboot, Drain.State: NodeDrain.Done } && IsApproved(reboot.Id, spec, node);
 
     /// <summary>
-    /// Whether the machine configuration or reboot with this id may start. The node's files must be prepared, because that copies the
-    /// machine service to the host.
+    /// Whether the machine configuration or reboot with this id may start. A control-plane node needs the operator's approval. The agent
+    /// must also have prepared the node's files, which include the program that makes the change on the host.
     /// </summary>
     private static bool IsApproved(string id, ControlPlaneNodeSpec spec, NodeObservation node) =>
         node is { IsPrepared: true, IsLeaving: false } && (spec.Role == NodeRoles.Worker || spec.AllowedRestart == id);

@@ -14,8 +14,8 @@ using Cpctl.Pki.Sealing;
 namespace Cpctl.Agent.Machine;
 
 /// <summary>
-/// Passes configuration and reboots from the node's object to the machine service on the host, confirms a configuration with which the node
-/// is healthy, and reports back.
+/// Connects the API to the machine service, which configures and reboots the host. Passes on the requests in the node's spec and reports
+/// their progress. Confirms a new configuration to the service once the node is healthy with it.
 /// </summary>
 internal sealed class MachineKeeper(
     NodePaths paths,
@@ -62,7 +62,9 @@ internal sealed class MachineKeeper(
         await new PeriodicLoop(Name, time).RunAsync(token => TurnAsync(key, token), Interval, cancellationToken);
     }
 
-    /// <summary>Loads the request that an earlier agent wrote.</summary>
+    /// <summary>
+    /// Loads the request file for the host's machine service that an earlier agent process wrote, so that this agent continues from it.
+    /// </summary>
     internal void Resume()
     {
         _request = MachineFiles.Request(paths, new FileRepair(paths, time, _ => { }));
@@ -138,7 +140,10 @@ internal sealed class MachineKeeper(
             : status;
     }
 
-    /// <summary>Takes the spec's configuration and reboot into the request, and renews or withdraws their approvals.</summary>
+    /// <summary>
+    /// Returns the updated request for the host's machine service, with the machine configuration and the reboot that the node's spec asks
+    /// for. Each is marked as approved only if it is permitted at this moment.
+    /// </summary>
     /// <param name="spec">Null while the API has not answered.</param>
     /// <param name="node">Null while the node has not been observed.</param>
     /// <param name="done">The service's last report; null if there is none.</param>
@@ -217,7 +222,8 @@ internal sealed class MachineKeeper(
     }
 
     /// <summary>
-    /// Writes the request file for the machine service. When nothing is requested or left to undo, deletes it, which ends the service.
+    /// Writes the request file for the machine service. When nothing is requested or left to undo, deletes the file, which makes the
+    /// service exit.
     /// </summary>
     private void Write(MachineRequest request, MachineStatus? status)
     {

@@ -26,7 +26,10 @@ internal sealed class MachineProof(
 {
     public const string PodName = "cpctl-machine-proof";
 
-    /// <summary>The minimum time for which the node must stay healthy: two poll intervals of an idle agent.</summary>
+    /// <summary>
+    /// The minimum time for which the node must stay healthy before a new machine configuration is confirmed: two poll intervals of an idle
+    /// agent.
+    /// </summary>
     private static readonly TimeSpan LeastHealthy = TimeSpan.FromSeconds(10);
 
     private static readonly TimeSpan Outdated = TimeSpan.FromSeconds(20);

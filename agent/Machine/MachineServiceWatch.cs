@@ -10,7 +10,7 @@ internal sealed class MachineServiceWatch(NodePaths paths, FailureTracker failur
     private const string Activity = "the machine service";
     private const string Remedy = "Run `systemctl status cpctl-machine` and `journalctl -u cpctl-machine` on the node.";
 
-    /// <summary>The number of starts without a steady run that is a crash loop.</summary>
+    /// <summary>How often the machine service must start, without running steadily in between, to count as crash-looping.</summary>
     private const int CrashLoop = 4;
 
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(5);

@@ -64,7 +64,10 @@ internal sealed class RevisionChecks(
         }
     }
 
-    /// <summary>How the revision's kubelet settings change the allocatable resources. The kubelet is the first thing to change.</summary>
+    /// <summary>
+    /// Returns by how much the target revision's kubelet settings change the node's allocatable resources. A rollout updates the kubelet
+    /// first, so the revision's pods must fit into the changed amount.
+    /// </summary>
     private Amounts KubeletChange(NodeObservation node, Amounts capacity)
     {
         if (!node.KubeletFilesDiffer || !File.Exists(paths.KubeletConfigFile) || !File.Exists(paths.KubeletEnvironmentFile))

@@ -12,6 +12,6 @@ internal enum StepOutcome
     /// <summary>There is nothing to do: observe again later.</summary>
     Idle,
 
-    /// <summary>Another agent takes over.</summary>
+    /// <summary>This agent stops, because another agent on the node takes over.</summary>
     HandedOver,
 }

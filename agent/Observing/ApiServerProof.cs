@@ -90,7 +90,9 @@ internal sealed class ApiServerProof(
             ),
         ];
 
-    /// <summary>Why the API server on <paramref name="slot"/> fails the proof; null when it passes.</summary>
+    /// <summary>
+    /// Tests the API server on port <paramref name="slot"/> with real requests. Returns why it fails, or null when it passes.
+    /// </summary>
     /// <param name="slot">Its port.</param>
     /// <param name="present">
     /// The port of the server that it replaces; null when there is none, as after a boot or during an install.
@@ -119,7 +121,10 @@ internal sealed class ApiServerProof(
         return present is { } other && other != slot ? await RegressionAsync(slot, other, cancellationToken) : null;
     }
 
-    /// <summary>Describes a request that the new API server fails and the current one does not refuse; null if there is none.</summary>
+    /// <summary>
+    /// Describes a test request that fails on the new API server; null if there is none. A request that the current server also refuses is
+    /// ignored.
+    /// </summary>
     private async Task<string?> RegressionAsync(int slot, int present, CancellationToken cancellationToken)
     {
         // In parallel, because a new server takes up to a second for the first request of each custom resource.

@@ -17,7 +17,10 @@ internal sealed class NeededImages(ICri cri)
 
     private (long Revision, string? Image)? _sandbox;
 
-    /// <summary>The missing images of pods that are yet to be written, of the kubelet's test pod, and of their sandboxes.</summary>
+    /// <summary>
+    /// Lists the images that the node lacks for the pods that it is about to start: the static pods whose manifests are not written yet,
+    /// the kubelet's test pod, and the pause image.
+    /// </summary>
     public async Task<IReadOnlyList<string>> MissingAsync(NodeObservation node, CancellationToken cancellationToken)
     {
         var unwritten = node.Target.Pods.Where(pod => !node.IsWritten(pod)).ToList();

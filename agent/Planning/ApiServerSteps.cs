@@ -62,9 +62,10 @@ internal static class ApiServerSteps
     }
 
     /// <summary>
-    /// Waits for the KMS plugin. After a reboot there is no redirect and no server can become ready, so a running one gets the port anyway:
-    /// it serves everything that the KMS did not encrypt, which the plugin may need to recover and users need to change the spec. The wait
-    /// can fail only a revision that changed the kubelet, which may have stopped the plugin's pod.
+    /// Returns the step to take while a failing KMS plugin keeps the API server unready, which is normally a wait. After a reboot, port
+    /// 6443 is first redirected to a running server although it is unready. That server still serves data that the KMS did not encrypt, so
+    /// that the plugin can recover and users can change the spec. A timeout fails the revision only if the revision changed the kubelet,
+    /// which may have stopped the plugin's pod.
     /// </summary>
     private static ApplyStep WithoutKms(NodeObservation node, KmsPluginStatus silent)
     {

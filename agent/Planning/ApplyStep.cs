@@ -46,15 +46,17 @@ internal abstract record ApplyStep
     }
 
     /// <summary>
-    /// Writes the kubelet's files and restarts it. With <paramref name="OnTrial"/>, the previous files are kept until the new ones are
-    /// proved.
+    /// Writes the kubelet's files and restarts it. With <paramref name="OnTrial"/>, a backup of the old files is kept until the kubelet has
+    /// started a test pod.
     /// </summary>
     public sealed record WriteKubeletFiles(bool OnTrial) : ApplyStep
     {
         public override string Text => "write the kubelet's configuration";
     }
 
-    /// <summary>Discards the saved kubelet files, because the files on disk are proved or have been reverted.</summary>
+    /// <summary>
+    /// Deletes the backup of the kubelet's old files, because the new files have passed their test or have been reverted.
+    /// </summary>
     public sealed record EndKubeletTrial : ApplyStep
     {
         public override string Text => "keep the kubelet's configuration";
@@ -82,8 +84,8 @@ internal abstract record ApplyStep
     public sealed record RemoveManifest(string PodName) : ApplyStep
     {
         /// <summary>
-        /// The container of an etcd that has no failover. Requests wait while it stops, so the agent stops it faster than the kubelet
-        /// would.
+        /// The id of an etcd container that the agent stops itself, faster than the kubelet would. Set when the API server has no other
+        /// etcd member to use, so that requests stall while etcd stops.
         /// </summary>
         public string? DrainedContainer { get; init; }
 
@@ -174,7 +176,10 @@ internal abstract record ApplyStep
     /// <summary>Stops a component's container, so that the kubelet restarts it. The container id is null if none is running.</summary>
     public sealed record Restart(string Component, string? ContainerId) : ApplyStep
     {
-        /// <summary>The component is an etcd without a failover, so it is killed as soon as its pending writes are done.</summary>
+        /// <summary>
+        /// Whether the container is killed as soon as its pending writes are done. True for etcd when the API server has no other member to
+        /// use meanwhile.
+        /// </summary>
         public bool Drains { get; init; }
 
         public override string Text => $"restart {Component}";
@@ -216,7 +221,7 @@ internal abstract record ApplyStep
     /// <param name="Reason">A human-readable clause.</param>
     public sealed record FallBack(long Revision, string? Component, string Reason) : ApplyStep
     {
-        /// <summary>The image that could not be pulled, if that was the cause.</summary>
+        /// <summary>The image that could not be pulled, if that was why the revision failed.</summary>
         public string? MissingImage { get; init; }
 
         public override string Text => $"fall back from revision {Revision}: {Reason}";

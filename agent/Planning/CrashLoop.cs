@@ -5,12 +5,12 @@ namespace Cpctl.Agent.Planning;
 /// </summary>
 internal static class CrashLoop
 {
-    /// <summary>The number of consecutive exits with the same code. Two could be chance.</summary>
+    /// <summary>The number of consecutive exits with the same code that count as a crash loop. Two could be chance.</summary>
     internal const int Ends = 3;
 
     /// <summary>
-    /// The minimum time from the first start to the last exit, so that dependencies can come up. The kubelet waits 10 and 20 s between
-    /// three starts.
+    /// How long a component must keep crashing, from its first start to its last exit, to count as crash-looping. The delay is there so
+    /// that dependencies can come up. The kubelet waits 10 and 20 s between three starts.
     /// </summary>
     internal static readonly TimeSpan Span = TimeSpan.FromSeconds(30);
 

@@ -4,8 +4,8 @@ namespace Cpctl.Agent.Planning;
 
 /// <summary>
 /// Deletes KMS encryption configurations that no API server of this node uses any more, because they contain keys. Runs only after the
-/// target is committed and is therefore the last good revision. The previous revision needs no configuration of its own: a node returns to
-/// it only if both have the same keys and thus the same sockets (<c>UndoRule</c>).
+/// target revision is committed, so no fallback needs them. An undo does not need them either, because it is allowed only between revisions
+/// with the same keys and KMS sockets (<c>UndoRule</c>).
 /// </summary>
 internal static class EncryptionSteps
 {

@@ -13,7 +13,7 @@ internal sealed record EtcdFacts
     /// <summary>membership.json says that this member has run.</summary>
     public bool HasStarted { get; init; }
 
-    /// <summary>membership.json says that etcd starts without comparing itself with its peers.</summary>
+    /// <summary>membership.json says that etcd starts without its initial check that its data matches its peers' data.</summary>
     public bool SkipsContentCheck { get; init; }
 
     /// <summary>The data directory holds a raft log.</summary>
@@ -105,7 +105,9 @@ internal enum MemberState
     /// <summary>This node's peer URL is listed for a started member whose identity this node does not have.</summary>
     Foreign,
 
-    /// <summary>membership.json is missing, but the data identifies its member and no quorum contradicts that.</summary>
+    /// <summary>
+    /// membership.json is missing, but the etcd data directory records a member id, and no quorum says that this member was removed.
+    /// </summary>
     Remembered,
 
     /// <summary>The member list has this node's member as a learner, without a vote yet.</summary>

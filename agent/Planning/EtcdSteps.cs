@@ -18,8 +18,8 @@ internal static class EtcdSteps
             : null;
 
     /// <summary>
-    /// Keeps the current etcd, because the target revision's could not read its data. During a fallback all other components still revert;
-    /// a new target with this problem fails as a whole.
+    /// Returns the step to take when the target revision's etcd version can't read this node's data. The running etcd is kept. A new
+    /// revision fails as a whole; a fallback to an older revision continues with the other components.
     /// </summary>
     private static ApplyStep? Staying(NodeObservation node, string problem) =>
         !node.IsCommitted && node.LastGood is not null ? new ApplyStep.FallBack(node.Target.Number, ComponentNames.Etcd, problem)
@@ -178,7 +178,10 @@ internal static class EtcdSteps
             : Guarded(node, owner, (others.Find(manifest => manifest.PodName != owner) ?? others[0]).PodName);
     }
 
-    /// <summary>Removes a manifest. For the running etcd, the quorum gate must allow it and leadership must move first.</summary>
+    /// <summary>
+    /// Returns the next step towards removing an etcd manifest. If that pod is the serving etcd, the quorum must be able to spare it and
+    /// leadership must move away first.
+    /// </summary>
     private static ApplyStep Guarded(NodeObservation node, string? owner, string podName)
     {
         if (podName != owner)
@@ -189,7 +192,8 @@ internal static class EtcdSteps
     }
 
     /// <summary>
-    /// The next step before a running etcd may stop: pass the quorum gate, move leadership, open the failover. Null when it may stop.
+    /// The next step before a running etcd may stop: wait until the quorum can spare it, move leadership away, redirect the API server to
+    /// another member. Null when it may stop.
     /// </summary>
     public static ApplyStep? BeforeStop(NodeObservation node) =>
         !node.Etcd.Gate.IsAllowed
@@ -198,7 +202,8 @@ internal static class EtcdSteps
         : FailoverSteps.Open(node);
 
     /// <summary>
-    /// The pod that holds the ports and the data. Of two running containers that is the older; the newer waits in the launcher.
+    /// The name of the etcd pod that holds etcd's ports and data directory. If two are running, it is the older pod; the newer pod waits
+    /// for it to exit.
     /// </summary>
     public static string? OwnerOf(NodeObservation node) =>
         node.LiveRunsOf(ComponentNames.Etcd).Where(run => run.IsRunning).MinBy(run => run.RunningSince)?.PodName;

@@ -16,8 +16,8 @@ internal static class FailoverSteps
             : null;
 
     /// <summary>
-    /// Lets a joining node start its API server while its learner catches up. Port 6443 is redirected only once the member is a voter. The
-    /// first node uses the temporary etcd instead.
+    /// Connects a joining node's API server to another node's etcd, so that it can start while the node's own member is still a learner.
+    /// Port 6443 is redirected only once the member is a voter. The first node uses the temporary etcd instead.
     /// </summary>
     public static ApplyStep? OpenForLearner(NodeObservation node) =>
         node is { LastGood: null, HasBootstrapData: false, Failover: EtcdFailoverState.Closed or EtcdFailoverState.Left }
@@ -37,14 +37,15 @@ internal static class FailoverSteps
         };
 
     /// <summary>
-    /// Closes the failover when this node's etcd is back, or when the node is no longer a member and must not write through others.
+    /// Returns the step that stops redirecting the API server to another node's etcd. That is due when this node's etcd serves again, or
+    /// when the node is no longer a member and must not write to the cluster.
     /// </summary>
     public static ApplyStep? CloseWhenDone(NodeObservation node) => !IsMember(node) || IsBack(node) ? Close(node) : null;
 
     /// <summary>
-    /// Whether the API server may stop using the temporary etcd. The node's own member must be a voter, because no other has the data. Also
-    /// waits for the controller manager's manifest, unless the temporary member has left: the kubelet calls the API server before it starts
-    /// a pod, and would wait a second while that reconnects.
+    /// Whether the API server may switch from the first install's temporary etcd to the node's own member, which must be a healthy voter.
+    /// While the temporary member exists, the switch also waits for the controller manager's manifest. That saves a second: the kubelet
+    /// calls the API server before it starts a pod, and the switch would stall that call.
     /// </summary>
     private static bool MayLeaveTemporary(NodeObservation node) =>
         node.Etcd.IsHealthyVoter && (node.ManifestsOf(ComponentNames.ControllerManager).Any() || node.Etcd.BootstrapMemberIsGone);
@@ -54,7 +55,7 @@ internal static class FailoverSteps
 
     /// <summary>
     /// Whether the target revision's etcd serves and no requested restart of it is pending. In a first install such a restart is ignored:
-    /// it happens only after the commit, which needs the redirect to be gone.
+    /// it runs only after the revision is committed, and the commit waits for the API server to use this etcd.
     /// </summary>
     private static bool IsBack(NodeObservation node) =>
         node.Target.Pod(ComponentNames.Etcd) is { } pod

@@ -38,7 +38,7 @@ internal static class InPlaceSteps
         return Settling(node, pod);
     }
 
-    /// <summary>Waits for a pod whose manifest is there.</summary>
+    /// <summary>Returns a wait step until a pod whose manifest is written has started and is healthy; null once it is.</summary>
     public static ApplyStep? Settling(NodeObservation node, TargetPod pod)
     {
         if (node.RunOf(pod) is null)

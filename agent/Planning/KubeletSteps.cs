@@ -62,8 +62,8 @@ internal static class KubeletSteps
         && (node.KubeletFilesDiffer || (!node.KubeletIsProved && (node.KubeletIsRewritten || UnprovedPods(node).Any())));
 
     /// <summary>
-    /// The new host paths of the revision's pods, which the test pod mounts to prove that they exist. The agent can't see them, and a pod
-    /// that is replaced in place would stop before its replacement finds one missing.
+    /// The host paths that the target revision's pods newly mount. The agent's container can't see them, so a test pod mounts them to check
+    /// that they exist. Otherwise a missing path would show only after the old pod has stopped.
     /// </summary>
     public static IReadOnlyList<HostPath> UnprovedPaths(NodeObservation node) =>
         [.. UnprovedPods(node).SelectMany(pod => pod.ExtraPaths).Distinct()];
@@ -86,7 +86,8 @@ internal static class KubeletSteps
             : Waits.ForComponent(ComponentNames.Kubelet, "the kubelet does not start a pod with its new configuration (see its log)");
 
     /// <summary>
-    /// Whether the kubelet runs from another binary than the revision's: its restart is pending, or a replaced machine started its own.
+    /// Whether the running kubelet's binary differs from the binary that the target revision names. That happens before the kubelet's
+    /// restart, or when a replaced machine has started its preinstalled kubelet.
     /// </summary>
     private static bool IsOtherProgram(NodeObservation node) =>
         node is { Target.KubeletProgram: { } wanted, StartedKubelet: { } started } && started.Path != wanted.Path;
@@ -99,7 +100,10 @@ internal static class KubeletSteps
             + "an earlier release of cpctl wrote it, or another supervisor "
             + "starts the kubelet. With systemd, reboot the node; or leave it its own kubelet with source.type None in a NodePool";
 
-    /// <summary>Detects a package that has become too old for the cluster while the node ran kubelets from images.</summary>
+    /// <summary>
+    /// Returns why the kubelet installed on the machine is too old for the cluster; null if it is not. Its package can fall behind while
+    /// the node runs kubelets extracted from images.
+    /// </summary>
     private static string? OwnKubeletFault(NodeObservation node) =>
         node is { KubeletIsRewritten: true, KubeletRestartIsPending: false, Target.Version: { } servers }
         && ReleaseVersion.TryParse(node.StartedKubelet?.Version) is { } own

@@ -20,7 +20,10 @@ internal static class LeavingSteps
                 ?? Waits.ForOthers("the operator has not removed this node's etcd member yet", ComponentNames.Etcd),
         };
 
-    /// <summary>Whether the member may be removed: the API server has stopped, or has to stay because no other can take over.</summary>
+    /// <summary>
+    /// Whether the leaving node's etcd member may be removed. The node's API server must have stopped first, unless no other node can take
+    /// over its clients.
+    /// </summary>
     public static bool IsReady(NodeObservation node) => StoppingApiServer(node) is null;
 
     private static ApplyStep? StoppingApiServer(NodeObservation node) =>
@@ -30,8 +33,8 @@ internal static class LeavingSteps
         : null;
 
     /// <summary>
-    /// Whether other members can take over. If not, the member can't be removed yet and its API server may be the last. One of two voters
-    /// may leave permanently.
+    /// Whether the other etcd members can carry on without this leaving node. If not, its member can't be removed yet, and its API server
+    /// may be the last that works. Shrinking from two voters to one is allowed.
     /// </summary>
     private static bool OthersGoOn(NodeObservation node) =>
         node.Etcd.Backends.Count > 0 && (node.Etcd.Gate.IsAllowed || node.Etcd.Gate.Rule == GateRule.NoVoterToSpare);

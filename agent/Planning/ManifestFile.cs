@@ -15,7 +15,7 @@ internal sealed partial record ManifestFile(string PodName, string Text)
     /// <summary>The component that the manifest runs; null when it is not one of cpctl's components.</summary>
     public string? Component { get; } = ComponentOf(PodName);
 
-    /// <summary>The port an API server listens on; null for others.</summary>
+    /// <summary>The port an API server listens on; null for the manifests of other components.</summary>
     public int? Slot { get; } =
         SecurePort().Match(Text) is { Success: true } match
             ? int.Parse(match.Groups["port"].ValueSpan, NumberStyles.None, CultureInfo.InvariantCulture)

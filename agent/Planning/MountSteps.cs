@@ -4,8 +4,8 @@ using Cpctl.Api.Contract.Configuration;
 namespace Cpctl.Agent.Planning;
 
 /// <summary>
-/// Restarts containers that still mount a deleted directory. A working etcd or API server is left to a requested restart, which takes its
-/// turn with the other nodes.
+/// Restarts containers that still mount a deleted directory. A working etcd or API server keeps running until a user requests its restart,
+/// because requested restarts are coordinated to affect one node at a time.
 /// </summary>
 internal static class MountSteps
 {

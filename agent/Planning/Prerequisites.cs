@@ -7,12 +7,12 @@ namespace Cpctl.Agent.Planning;
 
 /// <summary>
 /// Holds a step back until the node has capacity for its pods and a changed virtual IP works. These checks query the API or the network, so
-/// the agent runs them only right before such a step. A first revision, a fallback and the start of a missing component need none: nothing
-/// that works is at stake.
+/// the agent runs them only right before such a step. A first revision, a fallback and the start of a missing component skip the checks,
+/// because they replace nothing that works.
 /// </summary>
 internal static class Prerequisites
 {
-    /// <summary>The virtual address's name in waits and failures.</summary>
+    /// <summary>The component name under which waits for the virtual IP, and its failures, are reported.</summary>
     public const string VirtualAddress = "virtual-ip";
 
     /// <summary>How long the virtual IP's missing interface or network may take to appear, as after a boot.</summary>
@@ -95,7 +95,10 @@ internal static class Prerequisites
             : null;
     }
 
-    /// <summary>Whether no API server works for this control-plane node, so that the revision may be the only way to get one.</summary>
+    /// <summary>
+    /// Whether this control-plane node has no working API server. The revision may then be the fix, so it must not wait for the API to
+    /// report the node's capacity.
+    /// </summary>
     private static bool MayRepairApi(NodeObservation node) =>
         node.Target.Pod(ComponentNames.ApiServer) is not null
         && (!node.HasLiveRunOf(ComponentNames.ApiServer) || Waits.IsOver(node, Waits.RoomUnknown));

@@ -19,8 +19,9 @@ internal static class StartBackOff
     private static readonly string[] Clients = [ComponentNames.ControllerManager, ComponentNames.Scheduler, ComponentNames.Operator];
 
     /// <summary>
-    /// The step that ends a back-off; null while none is too long. Keeps the exited containers of a revision that may still fall back,
-    /// which reveal a crash loop, and those of etcd, which reveal problems with its data. A node's first revision has no fallback.
+    /// Returns the step that ends a pod's overlong restart back-off by removing its exited containers; null if no pod needs that. A
+    /// revision that can still fall back is skipped, because its exited containers reveal a crash loop; a node's first revision can't fall
+    /// back. etcd is skipped too, because its exits reveal damaged data.
     /// </summary>
     public static ApplyStep? End(ApplyStep.Wait wait, NodeObservation node) =>
         (node.IsCommitted || node.LastGood is null) && Startable(wait, node).FirstOrDefault(pod => IsHeldBack(pod, node)) is { } held

@@ -46,7 +46,10 @@ internal static class StartingSteps
             _ => node.Redirect is not null || IsAboutToServe(node),
         };
 
-    /// <summary>Whether the API server is running and is not waiting for a learner, which can take minutes.</summary>
+    /// <summary>
+    /// Whether the API server is running and should be ready soon. False on a joining node whose etcd member is still a learner, which can
+    /// last minutes.
+    /// </summary>
     private static bool IsAboutToServe(NodeObservation node) =>
         (node.LastGood is not null || node.IsFirstInstall || node.Etcd.State == MemberState.Voter)
         && node.Target.Pod(ComponentNames.ApiServer) is { } server

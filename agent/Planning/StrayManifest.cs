@@ -30,7 +30,9 @@ internal sealed partial record StrayManifest(string FileName, string? Component)
             : new(fileName, null);
     }
 
-    /// <summary>False if the name alone rules out a stray, so that the file need not be read.</summary>
+    /// <summary>
+    /// Whether a file of this name could be a stray manifest, which the kubelet runs unintentionally. If not, the file need not be read.
+    /// </summary>
     public static bool IsCandidate(string fileName) =>
         !fileName.StartsWith('.')
         && !(Path.GetExtension(fileName) == ".yaml" && ManifestFile.IsOurs(Path.GetFileNameWithoutExtension(fileName)));

@@ -5,7 +5,9 @@ namespace Cpctl.Agent.Repair;
 /// <summary>The lines with which the host runs <c>cpctl machine repair</c> before each start of the kubelet.</summary>
 public static class HostHook
 {
-    /// <summary>The command that runs the agent's copy of cpctl on the host, up to the verb below <c>cpctl machine</c>.</summary>
+    /// <summary>
+    /// The shell command prefix that runs <c>cpctl machine</c> from the copy of cpctl on the host. The caller appends a subcommand.
+    /// </summary>
     /// <param name="bin">The path of <see cref="NodePaths.BinDirectory"/>.</param>
     public static string Machine(string bin) => $"{bin}/ld.so --library-path {bin}/lib {bin}/cpctl machine";
 

@@ -37,7 +37,7 @@ internal sealed partial class LostMounts(NodePaths paths)
         _pods.UnionWith(running.Pods.Select(pod => pod.PodName).Where(pod => !IsComplete(pod)));
     }
 
-    /// <summary>The pods whose containers have lost a directory that exists again.</summary>
+    /// <summary>The pods whose containers still mount a deleted host directory that has since been recreated.</summary>
     public IReadOnlyList<string> Observe(IReadOnlyList<PodRun> runs)
     {
         var running = runs.Where(run => run is { IsRunning: true, ContainerId: not null }).ToList();

@@ -180,8 +180,9 @@ public sealed class NodeRepair(NodePaths paths, TimeProvider time, Action<string
     }
 
     /// <summary>
-    /// Repairs the two records of the etcd member's identity. A damaged membership.json is set aside; the agent rebuilds it from the data
-    /// directory's stamp. The stamp is rebuilt from membership.json, but only if etcd's own log names the same member and cluster.
+    /// Repairs the two files that record the etcd member's identity: membership.json, and a stamp file in the data directory. A damaged
+    /// membership.json is archived, and the agent later rebuilds it from the stamp. A lost stamp is rebuilt from membership.json, but only
+    /// if etcd's WAL names the same member and cluster.
     /// </summary>
     private void Member()
     {
@@ -285,8 +286,8 @@ public sealed class NodeRepair(NodePaths paths, TimeProvider time, Action<string
     }
 
     /// <summary>
-    /// Restores the kubelet's files and the agent's manifest from the last good revision. Those of the revision that is being applied are
-    /// accepted too, because the lock is also free between two agents of a rollout.
+    /// Restores the kubelet's files and the agent's manifest from the last good revision. Files that match the revision being rolled out
+    /// are left alone, because this repair can also run in the gap between the old and the new agent.
     /// </summary>
     private void StartFiles(NodeIdentity node)
     {

@@ -80,8 +80,8 @@ internal sealed class NodeUpkeep(
     public IReadOnlyList<string> LostMountsOf(IReadOnlyList<PodRun> runs) => _mounts.Observe(runs);
 
     /// <summary>
-    /// Reports pods that mount a deleted directory and need a restart by a user. Hides an etcd or API server that has only just begun to
-    /// fail from the plan, because an election makes them fail on every node at once.
+    /// Reports pods that mount a deleted directory and need a restart by a user. Returns the observation without the lost mounts of an etcd
+    /// or API server that has only just begun to fail. Otherwise an etcd election would get these pods restarted on every node at once.
     /// </summary>
     public NodeObservation JudgeLostMounts(NodeObservation observed)
     {
@@ -119,7 +119,7 @@ internal sealed class NodeUpkeep(
     private static IEnumerable<string> FilesIn(string directory) =>
         Directory.Exists(directory) ? Directory.EnumerateFiles(directory, "*", Below) : [];
 
-    /// <summary>The committed revision, unless the node is on its way to another one or out of its cluster.</summary>
+    /// <summary>The node's last committed revision; null while the node is applying another revision or leaving its cluster.</summary>
     private TargetRevision? Resting() =>
         memory.State is { LastGood: { } good, IsLeaving: false } state && state.Effective == good
             ? FileRepair.TryLoad(() => staged.TryLoad(good))
@@ -159,7 +159,10 @@ internal sealed class NodeUpkeep(
             failures.Failed(Activity, string.Join("; ", problems));
     }
 
-    /// <summary>Restores the settings and the pods' configuration files. The plan restores manifests and the kubelet's files.</summary>
+    /// <summary>
+    /// Restores the node's settings file and the pods' configuration files from the running revision. Manifests and the kubelet's files are
+    /// left to the main loop.
+    /// </summary>
     private void RestoreFiles(TargetRevision running)
     {
         foreach (var file in running.FilesOf(ComponentNames.Settings).Concat(running.FilesOf(ComponentNames.Keys)))

@@ -9,8 +9,9 @@ using Cpctl.StaticPods.RevisionStorage;
 namespace Cpctl.Agent.Repair;
 
 /// <summary>
-/// Stages damaged revisions again from their revision.json. That of the last good revision has a spare copy, because the node must run it
-/// without an API. Any other is archived, and the agent fetches it again.
+/// Rebuilds the damaged files of a revision on this node's disk from its source, revision.json. The last good revision's source has a spare
+/// copy, because the node must be able to run it without an API. A revision whose source is lost is archived, and the agent fetches it
+/// again.
 /// </summary>
 internal sealed class RevisionRepair(NodePaths paths, NodeIdentity node, FileRepair files)
 {

@@ -9,7 +9,7 @@ namespace Cpctl.Agent.Repair;
 /// <summary>Repairs agent-state.json from its spare copy or, failing that, from the journal and the manifests.</summary>
 internal sealed class StateRepair(NodePaths paths, NodeIdentity node, FileRepair files)
 {
-    /// <summary>The start of a step's detail in the journal, which the revision's number follows.</summary>
+    /// <summary>The text that precedes the revision number in the detail field of a journal entry.</summary>
     private const string RevisionDetail = "revision ";
 
     public void Run()

@@ -8,9 +8,8 @@ using Microsoft.Extensions.Logging;
 namespace Cpctl.Agent.Reporting;
 
 /// <summary>
-/// Detects that no operator is working, from the renewals of the ControlPlane's status (timed by this node's clock) and the local
-/// operator's own status. If renewals stop while the API answers, updates the conditions in the operators' place, so that readers of the
-/// conditions see it.
+/// Detects that no operator is working. It times the renewals of the ControlPlane's status with this node's clock, and asks the local
+/// operator for its state. If renewals stop while the API answers, the agent itself reports that in the ControlPlane's conditions.
 /// </summary>
 /// <param name="client">A client with the agent's identity.</param>
 /// <param name="look">The last observed ControlPlane; null until one has been read.</param>
@@ -23,7 +22,7 @@ public sealed partial class OperatorWatch(
     ILogger logger
 ) : IController
 {
-    /// <summary>The metric of the time since the last renewal.</summary>
+    /// <summary>The metric of the time since an operator last renewed the ControlPlane's status.</summary>
     public static readonly MetricDefinition Age = new(
         "cpctl_agent_status_renewal_age_seconds",
         MetricKind.Gauge,
@@ -32,7 +31,9 @@ public sealed partial class OperatorWatch(
 
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(5);
 
-    /// <summary>After this long without a renewal, read from the API directly: this agent's watch may be broken.</summary>
+    /// <summary>
+    /// How long the ControlPlane's status may go without a renewal before the agent reads it directly, in case its watch is broken.
+    /// </summary>
     private static readonly TimeSpan DirectReadAfter = TimeSpan.FromSeconds(15);
 
     private (DateTimeOffset? At, string? By) _renewed;
@@ -46,13 +47,13 @@ public sealed partial class OperatorWatch(
     /// <summary>The status that this node's operator reports; null before the first probe.</summary>
     public OperatorStatus? Status { get; private set; }
 
-    /// <summary>The time since the last observed renewal.</summary>
+    /// <summary>The time since this agent last saw an operator renew the ControlPlane's status.</summary>
     public TimeSpan Silence => time.GetElapsedTime(Interlocked.Read(ref _since));
 
     public Task RunAsync(CancellationToken cancellationToken) =>
         new PeriodicLoop(Name, time).RunAsync(CheckAsync, Interval, cancellationToken);
 
-    /// <summary>Runs one check.</summary>
+    /// <summary>Checks once whether an operator still renews the ControlPlane's status, and updates the conditions if none does.</summary>
     internal async Task CheckAsync(CancellationToken cancellationToken)
     {
         Status = await ask(cancellationToken);

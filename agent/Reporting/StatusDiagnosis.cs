@@ -5,7 +5,9 @@ using Cpctl.StaticPods.NodeObjects;
 
 namespace Cpctl.Agent.Reporting;
 
-/// <summary>Completes the status of the last observation for sending: adds its age and the lasting failures. Pure.</summary>
+/// <summary>
+/// Adds diagnostics to the node's status before it is sent: when the node was last observed, and which tasks keep failing. Pure.
+/// </summary>
 internal static class StatusDiagnosis
 {
     /// <summary>The most failures that a process reports. The oldest are kept, because later ones often follow from them.</summary>

@@ -17,12 +17,15 @@ internal sealed class StatusReporter(IAgentApi api, FailureTracker failures, Tim
 {
     private static readonly TimeSpan Retry = TimeSpan.FromSeconds(1);
 
-    /// <summary>How often to check whether a failure has become lasting or the observation outdated. Neither causes an event.</summary>
+    /// <summary>
+    /// How often the agent checks whether a failure has lasted long enough to report, or its view of the node has become outdated. Both
+    /// depend only on time passing, so they must be polled.
+    /// </summary>
     private static readonly TimeSpan CheckInterval = TimeSpan.FromSeconds(5);
 
     /// <summary>
-    /// How long status reports must succeed after an API outage before the agent's other failed requests are reported. By then each has
-    /// been retried.
+    /// How long after an API outage the agent withholds failed API requests from the node's status. Within this time each request is
+    /// retried, so failures that only the outage caused are never reported.
     /// </summary>
     private static readonly TimeSpan AfterOutage = TimeSpan.FromSeconds(45);
 

@@ -4,7 +4,10 @@ using Cpctl.Cluster.Events;
 
 namespace Cpctl.Agent.Reporting;
 
-/// <summary>Maps a completed step to an Event. Preparations and removals get none, because other Events cover them.</summary>
+/// <summary>
+/// Maps a completed step of the agent to a Kubernetes Event. Steps that only prepare or remove files get no Event, because the Events of
+/// related steps cover them.
+/// </summary>
 internal static class StepEvents
 {
     /// <param name="revision">The target.</param>

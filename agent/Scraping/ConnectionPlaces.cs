@@ -3,21 +3,23 @@ using System.Net;
 namespace Cpctl.Agent.Scraping;
 
 /// <summary>
-/// Limits concurrent clients, to protect the agent's other work. When all places are taken, a new client replaces the oldest one that is
-/// not authorized, so that clients without credentials can't lock others out.
+/// Limits the concurrent connections to the metrics port, to protect the agent's other work. At the limit, a new client displaces the
+/// oldest unauthorized client, so that clients without credentials can't lock others out.
 /// </summary>
 internal sealed class ConnectionPlaces(TimeProvider time)
 {
     internal const int All = 32;
 
     /// <summary>
-    /// The most unauthorized connections from one address while all places are taken, so that a flood from it can't delay other clients.
+    /// The most unauthorized connections from one address while the metrics port is at its connection limit, so that a flood from that
+    /// address can't delay other clients.
     /// </summary>
     internal const int ForOneAddress = 12;
 
     /// <summary>
-    /// The minimum time for which a client keeps its place: enough for a handshake, a request and the access review. A rejected client
-    /// holds its place for as long, which limits the rate of attempts at the agent and the API server.
+    /// The minimum time for which a metrics connection can't be displaced by a new client: enough for a handshake, a request and the access
+    /// review. A rejected client counts against the connection limit for as long, which limits the rate of attempts at the agent and the
+    /// API server.
     /// </summary>
     internal static readonly TimeSpan Least = TimeSpan.FromMilliseconds(500);
 
@@ -25,7 +27,7 @@ internal sealed class ConnectionPlaces(TimeProvider time)
 
     private readonly Lock _gate = new();
 
-    /// <summary>The places that clients hold, oldest first.</summary>
+    /// <summary>The metrics connections that count against the limit, oldest first.</summary>
     private readonly List<ConnectionPlace> _taken = [];
 
     /// <summary>Waits until the limit of concurrent connections admits another metrics client.</summary>

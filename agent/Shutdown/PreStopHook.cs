@@ -49,8 +49,8 @@ internal sealed class PreStopHook(NodePaths paths, PodObserver pods, ICri cri, S
     }
 
     /// <summary>
-    /// Stops a replaced etcd early. The pod's grace period is sized for a hand-over, and in a rollout etcd would spend all of it waiting
-    /// for watches.
+    /// Stops an etcd that a rollout replaces, without waiting out the pod's grace period. That period is long enough for a node shutdown,
+    /// and etcd would spend all of it waiting for watches to end.
     /// </summary>
     private async Task StopReplacedEtcdAsync(CancellationToken cancellationToken)
     {

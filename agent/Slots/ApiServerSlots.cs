@@ -59,7 +59,9 @@ public sealed class ApiServerSlots : IApiServerSlots
         );
     }
 
-    /// <summary>Redirects the port to <paramref name="slot"/> unless it is redirected already, whatever to.</summary>
+    /// <summary>
+    /// Redirects port 6443 to the API server on port <paramref name="slot"/>. An existing redirect is left unchanged, wherever it leads.
+    /// </summary>
     /// <returns>False if a redirect existed.</returns>
     /// <exception cref="SlotException">nft could not be run or refused.</exception>
     public Task<bool> RedirectIfNoneAsync(int slot, CancellationToken cancellationToken) =>
@@ -76,8 +78,8 @@ public sealed class ApiServerSlots : IApiServerSlots
         );
 
     /// <summary>
-    /// Rewrites the rules for the current slot, which also upgrades a table that an earlier release wrote with fewer rules. Does nothing
-    /// without a redirect.
+    /// Rewrites the nftables rules that redirect port 6443, keeping their target port. This also upgrades a table that an earlier release
+    /// wrote with fewer rules. Does nothing without a redirect.
     /// </summary>
     /// <param name="leadsService">
     /// Also sends the node's clients of the kubernetes Service to the slot; false leaves them to kube-proxy.
@@ -126,7 +128,8 @@ public sealed class ApiServerSlots : IApiServerSlots
     }
 
     /// <summary>
-    /// Writes the rules and clears the cache. The result must be read back, because an API server may be stopped based on it.
+    /// Writes the nftables rules that redirect port 6443, and clears the cached target port. The next read then asks the kernel, which
+    /// matters because an API server may be stopped based on the answer.
     /// </summary>
     private async Task ApplyAsync(int slot, bool leadsService, CancellationToken cancellationToken)
     {

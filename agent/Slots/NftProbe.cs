@@ -11,7 +11,10 @@ public static class NftProbe
     public static IReadOnlyList<string> Modules { get; } =
     ["nf_tables", "nft_chain_nat", "nft_nat", "nft_redir", "nft_fib_inet", "nft_reject_inet"];
 
-    /// <summary>The node's real scripts, each renamed to an unused table. The addresses are reserved for documentation.</summary>
+    /// <summary>
+    /// An nft script with all the rules that a node uses, for a dry run. It has unused table names and addresses reserved for
+    /// documentation.
+    /// </summary>
     public static string Script =>
         string.Concat(
             new[]

@@ -13,9 +13,10 @@ internal static partial class NftScript
     internal const string Table = "cpctl";
 
     /// <summary>
-    /// Replaces the whole table in one transaction; declaring it first lets the deletion succeed when it does not exist. "prerouting"
-    /// handles incoming connections, "output" the node's own, and "fib" excludes connections to port 6443 of other hosts, such as the load
-    /// balancer. Both chains run before kube-proxy's rules (-100).
+    /// The nft script that redirects the API port to the port on which the API server listens (slot). It replaces the whole table in one
+    /// transaction; declaring it first lets the deletion succeed when it does not exist. "prerouting" handles incoming connections,
+    /// "output" the node's own, and "fib" excludes connections to port 6443 of other hosts, such as the load balancer. Both chains run
+    /// before kube-proxy's rules (-100).
     /// </summary>
     internal static string Redirect(int port, int slot, ServiceRoute? service = null) =>
         $$"""
@@ -39,8 +40,8 @@ internal static partial class NftScript
             """;
 
     /// <summary>
-    /// Drops the resets with which the kernel refuses remote connections to a slot without a listener; their sequence number is 0 (RFC
-    /// 9293, 3.10.7.1). Lasts until the table is rewritten.
+    /// The nft script that drops the TCP resets with which the kernel refuses remote connections to an API server port without a listener;
+    /// their sequence number is 0 (RFC 9293, 3.10.7.1). Lasts until the table is rewritten.
     /// </summary>
     internal static string DropRefusals =>
         $$"""
@@ -53,7 +54,10 @@ internal static partial class NftScript
 
             """;
 
-    /// <summary>The slot to which both chains redirect <paramref name="port"/>; null when either rule is missing or they differ.</summary>
+    /// <summary>
+    /// Parses an nft listing for the API server port (slot) to which <paramref name="port"/> is redirected. Null unless the prerouting and
+    /// output chains both redirect to the same port.
+    /// </summary>
     internal static int? ReadSlot(string listing, int port)
     {
         var targets = Rule()

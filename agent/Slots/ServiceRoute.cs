@@ -19,7 +19,8 @@ internal sealed record ServiceRoute(IPAddress Node, IPAddress? Service)
     private const int ServicePort = 443;
 
     /// <summary>
-    /// The node's address of the other family; null when it has none. The service has an address of the first family alone.
+    /// The node's address of the second IP family on a dual-stack node; otherwise null. The kubernetes Service has an address only in the
+    /// first family.
     /// </summary>
     public IPAddress? Second { get; init; }
 
@@ -67,7 +68,8 @@ internal sealed record ServiceRoute(IPAddress Node, IPAddress? Service)
         ];
 
     /// <summary>
-    /// A rule that applies only while this node holds the virtual IP, so that connections otherwise reach the node that does.
+    /// The DNAT rule that sends API connections for the virtual IP to this node's API server. It matches only while this node holds the
+    /// virtual IP; otherwise connections go to the node that does.
     /// </summary>
     private static string WhileHere(IPAddress address, IPAddress node, int slot) =>
         $"{Family(node)} daddr {address} tcp dport {ComponentPorts.ApiServer} "

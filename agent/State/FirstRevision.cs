@@ -9,7 +9,8 @@ namespace Cpctl.Agent.State;
 public static class FirstRevision
 {
     /// <summary>
-    /// Stages and assigns the revision. Call it before the agent starts, which reads its state only once. Idempotent until then.
+    /// Writes the first revision's files to disk, and records it as the target in the agent's state. Call it before the agent starts, which
+    /// reads its state only once. Idempotent until then.
     /// </summary>
     /// <param name="revision">The same revision that will be stored in the API.</param>
     /// <param name="slot">The port of its API server.</param>

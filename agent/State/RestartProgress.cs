@@ -16,7 +16,11 @@ internal sealed record RestartProgress(string Id, IReadOnlyList<string> Remainin
     [JsonIgnore]
     public string? DoneId => Remaining.Count == 0 ? Id : null;
 
-    /// <summary>Starts an approved request, keeps the progress of a known one, and drops the rest of a withdrawn one.</summary>
+    /// <summary>
+    /// Returns the restart progress that matches the restart request in the node's spec. An unchanged request keeps its progress. A new,
+    /// approved request begins with all its components pending. If an unfinished request was withdrawn, returns null, so that no more
+    /// components restart.
+    /// </summary>
     /// <param name="approved">spec.allowedRestart.</param>
     public static RestartProgress? Follow(RestartProgress? known, RestartRequest? request, string? approved) =>
         request?.Id == known?.Id ? known

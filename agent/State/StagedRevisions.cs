@@ -58,7 +58,10 @@ internal sealed class StagedRevisions(NodePaths paths, NodeIdentity node)
     /// <exception cref="InvalidDataException">The revision's file is damaged.</exception>
     public Revision? ReadSource(long number) => _sources.TryRead(number);
 
-    /// <summary>Stages a revision. Components that are unchanged since <paramref name="previous"/> keep the files staged there.</summary>
+    /// <summary>
+    /// Writes a revision's files to this node's disk. Components that are unchanged since <paramref name="previous"/> reuse that revision's
+    /// files.
+    /// </summary>
     /// <param name="slot">The port for its API server, if that is new.</param>
     public void Stage(Revision revision, int slot, long? previous)
     {
@@ -134,7 +137,8 @@ internal sealed class StagedRevisions(NodePaths paths, NodeIdentity node)
     }
 
     /// <summary>
-    /// Restages all files after the node's address has changed. For an index without an address, only records the current one.
+    /// Renders a revision's files on disk again after the node's IP address has changed. If the revision's index records no address, the
+    /// files are kept and the current address is recorded.
     /// </summary>
     private StagedIndex Readdress(StagedIndex index, Revision source)
     {

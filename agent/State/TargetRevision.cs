@@ -27,7 +27,10 @@ internal sealed record TargetRevision(long Number, int Slot, IReadOnlyList<Targe
     /// <summary>The KMS plugin that the spec names; null for none.</summary>
     public KmsSpec? Kms => Settings?.Encryption.Kms;
 
-    /// <summary>The required KMS endpoints plus the spec's, which keys use only once it answers on every node. Empty on a worker.</summary>
+    /// <summary>
+    /// The KMS plugin endpoints to probe: those that the API server needs now, plus the endpoint that the spec names. A newly named plugin
+    /// is probed ahead of use, because encryption switches to it only after it answers on every node. Empty on a worker.
+    /// </summary>
     public IReadOnlyList<string> KnownKmsEndpoints =>
         Pod(ComponentNames.ApiServer) is null ? []
         : Kms is { } kms ? [.. KmsEndpoints.Union([kms.Endpoint], StringComparer.Ordinal)]
@@ -39,7 +42,7 @@ internal sealed record TargetRevision(long Number, int Slot, IReadOnlyList<Targe
     /// <summary>spec.rollout as the revision has it.</summary>
     public RolloutSpec Rollout => Settings?.Rollout ?? new RolloutSpec();
 
-    /// <summary>How long its API server goes on serving after it was told to stop.</summary>
+    /// <summary>How long this revision's API server goes on serving after it was told to stop.</summary>
     public TimeSpan ShutdownDelay =>
         Pod(ComponentNames.ApiServer) is { } server ? NodeSettings.ShutdownDelay(server.Manifest) : TimeSpan.Zero;
 

@@ -1,8 +1,8 @@
 namespace Cpctl.Agent.Undoing;
 
 /// <summary>
-/// Decides whether operators can lead since this node committed a revision. Counts only time during which the API works, because an API
-/// that is down or rejects writes is not the revision's fault.
+/// Decides whether a newly committed revision breaks the operators' leader election, by timing how long their lease goes without renewal.
+/// Counts only time during which the API works, because an API that is down or rejects writes is not the revision's fault.
 /// </summary>
 /// <param name="timeout">
 /// How long the cluster may be without a leader. It differs by node, so that nodes revert one at a time; the operator of the first to

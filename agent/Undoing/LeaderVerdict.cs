@@ -5,7 +5,7 @@ internal enum LeaderVerdict
 {
     Open,
 
-    /// <summary>The revision lets operators lead.</summary>
+    /// <summary>An operator has renewed the leader lease since the commit, so the revision does not break leader election.</summary>
     Leads,
 
     NobodyLeads,

@@ -29,7 +29,8 @@ internal sealed class LeaderWatch(
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(5);
 
     /// <summary>
-    /// The delay between the deadlines at which successive nodes revert. Reverting and taking over the lease take less than two minutes.
+    /// The delay between successive nodes reverting a revision under which no operator becomes leader. Reverting and taking over the lease
+    /// take less than two minutes.
     /// </summary>
     private static readonly TimeSpan Stagger = TimeSpan.FromMinutes(3);
 
@@ -41,7 +42,7 @@ internal sealed class LeaderWatch(
     public Task RunAsync(CancellationToken cancellationToken) =>
         new PeriodicLoop("leader-watch", time).RunAsync(CheckAsync, Pause, cancellationToken);
 
-    /// <summary>Runs one check.</summary>
+    /// <summary>Checks the operators' lease once, and reverts the node's last revision if no operator has led for too long.</summary>
     internal async Task CheckAsync(CancellationToken cancellationToken)
     {
         if (!memory.State.IsUnconfirmed || memory.State.LastGood is not { } revision)

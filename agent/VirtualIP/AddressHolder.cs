@@ -51,8 +51,8 @@ public sealed class AddressHolder(
     private static readonly TimeSpan BetweenTries = TimeSpan.FromMilliseconds(50);
 
     /// <summary>
-    /// The number of first renewals that repeat the virtual IP's announcement, because frames can be lost. Later every tenth does, and
-    /// checks for conflicts.
+    /// For how many renewals after taking the virtual IP the node announces it to the network again, because frames can be lost. After
+    /// that, every tenth renewal announces the address and checks for conflicts.
     /// </summary>
     private const int FirstAnnouncements = 5;
     private const int BetweenAnnouncements = 10;
@@ -90,7 +90,7 @@ public sealed class AddressHolder(
             cancellationToken
         );
 
-    /// <summary>Runs one iteration.</summary>
+    /// <summary>Runs one round of the election for the virtual IP, and returns the interval to the next round.</summary>
     /// <returns>The time from the start of this iteration to the start of the next.</returns>
     internal async Task<TimeSpan> TurnAsync(CancellationToken cancellationToken)
     {

@@ -10,10 +10,15 @@ internal static class Election
     /// <summary>How often the node that holds the virtual IP renews its record in etcd.</summary>
     public static readonly TimeSpan Renewal = TimeSpan.FromSeconds(1);
 
-    /// <summary>The longest time from the start of a renewal until the address's lifetime in the kernel ends.</summary>
+    /// <summary>
+    /// The longest time for which a node keeps the virtual IP after it began to renew its claim in etcd. The address's lifetime in the
+    /// kernel then ends.
+    /// </summary>
     public static readonly TimeSpan Term = TimeSpan.FromSeconds(4);
 
-    /// <summary>By how much the kernel may be late: it checks lifetimes once a second, and rounds its timers.</summary>
+    /// <summary>
+    /// How late the kernel may remove a virtual IP whose lifetime has ended: it checks lifetimes once a second, and rounds its timers.
+    /// </summary>
     public static readonly TimeSpan KernelDelay = TimeSpan.FromSeconds(1.25);
 
     /// <summary>
