@@ -25,7 +25,7 @@ internal sealed record AddOnState(JsonObject Template, JsonObject? Previous = nu
     /// <summary>The template's id; null if an earlier release or another tool wrote it.</summary>
     public string? Id => (string?)Template["metadata"]?["annotations"]?[IdAnnotation];
 
-    /// <summary>Whether a Deployment replaces no further pod.</summary>
+    /// <summary>Whether the add-on's Deployment is paused (spec.paused), so that it replaces no more pods.</summary>
     public bool IsPaused { get; init; }
 
     /// <summary>
@@ -58,7 +58,9 @@ internal sealed record AddOnState(JsonObject Template, JsonObject? Previous = nu
         };
     }
 
-    /// <summary>A copy of the rendered workload in this state.</summary>
+    /// <summary>
+    /// Returns a copy of the rendered DaemonSet or Deployment with this rollout state's pod template, annotations and pause setting.
+    /// </summary>
     public JsonObject On(AddOnDefinition addOn, JsonObject rendered)
     {
         var workload = rendered.DeepClone().AsObject();

@@ -24,6 +24,9 @@ public sealed class EndpointReachableRule(Func<IReadOnlyList<ControlPlaneNode>> 
         return Verdict.False(type, isPartial ? ConditionReasons.PartlyUnreachable : ConditionReasons.Unreachable, failures);
     }
 
-    /// <summary>Reports no problems: nodes use their local endpoints, so upgrades and rotations can continue.</summary>
+    /// <summary>
+    /// Returns no problems, because an unreachable cluster endpoint does not degrade the control plane. Nodes reach the API through their
+    /// own loopback proxies, so upgrades and rotations can continue.
+    /// </summary>
     public IEnumerable<(string Reason, string Message)> Problems(ControlPlane controlPlane, DateTimeOffset now) => [];
 }

@@ -22,8 +22,8 @@ internal static class KubeProxyManifests
     public const string ConfigAnnotation = "cpctl.dev/config";
 
     /// <summary>
-    /// Repeats the endpoint from the ConfigMap, which the operator may not read. It is set on the DaemonSet instead of the pod template, so
-    /// it restarts no pod.
+    /// The annotation with the API endpoint that kube-proxy uses. It duplicates a value in kube-proxy's ConfigMap, which the operator may
+    /// not read. It is set on the DaemonSet instead of the pod template, so it restarts no pod.
     /// </summary>
     public const string EndpointAnnotation = "cpctl.dev/endpoint";
 

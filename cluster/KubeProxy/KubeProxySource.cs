@@ -66,12 +66,16 @@ public sealed class KubeProxySource
         return KubeProxyManifests.Render(spec, facts);
     }
 
-    /// <summary>The endpoint of the newest revision. The spec's is never used, because it may not be reachable yet.</summary>
+    /// <summary>
+    /// The cluster's API endpoint according to the newest revision. The endpoint in the spec is not used, because a newly entered endpoint
+    /// may not be reachable yet.
+    /// </summary>
     private string SharedEndpoint() =>
         (_revisions.Latest() is { } latest ? NodeSettings.Of(latest).ControlPlaneEndpoint : null) ?? _cluster.ControlPlaneEndpoint;
 
     /// <summary>
-    /// Tracks how long each node has lacked its local endpoint. Runs on standby operators too, so that a new leader knows it.
+    /// Tracks how long each node has lacked its local endpoint (the agent's loopback proxy for the API). Runs on standby operators too, so
+    /// that a new leader knows it.
     /// </summary>
     internal void OnNodeChanged(InformerChange<ControlPlaneNode> change)
     {
@@ -83,8 +87,8 @@ public sealed class KubeProxySource
     }
 
     /// <summary>
-    /// Whether kube-proxy can use the local endpoint. It also runs on workers that another tool has joined; these have no agent, and so
-    /// never have a local endpoint.
+    /// Whether kube-proxy can use the local endpoint, the agent's loopback proxy for the API. kube-proxy also runs on workers that another
+    /// tool has joined; these have no agent, and so never have a local endpoint.
     /// </summary>
     private bool UsesLocalEndpoint(RunningKubeProxy running)
     {

@@ -8,7 +8,8 @@ namespace Cpctl.Cluster.KubernetesService;
 
 /// <summary>
 /// Publishes the ready API servers as endpoints of the Service default/kubernetes. API servers create the Service, but their endpoint
-/// reconcilers are disabled: they would publish slot ports, and empty the list while two servers overlap. Runs in the leading operator.
+/// reconcilers are disabled: they would publish their internal ports (6444 or 6445), and empty the list while two servers overlap. Runs in
+/// the leading operator.
 /// </summary>
 public sealed partial class ServiceEndpointsController : IController
 {

@@ -9,7 +9,8 @@ namespace Cpctl.Cluster.Manifests;
 internal static partial class ApplyRefusal
 {
     /// <summary>
-    /// Omits a wrongly typed value from the message: it may be a password, and the text goes into the status, an Event and the log.
+    /// Returns the message for an object that the API server rejected. A wrongly typed value is omitted: it may be a password, and the text
+    /// goes into the status, an Event and the log.
     /// </summary>
     public static string Explain(KubernetesApiException refusal) => Value().Replace(Quote(refusal), "got another type");
 

@@ -46,7 +46,7 @@ internal sealed record ManifestInventory(IReadOnlyList<(string Set, ManifestObje
             Objects.Select(one => $"{one.Set} {one.Object.ApiVersion} {one.Object.Kind} {one.Object.Namespace}/{one.Object.Name}")
         );
 
-    /// <summary>One line for each set that has objects: its name and its ConfigMap's.</summary>
+    /// <summary>Formats one line for each manifest set that has objects, with the name of the set and the name of its ConfigMap.</summary>
     private string ConfigMapsText() =>
         string.Join(
             '\n',

@@ -17,8 +17,8 @@ internal static class OwnSets
     public static bool Contains(string set) => set is ManifestsReference.KubeProxy or ManifestsReference.Dns;
 
     /// <summary>
-    /// The versions of the running API servers. Empty while the cluster's CA keys are missing or the spec is invalid, so that no set
-    /// changes.
+    /// The versions of the running API servers. Empty while the cluster's CA keys are missing or the spec is invalid, which keeps the
+    /// manifests of kube-proxy and DNS from changing.
     /// </summary>
     public static IReadOnlyList<string> ApiServerVersions(
         ControlPlaneSpec spec,

@@ -5,9 +5,9 @@ using Cpctl.Pki.Joining;
 namespace Cpctl.Cluster.Manifests;
 
 /// <summary>
-/// Decides whether the user has given up an object that is in no manifest set any more, so that it may be deleted. Absence is no evidence,
-/// because it may come from an outdated file, a failed download or a refused replacement. The evidence is a set without problems that lacks
-/// the object, a removed set whose ConfigMap was deleted too, or spec.kubeProxy.enabled set to false.
+/// Decides whether the user really meant to remove an object that is in no manifest set any more, so that it may be deleted. Absence alone
+/// may come from an outdated file, a failed download or a refused replacement. One of three things must hold: the object's set has no
+/// problems and lacks the object; the set and its ConfigMap were both removed; or spec.kubeProxy.enabled is false.
 /// </summary>
 internal sealed class PruneGuard
 {
@@ -17,7 +17,9 @@ internal sealed class PruneGuard
 
     private PruneGuard(IReadOnlyList<LoadedManifestSet> sets, ManifestPlan plan) => (_sets, _plan) = (sets, plan);
 
-    /// <summary>The sets that have left the spec while their ConfigMaps exist.</summary>
+    /// <summary>
+    /// The manifest sets that were removed from the spec, and whose objects are kept because their ConfigMaps still exist.
+    /// </summary>
     public IReadOnlyList<KeptSet> KeptSets => _kept;
 
     /// <exception cref="KubernetesApiException">The ConfigMap of a removed set can't be read.</exception>
@@ -70,8 +72,9 @@ internal sealed class PruneGuard
     private bool IsRemoved(string set) => _sets.All(one => one.Name != set);
 
     /// <summary>
-    /// The ConfigMaps that protect a removed manifest set's objects from pruning while they exist. For DNS that is the Corefile's. A
-    /// ConfigMap that another set uses does not count, because the set was only renamed.
+    /// Returns the ConfigMaps that a user must delete before the objects of a removed manifest set are pruned. That is the ConfigMap with
+    /// the set's manifests or, for DNS, with the Corefile. Returns nothing if the spec now lists the same ConfigMap under another set name,
+    /// because that is a rename and not a removal.
     /// </summary>
     private IEnumerable<ManifestObjectReference> ConfigMapsOf(string set) =>
         set == ManifestsReference.Dns
@@ -81,18 +84,23 @@ internal sealed class PruneGuard
         : [];
 }
 
-/// <summary>What is known about an object that is in no set any more.</summary>
+/// <summary>Whether the user meant to remove an applied object that no manifest set contains any more.</summary>
 internal enum Evidence
 {
-    /// <summary>The user has given the object up.</summary>
+    /// <summary>The user removed the object from the manifests on purpose, so it may be deleted.</summary>
     GivenUp,
 
-    /// <summary>A set has a problem that may be the reason for the object's absence. The object stays until it is solved.</summary>
+    /// <summary>
+    /// The object may be missing from the manifests only because a manifest set has a problem. It is kept until the problem is solved.
+    /// </summary>
     InDoubt,
 
-    /// <summary>The object's set has left the spec, but the set's ConfigMap exists.</summary>
+    /// <summary>The object is kept: its manifest set was removed from the spec, but the set's ConfigMap still exists.</summary>
     SetKept,
 
-    /// <summary>The object's set has left the spec, and the inventory of an earlier release does not name the set's ConfigMap.</summary>
+    /// <summary>
+    /// The user's intent is unknown: the object's manifest set was removed from the spec, but an earlier release did not record the set's
+    /// ConfigMap, so its deletion can't be checked.
+    /// </summary>
     Unknown,
 }

@@ -29,7 +29,9 @@ public sealed partial class NodeAddressController : KeyedController<string>
     private readonly Informer<ControlPlaneNode> _nodes;
     private readonly ILogger _logger;
 
-    /// <summary>The refusals already reported, because every heartbeat reconciles the node again.</summary>
+    /// <summary>
+    /// The refused address changes that were already reported, by node. Without this record, every heartbeat would report them again.
+    /// </summary>
     private readonly Dictionary<string, string> _refused = new(StringComparer.Ordinal);
 
     /// <summary>Creates the controller. The caller runs the informer.</summary>
@@ -116,8 +118,8 @@ public sealed partial class NodeAddressController : KeyedController<string>
     }
 
     /// <summary>
-    /// Whether the node's status still reports a cloned machine. Removes a report that this process has seen unchanged for its lifetime, so
-    /// that no two clocks are compared.
+    /// Whether the node's status still reports a cloned machine. Clears the report if the clone has stopped renewing it. That is timed with
+    /// this process's clock, so clock skew does not matter.
     /// </summary>
     private async Task<bool> KeepsDuplicateAsync(string name, ControlPlaneNode node, CancellationToken cancellationToken)
     {

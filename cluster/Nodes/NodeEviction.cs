@@ -14,7 +14,10 @@ internal sealed class NodeEviction(IKubernetesClient client, Func<SignerSet> sig
 {
     private readonly BootstrapTokens _tokens = new(client, time);
 
-    /// <summary>Performs the eviction. Idempotent: after an interruption at any point, the next call completes it.</summary>
+    /// <summary>
+    /// Adds a possibly compromised node to the list of evicted nodes, revokes its access to the cluster's CA and signing keys, and deletes
+    /// the bootstrap tokens. Idempotent: after an interruption at any point, the next call completes it.
+    /// </summary>
     /// <returns>False when the eviction was already recorded.</returns>
     public async Task<bool> RecordAsync(ControlPlaneNode node, CancellationToken cancellationToken)
     {

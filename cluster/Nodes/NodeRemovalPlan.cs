@@ -58,7 +58,7 @@ internal static class NodeRemovalPlan
         : node.Spec.RegisterNode is null && IsHeard(node, now) ? new NodeRemovalStep.Register(CompactTime.Milliseconds(now))
         : new NodeRemovalStep.Stays();
 
-    /// <summary>Whether the node needs a decision at all; avoids needless queries to etcd.</summary>
+    /// <summary>Whether the node may have to be removed or registered again. This cheap check avoids needless queries to etcd.</summary>
     public static bool Concerns(ControlPlaneNode node, bool isRegistered) =>
         node.Spec.Role == NodeRoles.ControlPlane
         && (node.Spec.Leave == true || node.Spec.ReplacedBy is not null || node.Spec.RegisterNode is not null || !isRegistered);
@@ -100,13 +100,13 @@ internal abstract record NodeRemovalStep
 {
     private NodeRemovalStep() { }
 
-    /// <summary>The node stays.</summary>
+    /// <summary>No action: the node remains in the cluster.</summary>
     public sealed record Stays : NodeRemovalStep;
 
-    /// <summary>Its Node was deleted while its agent still reports, so the kubelet must register it again.</summary>
+    /// <summary>The Node object was deleted while the node's agent still reports, so the kubelet must register it again.</summary>
     public sealed record Register(string Request) : NodeRemovalStep;
 
-    /// <summary>Its Node has been registered again.</summary>
+    /// <summary>The kubelet has registered the deleted Node object again.</summary>
     public sealed record Registered : NodeRemovalStep;
 
     /// <summary>The removal has to wait.</summary>

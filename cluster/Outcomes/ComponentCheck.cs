@@ -7,8 +7,9 @@ using Cpctl.Api.Contract.Text;
 namespace Cpctl.Cluster.Outcomes;
 
 /// <summary>
-/// Finds a scheduler or controller manager that answers its probes but does no work. Each finding's key holds a value that working
-/// components change, so the finding lasts only while they stand still. No clock of another machine is compared. Pure.
+/// Finds a scheduler or controller manager that answers its probes but does no work. Each finding is keyed by a value that a working
+/// component soon changes, such as the next pod to schedule. A finding therefore lasts only while the component is stuck, and no clocks of
+/// different machines are compared. Pure.
 /// </summary>
 internal static class ComponentCheck
 {
@@ -16,7 +17,8 @@ internal static class ComponentCheck
     private static readonly TimeSpan TakeOver = TimeSpan.FromSeconds(15);
 
     /// <summary>
-    /// The longest leader-election lease that the check waits out. A longer one only prolongs the time in which no instance works.
+    /// The cap on the lease duration that the check allows for before it reports that no scheduler or controller manager leads. A longer
+    /// lease is no excuse, because no instance works while it runs out.
     /// </summary>
     private const int MaxLeaseSeconds = 30;
 
@@ -50,7 +52,10 @@ internal static class ComponentCheck
         return Stalled(cluster, component, $"lease/{renewed?.UtcTicks}", state, duration + TakeOver);
     }
 
-    /// <summary>Follows the head of the scheduler's queue, which changes while the scheduler works, however long the queue is.</summary>
+    /// <summary>
+    /// Detects a stuck scheduler by returning a finding for the first pending pod in its queue. While the scheduler works, that pod changes
+    /// before the finding is old enough to be reported, however long the queue is.
+    /// </summary>
     /// <param name="pending">The default scheduler's pods that have no node.</param>
     public static IEnumerable<Finding> OfScheduler(ObservedCluster cluster, IEnumerable<Pod> pending) =>
         pending

@@ -4,8 +4,8 @@ using Cpctl.Api.Kubernetes;
 namespace Cpctl.Cluster.Outcomes;
 
 /// <summary>
-/// Searches the cluster's Deployments for one whose last change has not been observed, at a cost that does not grow with the cluster: one
-/// page in each round. It then follows that one Deployment until it has caught up.
+/// Searches for a Deployment whose observedGeneration lags, a sign of a stuck controller manager. Reads one page of Deployments per round,
+/// so that the cost does not grow with the cluster. A lagging Deployment is then polled until it has caught up.
 /// </summary>
 internal sealed class DeploymentSample(IKubernetesClient client)
 {

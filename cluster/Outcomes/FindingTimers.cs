@@ -1,16 +1,19 @@
 namespace Cpctl.Cluster.Outcomes;
 
-/// <summary>Measures how long findings last, by this process's monotonic clock. One thread observes; any thread may read.</summary>
+/// <summary>
+/// Measures how long findings (faults that health checks observe) last, by this process's monotonic clock. One thread observes; any thread
+/// may read.
+/// </summary>
 internal sealed class FindingTimers(TimeProvider time)
 {
-    /// <summary>Observations that are further apart do not prove that a finding lasted between them.</summary>
+    /// <summary>The longest gap between two health checks across which a fault counts as continuous.</summary>
     private static readonly TimeSpan MaxGap = TimeSpan.FromSeconds(30);
 
     private Dictionary<string, long> _since = new(StringComparer.Ordinal);
     private long? _observed;
     private volatile IReadOnlyList<Finding>? _lasting;
 
-    /// <summary>The findings to report; null before the first observation.</summary>
+    /// <summary>The faults that have lasted long enough to be reported; null before the first health check.</summary>
     public IReadOnlyList<Finding>? Lasting => _lasting;
 
     /// <param name="findings">Everything that is wrong now.</param>
@@ -43,6 +46,9 @@ internal sealed class FindingTimers(TimeProvider time)
         return before is null || !before.SequenceEqual(lasting);
     }
 
-    /// <summary>Restarts the timers after a failed observation. Findings that are already reported stay until one succeeds.</summary>
+    /// <summary>
+    /// Restarts the timers of all faults after the health checks could not run. Faults that are already reported stay reported until the
+    /// checks run again.
+    /// </summary>
     public void Interrupt() => _since.Clear();
 }

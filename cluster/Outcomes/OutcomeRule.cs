@@ -7,12 +7,15 @@ namespace Cpctl.Cluster.Outcomes;
 
 /// <summary>
 /// Derives conditions from checks that the cluster really works, for example that pods get scheduled. Lasting faults of the control plane
-/// go to Degraded, and those about kube-proxy, DNS and workers to DataPlaneReady, for which no update waits.
+/// go to Degraded. Faults of kube-proxy, DNS and workers go to DataPlaneReady, which does not block updates.
 /// </summary>
 /// <param name="reapply">Asks for the manifests to be applied again, after a workload has disappeared.</param>
 public sealed class OutcomeRule(IKubernetesClient client, Action reapply, TimeProvider time) : IConditionRule
 {
-    /// <summary>The most findings of one reason that a message lists. Every agent receives each change of the status.</summary>
+    /// <summary>
+    /// The most faults with the same reason that a condition's message lists. The status is kept small, because every agent receives each
+    /// change of it.
+    /// </summary>
     private const int MaxListed = 3;
 
     private readonly WorkReader _reader = new(client, reapply, time);

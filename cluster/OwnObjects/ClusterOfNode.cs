@@ -40,7 +40,10 @@ public sealed class ClusterOfNode(NodePaths paths, NodeIdentity node)
         await work(client);
     }
 
-    /// <summary>Objects to apply only when they are missing; other controllers keep their content current.</summary>
+    /// <summary>
+    /// The manifests of cluster-info and of the agents' roles. Apply them only when the objects are missing; other controllers keep their
+    /// content current.
+    /// </summary>
     /// <param name="controlPlane">Null while the ControlPlane is missing; cluster-info is then left out.</param>
     /// <param name="nodes">The control-plane nodes.</param>
     public IReadOnlyList<JsonObject> Manifests(ControlPlane? controlPlane, IEnumerable<ControlPlaneNode> nodes)

@@ -16,11 +16,14 @@ public static class OwnManifests
     /// </summary>
     public const string FieldManager = "cpctl-bootstrap";
 
-    /// <summary>The CRDs, then the roles, which may refer to them.</summary>
+    /// <summary>The manifests of cpctl's CRDs and RBAC roles. The CRDs come first, because the roles may refer to them.</summary>
     /// <param name="server">Release of the API server; null when it is not known.</param>
     public static IReadOnlyList<JsonObject> For(ReleaseVersion? server) => [.. CrdCatalog.For(server), .. ClusterRbac.Manifests()];
 
-    /// <summary>The same objects for checking against the cluster, with the CRDs reduced to their names.</summary>
+    /// <summary>
+    /// The manifests of cpctl's CRDs and RBAC roles, for comparison with the cluster. The CRDs have only their names, because only their
+    /// existence is checked.
+    /// </summary>
     public static IReadOnlyList<JsonObject> ToCheck() => [.. CrdCatalog.Names.Select(Definition), .. ClusterRbac.Manifests()];
 
     /// <summary>A CRD manifest with only a name, for looking the CRD up.</summary>

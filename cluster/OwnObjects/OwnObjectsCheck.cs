@@ -43,7 +43,9 @@ public static class OwnObjectsCheck
         }
     }
 
-    /// <summary>CRDs are checked only for existence, because API servers add defaults to their schemas.</summary>
+    /// <summary>
+    /// Whether the manifest is a CRD. CRDs are checked only for existence, because API servers add defaults to their schemas.
+    /// </summary>
     private static bool IsDefinition(JsonObject manifest) => (string?)manifest["kind"] == "CustomResourceDefinition";
 
     /// <summary>

@@ -50,7 +50,8 @@ public sealed class AddOnPreview(IKubernetesClient api, IObjectClient objects, I
     }
 
     /// <summary>
-    /// Renders the manifest sets as they would be once every node runs the spec. Inputs that no spec changes are left empty.
+    /// Renders the manifest sets as they would be once every node runs the spec. Rendering inputs that the preview does not compare, such
+    /// as the CA certificates, are left empty.
     /// </summary>
     private async Task<IReadOnlyList<LoadedManifestSet>> SetsAsync(
         ControlPlaneSpec spec,

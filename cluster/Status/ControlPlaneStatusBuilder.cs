@@ -3,7 +3,7 @@ using Cpctl.Api.Contract.Status;
 
 namespace Cpctl.Cluster.Status;
 
-/// <summary>Computes the operator's part of ControlPlane.status; etcd's part is the membership controller's.</summary>
+/// <summary>Computes ControlPlane.status, except the etcd section, which the membership controller writes.</summary>
 internal static class ControlPlaneStatusBuilder
 {
     public static ControlPlaneStatus Build(StatusInputs inputs)

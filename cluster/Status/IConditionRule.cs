@@ -14,7 +14,10 @@ public interface IConditionRule
     /// <summary>The feature's problems for the Degraded condition; empty if there are none.</summary>
     IEnumerable<(string Reason, string Message)> Problems(ControlPlane controlPlane, DateTimeOffset now);
 
-    /// <summary>The feature's risks that are no faults. They change neither a condition nor the exit code of <c>cpctl status</c>.</summary>
+    /// <summary>
+    /// The feature's notices: warnings about risks while nothing is broken. They change neither a condition nor the exit code of <c>cpctl
+    /// status</c>.
+    /// </summary>
     IEnumerable<(string Reason, string Message)> Notices(ControlPlane controlPlane, DateTimeOffset now) => [];
 
     /// <summary>Registers a callback for changes of the rule's results that no cache reports.</summary>

@@ -56,7 +56,8 @@ internal static class ProgressingRule
         );
 
     /// <summary>
-    /// Names the nodes that have not committed the latest revision. New nodes are not part of a rollout, even if they never get ready.
+    /// Names the nodes that have not committed the latest revision. Nodes that are still joining are left out, even if they never get
+    /// ready, because rollouts do not include them.
     /// </summary>
     private static string Behind(StatusInputs inputs) =>
         string.Join(

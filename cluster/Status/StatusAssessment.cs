@@ -104,8 +104,8 @@ public static class StatusAssessment
     }
 
     /// <summary>
-    /// Whether the node's facts are outdated. The node's clock may differ from the operator's, so the operator must agree: it knows when
-    /// the heartbeats arrived.
+    /// Whether the status that a node reported is too old to trust. Its timestamps alone could mislead through clock skew, so the operator,
+    /// which knows when the heartbeats arrived, must also list the node as not ready.
     /// </summary>
     private static bool IsUnknown(ControlPlane controlPlane, ControlPlaneNode node) =>
         controlPlane.Status is { RenewedAt: { } renewed } status

@@ -13,7 +13,7 @@ public sealed record StatusReport
     /// <summary>Why the cluster is not healthy, one sentence each.</summary>
     public required IReadOnlyList<string> Problems { get; init; }
 
-    /// <summary>Risks that are no faults, one sentence each. They do not affect <see cref="Health"/>.</summary>
+    /// <summary>Warnings about risks while nothing is broken, one sentence each. They do not affect <see cref="Health"/>.</summary>
     public IReadOnlyList<string> Notices { get; init; } = [];
 
     public ClusterSummary? Cluster { get; init; }
@@ -37,7 +37,7 @@ public sealed record StatusReport
 
     public DateTimeOffset? SoonestCertificateExpiry { get; init; }
 
-    /// <summary>The rotation of an authority that is under way.</summary>
+    /// <summary>The CA rotation that is in progress; null if there is none.</summary>
     public KeyRotationStatus? Rotation { get; init; }
 }
 
@@ -80,10 +80,10 @@ public sealed record NodeSummary
 
     public string? Phase { get; init; }
 
-    /// <summary>Its etcd role: leader, voter, learner, or member if the role is unknown; null if it has no member.</summary>
+    /// <summary>The node's etcd role: leader, voter, learner, or member if the role is unknown; null if it has no member.</summary>
     public string? Etcd { get; init; }
 
-    /// <summary>Whether it held the virtual address at its last heartbeat; null if the cluster has none.</summary>
+    /// <summary>Whether the node held the virtual IP at its last heartbeat; null if the cluster has no virtual IP.</summary>
     public bool? HasVirtualIP { get; init; }
 
     public IReadOnlyList<ComponentStatus> Components { get; init; } = [];
@@ -94,7 +94,7 @@ public sealed record NodeSummary
 
     public DateTimeOffset? LastHeartbeat { get; init; }
 
-    /// <summary>When its agent last observed the node, by the node's clock; null if the agent does not say.</summary>
+    /// <summary>When the agent last observed the node, by the node's clock; null if the agent does not say.</summary>
     public DateTimeOffset? ObservedAt { get; init; }
 }
 
@@ -115,11 +115,11 @@ public enum Health
 [JsonConverter(typeof(JsonStringEnumConverter<StatusSource>))]
 public enum StatusSource
 {
-    /// <summary>The API: the whole cluster.</summary>
+    /// <summary>The report comes from the Kubernetes API and covers the whole cluster.</summary>
     [JsonStringEnumMemberName("api")]
     Api,
 
-    /// <summary>This node's agent, because the API did not answer: this node only.</summary>
+    /// <summary>The report comes from the local agent, because the API did not answer, and covers only this node.</summary>
     [JsonStringEnumMemberName("agent")]
     Agent,
 }

@@ -14,7 +14,9 @@ namespace Cpctl.Cluster.Nodes.Requests;
 /// <param name="news">Receives progress messages.</param>
 public sealed class NodeRemoval(IKubernetesClient api, TimeProvider time, TextWriter output, TextWriter news)
 {
-    /// <summary>How long the command waits for the removal. That also covers a member that died without its Node being deleted.</summary>
+    /// <summary>
+    /// How long the command waits for the node's removal. It is long enough even for a dead machine whose Node object still exists.
+    /// </summary>
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(5);
 
     /// <param name="name">The node to remove.</param>
