@@ -82,8 +82,8 @@ public sealed record MachineConfiguration
     }
 
     /// <summary>
-    /// Builds one node's assignment, with <paramref name="secrets"/> sealed to that node: more users may read ControlPlaneNodes than
-    /// Secrets.
+    /// Builds the machine configuration as it is stored in one node's spec. <paramref name="secrets"/> are encrypted to that node's key,
+    /// because more users may read ControlPlaneNodes than Secrets.
     /// </summary>
     public MachineAssignment Assign(ControlPlaneNode node, Dictionary<string, byte[]> secrets, Guid clusterId)
     {

@@ -6,10 +6,13 @@ namespace Cpctl.Machines.Configuration;
 /// <summary>The request of the agent, which runs in a container, to the machine service on the host.</summary>
 public sealed record MachineRequest
 {
-    /// <summary>How long an approval is valid. It is shorter than a grant, so it ends before another node can get the grant.</summary>
+    /// <summary>
+    /// How long the agent's approval of a reboot or configuration change is valid. It expires before the node's cluster-wide permission to
+    /// be down (its grant) can pass to another node.
+    /// </summary>
     public static readonly TimeSpan ApprovalLifetime = TimeSpan.FromSeconds(20);
 
-    /// <summary>The time of an approval that is withdrawn, or was never given.</summary>
+    /// <summary>The placeholder approval time which means that a reboot or configuration change is not approved.</summary>
     public static readonly DateTimeOffset NotApproved = DateTimeOffset.UnixEpoch;
 
     public MachineConfiguration Configuration { get; set; } = new();
@@ -34,7 +37,10 @@ public sealed record MachineRequest
     /// <summary>When the agent last confirmed that the machine may begin with <see cref="Configuration"/>.</summary>
     public DateTimeOffset? ConfigurationApprovedAt { get; set; }
 
-    /// <summary>Whether an approval is still valid. That of an earlier release's agent has no time and does not expire.</summary>
+    /// <summary>
+    /// Whether the agent's approval of a reboot or configuration change is still valid. A null time counts as approved, because agents of
+    /// earlier releases wrote no time.
+    /// </summary>
     public static bool IsApproved(DateTimeOffset? approvedAt, DateTimeOffset now) =>
         approvedAt is not { } at || (at <= now && now - at < ApprovalLifetime);
 }
@@ -44,7 +50,7 @@ public sealed record MachineRequest
 /// <param name="Trial">Identifies the attempt that awaits the agent's confirmation; null when none does.</param>
 public sealed record MachineReport(MachineStatus Status, long? Trial = null)
 {
-    /// <summary>The report for a machine without a request.</summary>
+    /// <summary>The report for a machine for which no configuration or reboot is requested.</summary>
     public static MachineReport Untouched { get; } =
         new(new MachineStatus { Id = MachineAssignment.NoneId, Phase = MachinePhases.Applied });
 }

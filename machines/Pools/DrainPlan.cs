@@ -57,8 +57,8 @@ internal static class DrainPlan
             : null;
 
     /// <summary>
-    /// Why a node must be drained before it returns from an image to its machine's own kubelet, whose version is unknown; null when it need
-    /// not.
+    /// Why a node must be drained before it switches from a kubelet extracted from an image to the kubelet installed on the machine, whose
+    /// version is unknown; null when it need not.
     /// </summary>
     public static string? ForOwnKubelet(DrainSpec policy) =>
         policy.KubeletUpgrades is DrainSpec.Always or DrainSpec.Minor ? "the machine's own kubelet" : null;
@@ -74,7 +74,8 @@ internal static class DrainPlan
         node.Spec.Drain?.State == NodeDrain.Done && (MachineProgress.IsUnderWay(node) || IsKubeletChanging(node));
 
     /// <summary>
-    /// Whether a kubelet change is pending. After a failed one the node stays drained for the retry, unless it was drained for a reboot.
+    /// Whether a change of the node's kubelet is pending, so that the node stays drained. A failed change still counts, because it may be
+    /// retried, unless the node was drained for a reboot.
     /// </summary>
     private static bool IsKubeletChanging(ControlPlaneNode node) =>
         PoolKubelet.IsPending(node) && node is not { Spec.Drain.Reason: ForReboot, Status.Phase: AgentPhases.Failed };

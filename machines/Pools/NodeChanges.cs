@@ -60,8 +60,9 @@ internal static class NodeChanges
     }
 
     /// <summary>
-    /// Gives a worker the cluster's worker settings when it is its turn, or removes them from its spec once it has committed them. A backup
-    /// then holds no settings that a restore would give to every worker at once.
+    /// Returns the change that writes the cluster's worker settings into a worker's spec when the rollout reaches it, or that removes them
+    /// once the worker runs them. They are removed to keep them out of backups: a restore would otherwise apply them to every worker at
+    /// once.
     /// </summary>
     private static NodeChange.GiveWorkerSettings? OfWorker(ControlPlaneNode node, WorkerWave workers) =>
         IsTurnOf(node, workers.Step) ? new(node, workers.Settings)
@@ -71,8 +72,9 @@ internal static class NodeChanges
         : null;
 
     /// <summary>
-    /// The changes that are due in a pool, each with the kubelet version that it installs, if any. Kubelet settings that a node has not
-    /// proved do not wait for the machines, because they may be what blocks a machine's configuration.
+    /// The changes that are due in a pool, each with the kubelet version that it installs, if any. Kubelet changes normally wait for a
+    /// rollout of machine configuration. A node whose last kubelet change is unfinished does not wait, because that change may be what
+    /// blocks the rollout.
     /// </summary>
     private static IEnumerable<(NodeChange Change, ReleaseVersion? Kubelet)> Turns(PoolView pool)
     {

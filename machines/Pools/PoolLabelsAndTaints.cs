@@ -31,7 +31,8 @@ internal sealed record PoolLabelsAndTaints(IReadOnlyDictionary<string, string> L
     public static string IdOf(Taint taint) => $"{taint.Key}:{taint.Effect}";
 
     /// <summary>
-    /// The patch that records ownership of both old and new entries before the Node changes; null if it is already recorded.
+    /// The ControlPlaneNode patch to apply before the Node changes. It records both the old and the new labels and taints as owned by the
+    /// pool. Null if they are already recorded.
     /// </summary>
     public JsonObject? Before(ControlPlaneNodeSpec noted) =>
         Note(
@@ -41,7 +42,8 @@ internal sealed record PoolLabelsAndTaints(IReadOnlyDictionary<string, string> L
         );
 
     /// <summary>
-    /// The patch that records ownership of only the desired entries after the Node has changed; null if it is already recorded.
+    /// The ControlPlaneNode patch to apply after the Node has changed. It records only the desired labels and taints as owned by the pool.
+    /// Null if they are already recorded.
     /// </summary>
     public JsonObject? After(ControlPlaneNodeSpec noted) => Note(noted, Labels.Keys, Taints.Select(IdOf));
 

@@ -25,8 +25,9 @@ public sealed record PoolMachine(MachineConfiguration Configuration, Dictionary<
     }
 
     /// <summary>
-    /// Builds the <see cref="WavePlan"/> input for rolling out a machine configuration to a node. Control-plane nodes take turns like
-    /// workers, because no control-plane rollout carries the change; each then waits for the same approval as a restart of etcd.
+    /// Builds the <see cref="WavePlan"/> input for rolling out a machine configuration to a node. Control-plane nodes are batched like
+    /// workers, because machine configuration is not part of a control-plane revision. Each also waits for the same approval as a restart
+    /// of etcd.
     /// </summary>
     /// <param name="node">The node's object.</param>
     /// <param name="kubelet">The same node as input to the plan for kubelets.</param>

@@ -7,15 +7,17 @@ using Cpctl.StaticPods.Rollouts;
 namespace Cpctl.Machines.Pools;
 
 /// <summary>
-/// Gives workers the ControlPlane's <see cref="WorkerSettings"/>: after the control plane, one worker of the cluster first, then each
-/// pool's workers by that pool's limit. Pure.
+/// Rolls the ControlPlane's <see cref="WorkerSettings"/> out to workers once the control plane has finished. A single worker goes first as
+/// a canary. The others follow in batches, limited by each pool's maxUnavailable. Pure.
 /// </summary>
 /// <param name="Settings">The text of the desired settings; null while the agent's image is unknown.</param>
 /// <param name="Members">Every worker that is not leaving.</param>
 /// <param name="Step">The next step.</param>
 public sealed record WorkerWave(string? Settings, IReadOnlyList<WaveMember> Members, WaveStep Step)
 {
-    /// <summary>The names of the workers that do not run the cluster's current worker settings, or can't show that they do.</summary>
+    /// <summary>
+    /// The names of the workers that do not run the cluster's current worker settings, or have not reported that they do.
+    /// </summary>
     public IReadOnlyList<string> Behind
     {
         get
@@ -117,8 +119,8 @@ public sealed record WorkerWave(string? Settings, IReadOnlyList<WaveMember> Memb
         );
 
     /// <summary>
-    /// Whether the control plane has finished with the spec: a node has verified it, and every control-plane node that can do so has
-    /// committed its revision.
+    /// Whether the control plane has finished rolling out the current spec: a node has verified it, and every control-plane node has
+    /// committed the latest revision. Nodes that are joining, leaving, unreachable or blocked are not waited for.
     /// </summary>
     private static bool HasControlPlaneFinished(ControlPlane cluster, IReadOnlyList<ControlPlaneNode> nodes, DateTimeOffset now) =>
         cluster.Status is { } status

@@ -49,8 +49,8 @@ internal static class MachinePreview
         other is not null && file.Content.AsSpan().SequenceEqual(other.Content);
 
     /// <summary>
-    /// The files that are the same on every machine, by path. A Secret's name and key stand for its content. Of two settings for one path,
-    /// which only an invalid pool has, the first counts.
+    /// The files that a machine spec produces, by path, without machine-specific content. A file from a Secret has the Secret's name and
+    /// key in place of its content. If an invalid pool sets a path twice, the first setting wins.
     /// </summary>
     private static Dictionary<string, WantedFile> Files(MachineSpec? spec) =>
         (spec is null ? [] : Settings(spec))

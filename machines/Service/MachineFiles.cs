@@ -9,14 +9,14 @@ namespace Cpctl.Machines.Service;
 public static class MachineFiles
 {
     /// <summary>
-    /// The time that the agent has to confirm a machine configuration when its lost request file was rebuilt. It applies until the agent
-    /// writes the request again.
+    /// The timeout for confirming a machine configuration that is written into a rebuilt request file. It stands in for the lost value
+    /// until the agent writes the request again.
     /// </summary>
     private static readonly TimeSpan VerifyTimeout = TimeSpan.FromMinutes(10);
 
     /// <summary>
-    /// Reads the agent's request; null if nothing is requested. A lost request is rebuilt for the configuration that the machine has, so
-    /// that nothing is undone, and without a reboot.
+    /// Reads the agent's request file for the machine service; null if nothing is requested. A lost file is rebuilt to ask for the
+    /// machine's current configuration and no reboot, so that the loss changes nothing.
     /// </summary>
     public static MachineRequest? Request(NodePaths paths, FileRepair repair)
     {

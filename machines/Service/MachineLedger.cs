@@ -3,7 +3,9 @@ using Cpctl.Machines.Configuration;
 
 namespace Cpctl.Machines.Service;
 
-/// <summary>Records the machine's original state and the pending follow-ups of changes. Written before each change.</summary>
+/// <summary>
+/// Records the machine's original state and the unit restarts and reboots that changes still need. Written before each change.
+/// </summary>
 internal sealed class MachineLedger(NodePaths paths)
 {
     /// <summary>The ledger's content. Change it only through <see cref="Update"/>.</summary>

@@ -6,8 +6,8 @@ namespace Cpctl.Machines.Service;
 
 /// <summary>
 /// Decides the machine service's next step. Invariants: a configuration stays only if the agent confirms it in time; a failed one is not
-/// retried; the machine reboots once per request, and unrequested only to revert a configuration that it has booted with; nothing
-/// begins on an approval that is withdrawn or expired. Pure.
+/// retried; the machine reboots once per request; it reboots without a request only to revert a configuration that it has booted with;
+/// nothing begins on an approval that is withdrawn or expired. Pure.
 /// </summary>
 internal static class MachinePlan
 {

@@ -9,8 +9,8 @@ public static class MachineRunRecorder
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(5);
 
     /// <summary>
-    /// The running time after which the machine service no longer counts as crashing, once it finishes a step. It covers the first check
-    /// for drift.
+    /// How long the machine service must run, and then finish a step, to no longer count as crash-looping. The time includes its first
+    /// check for configuration drift.
     /// </summary>
     private static readonly TimeSpan Steady = TimeSpan.FromSeconds(25);
 

@@ -19,7 +19,9 @@ public sealed class MachineService
     private static readonly TimeSpan Pause = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan DriftInterval = TimeSpan.FromSeconds(20);
 
-    /// <summary>The back-off after a failed correction. It is long because each attempt may contact a package mirror.</summary>
+    /// <summary>
+    /// The back-off after a failed attempt to undo configuration drift. It is long because each attempt may contact a package mirror.
+    /// </summary>
     private static readonly TimeSpan AfterFailedCorrection = TimeSpan.FromMinutes(2);
 
     private readonly NodePaths _paths;

@@ -63,7 +63,7 @@ internal sealed class MachineSettings
             cancellationToken
         );
 
-    /// <summary>Undoes everything in the ledger on a node that leaves its cluster. The kubelet stays stopped.</summary>
+    /// <summary>Undoes all recorded changes to the machine when the node leaves its cluster. The kubelet stays stopped.</summary>
     public Task<string?> ReleaseAllAsync(CancellationToken cancellationToken) =>
         ChangeAsync(
             [_units.ReleasedAsync, _files.CompareAsync, _kernel.SysctlsAsync, _package.CompareAsync, _units.RestartsWithoutKubeletAsync],
@@ -72,7 +72,7 @@ internal sealed class MachineSettings
             cancellationToken
         );
 
-    /// <summary>Undoes drift, which never leads to a reboot.</summary>
+    /// <summary>Restores the machine's settings that have drifted from its configuration. Never causes a reboot.</summary>
     public async Task<string?> CorrectAsync(MachineConfiguration good, CancellationToken cancellationToken)
     {
         var problem = await ChangeAsync(_inOrder, good, stopsAtProblem: false, cancellationToken);

@@ -49,7 +49,7 @@ internal sealed record PackageCommands
 
     public required string[] Refresh { get; init; }
 
-    /// <summary>Prints the versions that can be installed, among other words.</summary>
+    /// <summary>The command that lists the kubelet package's installable versions. Its output also contains other text.</summary>
     public required string[] Offered { get; init; }
 
     /// <summary>The command that clears anything that would block <see cref="Install"/>.</summary>

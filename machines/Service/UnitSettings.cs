@@ -22,8 +22,8 @@ internal sealed class UnitSettings(MachineLedger ledger, Systemd systemd)
         ]);
 
     /// <summary>
-    /// Like <see cref="RestartsAsync"/>, lists the unit restarts that changed files need; but systemd only rereads the kubelet's files and
-    /// does not start it.
+    /// Lists the unit restarts that changed files need, except the kubelet's. For the kubelet, systemd only reloads the unit files, so a
+    /// stopped kubelet stays stopped.
     /// </summary>
     public async Task<IReadOnlyList<MachineChange>> RestartsWithoutKubeletAsync(
         MachineConfiguration wanted,
@@ -85,8 +85,8 @@ internal sealed class UnitSettings(MachineLedger ledger, Systemd systemd)
     }
 
     /// <summary>
-    /// Restarts a unit, including a failed one, which the previous files may have broken. Skips templates, and slices and mounts, whose
-    /// restart stops everything in them.
+    /// Restarts a systemd unit after its files have changed. A failed unit is restarted too, because the change may fix it. Template units
+    /// are skipped. So are slices and mounts, whose restart would stop everything in them.
     /// </summary>
     private async Task RestartAsync(string unit, CancellationToken cancellationToken)
     {

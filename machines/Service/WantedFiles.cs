@@ -11,7 +11,10 @@ internal static class WantedFiles
 {
     public const string UnitsDirectory = "/etc/systemd/system";
 
-    /// <summary>Named to sort after the files of packages and of `cpctl preflight --fix`, so that it overrides them.</summary>
+    /// <summary>
+    /// The path of cpctl's sysctl file. It is named to sort after the files of packages and of `cpctl preflight --fix`, so that it
+    /// overrides them.
+    /// </summary>
     public const string SysctlFile = "/etc/sysctl.d/zz-cpctl-pool.conf";
 
     public const string ModulesFile = "/etc/modules-load.d/cpctl-pool.conf";
