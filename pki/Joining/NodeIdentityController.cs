@@ -10,8 +10,8 @@ using Microsoft.Extensions.Logging;
 namespace Cpctl.Pki.Joining;
 
 /// <summary>
-/// The operator's side of joining: answers requests of the signers cpctl.dev/node and cpctl.dev/kubelet. Every step is repeatable;
-/// killed anywhere, the next leader goes on from what is stored.
+/// The operator's controller for nodes' CertificateSigningRequests, with the signerNames <c>cpctl.dev/node</c> and
+/// <c>cpctl.dev/kubelet</c>. Every step is idempotent, so a new leader can resume an interrupted join.
 /// </summary>
 public sealed partial class NodeIdentityController : KeyedController<ObjectKey>
 {

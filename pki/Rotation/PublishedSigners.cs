@@ -29,8 +29,8 @@ internal sealed partial class PublishedSigners(
     private bool _isJudged;
 
     /// <summary>
-    /// Verifies the signers Secret once per leadership term. Signs it if an older cpctl left it unsigned, and restores this node's entry if
-    /// it was removed.
+    /// Verifies the Secret with the cluster's CAs and keys, once per leadership term. Signs the Secret if an older cpctl left it unsigned,
+    /// and restores this node's encrypted copy if it was removed.
     /// </summary>
     internal async Task JudgeAsync(ControlPlane controlPlane, CancellationToken cancellationToken)
     {

@@ -10,8 +10,8 @@ using Microsoft.Extensions.Logging;
 namespace Cpctl.Pki.Rotation;
 
 /// <summary>
-/// Selects the next rotation, one at a time, and advances it. Progress is stored in the sealed signers, which change in one write for all
-/// nodes; the status only reports it. A new leader can therefore resume from any point. Runs in the leading operator.
+/// The leading operator's controller that runs rotations of CAs and keys, one at a time. Progress is stored with the keys, in a Secret that
+/// changes in one write for all nodes; the status only reports it. A new leader can therefore resume from any point.
 /// </summary>
 public sealed class RotationController : ControlPlaneController
 {

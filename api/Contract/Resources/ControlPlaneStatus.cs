@@ -11,8 +11,8 @@ public sealed record ControlPlaneStatus
     public long? ObservedGeneration { get; set; }
 
     /// <summary>
-    /// The newest generation of the spec whose revision a control-plane node has verified and none has rolled back. Workers apply no newer
-    /// one.
+    /// The newest generation of the spec that is known to work: a control-plane node has run it successfully, and no node has rolled it
+    /// back. Workers do not apply newer generations.
     /// </summary>
     public long? ProvenGeneration { get; set; }
 
@@ -28,9 +28,9 @@ public sealed record ControlPlaneStatus
     public string? Version { get; set; }
 
     /// <summary>
-    /// The agent and operator image of the newest revision that a node has verified and none has rolled back, or else of the newest
-    /// revision. Workers can't read revisions, and run this image when the spec names none. Null if an operator of an earlier release wrote
-    /// the status.
+    /// The cpctl image that workers run when the spec names none; it is published here because workers can't read control-plane revisions.
+    /// It comes from the newest revision that a node has verified and no node has rolled back, or else from the newest revision. Null if an
+    /// operator of an earlier release wrote the status.
     /// </summary>
     public string? CpctlImage { get; set; }
 
@@ -42,7 +42,10 @@ public sealed record ControlPlaneStatus
 
     public IReadOnlyList<NodeRevision> Nodes { get; set; } = [];
 
-    /// <summary>The pools of control-plane nodes. An entry outlives a deleted ControlPlaneNode while its etcd member exists.</summary>
+    /// <summary>
+    /// The NodePool of each control-plane node. If a ControlPlaneNode is deleted, its entry stays while its etcd member exists, so that the
+    /// operator can recreate the object with the same pool.
+    /// </summary>
     public IReadOnlyList<PooledNode> PooledNodes { get; set; } = [];
 
     /// <summary>

@@ -15,7 +15,7 @@ public sealed record FailureStatus
     /// <summary>Whether the error is that of a request to the API server.</summary>
     public bool IsApiError { get; set; }
 
-    /// <summary>Whether the cluster works despite the failure, so that it is a notice and no problem.</summary>
+    /// <summary>Whether the cluster works despite the failure, so that the status shows it only as a notice (a warning).</summary>
     public bool IsNotice { get; set; }
 
     /// <summary>When the activity began to fail, by the node's clock.</summary>

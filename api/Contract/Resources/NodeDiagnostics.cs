@@ -4,15 +4,15 @@ namespace Cpctl.Api.Contract.Resources;
 public sealed record NodeDiagnostics
 {
     /// <summary>
-    /// The time of the heartbeat that carried these diagnostics. If the node's last heartbeat differs, an agent of an earlier release has
-    /// reported since.
+    /// The time of the heartbeat that carried these diagnostics. If the node's last heartbeat differs, they are stale: an older agent,
+    /// which writes no diagnostics, has reported since.
     /// </summary>
     public DateTimeOffset? ReportedAt { get; set; }
 
     /// <summary>When the agent last observed the node; null if it has not since it started.</summary>
     public DateTimeOffset? ObservedAt { get; set; }
 
-    /// <summary>The ages of the facts that are observed apart from the rest.</summary>
+    /// <summary>The observation times of the status fields that the agent refreshes in separate loops, such as certificates.</summary>
     public IReadOnlyList<FactStatus> Facts { get; set; } = [];
 
     public IReadOnlyList<FailureStatus> Failures { get; set; } = [];
@@ -31,9 +31,9 @@ public sealed record FactStatus
     /// <summary>The field's name.</summary>
     public string Name { get; set; } = "";
 
-    /// <summary>When the agent last observed the fact, by the node's clock; null if it has not since it started.</summary>
+    /// <summary>When the agent last refreshed this status field, by the node's clock; null if it has not since it started.</summary>
     public DateTimeOffset? ObservedAt { get; set; }
 
-    /// <summary>Whether the observation is overdue, so that the fact is unknown.</summary>
+    /// <summary>Whether the status field's refresh is overdue, so that its value must be treated as unknown.</summary>
     public bool IsOutdated { get; set; }
 }

@@ -9,7 +9,10 @@ namespace Cpctl.Api.Kubernetes.Runtime;
 /// <param name="Writes">What the controller writes, besides Events, which every controller may record.</param>
 public sealed record ControllerDeclaration(string Name, IReadOnlyList<string> Reads, IReadOnlyList<StatePart> Writes);
 
-/// <summary>Some objects of the cluster, or some fields of them. A part has one writer, unless it says how it is shared.</summary>
+/// <summary>
+/// A set of API objects, or of their fields, that a controller declares it writes. It must have a single writer, unless <c>Sharing</c>
+/// explains how several writers cooperate.
+/// </summary>
 /// <param name="Kinds">The kinds of the objects.</param>
 /// <param name="Name">
 /// The objects' name, as <c>namespace/name</c> where they have a namespace. A word in angle brackets stands for any text.
@@ -24,10 +27,13 @@ public sealed record StatePart(IReadOnlyList<string> Kinds, string Name, IReadOn
     /// <summary>Stands among the fields for creating and deleting the object.</summary>
     public const string Existence = "existence";
 
-    /// <summary>A path below one of the fields that does not belong to this part.</summary>
+    /// <summary>A nested field path that is excluded from the declared fields; null for none.</summary>
     public string? Except { get; init; }
 
-    /// <summary>Describes objects that their names do not identify. No other part includes these objects.</summary>
+    /// <summary>
+    /// Says in words which objects are meant when a name can't select them, such as Secrets "of a service account". They are assumed not to
+    /// overlap with other declared objects.
+    /// </summary>
     public string? Subset { get; init; }
 
     /// <summary>Why several writers of this part do not undo each other's work; null if the part has one writer.</summary>

@@ -14,7 +14,7 @@ public sealed partial class FailureTracker(TimeProvider time, ILogger? logger = 
     /// <summary>How long an activity must fail without a success before it is reported.</summary>
     public static readonly TimeSpan ReportAfter = TimeSpan.FromSeconds(30);
 
-    /// <summary>How long the notice about an error stays if nothing retries the work.</summary>
+    /// <summary>How long a non-critical failure stays reported after its last error, unless the work succeeds earlier.</summary>
     public static readonly TimeSpan NoticeLifetime = TimeSpan.FromMinutes(10);
 
     /// <summary>
@@ -31,14 +31,16 @@ public sealed partial class FailureTracker(TimeProvider time, ILogger? logger = 
     private readonly Dictionary<string, Entry> _entries = new(StringComparer.Ordinal);
     private readonly Dictionary<string, Work> _running = new(StringComparer.Ordinal);
 
-    /// <summary>The tracker of the controller that runs the calling code; null in a command.</summary>
+    /// <summary>The failure tracker of the controller that runs the calling code; null outside a controller, as in a CLI command.</summary>
     public static FailureTracker? Current
     {
         get => Ambient.Value;
         set => Ambient.Value = value;
     }
 
-    /// <summary>The failures to report, oldest first. An attempt that has exceeded its limit is one of them.</summary>
+    /// <summary>
+    /// The failures that are due to be reported in the status, oldest first. They include attempts still running past their time limit.
+    /// </summary>
     public IReadOnlyList<FailureStatus> Lasting
     {
         get
@@ -68,7 +70,9 @@ public sealed partial class FailureTracker(TimeProvider time, ILogger? logger = 
     public void ReportNow(string activity, string text, string? remedy = null) =>
         Record(activity, new FailureStatus { Error = text, Remedy = remedy }, isCertain: true);
 
-    /// <summary>Records a failure of work that the cluster can do without. It becomes a notice after <see cref="ReportAfter"/>.</summary>
+    /// <summary>
+    /// Records a failure of non-critical work. After <see cref="ReportAfter"/>, the status shows it as a notice (a warning).
+    /// </summary>
     /// <param name="lifetime">
     /// The failure ends by itself this long after its last error; null for <see cref="NoticeLifetime"/>. With a lifetime of
     /// <see cref="ReportAfter"/>, only an error that repeats is reported.
@@ -79,7 +83,7 @@ public sealed partial class FailureTracker(TimeProvider time, ILogger? logger = 
     public void Notice(string activity, FailureStatus failure, TimeSpan? lifetime = null) =>
         Record(activity, failure with { IsNotice = true }, isCertain: false, lifetime ?? NoticeLifetime);
 
-    /// <summary>Ends the activity's failure, because it succeeded or is no longer wanted.</summary>
+    /// <summary>Clears an activity's recorded failure, because the activity succeeded or is no longer needed.</summary>
     public void Succeeded(string activity)
     {
         lock (_gate)
@@ -87,8 +91,8 @@ public sealed partial class FailureTracker(TimeProvider time, ILogger? logger = 
     }
 
     /// <summary>
-    /// Ends the activity's failure after a while, unless the result is disposed earlier. It serves work that succeeds by not ending, such
-    /// as a watch.
+    /// Starts a timer that clears an activity's recorded failure; disposing the result cancels the timer. Use it for work that counts as
+    /// successful once it has kept running for a while, such as a watch. Returns null if no failure is recorded.
     /// </summary>
     public IDisposable? SucceedsAfter(string activity, TimeSpan duration)
     {
@@ -103,7 +107,7 @@ public sealed partial class FailureTracker(TimeProvider time, ILogger? logger = 
         return timer;
     }
 
-    /// <summary>Ends all failures, because none of the activities is wanted any more.</summary>
+    /// <summary>Clears all recorded failures, for when the process no longer runs the activities.</summary>
     public void Clear()
     {
         lock (_gate)

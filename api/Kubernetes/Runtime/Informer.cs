@@ -53,8 +53,8 @@ public sealed partial class Informer<T> : IController
     public Func<T, T>? Transform { get; init; }
 
     /// <summary>
-    /// Whether a change from the first object to the second is only a heartbeat. It updates the cache but skips handlers by default: every
-    /// object has heartbeats, and most handlers scan all objects on each change.
+    /// Decides whether an update (old object, new object) is only a heartbeat. Such updates reach the cache but by default not the
+    /// handlers, because heartbeats are frequent and most handlers scan all objects.
     /// </summary>
     public Func<T, T, bool>? IsRoutine { get; init; }
 

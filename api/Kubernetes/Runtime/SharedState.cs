@@ -1,8 +1,6 @@
 namespace Cpctl.Api.Kubernetes.Runtime;
 
-/// <summary>
-/// The parts of the cluster's state that a controller shares with another writer, each with the rule that keeps the writers apart.
-/// </summary>
+/// <summary>Declares the objects and fields that have several writers, each with the rule that prevents conflicting writes.</summary>
 public static class SharedState
 {
     public static StatePart Conditions { get; } =
