@@ -15,7 +15,7 @@ namespace Cpctl.StaticPods.Caches;
 public sealed class ClusterCaches
 {
     /// <param name="clocks">Tracks the offset of each node's clock.</param>
-    /// <param name="signers">Returns the signers on this node's disk, which authenticate revisions; null if there are none.</param>
+    /// <param name="signers">Returns the CA keys on this node's disk, which authenticate revisions; null if there are none.</param>
     public ClusterCaches(IKubernetesClient client, NodeClocks clocks, Func<SignerSet?> signers, TimeProvider time, ILoggerFactory loggers)
     {
         Informer<T> Of<T>(ResourceType<T> type, InformerOptions options, Func<T, T>? transform = null, Func<T, T, bool>? isRoutine = null)
@@ -67,7 +67,10 @@ public sealed class ClusterCaches
 
     public Informer<Secret> RevisionSecrets { get; }
 
-    /// <summary>The revisions in <see cref="RevisionSecrets"/>. The store is shared, so that each revision is authenticated once.</summary>
+    /// <summary>
+    /// The control-plane revisions, parsed from <see cref="RevisionSecrets"/>. Controllers share the store, so that each signature is
+    /// verified once.
+    /// </summary>
     public RevisionStore Revisions { get; }
 
     public Informer<KubeNode> KubeNodes { get; }
@@ -88,7 +91,8 @@ public sealed class ClusterCaches
     public IReadOnlyList<IController> All => [ControlPlanes, Nodes, RevisionSecrets, KubeNodes, Pools, Backups, ConfigMaps, OtherSecrets];
 
     /// <summary>
-    /// The etcd version of the latest revision in the status; null while that revision is deleted. Never falls back to an older revision.
+    /// The etcd version of the revision that status.latestRevision names; null while that revision's Secret is missing. Never falls back to
+    /// an older revision.
     /// </summary>
     public ReleaseVersion? WantedEtcd() =>
         ControlPlanes.Get(null, ControlPlane.OnlyName)?.Status?.LatestRevision is { } latest ? Revisions.EtcdOf(latest) : null;

@@ -38,7 +38,10 @@ public static class AgentLiveness
     public static bool IsObserved(ControlPlaneNode node, DateTimeOffset now) =>
         !IsLate(node, now) && !(DiagnosticsOf(node) is { } diagnostics && IsStale(diagnostics));
 
-    /// <summary>Whether the observation was already outdated when it was reported. Both times are by the same clock.</summary>
+    /// <summary>
+    /// Whether the agent's observation of its node was already outdated when the agent reported it. Both timestamps come from the same
+    /// clock.
+    /// </summary>
     public static bool IsStale(NodeDiagnostics diagnostics) =>
         diagnostics.ObservedAt is not { } observed || diagnostics.ReportedAt - observed >= FactLifetime;
 

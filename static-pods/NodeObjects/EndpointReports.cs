@@ -2,7 +2,7 @@ using Cpctl.Api.Contract.Resources;
 
 namespace Cpctl.StaticPods.NodeObjects;
 
-/// <summary>Evaluates the agents' reports on endpoint reachability. Pure.</summary>
+/// <summary>Evaluates the agents' reports on whether they reach the cluster's API endpoint. Pure.</summary>
 public static class EndpointReports
 {
     /// <summary>The maximum number of nodes named in a message; a cluster may have thousands.</summary>

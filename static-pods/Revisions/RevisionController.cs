@@ -14,9 +14,9 @@ using Microsoft.Extensions.Logging;
 namespace Cpctl.StaticPods.Revisions;
 
 /// <summary>
-/// Creates a revision when the rendered spec differs from the latest one. Its only inputs are the spec, the objects from which the spec
-/// takes files, node pool settings, fixed facts, the keys that a rotation publishes and whether a requested endpoint works, so cluster
-/// activity can't start a cascade of revisions. Runs in the leading operator.
+/// Creates a revision when the rendered spec differs from the latest revision. Runs in the leading operator. Its inputs are limited, so
+/// that cluster activity can't start a cascade of revisions: the spec, the Secrets and ConfigMaps that it names, node pool settings, fixed
+/// cluster facts, rotated keys, and whether a requested API endpoint works.
 /// </summary>
 public sealed partial class RevisionController : ControlPlaneController
 {
@@ -32,7 +32,7 @@ public sealed partial class RevisionController : ControlPlaneController
     /// <summary>Whether the last reconciliation rejected the spec.</summary>
     private bool _isRefused;
 
-    /// <summary>Whether an endpoint move is pending; any node's report may then unblock it.</summary>
+    /// <summary>Whether a change of spec.controlPlaneEndpoint is pending. Any node's status update may then unblock it.</summary>
     private volatile bool _isMoving;
 
     /// <summary>
@@ -134,7 +134,10 @@ public sealed partial class RevisionController : ControlPlaneController
         return true;
     }
 
-    /// <summary>Treats a change to a component's file source like a spec edit, so that a burst of changes becomes one revision.</summary>
+    /// <summary>
+    /// Whether a Secret or ConfigMap that supplies component files has changed. The change is debounced like a spec edit, so that a burst
+    /// of changes becomes one revision.
+    /// </summary>
     private bool IsEdit<T>(InformerChange<T> change, SourceCaches sources)
         where T : class, IKubeObject
     {
@@ -146,7 +149,8 @@ public sealed partial class RevisionController : ControlPlaneController
     }
 
     /// <summary>
-    /// Treats a change of pool settings as an edit: a pool's nodes get them one by one, and the burst becomes one revision.
+    /// Whether a control-plane node's kubelet settings from its pool have changed. A pool's nodes get new settings one by one, so the
+    /// change is debounced like a spec edit to produce a single revision.
     /// </summary>
     private bool IsOtherPool(InformerChange<ControlPlaneNode> change)
     {
@@ -164,7 +168,8 @@ public sealed partial class RevisionController : ControlPlaneController
         change.Type == WatchEventType.Deleted || change.Previous is not { } before || AgentCapabilities.IsChanged(before, change.Object);
 
     /// <summary>
-    /// Whether a node committed a revision while the spec is rejected; it may be accepted once every node runs the last one.
+    /// Whether a node's last good revision changed while the spec is rejected. The spec may become valid once every node runs the latest
+    /// revision.
     /// </summary>
     private bool MayUnblockSpec(InformerChange<ControlPlaneNode> change) =>
         _isRefused && change.Previous?.Status?.LastGoodRevision != change.Object.Status?.LastGoodRevision;

@@ -80,7 +80,9 @@ public static class RolloutAssessment
             : $"{pending} ({message})";
     }
 
-    /// <summary>The oldest failure of the leading operator, which may be why nothing happens; null if it has none.</summary>
+    /// <summary>
+    /// Describes the oldest error that the leading operator reports, which may explain a stuck rollout; null if there is none.
+    /// </summary>
     private static string? LeaderFailure(IEnumerable<ControlPlaneNode> nodes, DateTimeOffset now) =>
         (
             from node in nodes

@@ -16,8 +16,8 @@ using Microsoft.Extensions.Logging;
 namespace Cpctl.StaticPods.Rollouts;
 
 /// <summary>
-/// Hands rollout steps, restarts, reboots and machine trials to the control-plane nodes, as <see cref="GatePlan"/> decides, and publishes
-/// the state of the gate. Runs in the operator that leads.
+/// Assigns revisions to control-plane nodes and approves their restarts, reboots and machine configurations, as <see cref="GatePlan"/>
+/// decides. Publishes in the status which operation may disrupt a node and which wait. Runs in the leading operator.
 /// </summary>
 public sealed partial class RolloutController : ControlPlaneController
 {
@@ -135,7 +135,10 @@ public sealed partial class RolloutController : ControlPlaneController
         ControlPlaneNode Named(string name) => nodes.Single(node => node.Metadata.Name == name);
     }
 
-    /// <summary>Lists the live objects, with the cache's heartbeats, which are converted to this process's clock.</summary>
+    /// <summary>
+    /// Lists the ControlPlaneNodes directly from the API server. Their heartbeats are taken from the cache, which has converted the
+    /// timestamps to this process's clock.
+    /// </summary>
     private async Task<IReadOnlyList<ControlPlaneNode>> ListNodesAsync(CancellationToken cancellationToken) =>
         [
             .. (await _client.ListAllAsync(ResourceTypes.ControlPlaneNodes, null, null, cancellationToken)).Select(node =>
