@@ -22,13 +22,16 @@ public sealed partial class UpdateController : ControlPlaneController
     private static readonly TimeSpan PollInterval = TimeSpan.FromMinutes(1);
 
     /// <summary>
-    /// How long a plan is reused. Planning is expensive: it lists all nodes, and all objects of APIs that will be removed.
+    /// How long the result of the pre-upgrade checks (the upgrade plan) is reused. Planning is expensive: it lists all nodes, and all
+    /// objects of APIs that will be removed.
     /// </summary>
     private static readonly TimeSpan PlanLifetime = TimeSpan.FromMinutes(10);
 
     private static readonly TimeSpan VerifyRetryDelay = TimeSpan.FromSeconds(5);
 
-    /// <summary>The time after which a verification is repeated less often. One that can't run is repeated without end.</summary>
+    /// <summary>
+    /// How long the cluster's verification may keep failing before its retries slow down. A verification that can't run is retried forever.
+    /// </summary>
     private static readonly TimeSpan LongVerification = TimeSpan.FromMinutes(10);
 
     private readonly UpdateCaches _caches;
@@ -116,8 +119,8 @@ public sealed partial class UpdateController : ControlPlaneController
     }
 
     /// <summary>
-    /// The update status to continue from. It is reset if the release index's source has changed, because each source has its own sequence.
-    /// Targets and failed releases are kept.
+    /// Returns the status.updates from which this reconcile starts. It is reset if spec.updates.source has changed, because each source
+    /// numbers its release indexes separately. A reset keeps the target and previous versions, and the list of failed releases.
     /// </summary>
     private static UpdatesStatus Known(UpdatesStatus? status, UpdatesSpec updates, DateTimeOffset now) =>
         status is not null && UrlPasswords.Hide(status.Source) == UrlPasswords.Hide(updates.Source)
@@ -155,7 +158,8 @@ public sealed partial class UpdateController : ControlPlaneController
     }
 
     /// <summary>
-    /// Decides the next status. A cached plan may explain why a release waits, but starting one always needs a fresh plan.
+    /// Computes the next status.updates. Cached pre-upgrade checks may explain why a release is blocked, but the checks always run again
+    /// before an update starts.
     /// </summary>
     private async Task<UpdatesStatus> DecideAsync(UpdateSituation situation, DateTimeOffset look, CancellationToken cancellationToken)
     {
