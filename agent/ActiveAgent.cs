@@ -163,10 +163,8 @@ internal sealed class ActiveAgent : IDisposable
             Manifests = new ManifestDirectory(paths, time),
             Cri = cri,
             Preparation = preparation,
-            Etcd = Role.Etcd,
+            ControlPlane = Role.ControlPlane,
             Gate = _core.Own(new NodeGate(node.Name, _core.Api, Role.Gate, () => _core.Memory.State.EtcdEndpoints)),
-            Slots = Role.Slots,
-            Failover = Role.Failover,
             Leftovers = new BootstrapLeftovers(paths, node, cri, time),
             KmsPlugins = new KmsPlugins(
                 (endpoint, timeout, triedKey, token) => KmsPlugin.ProbeAsync(endpoint, timeout, triedKey, time, token),
@@ -210,7 +208,7 @@ internal sealed class ActiveAgent : IDisposable
         );
         return new AgentLoop(
             parts,
-            new RevisionSource(_core.Staged, _core.Api, parts.Slots, parts.Manifests, _core.Memory, logger),
+            new RevisionSource(_core.Staged, _core.Api, parts.ControlPlane?.Slots, parts.Manifests, _core.Memory, logger),
             new NodeObserver(parts, pods, health, new StandbyMarker(paths), _core.Options.PodName),
             new StepExecutor(parts, _core.Staged, new ExitedContainers(cri, node.Name), new FailureReport(cri, paths)),
             _core.Api,

@@ -1,8 +1,6 @@
 using Cpctl.Agent.Archiving;
-using Cpctl.Agent.Etcd;
-using Cpctl.Agent.Failover;
+using Cpctl.Agent.MainLoop;
 using Cpctl.Agent.Reporting;
-using Cpctl.Agent.Slots;
 using Cpctl.Agent.VirtualIP;
 using Cpctl.Api.Kubernetes.Runtime;
 using Cpctl.Cluster.Endpoint;
@@ -11,7 +9,7 @@ using Cpctl.Etcd.Membership;
 namespace Cpctl.Agent;
 
 /// <summary>The parts in which the agent of a control-plane node differs from that of a worker.</summary>
-internal sealed record AgentRole(INodeEtcd Etcd, IApiServerSlots Slots, IEtcdFailover Failover)
+internal sealed record AgentRole(ControlPlaneParts? ControlPlane)
 {
     public GateClient? Gate { get; init; }
 

@@ -5,6 +5,7 @@ using Cpctl.Agent.ClusterApi;
 using Cpctl.Agent.Endpoint;
 using Cpctl.Agent.Etcd;
 using Cpctl.Agent.Failover;
+using Cpctl.Agent.MainLoop;
 using Cpctl.Agent.Reporting;
 using Cpctl.Agent.Scraping;
 using Cpctl.Agent.Slots;
@@ -48,7 +49,7 @@ internal static class ControlPlaneAgent
         );
         var peers = PeerApiServers.Of(node.Name, () => api.ControlPlane, Path.Combine(paths.PkiDirectory, "ca.crt"), time);
         virtualIP = Holder(core);
-        var role = new AgentRole(etcd, slots, failover)
+        var role = new AgentRole(new ControlPlaneParts(etcd, slots, failover))
         {
             Gate = new GateClient(new EtcdGateStore(core.Own(new EtcdMemberPool(EtcdCredentialFiles.Agent(paths)))), time),
             Operators = operators,

@@ -13,7 +13,7 @@ internal static class WorkerAgent
     public static ActiveAgent Compose(AgentOptions options, NodeIdentity node, LocalEndpoint endpoint)
     {
         var core = new AgentCore(options, node, endpoint, Api, () => false);
-        return new(core, new AgentRole(new NoEtcd(), new NoSlots(), new NoFailover()));
+        return new(core, new AgentRole(ControlPlane: null));
     }
 
     private static WorkerApi Api(AgentCore core) =>

@@ -273,11 +273,11 @@ internal sealed class AgentLoop(
 
     private void Remember(NodeObservation node)
     {
-        if (node.Etcd.State == MemberState.Voter && parts.Etcd.Node?.Epoch is { } epoch)
+        if (node.Etcd.State == MemberState.Voter && parts.ControlPlane?.Etcd.Node?.Epoch is { } epoch)
             parts.Memory.Update(state => state.Arrived(epoch));
 
         if (
-            parts.Etcd.Endpoints is { Count: > 0 } endpoints
+            parts.ControlPlane?.Etcd.Endpoints is { Count: > 0 } endpoints
             && !endpoints.SequenceEqual(parts.Memory.State.EtcdEndpoints, StringComparer.Ordinal)
         )
         {

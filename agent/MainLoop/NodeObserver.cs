@@ -1,4 +1,5 @@
 using Cpctl.Agent.Etcd;
+using Cpctl.Agent.Failover;
 using Cpctl.Agent.Observing;
 using Cpctl.Agent.Planning;
 using Cpctl.Agent.State;
@@ -24,7 +25,7 @@ internal sealed class NodeObserver(NodeParts parts, PodObserver pods, IPodHealth
     {
         var files = parts.Manifests.Read();
         var runs = await pods.ObserveAsync(cancellationToken);
-        var redirect = await parts.Slots.CurrentAsync(cancellationToken);
+        var redirect = parts.ControlPlane is null ? null : await parts.ControlPlane.Slots.CurrentAsync(cancellationToken);
         var node = new NodeObservation
         {
             Target = target,
@@ -47,7 +48,7 @@ internal sealed class NodeObserver(NodeParts parts, PodObserver pods, IPodHealth
             Pods = runs,
             LostMounts = parts.Upkeep?.LostMountsOf(runs) ?? [],
             Redirect = redirect,
-            Failover = await parts.Failover.StateAsync(cancellationToken),
+            Failover = parts.ControlPlane is null ? EtcdFailoverState.Closed : await parts.ControlPlane.Failover.StateAsync(cancellationToken),
             KmsEncryptionConfigs = KmsEncryptionConfigs(),
             SelfPodName = selfPodName,
             StandbyPodName = standby.Read(),
@@ -61,7 +62,7 @@ internal sealed class NodeObserver(NodeParts parts, PodObserver pods, IPodHealth
             target.KubeletFiles.FirstOrDefault(file => parts.Paths.At(file.Path) == parts.Paths.KubeletConfigFile)?.Text,
             cancellationToken
         );
-        var member = parts.Etcd.ObserveAsync(runs, hints, cancellationToken);
+        var member = parts.ControlPlane?.Etcd.ObserveAsync(runs, hints, cancellationToken) ?? Task.FromResult(new EtcdFacts());
         var answers = AskAllAsync(node, cancellationToken);
         var plugins = parts.KmsPlugins.ObserveAsync(target.KnownKmsEndpoints, target.Kms, cancellationToken);
         node = node with

@@ -1,13 +1,11 @@
 using Cpctl.Agent.Certificates;
 using Cpctl.Agent.Etcd;
 using Cpctl.Agent.Execution;
-using Cpctl.Agent.Failover;
 using Cpctl.Agent.Grants;
 using Cpctl.Agent.Observing;
 using Cpctl.Agent.Registries;
 using Cpctl.Agent.Repair;
 using Cpctl.Agent.Shutdown;
-using Cpctl.Agent.Slots;
 using Cpctl.Agent.State;
 using Cpctl.Api.Kubernetes.Runtime;
 using Cpctl.Api.Node;
@@ -26,13 +24,10 @@ internal sealed record NodeParts
 
     public required INodePreparation Preparation { get; init; }
 
-    public required INodeEtcd Etcd { get; init; }
+    /// <summary>The etcd member and the API server's redirects; null on a worker.</summary>
+    public required ControlPlaneParts? ControlPlane { get; init; }
 
     public required NodeGate Gate { get; init; }
-
-    public required IApiServerSlots Slots { get; init; }
-
-    public required IEtcdFailover Failover { get; init; }
 
     public required BootstrapLeftovers Leftovers { get; init; }
 

@@ -42,7 +42,7 @@ internal sealed class NodeStatusReporter(
             parts.Memory.State,
             node,
             step,
-            node is null ? null : parts.Etcd.Node,
+            node is null ? null : parts.ControlPlane?.Etcd.Node,
             parts.Preparation.Certificates,
             parts.Preparation.Keys,
             identity.Ip,
@@ -81,7 +81,7 @@ internal sealed class NodeStatusReporter(
                 },
                 ApiProblem = reporter.Problem,
                 Waiting = waiting,
-                Etcd = parts.Etcd.Cluster,
+                Etcd = parts.ControlPlane?.Etcd.Cluster,
                 Journal = parts.Journal.Newest(LocalView.JournalLines),
             }
         );

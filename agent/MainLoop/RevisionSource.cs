@@ -16,7 +16,7 @@ namespace Cpctl.Agent.MainLoop;
 internal sealed class RevisionSource(
     StagedRevisions store,
     IAgentApi api,
-    IApiServerSlots slots,
+    IApiServerSlots? slots,
     ManifestDirectory manifests,
     AgentMemory memory,
     ILogger logger
@@ -58,7 +58,7 @@ internal sealed class RevisionSource(
             : null;
 
     private async Task<int> FreeSlotAsync(CancellationToken cancellationToken) =>
-        await slots.CurrentAsync(cancellationToken) is { } current ? ApiServerSlots.Other(current) : ApiServerSlots.First;
+        slots is not null && await slots.CurrentAsync(cancellationToken) is { } current ? ApiServerSlots.Other(current) : ApiServerSlots.First;
 
     private TargetRevision? TryLoad(long number)
     {

@@ -24,6 +24,9 @@ internal sealed class StepExecutor(NodeParts parts, StagedRevisions revisions, E
     /// <summary>The grace period for a container that has lost a mount. It has no clients to drain.</summary>
     private static readonly TimeSpan RemountGrace = TimeSpan.FromSeconds(10);
 
+    private ControlPlaneParts ControlPlane =>
+        parts.ControlPlane ?? throw new InvalidOperationException("a worker's revision has neither etcd nor an API server");
+
     public async Task<StepOutcome> ExecuteAsync(ApplyStep step, NodeObservation node, CancellationToken cancellationToken)
     {
         if (!step.IsAction)
@@ -84,34 +87,34 @@ internal sealed class StepExecutor(NodeParts parts, StagedRevisions revisions, E
             case ApplyStep.RemoveManifest remove:
                 parts.Manifests.Remove(remove.PodName);
                 if (remove.DrainedContainer is { } drained)
-                    await parts.Etcd.DrainAsync(drained, cancellationToken);
+                    await ControlPlane.Etcd.DrainAsync(drained, cancellationToken);
                 break;
             case ApplyStep.ArchiveManifest(var stray):
                 parts.Manifests.Archive(stray);
                 break;
             case ApplyStep.WriteMemberIdentity:
-                parts.Etcd.WriteIdentity();
+                ControlPlane.Etcd.WriteIdentity();
                 break;
             case ApplyStep.MarkMemberStarted:
-                parts.Etcd.MarkStarted();
+                ControlPlane.Etcd.MarkStarted();
                 break;
             case ApplyStep.SkipContentCheck(var skip, _):
-                parts.Etcd.SkipContentCheck(skip);
+                ControlPlane.Etcd.SkipContentCheck(skip);
                 break;
             case ApplyStep.ArchiveEtcd(var identity, _):
-                parts.Etcd.Archive(identity);
+                ControlPlane.Etcd.Archive(identity);
                 break;
             case ApplyStep.MoveLeadership:
-                await parts.Etcd.MoveLeadershipAsync(cancellationToken);
+                await ControlPlane.Etcd.MoveLeadershipAsync(cancellationToken);
                 break;
             case ApplyStep.Redirect(var slot):
-                await parts.Slots.RedirectAsync(slot, cancellationToken);
+                await ControlPlane.Slots.RedirectAsync(slot, cancellationToken);
                 break;
             case ApplyStep.OpenFailover(var backends):
-                await parts.Failover.OpenAsync(backends, cancellationToken);
+                await ControlPlane.Failover.OpenAsync(backends, cancellationToken);
                 break;
             case ApplyStep.CloseFailover:
-                await parts.Failover.CloseAsync(cancellationToken);
+                await ControlPlane.Failover.CloseAsync(cancellationToken);
                 break;
             case ApplyStep.ForgetBootstrapEtcd:
                 parts.Leftovers.Forget();
@@ -177,7 +180,7 @@ internal sealed class StepExecutor(NodeParts parts, StagedRevisions revisions, E
             return;
 
         if (restart.Drains)
-            await parts.Etcd.DrainAsync(container, cancellationToken);
+            await ControlPlane.Etcd.DrainAsync(container, cancellationToken);
         else
             await parts.Cri.StopContainerAsync(container, RestartGrace, cancellationToken);
     }

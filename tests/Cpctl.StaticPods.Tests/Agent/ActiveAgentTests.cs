@@ -3,7 +3,6 @@ using Cpctl.Agent.Endpoint;
 using Cpctl.Agent.Etcd;
 using Cpctl.Agent.Failover;
 using Cpctl.Agent.Slots;
-using Cpctl.Agent.Worker;
 using Cpctl.Api.Kubernetes.Runtime;
 using Cpctl.Api.Node;
 using Cpctl.Bootstrap.Tests;
@@ -52,9 +51,7 @@ public sealed class ActiveAgentTests : IDisposable
         Assert.Equal(OnEveryNode, agent.Duties.Select(duty => duty.GetType().Name));
         Assert.Equal(0, _dutiesAsked);
         Assert.Empty(agent.Role.Watches);
-        Assert.IsType<NoEtcd>(agent.Role.Etcd);
-        Assert.IsType<NoSlots>(agent.Role.Slots);
-        Assert.IsType<NoFailover>(agent.Role.Failover);
+        Assert.Null(agent.Role.ControlPlane);
     }
 
     [Fact]
@@ -67,9 +64,9 @@ public sealed class ActiveAgentTests : IDisposable
         Assert.Equal(duties, agent.Duties.Select(duty => duty.GetType().Name));
         Assert.Equal(1, _dutiesAsked);
         Assert.Equal(watches, agent.Role.Watches.Select(watch => watch.Target!.GetType().Name));
-        Assert.IsType<NodeEtcd>(agent.Role.Etcd);
-        Assert.IsType<ApiServerSlots>(agent.Role.Slots);
-        Assert.IsType<EtcdFailover>(agent.Role.Failover);
+        Assert.IsType<NodeEtcd>(agent.Role.ControlPlane!.Etcd);
+        Assert.IsType<ApiServerSlots>(agent.Role.ControlPlane.Slots);
+        Assert.IsType<EtcdFailover>(agent.Role.ControlPlane.Failover);
     }
 
     private ActiveAgent Compose(NodeRole role)

@@ -297,10 +297,8 @@ internal sealed class Simulation : IDisposable
             Manifests = new ManifestDirectory(Paths, _time),
             Cri = Node.Cri,
             Preparation = preparation,
-            Etcd = Node.Etcd,
+            ControlPlane = new ControlPlaneParts(Node.Etcd, Node.Slots, Node.Failover),
             Gate = new NodeGate(node.Name, Api, new GateClient(Gate, Gate.Time), () => []),
-            Slots = Node.Slots,
-            Failover = Node.Failover,
             Leftovers = new BootstrapLeftovers(Paths, node, Node.Cri, _time),
             KmsPlugins = new KmsPlugins(
                 (endpoint, _, _, _) => Task.FromResult(new KmsPluginStatus { Endpoint = endpoint, Problem = KmsProblem }),
