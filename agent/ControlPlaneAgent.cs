@@ -99,7 +99,7 @@ internal static class ControlPlaneAgent
         new(
             new IPEndPoint(IPAddress.Parse(core.Node.Ip), ComponentPorts.NodeMetrics),
             () => core.Api.ControlPlane?.Spec.Metrics.Enabled == true,
-            new ScrapeConnection(core.Options.Paths, new AccessReviews(core.Client), core.Exporter.Write, core.Options.Time),
+            new ScrapeHandler(core.Options.Paths, new AccessReviews(core.Client), core.Exporter.Write, core.Options.Time),
             core.Options.Time,
             core.Logger
         );

@@ -16,10 +16,8 @@ public sealed record HttpReply(int Status, string ContentType, byte[] Body)
         var reason = Status switch
         {
             200 => "OK",
-            401 => "Unauthorized",
             403 => "Forbidden",
             404 => "Not Found",
-            502 => "Bad Gateway",
             503 => "Service Unavailable",
             _ => "Status",
         };

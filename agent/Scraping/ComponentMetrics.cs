@@ -1,8 +1,7 @@
-using System.Net.Http.Headers;
 using System.Net.Security;
-using System.Text;
 using Cpctl.Agent.LocalApi;
 using Cpctl.Api.Contract.Configuration;
+using Microsoft.AspNetCore.Http.Features;
 
 namespace Cpctl.Agent.Scraping;
 
@@ -11,9 +10,6 @@ internal sealed class ComponentMetrics : IDisposable
 {
     /// <summary>Request headers that are forwarded, so that Prometheus negotiates format and compression with the component.</summary>
     private static readonly string[] PassedOn = ["Accept", "Accept-Encoding"];
-
-    private static readonly byte[] LineEnd = "\r\n"u8.ToArray();
-    private static readonly byte[] LastChunk = "0\r\n\r\n"u8.ToArray();
 
     private readonly HttpClient _http;
 
@@ -53,17 +49,17 @@ internal sealed class ComponentMetrics : IDisposable
         };
 
     /// <param name="source">The URL of the component's metrics.</param>
-    /// <param name="request">The client's request.</param>
-    /// <param name="client">The stream that receives the response.</param>
+    /// <param name="context">The client's request and the response to it.</param>
     /// <returns>An error reply if the component returned no metrics; null once the response has been sent.</returns>
     /// <exception cref="IOException">The transfer was aborted. The client detects this from the missing last chunk.</exception>
-    public async Task<HttpReply?> CopyAsync(Uri source, HttpRequest request, Stream client, CancellationToken cancellationToken)
+    public async Task<HttpReply?> CopyAsync(Uri source, IFeatureCollection context, CancellationToken cancellationToken)
     {
+        var request = context.GetRequiredFeature<IHttpRequestFeature>();
         using var question = new HttpRequestMessage(HttpMethod.Get, source);
         foreach (var name in PassedOn)
         {
             if (request.Headers.TryGetValue(name, out var value))
-                question.Headers.TryAddWithoutValidation(name, value);
+                question.Headers.TryAddWithoutValidation(name, value.ToString());
         }
 
         HttpResponseMessage answer;
@@ -82,7 +78,11 @@ internal sealed class ComponentMetrics : IDisposable
                 return HttpReply.Text(502, $"{source} answers {(int)answer.StatusCode}");
 
             await using var body = await answer.Content.ReadAsStreamAsync(cancellationToken);
-            await client.WriteAsync(Head(answer.Content.Headers), cancellationToken);
+            var headers = context.GetRequiredFeature<IHttpResponseFeature>().Headers;
+            headers.ContentType = answer.Content.Headers.ContentType?.ToString();
+            headers.ContentEncoding = answer.Content.Headers.ContentEncoding.ToArray();
+            var client = context.GetRequiredFeature<IHttpResponseBodyFeature>().Stream;
+            await client.FlushAsync(cancellationToken);
             await CopyAsync(body, client, cancellationToken);
             return null;
         }
@@ -100,20 +100,8 @@ internal sealed class ComponentMetrics : IDisposable
             if (total > MaxBytes)
                 throw new IOException($"metrics of more than {MaxBytes} bytes are not passed on");
 
-            await client.WriteAsync(Encoding.ASCII.GetBytes($"{read:x}\r\n"), cancellationToken);
             await client.WriteAsync(buffer.AsMemory(0, read), cancellationToken);
-            await client.WriteAsync(LineEnd, cancellationToken);
         }
-
-        await client.WriteAsync(LastChunk, cancellationToken);
-    }
-
-    private static byte[] Head(HttpContentHeaders headers)
-    {
-        var encoding = headers.ContentEncoding.Count > 0 ? $"Content-Encoding: {string.Join(", ", headers.ContentEncoding)}\r\n" : "";
-        return Encoding.ASCII.GetBytes(
-            $"HTTP/1.1 200 OK\r\nContent-Type: {headers.ContentType}\r\n{encoding}Transfer-Encoding: chunked\r\nConnection: close\r\n\r\n"
-        );
     }
 
     private static Uri Loopback(string scheme, int port) => new($"{scheme}://127.0.0.1:{port}/metrics");

@@ -1,79 +1,121 @@
+using System.IO.Pipelines;
 using System.Net.Security;
 using System.Net.Sockets;
-using System.Text;
-using Cpctl.Agent.LocalApi;
+using System.Security.Authentication;
 using Cpctl.Api.Contract.Resources;
-using Cpctl.Api.Kubernetes.Metrics;
-using Cpctl.Api.Node;
+using Microsoft.AspNetCore.Connections;
+using Microsoft.AspNetCore.Http.Features;
+using Microsoft.Extensions.Logging;
 
 namespace Cpctl.Agent.Scraping;
 
-/// <summary>Serves one connection: TLS handshake, one request, authorization and the response.</summary>
-internal sealed class ScrapeConnection : IDisposable
+/// <summary>
+/// One client's connection to the metrics port: it does TLS and enforces the time limits, and Kestrel speaks HTTP over it. Kestrel's own
+/// TLS needs a container for dependency injection.
+/// </summary>
+internal sealed partial class ScrapeConnection(Socket socket, ConnectionPlace place, TimeProvider time, ILogger logger) : ConnectionContext
 {
-    private const string Scheme = "Bearer ";
-
     /// <summary>The time limit for the TLS handshake and the request. Prometheus sends both at once.</summary>
     private static readonly TimeSpan RequestLimit = TimeSpan.FromSeconds(3);
 
     /// <summary>The time limit for the response. Prometheus's default scrape timeout is ten seconds.</summary>
     private static readonly TimeSpan AnswerLimit = TimeSpan.FromSeconds(30);
 
-    private readonly ScrapeTls _tls;
-    private readonly ScrapeAccess _access;
-    private readonly ComponentMetrics _components;
-    private readonly Func<string> _own;
-    private readonly TimeProvider _time;
+    private readonly CancellationTokenSource _limit = new(RequestLimit, time);
 
-    /// <param name="paths">Where the certificates are.</param>
-    /// <param name="reviews">Authenticates and authorizes clients.</param>
-    /// <param name="own">Renders the agent's own metrics.</param>
-    /// <param name="time">Limits slow clients.</param>
-    public ScrapeConnection(NodePaths paths, IAccessReviews reviews, Func<string> own, TimeProvider time)
+    public override string ConnectionId { get; set; } = place.From.ToString();
+
+    public override IFeatureCollection Features { get; } = new FeatureCollection();
+
+    public override IDictionary<object, object?> Items { get; set; } = new ConnectionItems();
+
+    /// <summary>The decrypted streams, which exist once the handshake is done.</summary>
+    public override IDuplexPipe Transport { get; set; } = null!;
+
+    public ConnectionPlace Place => place;
+
+    /// <summary>The user named by the client's certificate; null without a trusted one.</summary>
+    public UserInfo? Holder { get; private set; }
+
+    /// <summary>Serves the client until it is answered, is displaced or runs out of time, then closes the socket. Never throws.</summary>
+    /// <param name="http">Kestrel's handling of a connection. Requests find this connection among their features.</param>
+    public async Task ServeAsync(ScrapeTls tls, ConnectionDelegate http, CancellationToken cancellationToken)
     {
-        (_own, _time) = (own, time);
-        _tls = new ScrapeTls(paths);
-        _access = new ScrapeAccess(reviews, time);
-        _components = new ComponentMetrics(_tls);
-    }
-
-    /// <param name="letIn">Called once the client is authorized, before the metrics are sent.</param>
-    public async Task ServeAsync(Socket socket, Action letIn, CancellationToken cancellationToken)
-    {
-        using var limit = new CancellationTokenSource(RequestLimit, _time);
-        using var either = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, limit.Token);
-        await using var client = new SslStream(new NetworkStream(socket));
-        UserInfo? holder = null;
-        await client.AuthenticateAsServerAsync(_tls.ServerOptions(user => holder = user), either.Token);
-        if (await HttpRequest.ReadAsync(client, either.Token) is not { } request)
-            return;
-
-        limit.CancelAfter(AnswerLimit);
-        var reply = await _access.RefusalAsync(holder, TokenOf(request), either.Token);
-        if (reply is null)
+        using var end = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, _limit.Token);
+        ConnectionClosed = end.Token;
+        Features.Set(this);
+        try
         {
-            letIn();
-            reply = await AnswerAsync(request, client, either.Token);
+            using (socket)
+            {
+                var serving = ExchangeAsync(tls, http);
+                if (await Task.WhenAny(serving, place.Lost) != serving)
+                    await end.CancelAsync();
+                await serving;
+            }
         }
-
-        if (reply is not null)
-            await reply.WriteAsync(client, either.Token);
-
-        await client.ShutdownAsync().WaitAsync(either.Token);
+        catch (Exception e)
+        {
+            Fail(e);
+        }
     }
 
-    public void Dispose() => _components.Dispose();
+    /// <summary>Replaces the time limit for the request with that for the response.</summary>
+    public void BeginAnswer() => _limit.CancelAfter(AnswerLimit);
 
-    /// <returns>Null when the response has already been streamed.</returns>
-    private async Task<HttpReply?> AnswerAsync(HttpRequest request, Stream client, CancellationToken cancellationToken) =>
-        request is not { Method: "GET" } ? HttpReply.NotFound
-        : request.Path == "/metrics" ? new HttpReply(200, MetricExporter.ContentType, Encoding.UTF8.GetBytes(_own()))
-        : ComponentMetrics.Sources.TryGetValue(request.Path, out var source)
-            ? await _components.CopyAsync(source, request, client, cancellationToken)
-        : HttpReply.NotFound;
+    /// <summary>Closes the connection. Logs the error unless a client or a component disconnected, timed out or failed at TLS.</summary>
+    public void Fail(Exception error)
+    {
+        socket.Dispose();
+        if (error is not (SocketException or IOException or AuthenticationException or OperationCanceledException))
+            LogFailed(logger, error);
+    }
 
-    private static string? TokenOf(HttpRequest request) =>
-        request.Headers.GetValueOrDefault("Authorization") is { } value && value.StartsWith(Scheme, StringComparison.OrdinalIgnoreCase)
-            ? value[Scheme.Length..].Trim()
-            : null;
+    public override void Abort(ConnectionAbortedException abortReason) => socket.Dispose();
+
+    public override ValueTask DisposeAsync()
+    {
+        _limit.Dispose();
+        return base.DisposeAsync();
+    }
+
+    private async Task ExchangeAsync(ScrapeTls tls, ConnectionDelegate http)
+    {
+        await using var client = new SslStream(new NetworkStream(socket));
+        await client.AuthenticateAsServerAsync(tls.ServerOptions(user => Holder = user), ConnectionClosed);
+        var response = new Pipe();
+        Transport = new Pipes(PipeReader.Create(client, new StreamPipeReaderOptions(leaveOpen: true)), response.Writer);
+        var sending = SendAsync(response.Reader, client);
+        try
+        {
+            await http(this);
+        }
+        finally
+        {
+            await Transport.Input.CompleteAsync();
+            await Transport.Output.CompleteAsync();
+            await sending;
+        }
+    }
+
+    private async Task SendAsync(PipeReader response, SslStream client)
+    {
+        try
+        {
+            await response.CopyToAsync(client, ConnectionClosed);
+            await client.ShutdownAsync().WaitAsync(ConnectionClosed);
+        }
+        finally
+        {
+            // Kestrel learns that a client is gone only from ConnectionClosed, and a read that it has begun ends only with the socket.
+            socket.Dispose();
+            await response.CompleteAsync();
+            await _limit.CancelAsync();
+        }
+    }
+
+    [LoggerMessage(4271, LogLevel.Warning, "a request for metrics could not be answered")]
+    private static partial void LogFailed(ILogger logger, Exception error);
+
+    private sealed record Pipes(PipeReader Input, PipeWriter Output) : IDuplexPipe;
 }

@@ -1,7 +1,7 @@
 using System.Net;
 using System.Net.Sockets;
-using System.Security.Authentication;
 using Cpctl.Api.Kubernetes.Runtime;
+using Microsoft.AspNetCore.Server.Kestrel.Core;
 using Microsoft.Extensions.Logging;
 
 namespace Cpctl.Agent.Scraping;
@@ -9,19 +9,17 @@ namespace Cpctl.Agent.Scraping;
 /// <summary>Serves the node's metrics to a remote Prometheus while spec.metrics enables that.</summary>
 /// <param name="address">The node's address and metrics port.</param>
 /// <param name="isEnabled">Polled every few seconds.</param>
-/// <param name="connection">Serves a client.</param>
-internal sealed partial class ScrapeServer(
+internal sealed class ScrapeServer(
     IPEndPoint address,
     Func<bool> isEnabled,
-    ScrapeConnection connection,
+    ScrapeHandler handler,
     TimeProvider time,
     ILogger logger
 ) : IController, IDisposable
 {
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(5);
 
-    private readonly ConnectionPlaces _places = new(time);
-    private (Socket Listener, CancellationTokenSource End, Task Accepting)? _listening;
+    private (ScrapeListener Listener, KestrelServer Server)? _listening;
 
     public string Name => "node-metrics";
 
@@ -37,28 +35,25 @@ internal sealed partial class ScrapeServer(
         }
     }
 
-    public void Dispose() => connection.Dispose();
+    public void Dispose() => handler.Dispose();
 
     /// <summary>Opens or closes the port as the spec says, and reopens it after the listener has failed.</summary>
     private async Task FollowAsync()
     {
         var isWanted = isEnabled();
-        if (!isWanted || _listening?.Accepting.IsCompleted == true)
+        if (!isWanted || _listening?.Listener.HasEnded == true)
             await CloseAsync();
         if (!isWanted || _listening is not null)
             return;
 
-        var listener = new Socket(address.AddressFamily, SocketType.Stream, ProtocolType.Tcp);
+        var listener = new ScrapeListener(address, handler.Tls, time, logger);
         try
         {
-            listener.Bind(address);
-            listener.Listen();
-            var end = new CancellationTokenSource();
-            _listening = (listener, end, AcceptAsync(listener, end.Token));
+            _listening = (listener, await listener.StartAsync(handler));
         }
         catch (SocketException e)
         {
-            listener.Dispose();
+            await listener.DisposeAsync();
             Attempt.Fail(
                 $"metrics are not served on {address}: {e.Message}",
                 "Stop the process that has the port, or disable spec.metrics."
@@ -68,65 +63,12 @@ internal sealed partial class ScrapeServer(
 
     private async Task CloseAsync()
     {
-        if (_listening is not var (listener, end, accepting))
+        if (_listening is not var (_, server))
             return;
 
         _listening = null;
-        await end.CancelAsync();
-        await accepting.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        listener.Dispose();
-        end.Dispose();
+
+        // A cancelled token tells Kestrel to abort requests instead of waiting for them.
+        await server.StopAsync(new CancellationToken(canceled: true));
     }
-
-    private async Task AcceptAsync(Socket listener, CancellationToken cancellationToken)
-    {
-        while (true)
-        {
-            var client = await listener.AcceptAsync(cancellationToken);
-            try
-            {
-                var from = (client.RemoteEndPoint as IPEndPoint)?.Address ?? IPAddress.None;
-                if (await _places.TakeAsync(from, cancellationToken) is { } place)
-                    _ = ServeAsync(client, place, cancellationToken);
-                else
-                    client.Dispose();
-            }
-            catch (OperationCanceledException)
-            {
-                client.Dispose();
-                throw;
-            }
-        }
-    }
-
-    private async Task ServeAsync(Socket client, ConnectionPlace place, CancellationToken cancellationToken)
-    {
-        using var end = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        try
-        {
-            using (client)
-            {
-                var serving = connection.ServeAsync(client, () => place.IsAuthorized = true, end.Token);
-                if (await Task.WhenAny(serving, place.Lost) != serving)
-                    await end.CancelAsync();
-                await serving;
-            }
-        }
-        catch (Exception e) when (e is SocketException or IOException or AuthenticationException or OperationCanceledException)
-        {
-            // The client disconnected, timed out or does not speak TLS; or a component aborted its response, which the client can detect.
-        }
-        catch (Exception e)
-        {
-            LogFailed(logger, e);
-            FailureTracker.Current?.Notice("serving metrics", e);
-        }
-
-        if (!place.IsAuthorized)
-            await Task.Delay(ConnectionPlaces.Least, time, CancellationToken.None);
-        _places.GiveBack(place);
-    }
-
-    [LoggerMessage(4271, LogLevel.Warning, "a request for metrics could not be answered")]
-    private static partial void LogFailed(ILogger logger, Exception error);
 }

@@ -33,7 +33,7 @@ public sealed partial class LoopTests
         "agent/Failover/EtcdFailover.cs",
         "agent/Failover/EtcdRelay.cs",
         "agent/Scraping/ConnectionPlaces.cs",
-        "agent/Scraping/ScrapeServer.cs",
+        "agent/Scraping/ScrapeListener.cs",
         "cluster/Nodes/Requests/EvictionWatch.cs",
         "etcd-operator/Membership/GateClient.cs",
     ];

@@ -19,6 +19,9 @@ internal sealed record RestoredPackage(
     string Folder
 )
 {
+    /// <summary>Parts of the ids of the runtime packs that are compiled in: .NET's, and ASP.NET Core's for Kestrel.</summary>
+    private static readonly string[] RuntimePacks = [".Runtime.NativeAOT.", ".AspNetCore.App.Runtime."];
+
     public string Purl => $"pkg:nuget/{Id}@{Version}";
 
     /// <summary>Reads the packages that NuGet restored for a project's single runtime.</summary>
@@ -46,7 +49,7 @@ internal sealed record RestoredPackage(
             .AsObject()
             .SelectMany(framework => framework.Value!["downloadDependencies"]?.AsArray() ?? [])
             .Select(download => (Id: (string)download!["name"]!, Range: (string)download["version"]!))
-            .Where(download => download.Id.Contains(".Runtime.NativeAOT.", StringComparison.OrdinalIgnoreCase))
+            .Where(download => RuntimePacks.Any(pack => download.Id.Contains(pack, StringComparison.OrdinalIgnoreCase)))
             .Select(download =>
                 (Name: new[] { download.Id, download.Range.Trim('[', ']').Split(',')[0] }, DependsOn: (IReadOnlyList<string>)[])
             );

@@ -4,6 +4,7 @@ using System.Text;
 using Cpctl.Agent.LocalApi;
 using Cpctl.Agent.Scraping;
 using Cpctl.StaticPods.Tests.Agent.Simulated;
+using Microsoft.AspNetCore.Http.Features;
 using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Cpctl.StaticPods.Tests.Agent.Scraping;
@@ -11,13 +12,12 @@ namespace Cpctl.StaticPods.Tests.Agent.Scraping;
 [Trait("Category", "Unit")]
 public sealed class ComponentMetricsTests : IDisposable
 {
-    private static readonly HttpRequest Request = new("GET", "/metrics/etcd", new Dictionary<string, string>());
+    private const string Request = "GET /metrics/etcd HTTP/1.1\r\nHost: a\r\nAccept-Encoding: gzip\r\nConnection: close\r\n\r\n";
 
     private readonly CertifiedNode _node = new();
     private readonly Socket _listener = new(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);
-    private readonly MemoryStream _client = new();
     private readonly ComponentMetrics _sut;
-    private readonly Uri _source;
+    private Uri _source;
 
     public ComponentMetricsTests()
     {
@@ -29,7 +29,7 @@ public sealed class ComponentMetricsTests : IDisposable
 
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
-    private string Received => Encoding.ASCII.GetString(_client.ToArray());
+    private string Received { get; set; } = "";
 
     public void Dispose()
     {
@@ -45,8 +45,26 @@ public sealed class ComponentMetricsTests : IDisposable
 
         Assert.Null(await CopyAsync());
 
-        Assert.StartsWith("HTTP/1.1 200 OK\r\nContent-Type: text/plain; version=0.0.4\r\n", Received, StringComparison.Ordinal);
+        Assert.StartsWith("HTTP/1.1 200 OK\r\n", Received, StringComparison.Ordinal);
+        Assert.DoesNotContain("Content-Encoding", Received, StringComparison.Ordinal);
+        Assert.Contains("\r\nContent-Type: text/plain; version=0.0.4\r\n", Received, StringComparison.Ordinal);
         Assert.EndsWith("\r\n\r\n19\r\netcd_server_has_leader 1\n\r\n0\r\n\r\n", Received, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Copy_ClientTakesGzip_NegotiatesItWithTheComponent()
+    {
+        await using var component = new ServedPort(_node, context =>
+        {
+            var accepted = context.GetRequiredFeature<IHttpRequestFeature>().Headers.AcceptEncoding;
+            context.GetRequiredFeature<IHttpResponseFeature>().Headers.ContentEncoding = accepted;
+            return Task.CompletedTask;
+        });
+        _source = new Uri($"https://{await component.StartAsync(new ScrapeTls(_node.Paths))}/metrics");
+
+        Assert.Null(await CopyAsync());
+
+        Assert.Contains("\r\nContent-Encoding: gzip\r\n", Received, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -55,7 +73,7 @@ public sealed class ComponentMetricsTests : IDisposable
         using var sut = new ComponentMetrics(new ScrapeTls(_node.Paths)) { MaxBytes = 3 };
         Serve(new HttpReply(200, "text/plain", new byte[4]));
 
-        await Assert.ThrowsAsync<IOException>(() => sut.CopyAsync(_source, Request, _client, Cancellation));
+        await Assert.ThrowsAsync<IOException>(() => CopyAsync(sut));
 
         Assert.DoesNotContain("\r\n0\r\n\r\n", Received, StringComparison.Ordinal);
     }
@@ -70,7 +88,7 @@ public sealed class ComponentMetricsTests : IDisposable
 
         Assert.Equal([502, 502], [refused!.Status, down!.Status]);
         Assert.Contains("answers 403", Encoding.UTF8.GetString(refused.Body), StringComparison.Ordinal);
-        Assert.Equal("", Received);
+        Assert.Contains("\r\nContent-Length: 0\r\n", Received, StringComparison.Ordinal);
     }
 
     private void Serve(HttpReply reply) =>
@@ -79,5 +97,13 @@ public sealed class ComponentMetricsTests : IDisposable
             Cancellation
         );
 
-    private Task<HttpReply?> CopyAsync() => _sut.CopyAsync(_source, Request, _client, Cancellation);
+    private async Task<HttpReply?> CopyAsync(ComponentMetrics? sut = null)
+    {
+        var cancellation = Cancellation;
+        Task<HttpReply?>? copying = null;
+        await using var port = new ServedPort(_node, context => copying = (sut ?? _sut).CopyAsync(_source, context, cancellation));
+        using var answer = await port.SendAsync(Request);
+        Received = await answer.ReadToEndAsync(cancellation);
+        return await copying!;
+    }
 }

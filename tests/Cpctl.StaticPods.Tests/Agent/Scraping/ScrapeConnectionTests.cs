@@ -1,7 +1,6 @@
 using System.Net;
 using System.Net.Http.Headers;
 using System.Net.Security;
-using System.Net.Sockets;
 using System.Security.Cryptography.X509Certificates;
 using Cpctl.Agent.Scraping;
 using Cpctl.Api.Kubernetes.Access;
@@ -10,6 +9,7 @@ using Cpctl.Pki.Leaves;
 using Cpctl.Pki.Signers;
 using Cpctl.StaticPods.Tests.Agent.Simulated;
 using Cpctl.StaticPods.Tests.Rendering;
+using Microsoft.AspNetCore.Http.Features;
 
 namespace Cpctl.StaticPods.Tests.Agent.Scraping;
 
@@ -17,22 +17,19 @@ namespace Cpctl.StaticPods.Tests.Agent.Scraping;
 [Trait("Category", "Unit")]
 public sealed class ScrapeConnectionTests : IDisposable
 {
+    private const string Request = "GET /metrics HTTP/1.1\r\nHost: a\r\n\r\n";
+    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(1);
+
     private readonly CertifiedNode _node = new();
     private readonly SimulatedReviews _reviews = new();
-    private readonly TcpListener _listener = new(IPAddress.Loopback, 0);
-    private readonly ScrapeConnection _sut;
+    private readonly ScrapeHandler _sut;
 
-    public ScrapeConnectionTests()
-    {
-        _sut = new ScrapeConnection(_node.Paths, _reviews, () => "cpctl_agent_info 1\n", TimeProvider.System);
-        _listener.Start();
-    }
+    public ScrapeConnectionTests() => _sut = new ScrapeHandler(_node.Paths, _reviews, () => "cpctl_agent_info 1\n", TimeProvider.System);
 
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     public void Dispose()
     {
-        _listener.Dispose();
         _sut.Dispose();
         _node.Dispose();
     }
@@ -87,6 +84,67 @@ public sealed class ScrapeConnectionTests : IDisposable
         Assert.NotEqual(before, shown);
     }
 
+    [Theory]
+    [InlineData("GET metrics HTTP/1.1", 1, 400)]
+    [InlineData("GET /metrics HTTP/1.1\r\nAccept: a\rb", 1, 400)]
+    [InlineData("GET /metrics HTTP/1.1", 15_000, 401)]
+    [InlineData("GET /metrics HTTP/1.1", 17_000, 431)]
+    public async Task Serve_MalformedOrLongRequest_IsRefused(string start, int tokenLength, int status)
+    {
+        await using var port = new ServedPort(_node, _sut.ProcessRequestAsync);
+
+        using var answer = await port.SendAsync($"{start}\r\nHost: a\r\nAuthorization: Basic {new string('a', tokenLength)}\r\n\r\n");
+
+        Assert.StartsWith($"HTTP/1.1 {status} ", await answer.ReadLineAsync(Cancellation), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Serve_TwoRequests_AnswersOneAndCloses()
+    {
+        await using var port = new ServedPort(_node, _sut.ProcessRequestAsync);
+
+        using var answer = await port.SendAsync(Request + Request);
+
+        Assert.Single((await answer.ReadToEndAsync(Cancellation)).Split("\r\n"), line => line == "Connection: close");
+    }
+
+    [Fact]
+    public async Task Serve_ClientStaysSilent_IsDisconnected()
+    {
+        // An answer that keeps the connection open shows that the handshake is over, and that Kestrel waits for a request.
+        await using var port = new ServedPort(_node, _ => Task.CompletedTask);
+        using var answer = await port.SendAsync(Request);
+        Assert.Equal("HTTP/1.1 200 OK", await answer.ReadLineAsync(Cancellation));
+
+        port.Time.Advance(TimeSpan.FromSeconds(3));
+
+        var error = await Record.ExceptionAsync(() => answer.ReadToEndAsync(Cancellation).WaitAsync(Patience, Cancellation));
+        Assert.True(error is null or IOException, error?.ToString());
+    }
+
+    [Fact]
+    public async Task Serve_ClientLeavesDuringALongAnswer_CancelsTheAnswer()
+    {
+        var writing = new TaskCompletionSource<Task>(TaskCreationOptions.RunContinuationsAsynchronously);
+        await using var port = new ServedPort(_node, context =>
+        {
+            writing.SetResult(WriteEndlesslyAsync(context));
+            return writing.Task.Unwrap();
+        });
+
+        using (var answer = await port.SendAsync(Request))
+            Assert.Equal("HTTP/1.1 200 OK", await answer.ReadLineAsync(Cancellation));
+
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => writing.Task.Unwrap().WaitAsync(Patience, Cancellation));
+    }
+
+    private static async Task WriteEndlesslyAsync(IFeatureCollection context)
+    {
+        var closed = context.GetRequiredFeature<ScrapeConnection>().ConnectionClosed;
+        while (true)
+            await context.GetRequiredFeature<IHttpResponseBodyFeature>().Stream.WriteAsync(new byte[4096], closed);
+    }
+
     private static X509Certificate2 Client(SignerSet signers)
     {
         var (certificate, key) = ShortLivedClient.Sign(
@@ -107,7 +165,13 @@ public sealed class ScrapeConnectionTests : IDisposable
         Action<string>? seen = null
     )
     {
-        var serving = ServeOneAsync();
+        ConnectionPlace? place = null;
+        await using var port = new ServedPort(_node, context =>
+        {
+            place = context.GetRequiredFeature<ScrapeConnection>().Place;
+            return _sut.ProcessRequestAsync(context);
+        });
+        var address = await port.StartAsync(_sut.Tls);
         var options = TrustAnchors.FromPem(_node.Signers.Cluster.Bundle).ClientOptions();
         var judge = options.RemoteCertificateValidationCallback!;
         options.RemoteCertificateValidationCallback = (sender, shown, chain, errors) =>
@@ -118,7 +182,7 @@ public sealed class ScrapeConnectionTests : IDisposable
         if (certificate is not null)
             options.ClientCertificateContext = SslStreamCertificateContext.Create(certificate, additionalCertificates: null, offline: true);
         using var http = new HttpClient(new SocketsHttpHandler { SslOptions = options });
-        using var request = new HttpRequestMessage(HttpMethod.Get, $"https://{_listener.LocalEndpoint}{path}");
+        using var request = new HttpRequestMessage(HttpMethod.Get, $"https://{address}{path}");
         request.Headers.Host = TestSpecs.Node.Name;
         if (token is not null)
             request.Headers.Authorization = new AuthenticationHeaderValue("Bearer", token);
@@ -127,15 +191,7 @@ public sealed class ScrapeConnectionTests : IDisposable
             answer.StatusCode,
             answer.Content.Headers.ContentType?.ToString(),
             await answer.Content.ReadAsStringAsync(Cancellation),
-            await serving
+            place!.IsAuthorized
         );
-    }
-
-    private async Task<bool> ServeOneAsync()
-    {
-        var isLetIn = false;
-        using var socket = await _listener.AcceptSocketAsync(Cancellation);
-        await _sut.ServeAsync(socket, () => isLetIn = true, Cancellation);
-        return isLetIn;
     }
 }

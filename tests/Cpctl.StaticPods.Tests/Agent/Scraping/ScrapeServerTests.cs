@@ -24,7 +24,7 @@ public sealed class ScrapeServerTests : IDisposable
         _sut = new ScrapeServer(
             _address,
             () => Volatile.Read(ref _isEnabled),
-            new ScrapeConnection(_node.Paths, new SimulatedReviews(), () => "", _time),
+            new ScrapeHandler(_node.Paths, new SimulatedReviews(), () => "", _time),
             _time,
             NullLogger.Instance
         );
@@ -76,7 +76,7 @@ public sealed class ScrapeServerTests : IDisposable
         using var sut = new ScrapeServer(
             _address,
             () => true,
-            new ScrapeConnection(_node.Paths, new SimulatedReviews(), () => "cpctl_agent_info 1\n", TimeProvider.System),
+            new ScrapeHandler(_node.Paths, new SimulatedReviews(), () => "cpctl_agent_info 1\n", TimeProvider.System),
             TimeProvider.System,
             NullLogger.Instance
         );

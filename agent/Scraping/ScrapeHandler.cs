@@ -1,0 +1,76 @@
+using System.Text;
+using Cpctl.Agent.LocalApi;
+using Cpctl.Api.Kubernetes.Metrics;
+using Cpctl.Api.Node;
+using Microsoft.AspNetCore.Hosting.Server;
+using Microsoft.AspNetCore.Http.Features;
+
+namespace Cpctl.Agent.Scraping;
+
+/// <summary>Authorizes and answers the requests that Kestrel reads on the metrics port, one for each connection.</summary>
+internal sealed class ScrapeHandler : IHttpApplication<IFeatureCollection>, IDisposable
+{
+    private const string Scheme = "Bearer ";
+
+    private readonly ScrapeAccess _access;
+    private readonly ComponentMetrics _components;
+    private readonly Func<string> _own;
+
+    /// <param name="paths">Where the certificates are.</param>
+    /// <param name="reviews">Authenticates and authorizes clients.</param>
+    /// <param name="own">Renders the agent's own metrics.</param>
+    public ScrapeHandler(NodePaths paths, IAccessReviews reviews, Func<string> own, TimeProvider time)
+    {
+        _own = own;
+        Tls = new ScrapeTls(paths);
+        _access = new ScrapeAccess(reviews, time);
+        _components = new ComponentMetrics(Tls);
+    }
+
+    public ScrapeTls Tls { get; }
+
+    public IFeatureCollection CreateContext(IFeatureCollection contextFeatures) => contextFeatures;
+
+    public async Task ProcessRequestAsync(IFeatureCollection context)
+    {
+        var connection = context.GetRequiredFeature<ScrapeConnection>();
+        var request = context.GetRequiredFeature<IHttpRequestFeature>();
+        var response = context.GetRequiredFeature<IHttpResponseFeature>();
+        connection.BeginAnswer();
+        response.Headers.Connection = "close";
+        var reply = await _access.RefusalAsync(connection.Holder, TokenOf(request), connection.ConnectionClosed);
+        if (reply is null)
+        {
+            connection.Place.IsAuthorized = true;
+            reply = await AnswerAsync(request, context, connection.ConnectionClosed);
+        }
+
+        if (reply is null)
+            return;
+
+        response.StatusCode = reply.Status;
+        response.Headers.ContentType = reply.ContentType;
+        response.Headers.ContentLength = reply.Body.Length;
+        await context.GetRequiredFeature<IHttpResponseBodyFeature>().Stream.WriteAsync(reply.Body, connection.ConnectionClosed);
+    }
+
+    public void DisposeContext(IFeatureCollection context, Exception? exception)
+    {
+        if (exception is not null)
+            context.GetRequiredFeature<ScrapeConnection>().Fail(exception);
+    }
+
+    public void Dispose() => _components.Dispose();
+
+    /// <returns>Null when the response has already been streamed.</returns>
+    private async Task<HttpReply?> AnswerAsync(IHttpRequestFeature request, IFeatureCollection context, CancellationToken cancellationToken) =>
+        request is not { Method: "GET" } ? HttpReply.NotFound
+        : request.Path == "/metrics" ? new HttpReply(200, MetricExporter.ContentType, Encoding.UTF8.GetBytes(_own()))
+        : ComponentMetrics.Sources.TryGetValue(request.Path, out var source) ? await _components.CopyAsync(source, context, cancellationToken)
+        : HttpReply.NotFound;
+
+    private static string? TokenOf(IHttpRequestFeature request) =>
+        request.Headers.Authorization is [{ } value, ..] && value.StartsWith(Scheme, StringComparison.OrdinalIgnoreCase)
+            ? value[Scheme.Length..].Trim()
+            : null;
+}
