@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Diagnostics;
 using Cpctl.Api.Contract.Resources;
 
@@ -7,8 +8,12 @@ namespace Cpctl.Etcd.Tests.Real;
 internal sealed record EtcdRelease(string Directory, ReleaseVersion Version)
 {
     private static readonly TimeSpan FetchTimeout = TimeSpan.FromMinutes(5);
+    private static readonly ConcurrentDictionary<string, EtcdRelease> Found = new(StringComparer.Ordinal);
 
-    internal static async Task<EtcdRelease> OfSuiteAsync(string suite)
+    internal static async Task<EtcdRelease> OfSuiteAsync(string suite) =>
+        Found.TryGetValue(suite, out var release) ? release : Found.GetOrAdd(suite, await FetchAsync(suite));
+
+    private static async Task<EtcdRelease> FetchAsync(string suite)
     {
         var cache = Environment.GetEnvironmentVariable("XDG_CACHE_HOME") is { Length: > 0 } xdg
             ? xdg

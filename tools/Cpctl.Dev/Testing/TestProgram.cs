@@ -22,6 +22,9 @@ internal sealed class TestProgram(string name, IReadOnlyList<string> options, bo
 
     public string Name { get; } = name;
 
+    /// <summary>Whether the program runs at a low priority, so that it does not delay the programs beside it.</summary>
+    public bool HasLowPriority { get; init; }
+
     /// <summary>The log files of the run and the rerun, for investigating a flaky test.</summary>
     public IReadOnlyList<string> Logs { get; } = [Path.Combine(evidence, name + ".log"), Path.Combine(evidence, name + Second + ".log")];
 
@@ -69,6 +72,8 @@ internal sealed class TestProgram(string name, IReadOnlyList<string> options, bo
             .. options,
             .. methods,
         ];
+        if (HasLowPriority)
+            (program, arguments) = ("nice", ["-n", "10", program, .. arguments]);
         var run = new Command(program, arguments)
         {
             Environment = new Dictionary<string, string>(environment) { [EvidenceVariable] = Path.Combine(evidence, "nodes" + suffix) },

@@ -8,14 +8,15 @@ namespace Cpctl.Dev.Testing;
 
 /// <summary>
 /// Runs every test program of the solution: first the CPU-bound ones, while cpctl is published, then those that wait for real processes.
-/// Running both together is slower, because a cluster that is short of CPU spends it on probes and elections.
+/// Running both together is slower, because a cluster that is short of CPU spends it on probes and elections. A quick run has no
+/// clusters, so there the CPU-bound programs use the time in which the etcd tests wait.
 /// </summary>
 internal sealed class TestRun(bool quick, bool full, bool soak, Progress progress)
 {
     public const string EndToEnd = "Cpctl.EndToEnd.Tests";
 
     /// <summary>
-    /// The test program that waits for real etcd members with tight timeouts, and so must not run beside the CPU-bound ones.
+    /// The test program that waits for real etcd members with tight timeouts, so CPU-bound ones run beside it only at a low priority.
     /// </summary>
     private const string Waiting = "Cpctl.Etcd.Tests";
 
@@ -45,13 +46,15 @@ internal sealed class TestRun(bool quick, bool full, bool soak, Progress progres
         using var ending = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         var endToEnd = EndingOthersAsync(WithCpctlAsync(environment, ending.Token), ending);
         var computing = EndingOthersAsync(ComputeAsync(environment, ending.Token), ending);
-        await Task.WhenAll(endToEnd, computing);
-        var waiting = await Task.WhenAll(
+        if (!quick)
+            await Task.WhenAll(endToEnd, computing);
+        var waiting = Task.WhenAll(
             EndingOthersAsync(RunAsync(Program(Waiting), environment, ending.Token), ending),
             EndingOthersAsync(RunAsync(Program(EndToEnd), await endToEnd, ending.Token), ending)
         );
+        await Task.WhenAll(computing, waiting);
         RunHistory.Keep(Evidence, began);
-        return RunReport.Print([.. await computing, .. waiting]);
+        return RunReport.Print([.. await computing, .. await waiting]);
     }
 
     private static async Task<T> EndingOthersAsync<T>(Task<T> lane, CancellationTokenSource ending)
@@ -110,7 +113,7 @@ internal sealed class TestRun(bool quick, bool full, bool soak, Progress progres
         else if (name == EndToEnd)
             // Soak tests take measurements, fill disks and use up to eight nodes, so run one cluster at a time.
             options.AddRange(["--parallel", "none"]);
-        return new TestProgram(name, options, isLive: name == EndToEnd, Evidence, progress);
+        return new TestProgram(name, options, isLive: name == EndToEnd, Evidence, progress) { HasLowPriority = quick && name != Waiting };
     }
 
     private static IEnumerable<string> Projects() =>
