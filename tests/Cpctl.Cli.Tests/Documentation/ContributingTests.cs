@@ -52,6 +52,7 @@ public sealed partial class ContributingTests
             .Where(file => !listed.Any(path => file == path || file.StartsWith(path + "/", StringComparison.Ordinal)));
 
         Assert.Empty(missing);
+        Assert.Equal("tests/Cpctl.StaticPods.Tests/Golden", Assert.Single(listed, path => path.StartsWith("tests", StringComparison.Ordinal)));
     }
 
     [Theory]
@@ -95,8 +96,8 @@ public sealed partial class ContributingTests
             );
 
     /// <summary>
-    /// Whether a file mentions the newest Kubernetes minor. It ignores the changelog, decisions and measurements, which a new minor does
-    /// not change.
+    /// Whether a file mentions the newest Kubernetes minor. It ignores what a new minor does not change: the changelog, decisions,
+    /// measurements, and the rows of theories, which state facts about one release.
     /// </summary>
     private static bool NamesTheNewestMinor(string file)
     {
@@ -104,7 +105,7 @@ public sealed partial class ContributingTests
         return !file.StartsWith("docs/decisions/", StringComparison.Ordinal)
             && file is not (Guide or "CHANGELOG.md" or "docs/measurements.md")
             && Regex.IsMatch(
-                Repository.Read(file),
+                TheoryRow().Replace(Repository.Read(file), ""),
                 $@"(?<![\d.])1\.{minor}(?!\d)|Minor = {minor}\b",
                 RegexOptions.None,
                 TimeSpan.FromSeconds(5)
@@ -120,6 +121,9 @@ public sealed partial class ContributingTests
                 && Path.GetExtension(file) is (".cs" or ".yaml" or ".md" or ".json" or ".sh" or ".1")
             )
             .Concat(Directory.EnumerateFiles(Repository.Root, "*.md").Select(file => Path.GetRelativePath(Repository.Root, file)));
+
+    [GeneratedRegex(@"\[InlineData\(.*?\)\]", RegexOptions.Singleline, matchTimeoutMilliseconds: 5000)]
+    private static partial Regex TheoryRow();
 
     [GeneratedRegex(@"^- `(?<path>[^`]+)`", RegexOptions.Multiline | RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 5000)]
     private static partial Regex ListItem();

@@ -1,4 +1,5 @@
 using System.Runtime.CompilerServices;
+using Cpctl.StaticPods.Tests.Rendering;
 
 namespace Cpctl.StaticPods.Tests.Golden;
 
@@ -9,7 +10,8 @@ internal static class GoldenFiles
 {
     public static void AssertMatches(string name, string actual)
     {
-        var path = Path.Combine(Directory(), name);
+        // The newest minor's folders keep their names, so that a new minor shows as a difference in their files.
+        var path = Path.Combine(Directory(), name.Replace(TestSpecs.Newest, "newest", StringComparison.Ordinal));
         if (Environment.GetEnvironmentVariable("UPDATE_GOLDEN") == "1")
         {
             System.IO.Directory.CreateDirectory(Path.GetDirectoryName(path)!);

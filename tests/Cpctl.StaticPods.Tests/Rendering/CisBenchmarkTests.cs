@@ -26,7 +26,7 @@ public sealed class CisBenchmarkTests
 
     private static readonly Dictionary<string, string> Results = Read();
 
-    public static TheoryData<string> Versions => new("v1.20.2", "v1.28.4", "v1.37.0");
+    public static TheoryData<string> Versions => new("v1.20.2", "v1.28.4", TestSpecs.Newest);
 
     /// <summary>Items that a manifest or a configuration shows. Those about files on a node are not among them.</summary>
     private static readonly Dictionary<string, Func<Rendered, bool>> Checks = new(StringComparer.Ordinal)

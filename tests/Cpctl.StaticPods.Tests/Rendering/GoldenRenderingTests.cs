@@ -11,7 +11,7 @@ public class GoldenRenderingTests
     [Theory]
     [InlineData("v1.20.2")]
     [InlineData("v1.28.4")]
-    [InlineData("v1.37.0")]
+    [MemberData(nameof(TestSpecs.NewestRow), MemberType = typeof(TestSpecs))]
     public void Render_Defaults_MatchesGoldenFiles(string version)
     {
         foreach (var file in TestSpecs.Filled(TestSpecs.Spec(version)))
@@ -22,7 +22,7 @@ public class GoldenRenderingTests
     [Fact]
     public void Render_DualStack_MatchesGoldenFiles()
     {
-        var spec = TestSpecs.Spec("v1.37.0");
+        var spec = TestSpecs.Spec(TestSpecs.Newest);
         var ipv4 = TestSpecs.Filled(spec);
         spec.Networking = new NetworkingSpec
         {
@@ -41,14 +41,14 @@ public class GoldenRenderingTests
             changed.Select(file => file.Component).Order(StringComparer.Ordinal)
         );
         foreach (var file in changed)
-            GoldenFiles.AssertMatches($"dual-stack-v1.37.0{file.Path}", file.Text);
+            GoldenFiles.AssertMatches($"dual-stack-newest{file.Path}", file.Text);
     }
 
     /// <summary>What differs from a cluster whose tokens a key of cpctl's signs. No file of keys is beside the signer.</summary>
     [Fact]
     public void Render_TokenSigner_MatchesGoldenFiles()
     {
-        var spec = TestSpecs.Spec("v1.37.0");
+        var spec = TestSpecs.Spec(TestSpecs.Newest);
         var own = TestSpecs.Filled(spec);
         spec.ApiServer.ServiceAccountSigningEndpoint = "/run/token-signer/signer.sock";
         spec.ApiServer.ServiceAccountPublicKeys = "not used";
@@ -60,7 +60,7 @@ public class GoldenRenderingTests
             changed.Select(file => file.Component).Order(StringComparer.Ordinal)
         );
         foreach (var file in changed)
-            GoldenFiles.AssertMatches($"token-signer-v1.37.0{file.Path}", file.Text);
+            GoldenFiles.AssertMatches($"token-signer-newest{file.Path}", file.Text);
     }
 
     /// <summary>

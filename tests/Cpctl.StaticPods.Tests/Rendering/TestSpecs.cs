@@ -6,6 +6,12 @@ namespace Cpctl.StaticPods.Tests.Rendering;
 
 internal static class TestSpecs
 {
+    /// <summary>The first release of the newest supported Kubernetes minor.</summary>
+    public static string Newest { get; } = $"v1.{SupportedReleases.NewestKubernetesMinor}.0";
+
+    /// <summary>A theory's row for the newest supported Kubernetes minor.</summary>
+    public static TheoryData<string> NewestRow => new(Newest);
+
     public static ClusterFacts Facts { get; } =
         new(Guid.Parse("6f1f4d0e-94b4-4b59-9d3c-000000000001"), "10.0.0.1:6443", "registry.example/cpctl:0.1.0-abc");
 

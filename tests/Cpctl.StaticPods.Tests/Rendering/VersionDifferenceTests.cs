@@ -64,7 +64,7 @@ public class VersionDifferenceTests
 
     [Theory]
     [InlineData("v1.20.2")]
-    [InlineData("v1.37.0")]
+    [MemberData(nameof(TestSpecs.NewestRow), MemberType = typeof(TestSpecs))]
     public void Render_NoTaintsWanted_RegistersWithNone(string version)
     {
         var spec = TestSpecs.Spec(version);

@@ -38,7 +38,7 @@ public sealed class ComponentFlagRuleTests
         "something",
         "kube-scheduler 1.36.2 has no flag --something; it does not start with a flag that it does not know. Remove it."
     )]
-    [InlineData("v1.37.0", "scheduler", "something", null)]
+    [MemberData(nameof(UnknownFlagAfterTheTable))]
     [InlineData("v1.36.2", "etcd", "experimental-warning-apply-duration", null)]
     [InlineData(
         "v1.37.0",
@@ -63,6 +63,9 @@ public sealed class ComponentFlagRuleTests
 
         Assert.Equal(expected is null ? null : $"spec.{component}.extraArgs.{flag}: {expected}", said);
     }
+
+    public static TheoryData<string, string, string, string?> UnknownFlagAfterTheTable =>
+        new() { { $"v1.{ComponentFlagTable.LastCompleteMinor("kube-scheduler") + 1}.0", "scheduler", "something", null } };
 
     /// <summary>The two tables must not contradict each other.</summary>
     [Fact]

@@ -24,7 +24,7 @@ public sealed class ClusterConfigReaderTests
     public void Read_Json_Works()
     {
         var result = ClusterConfigReader.Read(
-            """{"apiVersion":"cpctl.dev/v1beta1","kind":"ControlPlane","spec":{"version":"v1.37.0","kubelet":{"failSwapOn":false}}}""",
+            """{"apiVersion":"cpctl.dev/v1beta1","kind":"ControlPlane","spec":{"version":"v1.36.2","kubelet":{"failSwapOn":false}}}""",
             "c.json"
         );
 
@@ -255,18 +255,24 @@ public sealed class ClusterConfigReaderTests
     {
         var problem = Assert.Single(Read($"  version: {version}\n").Problems);
 
-        Assert.Contains("v1.20 to v1.37", problem.Why, StringComparison.Ordinal);
+        Assert.Contains($"v1.20 to v1.{SupportedReleases.NewestKubernetesMinor}", problem.Why, StringComparison.Ordinal);
     }
 
     [Fact]
     public void Read_ReleaseAfterTheNewestKnown_IsTaken() => Assert.Empty(Read("  version: v1.99.0\n  etcd: {version: 3.99.0}\n").Problems);
+
+    [Fact]
+    public void Read_ReleaseAfterTheNewestKnown_HasTheEtcdOfTheNewest() =>
+        Assert.Equal(
+            Read($"  version: v1.{SupportedReleases.NewestKubernetesMinor}.0\n").Value!.Spec.EtcdVersion,
+            Read("  version: v1.99.0\n").Value!.Spec.EtcdVersion
+        );
 
     [Theory]
     [InlineData("v1.20.2", null, "3.5.31-0")]
     [InlineData("v1.33.9", null, "3.5.31-0")]
     [InlineData("v1.36.2", null, "3.6.11-0")]
     [InlineData("v1.37.0", null, "3.7.0-0")]
-    [InlineData("v1.99.0", null, "3.7.0-0")]
     [InlineData("v1.37.0", "3.6.13", "3.6.13")]
     public void Read_Etcd_FollowsKubernetesUnlessItIsGiven(string kubernetes, string? etcd, string expected) =>
         Assert.Equal(

@@ -13,7 +13,7 @@ public class ServiceEndpointsTests
 {
     [Theory]
     [InlineData("v1.20.2")]
-    [InlineData("v1.37.0")]
+    [MemberData(nameof(TestSpecs.NewestRow), MemberType = typeof(TestSpecs))]
     public void For_ThreeServers_MatchesGoldenFile(string version)
     {
         var objects = ServiceEndpoints.For(["10.0.0.3", "10.0.0.1", "10.0.0.2"], ReleaseVersion.Parse(version));
