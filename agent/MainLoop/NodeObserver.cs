@@ -48,7 +48,9 @@ internal sealed class NodeObserver(NodeParts parts, PodObserver pods, IPodHealth
             Pods = runs,
             LostMounts = parts.Upkeep?.LostMountsOf(runs) ?? [],
             Redirect = redirect,
-            Failover = parts.ControlPlane is null ? EtcdFailoverState.Closed : await parts.ControlPlane.Failover.StateAsync(cancellationToken),
+            Failover = parts.ControlPlane is null
+                ? EtcdFailoverState.Closed
+                : await parts.ControlPlane.Failover.StateAsync(cancellationToken),
             KmsEncryptionConfigs = KmsEncryptionConfigs(),
             SelfPodName = selfPodName,
             StandbyPodName = standby.Read(),

@@ -58,7 +58,9 @@ internal sealed class RevisionSource(
             : null;
 
     private async Task<int> FreeSlotAsync(CancellationToken cancellationToken) =>
-        slots is not null && await slots.CurrentAsync(cancellationToken) is { } current ? ApiServerSlots.Other(current) : ApiServerSlots.First;
+        slots is not null && await slots.CurrentAsync(cancellationToken) is { } current
+            ? ApiServerSlots.Other(current)
+            : ApiServerSlots.First;
 
     private TargetRevision? TryLoad(long number)
     {

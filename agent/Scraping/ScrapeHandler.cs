@@ -63,10 +63,15 @@ internal sealed class ScrapeHandler : IHttpApplication<IFeatureCollection>, IDis
     public void Dispose() => _components.Dispose();
 
     /// <returns>Null when the response has already been streamed.</returns>
-    private async Task<HttpReply?> AnswerAsync(IHttpRequestFeature request, IFeatureCollection context, CancellationToken cancellationToken) =>
+    private async Task<HttpReply?> AnswerAsync(
+        IHttpRequestFeature request,
+        IFeatureCollection context,
+        CancellationToken cancellationToken
+    ) =>
         request is not { Method: "GET" } ? HttpReply.NotFound
         : request.Path == "/metrics" ? new HttpReply(200, MetricExporter.ContentType, Encoding.UTF8.GetBytes(_own()))
-        : ComponentMetrics.Sources.TryGetValue(request.Path, out var source) ? await _components.CopyAsync(source, context, cancellationToken)
+        : ComponentMetrics.Sources.TryGetValue(request.Path, out var source)
+            ? await _components.CopyAsync(source, context, cancellationToken)
         : HttpReply.NotFound;
 
     private static string? TokenOf(IHttpRequestFeature request) =>

@@ -9,13 +9,9 @@ namespace Cpctl.Agent.Scraping;
 /// <summary>Serves the node's metrics to a remote Prometheus while spec.metrics enables that.</summary>
 /// <param name="address">The node's address and metrics port.</param>
 /// <param name="isEnabled">Polled every few seconds.</param>
-internal sealed class ScrapeServer(
-    IPEndPoint address,
-    Func<bool> isEnabled,
-    ScrapeHandler handler,
-    TimeProvider time,
-    ILogger logger
-) : IController, IDisposable
+internal sealed class ScrapeServer(IPEndPoint address, Func<bool> isEnabled, ScrapeHandler handler, TimeProvider time, ILogger logger)
+    : IController,
+        IDisposable
 {
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(5);
 

@@ -52,7 +52,10 @@ public sealed partial class ContributingTests
             .Where(file => !listed.Any(path => file == path || file.StartsWith(path + "/", StringComparison.Ordinal)));
 
         Assert.Empty(missing);
-        Assert.Equal("tests/Cpctl.StaticPods.Tests/Golden", Assert.Single(listed, path => path.StartsWith("tests", StringComparison.Ordinal)));
+        Assert.Equal(
+            "tests/Cpctl.StaticPods.Tests/Golden",
+            Assert.Single(listed, path => path.StartsWith("tests", StringComparison.Ordinal))
+        );
     }
 
     [Theory]

@@ -85,7 +85,7 @@ public sealed class ScrapeConnectionTests : IDisposable
     }
 
     [Theory]
-    [InlineData("GET metrics HTTP/1.1", 1, 400)]
+    [InlineData("GET metrics HTTP/1.1", 1, 405)]
     [InlineData("GET /metrics HTTP/1.1\r\nAccept: a\rb", 1, 400)]
     [InlineData("GET /metrics HTTP/1.1", 15_000, 401)]
     [InlineData("GET /metrics HTTP/1.1", 17_000, 431)]
