@@ -39,6 +39,17 @@ public sealed class BillOfMaterialsTests : IDisposable
         Assert.DoesNotContain(Packages(), package => package.Id == "Meziantou.Analyzer");
     }
 
+    /// <summary>Reads what was restored for the executable, so the solution must have been restored.</summary>
+    [Theory]
+    [InlineData("Microsoft.NETCore.App.Runtime.NativeAOT.")]
+    [InlineData("Microsoft.AspNetCore.App.Runtime.")]
+    public void Notices_OfTheProduct_NameItsRuntimePacks(string pack)
+    {
+        var packages = RestoredPackage.ReadTarget(Path.Combine(DevPaths.Repository, "cli/obj/project.assets.json"), "net10.0");
+
+        Assert.Contains(pack, ThirdPartyNotices.Of(packages, DevPaths.Repository), StringComparison.Ordinal);
+    }
+
     [Fact]
     public void Parse_ControlFields_ReadsWhatNamesThePackage() =>
         Assert.Equal(
