@@ -3,6 +3,7 @@ using System.Net.Security;
 using System.Net.Sockets;
 using System.Security.Authentication;
 using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Kubernetes.Runtime;
 using Microsoft.AspNetCore.Connections;
 using Microsoft.AspNetCore.Http.Features;
 using Microsoft.Extensions.Logging;
@@ -67,8 +68,11 @@ internal sealed partial class ScrapeConnection(Socket socket, ConnectionPlace pl
     public void Fail(Exception error)
     {
         socket.Dispose();
-        if (error is not (SocketException or IOException or AuthenticationException or OperationCanceledException))
-            LogFailed(logger, error);
+        if (error is SocketException or IOException or AuthenticationException or OperationCanceledException)
+            return;
+
+        LogFailed(logger, error);
+        FailureTracker.Current?.Notice("serving metrics", error);
     }
 
     public override void Abort(ConnectionAbortedException abortReason) => socket.Dispose();

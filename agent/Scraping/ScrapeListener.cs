@@ -1,5 +1,6 @@
 using System.Net;
 using System.Net.Sockets;
+using Cpctl.Api.Kubernetes.Runtime;
 using Microsoft.AspNetCore.Connections;
 using Microsoft.AspNetCore.Hosting.Server;
 using Microsoft.AspNetCore.Http.Features;
@@ -24,6 +25,7 @@ internal sealed class ScrapeListener(IPEndPoint address, ScrapeTls tls, TimeProv
     private readonly Socket _socket = new(address.AddressFamily, SocketType.Stream, ProtocolType.Tcp);
     private readonly ConnectionPlaces _places = new(time);
     private readonly CancellationTokenSource _closing = new();
+    private readonly FailureTracker? _failures = FailureTracker.Current;
 
     public EndPoint EndPoint { get; private set; } = address;
 
@@ -91,6 +93,8 @@ internal sealed class ScrapeListener(IPEndPoint address, ScrapeTls tls, TimeProv
 
     private async Task ServeAsync(ScrapeConnection connection, ConnectionDelegate http, CancellationToken closing)
     {
+        // Kestrel does not pass the execution context of its creator on to connections.
+        FailureTracker.Current = _failures;
         await connection.ServeAsync(tls, http, closing);
         if (!connection.Place.IsAuthorized)
             await Task.Delay(ConnectionPlaces.Least, time, closing).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
